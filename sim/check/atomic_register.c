@@ -84,7 +84,7 @@ static bool find_reader(const world_config *config, uint32_t kind, operation_rea
     const operation_names each = {names[kind][0], names[kind][1], .without_value = true,
                                   .only_indications = true};
     operation_reader change;
-    operations_find(config, &of_registers, &change);
+    operations_find(config, &atomic_register, &change);
     return operations_find_in(config, change.component, &each, reader);
 }
 
@@ -106,7 +106,7 @@ static const char *missing(const world_config *config)
         "either all of READ, WRITE and CAS need the field `key`, or none";
     operation_reader change, read, write, cas;
     value_fields result;
-    operations_find(config, &of_registers, &change);
+    operations_find(config, &atomic_register, &change);
     if (find_reader(config, CAS, &cas) &&
         !(operations_has_field(cas.request, "from") && operations_has_field(cas.request, "to"))) {
         return "CAS needs the fields `from` and `to`";

@@ -8,11 +8,10 @@ const operation_names of_broadcasts = {requests, indications, .is_per_node = tru
 const operation_names of_deliveries = {requests, indications, .only_indications = true,
                                        .is_per_node = true};
 
-void broadcasts_start(void *state, const world *w)
+void broadcasts_start(broadcasts *self, const property *p, const world *w)
 {
-    broadcasts *self = state;
     uint32_t nodes = world_nodes(w);
-    operations_find(world_config_of(w), &of_broadcasts, &self->reader);
+    operations_find(world_config_of(w), p, &self->reader);
     self->nodes = nodes;
     map_init(&self->known, sizeof(uint64_t));
     map_init(&self->repetitions, sizeof(uint64_t));
@@ -33,7 +32,7 @@ void broadcasts_start_orders(void *state, const world *w)
 {
     broadcasts *self = state;
     uint32_t nodes = world_nodes(w);
-    broadcasts_start(self, w);
+    broadcasts_start(self, safety_property(state), w);
     self->counts = g_new0(uint32_t, (gsize)nodes * nodes);
     self->checked = g_new0(uint32_t, (gsize)nodes * nodes);
     self->latest = g_new0(uint32_t, (gsize)nodes * nodes);

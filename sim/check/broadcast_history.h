@@ -83,7 +83,7 @@ typedef struct broadcasts {
     precedents *requests; /* of no_creation and no_duplication: by the index of the first message */
 } broadcasts;
 
-void broadcasts_start(void *state, const world *w);
+void broadcasts_start(broadcasts *self, const property *p, const world *w);
 /* The same with `counts` and the other arrays for pairs of nodes, which are NULL otherwise. */
 void broadcasts_start_orders(void *state, const world *w);
 void broadcasts_finish(void *state, const world *w, finding *result);

@@ -8,7 +8,7 @@
 static void start_safety(void *state, const world *w)
 {
     broadcasts *self = state;
-    broadcasts_start(self, w);
+    broadcasts_start(self, safety_property(state), w);
     self->requests = precedents_new(self->nodes);
 }
 
@@ -79,9 +79,8 @@ const property no_duplication = {
 
 static void *make_delivery(const property *p, const world *w)
 {
-    (void)p;
     broadcasts *self = g_new0(broadcasts, 1);
-    broadcasts_start(self, w);
+    broadcasts_start(self, p, w);
     self->setbacks = setbacks_new(w, NULL);
     setbacks_separate(self->setbacks);
     return self;

@@ -108,7 +108,7 @@ static uint32_t find_marker(const dasim_algorithm *a)
 static bool applies(const world_config *config)
 {
     operation_reader reader;
-    if (!operations_find(config, &of_snapshots, &reader)) {
+    if (!operations_find(config, &consistent_cut, &reader)) {
         return false;
     }
     const dasim_algorithm *a = config->stack[reader.component].algorithm;
@@ -125,7 +125,7 @@ static void start(void *state, const world *w)
 {
     cuts *self = state;
     const world_config *config = world_config_of(w);
-    operations_find(config, &of_snapshots, &self->reader);
+    operations_find(config, &consistent_cut, &self->reader);
     const dasim_algorithm *a = config->stack[self->reader.component].algorithm;
     self->nodes = world_nodes(w);
     self->marker = find_marker(a);

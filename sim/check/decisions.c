@@ -50,9 +50,10 @@ static bool has_instances(const operation_reader *reader)
            g_strv_contains(starts, reader->request->name);
 }
 
-static void start(decisions *self, const world *w, const operation_names *names)
+static void start(void *state, const world *w)
 {
-    operations_find(world_config_of(w), names, &self->reader);
+    decisions *self = state;
+    operations_find(world_config_of(w), safety_property(state), &self->reader);
     map_init(&self->first, sizeof(decision));
     self->all = g_array_new(FALSE, FALSE, sizeof(decision));
     self->up = g_new0(bool, world_nodes(w));
@@ -114,11 +115,6 @@ static void finish(void *state, const world *w, finding *result)
 
 /* ----------------------------------------------------------------------------------- agreement */
 
-static void start_agreement(void *state, const world *w)
-{
-    start(state, w, &of_agreement);
-}
-
 static bool step_uniform(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -134,7 +130,7 @@ static bool step_uniform(void *state, const world *w, const record *r, finding *
 static const safety_rule uniform_rule = {
     .records = RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
     .size = sizeof(decisions),
-    .start = start_agreement,
+    .start = start,
     .step = step_uniform,
     .finish = finish,
     .clear = clear,
@@ -186,7 +182,7 @@ static const safety_rule agreement_rule = {
     .records = RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) |
                RECORDS(RECORD_INDICATION),
     .size = sizeof(decisions),
-    .start = start_agreement,
+    .start = start,
     .step = step_agreement,
     .finish = finish_agreement,
     .clear = clear,
@@ -208,7 +204,7 @@ const property agreement = {
 static void start_validity(void *state, const world *w)
 {
     decisions *self = state;
-    start(self, w, &of_validity);
+    start(self, w);
     self->proposed = precedents_new(world_nodes(w));
 }
 
@@ -287,7 +283,7 @@ typedef struct deciding {
 static void *make_termination(const property *p, const world *w)
 {
     deciding *self = g_new0(deciding, 1);
-    operations_find(world_config_of(w), p->operations, &self->reader);
+    operations_find(world_config_of(w), p, &self->reader);
     self->nodes = world_nodes(w);
     self->up = g_new0(bool, self->nodes);
     self->instances = g_array_new(FALSE, FALSE, sizeof(instance));

@@ -35,7 +35,7 @@ static void *make(const property *p, const world *w)
 {
     echoes *self = g_malloc0(sizeof *self + world_nodes(w) * sizeof(GArray *));
     self->nodes = world_nodes(w);
-    operations_find(world_config_of(w), p->operations, &self->reader);
+    operations_find(world_config_of(w), p, &self->reader);
     waiting_requests_init(&self->deferred, self->reader.component);
     return self;
 }

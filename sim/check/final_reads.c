@@ -62,6 +62,7 @@ typedef struct final_reads {
     GArray *last_answers; /* the last acknowledgements, see instant_add_last() */
     uint64_t last_done;   /* record of the very last one */
     int64_t last_done_at;
+    uint64_t lost_read;  /* the highest `last_began` of a node when it crashed */
     node_state *of_node; /* [node] */
     finding unjudged;    /* see operations_check_answer() */
 
@@ -86,7 +87,7 @@ typedef struct final_reads {
 static void *make(const property *p, const world *w)
 {
     final_reads *self = g_new0(final_reads, 1);
-    operations_find(world_config_of(w), p->operations, &self->reader);
+    operations_find(world_config_of(w), p, &self->reader);
     self->algorithm = world_config_of(w)->stack[self->reader.component].algorithm;
     self->read = operation_find(self->algorithm, true, "READ");
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
@@ -245,6 +246,7 @@ static void on_record(void *state, const world *w, const record *r)
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         node_state *n = &self->of_node[r->node];
+        self->lost_read = MAX(self->lost_read, n->last_began);
         *n = (node_state){.up = r->kind == RECORD_BOOT, .values = n->values};
     } else if (r->component == self->reader.component && r->kind == RECORD_REQUEST) {
         on_request(self, r);
@@ -322,8 +324,11 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         }
     }
     if (!has_read && self->changes->len > 0) {
-        *result = stragglers_without_read(self->stragglers, self->world, end,
-                                          "no node has read after the last change");
+        *result = stragglers_without_read(
+            self->stragglers, self->world, end,
+            self->lost_read > self->last_done
+                ? "each node that has read after the last change has crashed since"
+                : "no node has read after the last change");
     }
     result->is_empty = !has_read;
     /* A change without an acknowledgement may count or not, so a remark is enough. */
@@ -536,15 +541,15 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
 
 /* What the algorithm would have to declare; NULL: nothing. READ_OK is a list of numbers, or their
  * sum: it cannot show that a list was added. */
-static const char *missing_of(const world_config *config, const operation_names *names)
+static const char *missing_of(const world_config *config, const property *p)
 {
     operation_reader found;
     value_fields result;
-    if (!operations_find(config, names, &found) || found.request_value.is_list) {
+    if (!operations_find(config, p, &found) || found.request_value.is_list) {
         return "the property does not apply to the algorithms of this run";
     }
     const dasim_algorithm *a = config->stack[found.component].algorithm;
-    bool is_set = names == &of_sets, is_acknowledged = false;
+    bool is_set = p == &every_value_read, is_acknowledged = false;
     for (uint32_t op = DASIM_OWN; op < OPERATIONS_MAX && operation_of(a, false, op); op++) {
         is_acknowledged |= acknowledges(a, op, found.request_op);
     }
@@ -572,12 +577,12 @@ static const char *missing_of(const world_config *config, const operation_names 
 
 static const char *missing_of_sets(const world_config *config)
 {
-    return missing_of(config, &of_sets);
+    return missing_of(config, &every_value_read);
 }
 
 static const char *missing_of_counters(const world_config *config)
 {
-    return missing_of(config, &of_counters);
+    return missing_of(config, &exact_sum);
 }
 
 static bool applies_to_sets(const world_config *config)

@@ -163,14 +163,34 @@ bool operations_find_in(const world_config *config, uint32_t component,
            !is_ambiguous(a, names);
 }
 
-bool operations_find(const world_config *config, const operation_names *names, operation_reader *r)
+static bool has_operations(const dasim_algorithm *a, const operation_names *names)
 {
-    bool is_found = false;
-    *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
-    for (uint32_t i = config->stack_size; i-- > 0 && !(r->request && r->indication);) {
-        is_found = operations_find_in(config, i, names, r);
+    uint32_t unused;
+    return find_one(a, true, names->requests, &unused) &&
+           find_one(a, false, names->indications, &unused);
+}
+
+uint32_t operations_component(const world_config *config, const property *p)
+{
+    uint32_t found = STACK_MAX;
+    for (uint32_t i = config->stack_size; i-- > 0;) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        bool promises = property_is_promised_by(p, a);
+        if (promises && config->stack[i].offered) {
+            return i;
+        }
+        if (found == STACK_MAX && (promises || has_operations(a, p->operations))) {
+            found = i;
+        }
     }
-    return is_found;
+    return found;
+}
+
+bool operations_find(const world_config *config, const property *p, operation_reader *r)
+{
+    uint32_t component = operations_component(config, p);
+    *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
+    return component < STACK_MAX && operations_find_in(config, component, p->operations, r);
 }
 
 static void append_names(GString *text, const char *const *names)
@@ -180,10 +200,11 @@ static void append_names(GString *text, const char *const *names)
     }
 }
 
-char *operations_missing(const world_config *config, const operation_names *names)
+char *operations_missing(const world_config *config, const property *p)
 {
+    const operation_names *names = p->operations;
     operation_reader r;
-    operations_find(config, names, &r);
+    operations_find(config, p, &r);
     if (r.request && is_ambiguous(config->stack[r.component].algorithm, names)) {
         return g_strdup_printf("the algorithm has both indications %s and %s, but the property "
                                "can read only one; give the other one another name",
@@ -209,6 +230,10 @@ char *operations_missing(const world_config *config, const operation_names *name
     append_names(text, names->requests);
     g_string_append(text, " and the indication ");
     append_names(text, names->indications);
+    if (config->stack_size > 1 && operations_component(config, p) < STACK_MAX) {
+        g_string_append_printf(text, "; %s promises it, but does not have both",
+                               config->stack[r.component].algorithm->name);
+    }
     return g_string_free(text, FALSE);
 }
 

@@ -64,15 +64,18 @@ typedef struct shown_value {
 /* Returns false if it is not clear what the value of this operation is. */
 bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
-/* Finds the operations in the highest component that has them. Returns false if there is none. */
-bool operations_find(const world_config *config, const operation_names *names, operation_reader *r);
-/* The same for one component. */
+/* The component that a generic property judges: the highest one that clients use and that promises
+ * it; otherwise the highest one that promises it or has its operations. STACK_MAX: there is none. */
+uint32_t operations_component(const world_config *config, const property *p);
+/* Finds the operations of the property in that component. Returns false if it cannot read them. */
+bool operations_find(const world_config *config, const property *p, operation_reader *r);
+/* The same for any operations and any component. */
 bool operations_find_in(const world_config *config, uint32_t component,
                         const operation_names *names, operation_reader *r);
 /* Can the value of the request of `a` be equal to that of the indication of `b`? */
 bool operations_are_alike(const operation_reader *a, const operation_reader *b);
 /* Why operations_find() returns false, as a sentence for g_free(). */
-char *operations_missing(const world_config *config, const operation_names *names);
+char *operations_missing(const world_config *config, const property *p);
 /* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a random number,
  * which is as improbable as two lists with the same hash. */
 static inline uint64_t operation_key(int64_t value)

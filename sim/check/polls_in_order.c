@@ -66,7 +66,9 @@ typedef struct streams {
     GArray *highest;     /* int64_t, by stream: the highest offset that a client has committed */
     GArray *uncommitted; /* claimed_offset: those that no COMMIT explains so far */
     moment_of_run last_acknowledged; /* the last SEND_OK */
-    GArray *last_answers;            /* all of that instant, see instant_add_last() */
+    uint64_t
+        lost_poll; /* the highest `poll_began` with an empty answer of a node when it crashed */
+    GArray *last_answers; /* all of that instant, see instant_add_last() */
     instant *instant;
     stragglers *stragglers;
     finding wrong;
@@ -84,7 +86,7 @@ static void clear_poll(void *p)
 static void *make(const property *p, const world *w)
 {
     streams *self = g_new0(streams, 1);
-    operations_find(world_config_of(w), p->operations, &self->reader);
+    operations_find(world_config_of(w), p, &self->reader);
     const dasim_algorithm *a = world_config_of(w)->stack[self->reader.component].algorithm;
     self->poll = operation_find(a, true, "POLL");
     self->polled = operation_find(a, false, "POLL_OK");
@@ -285,6 +287,9 @@ static void on_record(void *state, const world *w, const record *r)
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_CRASH) {
         self->last[r->node].send_waits = self->last[r->node].poll_waits = false;
+        if (self->last[r->node].empty_answer.record > 0) {
+            self->lost_poll = MAX(self->lost_poll, self->last[r->node].poll_began);
+        }
         self->last[r->node].empty_answer.record = 0;
     } else if (r->component == self->reader.component &&
                (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION)) {
@@ -580,17 +585,21 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
     if (since > 0 && !has_final_poll) {
         *result = stragglers_without_read(
             self->stragglers, w, end,
-            "after the last acknowledgement, no client has polled until its node returned nothing");
+            self->lost_poll > since
+                ? "each node that has answered a poll with nothing after the last "
+                  "acknowledgement has crashed since"
+                : "after the last acknowledgement, no client has polled until its node returned "
+                  "nothing");
     }
     operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }
 
 /* What the algorithm would have to declare; NULL: nothing. */
-static const char *missing(const world_config *config)
+static const char *missing_of(const world_config *config, const property *p)
 {
     operation_reader found;
-    if (!operations_find(config, &of_streams, &found) || found.request_value.parts == 0 ||
+    if (!operations_find(config, p, &found) || found.request_value.parts == 0 ||
         found.request_value.is_list ||
         (operations_has_field(found.request, "key") &&
          !operations_has_field(found.request, "stream"))) {
@@ -599,9 +608,24 @@ static const char *missing(const world_config *config)
     return offset_field(found.indication) ? NULL : "SEND_OK needs a field `value`, the offset";
 }
 
-static bool applies(const world_config *config)
+static const char *missing_of_order(const world_config *config)
 {
-    return missing(config) == NULL;
+    return missing_of(config, &polls_in_order);
+}
+
+static bool applies_to_order(const world_config *config)
+{
+    return missing_of_order(config) == NULL;
+}
+
+static const char *missing_of_final_polls(const world_config *config)
+{
+    return missing_of(config, &polls_catch_up);
+}
+
+static bool applies_to_final_polls(const world_config *config)
+{
+    return missing_of_final_polls(config) == NULL;
 }
 
 const property polls_in_order = {
@@ -613,8 +637,8 @@ const property polls_in_order = {
         "messages, even for ever: polls_catch_up checks that they come in the end.",
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .operations = &of_streams,
-    .applies = applies,
-    .missing = missing,
+    .applies = applies_to_order,
+    .missing = missing_of_order,
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
@@ -634,8 +658,8 @@ const property polls_catch_up = {
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .liveness = true,
     .operations = &of_streams,
-    .applies = applies,
-    .missing = missing,
+    .applies = applies_to_final_polls,
+    .missing = missing_of_final_polls,
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),

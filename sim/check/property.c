@@ -62,3 +62,8 @@ bool property_replaces(const property *p)
     const property *built_in = property_find(p->name);
     return built_in && built_in != p;
 }
+
+bool property_is_promised_by(const property *p, const dasim_algorithm *a)
+{
+    return a->promises && g_strv_contains(a->promises, p->name);
+}

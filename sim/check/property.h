@@ -162,5 +162,6 @@ const property *const *property_all(void);
 const property *property_find(const char *name); /* NULL: there is none */
 /* Is it a property of a scenario with the name of one in the table? */
 bool property_replaces(const property *p);
+bool property_is_promised_by(const property *p, const dasim_algorithm *a);
 
 #endif

@@ -4,6 +4,7 @@
 #include <stddef.h>
 
 typedef struct safety_check {
+    const property *property;
     const safety_rule *rule;
     int64_t at;        /* time of the last record of rule->records */
     finding violation; /* VERDICT_HOLDS: there is none yet */
@@ -16,6 +17,7 @@ void *safety_make(const property *p, const world *w)
     const safety_rule *rule = p->rule;
     size_t size = rule->size + (rule->arrays ? rule->arrays(w) : 0);
     safety_check *self = g_malloc0(sizeof *self + size);
+    self->property = p;
     self->rule = rule;
     self->at = -1;
     rule->start(self->state, w);
@@ -27,10 +29,19 @@ void *safety_state(void *self)
     return ((safety_check *)self)->state;
 }
 
+static const safety_check *check_of(const void *state)
+{
+    return (const void *)((const char *)state - offsetof(safety_check, state));
+}
+
+const property *safety_property(const void *state)
+{
+    return check_of(state)->property;
+}
+
 const run_end *safety_end(const void *state)
 {
-    const void *self = (const char *)state - offsetof(safety_check, state);
-    return &((const safety_check *)self)->end;
+    return &check_of(state)->end;
 }
 
 void safety_violate(void *self, const finding *violation)

@@ -50,6 +50,8 @@ void safety_destroy(void *self);
 void *safety_state(void *self);
 void safety_violate(void *self, const finding *violation);
 
+/* The property that the state belongs to. */
+const property *safety_property(const void *state);
 /* How the run has ended. Only for finish(). */
 const run_end *safety_end(const void *state);
 

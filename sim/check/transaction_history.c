@@ -1,8 +1,8 @@
 #include "check/transaction_history.h"
 
-void transactions_init(transaction_history *h, const operation_names *names, const world *w)
+void transactions_init(transaction_history *h, const property *p, const world *w)
 {
-    operations_find(world_config_of(w), names, &h->reader);
+    operations_find(world_config_of(w), p, &h->reader);
     h->open = g_new0(guint, world_nodes(w));
     h->instant = instant_new(world_nodes(w));
     h->all = g_array_new(FALSE, FALSE, sizeof(transaction));

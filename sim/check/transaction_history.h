@@ -37,7 +37,7 @@ typedef struct transaction_history {
     finding unjudged; /* see operations_check_answer() */
 } transaction_history;
 
-void transactions_init(transaction_history *h, const operation_names *names, const world *w);
+void transactions_init(transaction_history *h, const property *p, const world *w);
 void transactions_clear(transaction_history *h);
 /* Needs the records of requests, of indications and of crashes; for real time, INSTANT_RECORDS. */
 void transactions_record(transaction_history *h, const world *w, const record *r);

@@ -43,7 +43,7 @@ typedef struct transactions {
 static void *make(const property *p, const world *w)
 {
     transactions *self = g_new0(transactions, 1);
-    transactions_init(&self->history, p->operations, w);
+    transactions_init(&self->history, p, w);
     return self;
 }
 

@@ -27,7 +27,7 @@ typedef struct ids {
 static void *make(const property *p, const world *w)
 {
     ids *self = g_new0(ids, 1);
-    operations_find(world_config_of(w), p->operations, &self->reader);
+    operations_find(world_config_of(w), p, &self->reader);
     map_init(&self->known, sizeof(generated));
     return self;
 }

@@ -34,6 +34,7 @@ typedef struct judged {
     early_violation early;
     bool has_doubt;              /* a run can end without a verdict */
     operation_reader operations; /* of a generic property */
+    uint32_t component; /* that it is about, even if clients do not use it; STACK_MAX: none */
 } judged;
 
 struct property_judge {
@@ -178,8 +179,12 @@ static bool is_foreign(const property *p, const world *w, const record *r)
 }
 
 /* Does the property need this record? */
-static bool needs(const property_judge *j, const property *p, const world *w, const record *r)
+static bool needs(const property_judge *j, const judged *each, const world *w, const record *r)
 {
+    const property *p = each->property;
+    if (is_operation(r) && r->component != each->component && !world_is_heard(w, r->component)) {
+        return false;
+    }
     if (scenario_owns(p)) {
         return is_operation(r) && scenario_reads_operation(j->scenario, record_type_name(w, r));
     }
@@ -190,13 +195,12 @@ static bool needs(const property_judge *j, const property *p, const world *w, co
 uint32_t judge_fact(property_judge *j, const world *w, const record *r)
 {
     if ((r->kind == RECORD_BOOT && !r->type) ||
-        (is_operation(r) && !world_is_heard(w, r->component)) ||
         (r->kind == RECORD_NOTE && r->reason != REASON_AGREE)) {
         return 0;
     }
     bool is_needed = false;
     for (guint i = 0; i < j->all->len; i++) {
-        is_needed |= needs(j, at(j, i)->property, w, r);
+        is_needed |= needs(j, at(j, i), w, r);
     }
     return is_needed ? past_fact(j->past, w, r) : 0;
 }
@@ -216,10 +220,13 @@ void judge_begin(property_judge *j, const world *w)
     past_free(j->past);
     j->past = past_new();
     j->world = w;
-    for (guint i = 0; j->is_per_node && i < j->all->len; i++) {
+    for (guint i = 0; i < j->all->len; i++) {
         judged *each = at(j, i);
-        if (each->property->operations) {
-            operations_find(world_config_of(w), each->property->operations, &each->operations);
+        const property *p = each->property;
+        each->component = p->service ? world_component(w, p->service) : STACK_MAX;
+        if (p->operations) {
+            operations_find(world_config_of(w), p, &each->operations);
+            each->component = each->operations.component;
         }
     }
     j->operations = scenario_operations_read(j->scenario);

@@ -448,19 +448,17 @@ static void put_harmless_crashes(page *p, const run_result *r)
     }
 }
 
-/* A generic property judges one component: the highest that has its operations. */
+/* A generic property judges one component. A promise to clients always has a verdict of its own. */
 static bool is_unchecked(const scenario *s, const run_result *r, uint32_t component,
                          const char *name)
 {
     const property *promise = property_find(name);
-    operation_reader reader;
     bool has_verdict = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         has_verdict |= g_array_index(r->verdicts, run_verdict, i).property == promise;
     }
-    return promise && promise->operations &&
-           operations_find(&s->world, promise->operations, &reader) &&
-           (reader.component != component || !(has_verdict || world_is_heard(r->world, component)));
+    return promise && promise->operations && !world_is_heard(r->world, component) &&
+           !(has_verdict && operations_component(&s->world, promise) == component);
 }
 
 /* Without these lines, the verdicts would seem to cover every component of a stack. */

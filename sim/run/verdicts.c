@@ -40,18 +40,40 @@ struct checker {
 static bool is_provided(const world_config *config, const property *p)
 {
     operation_reader unused;
-    bool is = p->service == NULL &&
-              (p->operations == NULL || operations_find(config, p->operations, &unused));
+    bool is = p->service == NULL && (p->operations == NULL || operations_find(config, p, &unused));
     for (uint32_t i = 0; i < config->stack_size; i++) {
         is |= algorithm_provides(config->stack[i].algorithm, p->service);
     }
     return is;
 }
 
+static bool promises_to_clients(const world *w, uint32_t component, const property *p)
+{
+    return world_is_heard(w, component) &&
+           property_is_promised_by(p, world_config_of(w)->stack[component].algorithm);
+}
+
+/* An algorithm that promises the property to clients, although the verdict would be about another
+ * component. NULL: there is none. */
+static const dasim_algorithm *unjudged_promiser(const world *w, const property *p)
+{
+    const world_config *config = world_config_of(w);
+    for (uint32_t i = 0; config->stack_size > 1 && i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        if (promises_to_clients(w, i, p) &&
+            (p->operations ? operations_component(config, p) != i
+                           : p->service && !algorithm_provides(a, p->service))) {
+            return a;
+        }
+    }
+    return NULL;
+}
+
 static bool applies(const world *w, const property *p)
 {
     const world_config *config = world_config_of(w);
-    return is_provided(config, p) && (p->applies == NULL || p->applies(config));
+    return is_provided(config, p) && (p->applies == NULL || p->applies(config)) &&
+           unjudged_promiser(w, p) == NULL;
 }
 
 char *verdicts_missing_part(const world *w, const property *p)
@@ -60,7 +82,19 @@ char *verdicts_missing_part(const world *w, const property *p)
     if (!is_provided(config, p)) {
         return p->service
                    ? g_strdup_printf("the property needs an algorithm that provides %s", p->service)
-                   : operations_missing(config, p->operations);
+                   : operations_missing(config, p);
+    }
+    const dasim_algorithm *a = unjudged_promiser(w, p);
+    if (a && p->service) {
+        return g_strdup_printf("%s promises it, but does not provide %s; to check another "
+                               "component, name the property in `expect` instead",
+                               a->name, p->service);
+    }
+    if (a) {
+        return g_strdup_printf("%s and %s both promise it, but it can judge only one component; "
+                               "test each in a scenario of its own",
+                               a->name,
+                               config->stack[operations_component(config, p)].algorithm->name);
     }
     return g_strdup(p->missing ? p->missing(config)
                                : "the property does not apply to the algorithms of this run");
@@ -116,10 +150,8 @@ static void sort_by_kind(checker *c)
 
 static bool has_promise(const world *w, const property *p)
 {
-    const world_config *config = world_config_of(w);
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        if (world_is_heard(w, i) && a->promises && g_strv_contains(a->promises, p->name)) {
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
+        if (promises_to_clients(w, i, p)) {
             return true;
         }
     }

@@ -242,3 +242,19 @@ Test (final_reads, take_place_although_a_client_is_blocked_while_timers_repeat) 
     cr_expect_eq(verdict_of(&o, "exact_sum")->finding.verdict, VERDICT_VIOLATED);
     outcome_clear(&o);
 }
+
+Test (final_reads, that_a_crash_cancels_are_not_called_missing) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', promises = { 'exact_sum' },\n"
+        "  requests = { ADD = { value = 0 }, READ = {} },\n"
+        "  indications = { ADD_OK = {}, READ_OK = { value = 0 } },\n"
+        "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' },\n"
+        "  on_request = { ADD = function(me) me:indicate('ADD_OK') end,\n"
+        "    READ = function(me) me:indicate('READ_OK') end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = {\n"
+        "  at('1ms', request(0, 'ADD')), at('2ms', request(0, 'READ')), at('3ms', crash(0)) } }",
+        1, NULL);
+    cr_expect_str_eq(verdict_of(&o, "exact_sum")->finding.reason,
+                     "each node that has read after the last change has crashed since");
+    outcome_clear(&o);
+}
