@@ -65,7 +65,7 @@ typedef struct shown_value {
 bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
 /* The component that a generic property judges: the highest one that clients use and that promises
- * it; otherwise the highest one that promises it or has its operations. STACK_MAX: there is none. */
+ * it; otherwise the highest one that promises it or has its operations. STACK_MAX: none. */
 uint32_t operations_component(const world_config *config, const property *p);
 /* Finds the operations of the property in that component. Returns false if it cannot read them. */
 bool operations_find(const world_config *config, const property *p, operation_reader *r);

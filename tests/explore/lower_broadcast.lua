@@ -5,7 +5,9 @@ local bcast = algorithm {
   name = "no_relay", provides = "bcast", promises = { "reliable_delivery" },
   requests = { BROADCAST = { value = 0 } }, indications = { DELIVER = { value = 0 } },
   messages = { DATA = { "{value}", value = 0 } },
-  on_request = { BROADCAST = function(me, m) me:indicate("DELIVER", m) me:broadcast("DATA", m) end },
+  on_request = {
+    BROADCAST = function(me, m) me:indicate("DELIVER", m) me:broadcast("DATA", m) end,
+  },
   on_message = { DATA = function(me, m) me:indicate("DELIVER", m) end },
 }
 local counter = algorithm {

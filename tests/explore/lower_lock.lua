@@ -3,7 +3,9 @@
 local greedy = algorithm {
   name = "greedy", provides = "mutex",
   on_request = {
-    ACQUIRE = function(me, m) if me.id < 2 then me:indicate("GRANTED", { resource = m.resource }) end end,
+    ACQUIRE = function(me, m)
+      if me.id < 2 then me:indicate("GRANTED", { resource = m.resource }) end
+    end,
     RELEASE = function() end,
   },
 }

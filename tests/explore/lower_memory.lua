@@ -5,7 +5,9 @@ local value = param("value", 5)
 local constant = algorithm {
   name = "constant", provides = "memory",
   on_request = {
-    READ = function(me, m) me:indicate("READ_DONE", { object = m.object, tag = m.tag, value = value }) end,
+    READ = function(me, m)
+      me:indicate("READ_DONE", { object = m.object, tag = m.tag, value = value })
+    end,
     WRITE = function() end,
   },
 }
