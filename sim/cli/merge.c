@@ -29,14 +29,14 @@ static int print_counts(const char *name, const merge_counts *c)
     return status;
 }
 
-/* `failed`: the index of the file that has the error. */
+/* `failed`: the index of the first file that was not added. The error can be about OUT. */
 static void say_what_is_added(const arguments *a, guint failed, GError *error)
 {
     if (a->words->len > 2) {
-        char *text = g_strconcat(error->message,
-                                 failed == 1 ? "; no file was added"
-                                             : "; only the files before it were added",
-                                 NULL);
+        const char *file = a->words->pdata[failed];
+        char *text = failed == 1 ? g_strdup_printf("%s; no file was added", error->message)
+                                 : g_strdup_printf("%s; only the files before %s were added",
+                                                   error->message, file);
         g_free(error->message);
         error->message = text;
     }
