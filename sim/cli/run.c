@@ -216,8 +216,19 @@ static int run_seeded(const arguments *a, uint64_t seed, outputs *o)
     return status;
 }
 
-/* The first part of the path that is a link which a stranger can have made: the last part, or one
- * in or below the folder of the scenario. For g_free(); NULL: there is none. */
+/* `upload`: a real path, or NULL. `may_be_below`: a folder below it counts, too. */
+static bool leads_to(const char *path, const char *upload, bool may_be_below)
+{
+    char *real = realpath(path, NULL);
+    const char *rest = real && upload && g_str_has_prefix(real, upload) ? real + strlen(upload) : "?";
+    bool leads = *rest == '\0' || (may_be_below && *rest == '/');
+    free(real);
+    return leads;
+}
+
+/* The first part of the path that is a link which a stranger can have made. For g_free(); NULL:
+ * there is none. Only the beginning of an absolute path belongs to the service, as /var/run does.
+ * It ends before the last part, and before the folder of the scenario. */
 static char *uploaded_link(const char *path, const char *scenario_file)
 {
     char *folder = g_path_get_dirname(scenario_file), *upload = realpath(folder, NULL);
@@ -227,14 +238,12 @@ static char *uploaded_link(const char *path, const char *scenario_file)
             continue;
         }
         char *part = g_strndup(path, size), *parent = g_path_get_dirname(part);
-        char *real = realpath(parent, NULL);
-        bool is_uploaded = real && upload && g_str_has_prefix(real, upload) &&
-                           (real[strlen(upload)] == '/' || real[strlen(upload)] == '\0');
-        free(real);
-        g_free(parent);
-        if ((is_uploaded || path[size] == '\0') && g_file_test(part, G_FILE_TEST_IS_SYMLINK)) {
+        bool is_uploaded = !g_path_is_absolute(path) || path[size] == '\0' ||
+                           leads_to(part, upload, false) || leads_to(parent, upload, true);
+        if (is_uploaded && g_file_test(part, G_FILE_TEST_IS_SYMLINK)) {
             link = g_steal_pointer(&part);
         }
+        g_free(parent);
         g_free(part);
     }
     free(upload);
@@ -262,11 +271,12 @@ static bool is_safe_output(const char *file, const char *scenario_file)
 static bool has_safe_files(const arguments *a)
 {
     const char *scenario_file = a->words->pdata[0];
-    if (g_file_test(scenario_file, G_FILE_TEST_IS_SYMLINK)) {
-        complain("%s is a link; --untrusted reads no scenario through a link", scenario_file);
-        return false;
+    char *link = uploaded_link(scenario_file, scenario_file);
+    bool is_safe = link == NULL;
+    if (link) {
+        complain("%s is a link; --untrusted reads no scenario through a link", link);
     }
-    bool is_safe = true;
+    g_free(link);
     for (guint i = 0; is_safe && i < a->names->len; i++) {
         const char *name = a->names->pdata[i], *file = a->values->pdata[i];
         if (strcmp(name, "trace") == 0 || strcmp(name, "json") == 0) {
