@@ -158,6 +158,8 @@ typedef struct output {
 /* Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
 int output_open_as(output *o, const char *name, output_kind kind);
 int output_open(output *o, const char *name); /* as OUTPUT_OTHER */
+/* This output will be opened later. If it is a file, a closed pipe no longer ends the process. */
+void output_announce(const char *name);
 bool output_close(output *o); /* false: an error was printed, and there is no file */
 void output_drop(output *o);  /* removes the unfinished file */
 /* True if a write has failed. Then the file is emptied, so that other outputs have room. */

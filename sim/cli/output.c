@@ -336,6 +336,12 @@ void cli_prints_before_files(void)
     protect_files(false);
 }
 
+void output_announce(const char *name)
+{
+    bool is_stream = g_file_test(name, G_FILE_TEST_EXISTS) && !g_file_test(name, G_FILE_TEST_IS_REGULAR);
+    protect_files(!cli_is_stdout(name) && !is_stream);
+}
+
 int output_open_as(output *o, const char *name, output_kind kind)
 {
     *o = (output){.name = g_strdup(name), .path = cli_writes(name)};

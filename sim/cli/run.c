@@ -50,7 +50,6 @@ typedef struct outputs {
     output json;
     const char *chaos; /* value of --chaos; NULL: none */
     bool has_json, quiet, is_untrusted;
-    bool has_tried_json; /* output_open() was called for it */
 } outputs;
 
 /* Some options make sense only together with --trace. */
@@ -90,7 +89,6 @@ static bool open_outputs(const arguments *a, const scenario *s, outputs *o, int 
         !writings_open(&o->traces, a, "trace", &o->window, status)) {
         return false;
     }
-    o->has_tried_json = true;
     *status = json ? output_open(&o->json, json) : EXIT_AS_EXPECTED;
     o->has_json = json && *status == EXIT_AS_EXPECTED;
     return *status == EXIT_AS_EXPECTED;
@@ -136,12 +134,6 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
     return good;
 }
 
-static void write_invalid(output *json, int status)
-{
-    fprintf(json->file, "{\"status\":\"invalid\",\"exit_status\":%d}\n", status);
-    output_close(json);
-}
-
 static int run_with(scenario *s, uint64_t seed, outputs *o)
 {
     GError *error = NULL;
@@ -166,10 +158,6 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
     if (r == NULL) {
         complain("%s", error->message);
         g_error_free(error);
-        if (o->is_untrusted && o->has_json && o->json.unfinished) { /* see replace_old_result() */
-            write_invalid(&o->json, EXIT_USAGE);
-            o->has_json = false;
-        }
         return EXIT_USAGE;
     }
     r->is_untrusted = o->is_untrusted;
@@ -268,6 +256,11 @@ static bool is_safe_output(const char *file, const char *scenario_file)
     return is_safe;
 }
 
+static bool names_output(const char *option_name)
+{
+    return strcmp(option_name, "trace") == 0 || strcmp(option_name, "json") == 0;
+}
+
 static bool has_safe_files(const arguments *a)
 {
     const char *scenario_file = a->words->pdata[0];
@@ -279,7 +272,7 @@ static bool has_safe_files(const arguments *a)
     g_free(link);
     for (guint i = 0; is_safe && i < a->names->len; i++) {
         const char *name = a->names->pdata[i], *file = a->values->pdata[i];
-        if (strcmp(name, "trace") == 0 || strcmp(name, "json") == 0) {
+        if (names_output(name)) {
             is_safe = cli_is_stdout(file) || is_safe_output(file, scenario_file);
         }
     }
@@ -298,42 +291,62 @@ static bool is_result(const char *name)
     return is;
 }
 
-/* A service must not take the result of an earlier run for that of an upload that cannot start.
- * Any other file stays: it can be the scenario, or data that it has not read yet. */
-static void replace_old_result(const arguments *a, int status)
+/* A service must not take the result of an earlier run for that of this upload, however dasim ends.
+ * Any other file stays: it can be the scenario, or data that it has not read yet. Returns the exit
+ * status. */
+static int replace_old_result(const arguments *a)
 {
     const char *name = arguments_value(a, "json");
     char *link = name ? uploaded_link(name, a->words->pdata[0]) : NULL;
-    output json = {0};
-    if (name && link == NULL && g_str_has_suffix(name, ".json") && is_result(name) &&
-        output_open(&json, name) == EXIT_AS_EXPECTED) {
-        write_invalid(&json, status);
-    }
+    bool is_old = name && link == NULL && g_str_has_suffix(name, ".json") && is_result(name);
     g_free(link);
+    output json = {0};
+    int status = is_old ? output_open(&json, name) : EXIT_AS_EXPECTED;
+    if (is_old && status == EXIT_AS_EXPECTED) {
+        fprintf(json.file, "{\"status\":\"invalid\",\"exit_status\":%d}\n", EXIT_USAGE);
+        status = output_close(&json) ? EXIT_AS_EXPECTED : EXIT_FILE;
+    }
+    return status;
+}
+
+/* The scenario can print while it is loaded, before the outputs are open. */
+static void announce_outputs(const arguments *a)
+{
+    for (guint i = 0; i < a->names->len; i++) {
+        if (names_output(a->names->pdata[i])) {
+            output_announce(a->values->pdata[i]);
+        }
+    }
+}
+
+/* `count`, `words`: the same command line, for a debugger. */
+static int run_parsed(const arguments *a, int count, char **words)
+{
+    uint64_t seed;
+    outputs o = {.is_untrusted = arguments_value(a, "untrusted") != NULL};
+    int status = o.is_untrusted ? replace_old_result(a) : EXIT_AS_EXPECTED;
+    if (status != EXIT_AS_EXPECTED) {
+        return status;
+    }
+    if (!arguments_seed(a, &seed) || !read_stop(a, &o.stop) ||
+        (o.stop.record > 0 && !debugger_begin(count, words)) ||
+        (o.is_untrusted && !has_safe_files(a))) {
+        return EXIT_USAGE;
+    }
+    announce_outputs(a);
+    cli_confine_reading(a, command_run.access, NULL);
+    cli_catch_signals();
+    sandbox_self_test();
+    status = run_seeded(a, seed, &o);
+    launcher_end();
+    return status;
 }
 
 static int run(int count, char **words)
 {
     arguments a;
-    uint64_t seed;
-    outputs o = {0};
-    int status = EXIT_USAGE;
-    bool is_read = arguments_parse(&command_run, count, words, 1, 1, &a) && !a.help;
-    o.is_untrusted = is_read && arguments_value(&a, "untrusted");
-    if (is_read && arguments_seed(&a, &seed) && read_stop(&a, &o.stop) &&
-        (o.stop.record == 0 || debugger_begin(count, words)) &&
-        (!o.is_untrusted || has_safe_files(&a))) {
-        cli_confine_reading(&a, command_run.access, NULL);
-        cli_catch_signals();
-        sandbox_self_test();
-        status = run_seeded(&a, seed, &o);
-        launcher_end();
-    } else if (a.help) {
-        status = EXIT_AS_EXPECTED;
-    }
-    if (o.is_untrusted && !o.has_tried_json) {
-        replace_old_result(&a, status);
-    }
+    bool is_read = arguments_parse(&command_run, count, words, 1, 1, &a);
+    int status = a.help ? EXIT_AS_EXPECTED : is_read ? run_parsed(&a, count, words) : EXIT_USAGE;
     arguments_clear(&a);
     cli_raise_again();
     return status;
