@@ -423,6 +423,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
         bool confirms = wrong && world_allows_check(w, self->doubts->len);
         finding sure = confirms ? confirm(self, w, self->all->pdata[i]) : (finding){0};
         likely = likely ? likely : wrong;
+        is_too_large |= sure.verdict == VERDICT_INCONCLUSIVE;
         if (sure.record > 0 && (result->record == 0 || sure.record < result->record)) {
             finding_clear(result);
             *result = sure;
@@ -430,18 +431,19 @@ static void judge(void *state, const world *w, run_end run, finding *result)
             finding_clear(&sure);
         }
     }
-    if (result->record == 0 && likely) {
+    if (result->record == 0 && is_too_large && world_is_interrupted(w)) {
+        finding_interrupt(result); /* the search had a low limit */
+    } else if (result->record == 0 && likely) {
         *result = (finding){VERDICT_INCONCLUSIVE, likely->record, likely->at, .is_ambiguous = true};
         result->reason =
             g_strdup_printf("%s, unless an answer belongs to another request of its node%s",
                             likely->reason,
                             g_hash_table_size(self->suspects) > 0 ? " and has a wrong `key`" : "");
-    }
-    result->is_empty = !self->has_result;
-    if (result->record == 0 && is_too_large) {
+    } else if (result->record == 0 && is_too_large) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup("there are too many possible orders");
     }
+    result->is_empty = !self->has_result;
     operations_apply_doubt(&self->unjudged, result);
 }
 

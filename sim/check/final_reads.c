@@ -308,6 +308,9 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
             finding_clear(result);
             *result = (finding){VERDICT_INCONCLUSIVE, n->last_read, n->last_read_at,
                                 g_strdup("there are too many possible sums")};
+            if (world_is_interrupted(self->world)) { /* then the search has a low limit */
+                finding_interrupt(result);
+            }
             return;
         }
         if (text) {

@@ -373,8 +373,8 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
     judge(&j);
     result->is_empty = !j.has_read;
     if (result->verdict == VERDICT_INCONCLUSIVE) {
-        const char *why =
-            j.late_effort >= LATE_EFFORT_MAX ? "was interrupted" : "reached its limit";
+        result->is_interrupted = j.late_effort >= LATE_EFFORT_MAX;
+        const char *why = result->is_interrupted ? "was interrupted" : "reached its limit";
         result->reason = g_strdup_printf("the search %s: of %" PRIu32 " reads that one order must "
                                          "explain, it explained only the first %" PRIu32,
                                          why, j.of, j.explained);

@@ -24,6 +24,14 @@ void finding_clear(finding *f)
     *f = (finding){.verdict = VERDICT_HOLDS};
 }
 
+void finding_interrupt(finding *f)
+{
+    finding_clear(f);
+    f->verdict = VERDICT_INCONCLUSIVE;
+    f->reason = g_strdup("the check was interrupted");
+    f->is_interrupted = true;
+}
+
 run_end end_of_status(run_status status)
 {
     return (run_end){.settled = status == RUN_DONE || status == RUN_SHORT,

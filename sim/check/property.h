@@ -34,10 +34,13 @@ typedef struct finding {
     bool is_ambiguous;         /* inconclusive, because an answer can belong to several requests */
     bool lacks_request;        /* violated, because no client has made the request that is needed */
     bool is_final;             /* a property() was false at a record that its `at` selects */
+    bool is_interrupted;       /* inconclusive, because an interrupt has ended the check */
 } finding;
 
 /* Frees the reason and its parts. */
 void finding_clear(finding *f);
+/* Replaces the finding by that of a check which an interrupt has ended. */
+void finding_interrupt(finding *f);
 
 /* How the run ended; liveness properties need it. */
 typedef struct run_end {

@@ -505,8 +505,7 @@ static void judge(transactions *self, const world *w, unsigned kinds, finding *r
     g_hash_table_destroy(writers);
     g_hash_table_destroy(lists);
     if (self->wrong.record == 0 && is_given_up(self)) {
-        self->wrong.verdict = VERDICT_INCONCLUSIVE;
-        self->wrong.reason = g_strdup("the check was interrupted");
+        finding_interrupt(&self->wrong);
     }
     *result = self->wrong;
     self->wrong.reason = NULL;

@@ -97,13 +97,25 @@ static char *busy_words(const session *s)
                                             scenario_process_line(s->scenario, busy));
 }
 
+/* Begins the words for an interrupt. */
+static const char *limit_words(int signal_number)
+{
+    bool is_limit = signal_number == SIGXCPU || signal_number == SIGPROF;
+    return is_limit ? "the run reached the limit of processor time, and was " : "";
+}
+
+char *interrupted_check_words(int signal_number)
+{
+    return g_strconcat(limit_words(signal_number), "interrupted while its properties were checked",
+                       NULL);
+}
+
 /* A handler that does not return ends soon after an interrupt: then the words name it. */
 char *interrupted_words(const session *s, int signal_number)
 {
     const module_failure *failure = world_failure(s->world);
     char *words = failure ? failure_words(s, failure) : busy_words(s);
-    bool is_limit = signal_number == SIGXCPU || signal_number == SIGPROF;
-    char *all = g_strconcat(is_limit ? "the run reached the limit of processor time, and was " : "",
+    char *all = g_strconcat(limit_words(signal_number),
                             "interrupted before its end", words ? ": " : NULL, words, NULL);
     g_free(words);
     return all;

@@ -10,6 +10,7 @@ char *stuck_words(const session *s); /* ten million events at the same time */
 char *flood_words(const session *s); /* too many events are pending */
 char *failure_words(const session *s, const module_failure *f);
 char *interrupted_words(const session *s, int signal_number);
+char *interrupted_check_words(int signal_number);
 /* Clients or processes whose work takes no time; NULL: there are none. */
 char *standstill_words(const session *s);
 

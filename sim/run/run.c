@@ -469,6 +469,21 @@ static void end_by_late_error(execution *x, const GError *error)
     }
 }
 
+/* The run itself is complete, but a signal has cost a verdict. */
+static void note_interrupted_check(execution *x)
+{
+    run_result *r = x->result;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        if (g_array_index(r->verdicts, run_verdict, i).finding.is_interrupted &&
+            (r->status == RUN_DONE || r->status == RUN_SHORT)) {
+            r->has_late_error = true;
+            r->status_before = r->status;
+            execution_end_early(x, RUN_INTERRUPTED,
+                                interrupted_check_words(*x->options->interrupted));
+        }
+    }
+}
+
 static void finish(execution *x)
 {
     run_result *r = x->result;
@@ -510,6 +525,7 @@ static void finish(execution *x)
                 end_by_late_error(x, error);
             }
         }
+        note_interrupted_check(x);
     }
     if (r->breaches) {
         breaches_end(r->breaches, w);

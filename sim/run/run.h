@@ -82,7 +82,7 @@ typedef struct run_result {
     moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */
     uint64_t epilogue_faults;       /* those of `faults` that happened in it */
     GArray *late_lines;             /* int: lines whose faults happened only in it; or NULL */
-    bool has_late_error;            /* a function of the scenario failed after the last record */
+    bool has_late_error;            /* after the last record, a function failed or a check was cut */
     run_status status_before;       /* that error */
     bool settled;                   /* the second phase took place */
     bool no_events_left;            /* the run ended because of that */

@@ -320,9 +320,7 @@ static void judge_once(check *c, const world *w, run_end end)
     world_begin_check(w);
     c->property->judge(c->self, w, end, &c->finding);
     if (!world_allows_check(w, 0)) {
-        finding_clear(&c->finding);
-        c->finding.verdict = VERDICT_INCONCLUSIVE;
-        c->finding.reason = g_strdup("the check was interrupted");
+        finding_interrupt(&c->finding);
     }
     if (c->property->liveness && c->finding.verdict == VERDICT_VIOLATED && c->finding.reason) {
         lasting_faults_complete(w, &notes, &c->finding);

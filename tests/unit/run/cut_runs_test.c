@@ -66,6 +66,61 @@ Test (cut_runs, a_long_cycle_of_processes_is_a_short_check) {
     outcome_clear(&o);
 }
 
+static volatile sig_atomic_t has_late_signal;
+
+static void *make_nothing(const property *p, const world *w)
+{
+    (void)p, (void)w;
+    return NULL;
+}
+
+static void send_signal(void *self, const world *w, run_end end, finding *result)
+{
+    (void)self, (void)w, (void)end, (void)result;
+    has_late_signal = SIGINT;
+}
+
+/* The signal arrives after the last event, before the first check. */
+static void expect_interrupted_check(const char *text, const char *name)
+{
+    static const property first = {.name = "a",
+                                   .records = RECORDS(RECORD_CRASH),
+                                   .make = make_nothing,
+                                   .judge = send_signal,
+                                   .destroy = g_free};
+    scenario *s = scenario_of_text(text, 1);
+    g_ptr_array_insert(s->properties, 0, (void *)(uintptr_t)&first);
+    outcome o = {s, run_scenario(s, 1, &(run_options){.interrupted = &has_late_signal}, NULL)};
+    expect_finding(&o, name, VERDICT_INCONCLUSIVE, "the check was interrupted");
+    cr_expect_eq(o.result->status, RUN_INTERRUPTED);
+    cr_expect_str_eq(o.result->explanation, "interrupted while its properties were checked");
+    outcome_clear(&o);
+}
+
+Test (cut_runs, a_signal_is_the_reason_if_it_ends_the_search_for_an_order) {
+    expect_interrupted_check(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'atomic_register' }, "
+        "requests = { WRITE = { value = 0 } }, indications = { WRITE_OK = {} }, "
+        "on_request = { WRITE = function(me) me:arm('done', '1ms') end }, "
+        "on_timer = { done = function(me) me:indicate('WRITE_OK', {}) end } } "
+        "return scenario { nodes = 2000, run = a {}, duration = '2s', "
+        "faults = { at('1s', request(all(), 'WRITE', { value = 1 })) } }",
+        "atomic_register");
+}
+
+/* The additions without an answer make 2^18 sums. */
+Test (cut_runs, a_signal_is_the_reason_if_it_ends_the_search_for_sums) {
+    expect_interrupted_check(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'exact_sum' }, "
+        "requests = { ADD = { value = 0 }, READ = {} }, "
+        "indications = { ADD_OK = {}, READ_OK = { value = 0 } }, on_request = { ADD = function() end, "
+        "READ = function(me) me:indicate('READ_OK', { value = (1 << 18) - 1 }) end } } "
+        "local faults = { at('2s', request(18, 'READ')) } for i = 0, 17 do "
+        "faults[i + 2] = at('1s', request(i, 'ADD', { value = 1 << i })) end "
+        "return scenario { nodes = 19, run = a {}, duration = '3s', faults = faults }",
+        "exact_sum");
+}
+
 #define NEEDS_SIX_GRANTS                                                                           \
     "property('last', 'x', function(run) local _ = run.GRANTED[6].at end) "                        \
     "return scenario { nodes = 3, run = mutex.lamport {}, workload = lock_clients { entries = 2 }"
