@@ -97,6 +97,13 @@ static char *busy_words(const session *s)
                                             scenario_process_line(s->scenario, busy));
 }
 
+char *instruction_words(void)
+{
+    return g_strdup_printf("the functions of the scenario have used %" PRIu64
+                           " million instructions together, the maximum of this run",
+                           scenario_reached_instructions() / 1000000);
+}
+
 /* Begins the words for an interrupt. */
 static const char *limit_words(int signal_number)
 {

@@ -11,6 +11,7 @@ char *flood_words(const session *s); /* too many events are pending */
 char *failure_words(const session *s, const module_failure *f);
 char *interrupted_words(const session *s, int signal_number);
 char *interrupted_check_words(int signal_number);
+char *instruction_words(void); /* for scenario_limit_instructions() */
 /* Clients or processes whose work takes no time; NULL: there are none. */
 char *standstill_words(const session *s);
 

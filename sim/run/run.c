@@ -124,17 +124,19 @@ static bool has_failed(execution *x)
 {
     const module_failure *failure = world_failure(x->session->world);
     const GError *error = scenario_callback_error(x->scenario);
-    char *standstill = failure || error ? NULL : standstill_words(x->session);
+    char *limit = failure || error                      ? NULL
+                  : scenario_reached_instructions() > 0 ? instruction_words()
+                                                        : standstill_words(x->session);
     if (failure) {
         bool crashed = failure->error == MODULE_CRASH || failure->error == MODULE_LOOP ||
                        failure->error == MODULE_LEAVE;
         execution_end_early(x, crashed ? RUN_CRASH : RUN_CHECK, failure_words(x->session, failure));
     } else if (error) {
         end_by_scenario(x, error);
-    } else if (standstill) {
-        execution_end_early(x, RUN_LIMIT, standstill);
+    } else if (limit) {
+        execution_end_early(x, RUN_LIMIT, limit);
     }
-    return failure || error || standstill;
+    return failure || error || limit;
 }
 
 bool execution_run_until(execution *x, int64_t limit, world_status *status)

@@ -235,6 +235,11 @@ void sandbox_charge_total(uint64_t units)
     total_left -= MIN(total_left, units);
 }
 
+uint64_t sandbox_total_left(void)
+{
+    return total_left;
+}
+
 uint64_t sandbox_used_up_total(void)
 {
     return total_left == 0 ? total_limit : 0;

@@ -58,6 +58,7 @@ void sandbox_free(sandbox *s);                    /* NULL is allowed */
 /* Limits the instructions of all protected calls of this process together; at first they have only
  * their own limits. */
 void sandbox_limit_total(uint64_t instructions);
+uint64_t sandbox_total_left(void);
 /* Like sandbox_charge(), for searches of dasim that are no sign of an endless loop in a function.
  * They count only for that limit, from the next protected call on. Allowed outside, too. */
 void sandbox_charge_total(uint64_t units);

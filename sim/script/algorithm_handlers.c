@@ -190,6 +190,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     sandbox_use_stream(box, &sandbox_no_numbers);
     bool fine = sandbox_call(box, 1, 0, SANDBOX_CALLBACK_INSTRUCTIONS, &error);
     sandbox_use_stream(box, NULL);
+    script_stop_at_limit(context.world);
     c->self = NULL;
     memset(c->current.of, 0, sizeof c->current.of);
     carry_out(c, self); /* also what the function did before an error: it helps to find the cause */

@@ -304,6 +304,7 @@ bool call_during_run(script *s, const world *w, GArray *actions, int arguments,
     sandbox_use_stream(s->box, random);
     bool fine = sandbox_call(s->box, arguments, 0, instructions, &error);
     sandbox_use_stream(s->box, NULL);
+    script_stop_at_limit(w);
     s->world = NULL;
     s->actions = NULL;
     if (!fine) {

@@ -231,6 +231,7 @@ void scenario_resume(scenario *of, const world *w, uint32_t process, const answe
     h->has_asked_time &= last->at_once;
     uint64_t draws = sandbox_draws(s->box);
     sandbox_outcome outcome = go_on(s, h, last, &error);
+    script_stop_at_limit(w);
     draws = sandbox_draws(s->box) - draws; /* by math.random() */
     h->surprises += draws;
     h->draws += draws;

@@ -128,8 +128,11 @@ void scenario_free(scenario *s);
  * variable. */
 bool scenario_reserves(const char *word);
 
-/* Limits the instructions that the functions of all scenarios of this process execute together. */
+/* Limits the instructions that the functions of all scenarios of this process execute together.
+ * At this limit, the world stops after its event. The rest of this event and the functions at the
+ * end of the run may use a fifth more; then each function fails. */
 void scenario_limit_instructions(uint64_t instructions);
+uint64_t scenario_reached_instructions(void); /* this limit, if it is reached; otherwise 0 */
 
 /* These scenarios, and the folders of the files that they can load: data and modules. NULL-ended;
  * free the list with g_strfreev(). */

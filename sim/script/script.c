@@ -413,9 +413,25 @@ void script_fail(script *s, const GError *error, const char *where)
                              "%s%s", error->message, where);
 }
 
+static uint64_t instructions_max, instructions_reserved;
+
 void scenario_limit_instructions(uint64_t instructions)
 {
-    sandbox_limit_total(instructions);
+    instructions_max = instructions;
+    instructions_reserved = instructions / 5;
+    sandbox_limit_total(instructions_max + instructions_reserved);
+}
+
+uint64_t scenario_reached_instructions(void)
+{
+    return sandbox_total_left() <= instructions_reserved ? instructions_max : 0;
+}
+
+void script_stop_at_limit(const world *w)
+{
+    if (scenario_reached_instructions() > 0) {
+        world_stop((world *)(uintptr_t)w);
+    }
 }
 
 void scenario_free(scenario *s)

@@ -291,6 +291,8 @@ struct script {
 /* Keeps the error of a function that ran during the run, for scenario_callback_error(). `where` is
  * appended to its message. */
 void script_fail(script *s, const GError *error, const char *where);
+/* After a function has run during an event: see scenario_limit_instructions(). */
+void script_stop_at_limit(const world *w);
 
 /* __concat of values that are no texts. */
 int refuse_to_join(lua_State *L);

@@ -141,6 +141,36 @@ Test (cut_runs, an_error_of_a_property_does_not_hide_the_cut) {
                "interrupted before its end", "attempt to index a nil value");
 }
 
+/* `rest`: an end of the scenario in which a function calls work() every millisecond. */
+static void expect_violation_at_limit(const char *rest)
+{
+    char *text = g_strconcat(
+        "property('never', 'x', function(run) return 'asked', run.history[1] end) "
+        "local function work() for _ = 1, 90000 do end end ", rest, NULL);
+    scenario_limit_instructions(2000000);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(o.result->status, RUN_LIMIT);
+    cr_expect(strstr(o.result->explanation, "have used 2 million instructions together"));
+    expect_finding(&o, "never", VERDICT_VIOLATED, "asked");
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (cut_runs, the_limit_of_instructions_keeps_a_violation) {
+    expect_violation_at_limit(
+        "on({ indication = 'GRANTED' }, work) return scenario { nodes = 2, "
+        "run = mutex.coordinator {}, workload = lock_clients { entries = 100, hold = '1ms' } }");
+    expect_violation_at_limit(
+        "return scenario { nodes = 2, run = mutex.coordinator {}, processes = { process(0, "
+        "function(p) p:lock(0) for _ = 1, 100 do work() p:sleep('1ms') end end) } }");
+    expect_violation_at_limit(
+        "local function tick(me) work() me:arm('tick', '1ms') end "
+        "local a = algorithm { name = 'a', provides = 'c', requests = { GO = {} }, "
+        "on_request = { GO = tick }, on_timer = { tick = tick } } "
+        "return scenario { nodes = 1, run = a {}, duration = '1s', "
+        "faults = { at('1ms', request(0, 'GO')) } }");
+}
+
 Test (cut_runs, a_node_that_has_not_started_is_not_called_down) {
     expect_cut(
         interrupt_at("property('sane', 'x', function(run) local _ = run.nodes[499].n < 0 end) "
