@@ -75,13 +75,20 @@ struct register_orders {
     int64_t zero;
 };
 
-static guint state_hash(const void *s)
+static uint64_t add_to_hash(uint64_t hash, uint64_t word)
 {
-    const uint64_t *words = s;
-    uint64_t hash = 0;
-    for (size_t i = 0; i < sizeof(register_state) / sizeof *words; i++) {
-        hash = (hash ^ words[i]) * UINT64_C(0x9E3779B97F4A7C15);
-        hash ^= hash >> 32;
+    hash = (hash ^ word) * UINT64_C(0x9E3779B97F4A7C15);
+    return hash ^ hash >> 32;
+}
+
+/* Only the few operations that have taken effect have a result. */
+static guint state_hash(const void *state)
+{
+    const register_state *s = state;
+    uint64_t hash = add_to_hash(0, s->effective << 1 | s->is_assumed);
+    hash = add_to_hash(hash, (uint64_t)s->value);
+    for (uint64_t left = s->effective; left != 0; left &= left - 1) {
+        hash = add_to_hash(hash, (uint64_t)s->results[__builtin_ctzll(left)]);
     }
     return (guint)hash;
 }
