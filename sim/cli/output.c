@@ -338,7 +338,8 @@ void cli_prints_before_files(void)
 
 void output_announce(const char *name)
 {
-    bool is_stream = g_file_test(name, G_FILE_TEST_EXISTS) && !g_file_test(name, G_FILE_TEST_IS_REGULAR);
+    bool is_stream =
+        g_file_test(name, G_FILE_TEST_EXISTS) && !g_file_test(name, G_FILE_TEST_IS_REGULAR);
     protect_files(!cli_is_stdout(name) && !is_stream);
 }
 

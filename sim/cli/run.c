@@ -208,7 +208,8 @@ static int run_seeded(const arguments *a, uint64_t seed, outputs *o)
 static bool leads_to(const char *path, const char *upload, bool may_be_below)
 {
     char *real = realpath(path, NULL);
-    const char *rest = real && upload && g_str_has_prefix(real, upload) ? real + strlen(upload) : "?";
+    const char *rest =
+        real && upload && g_str_has_prefix(real, upload) ? real + strlen(upload) : "?";
     bool leads = *rest == '\0' || (may_be_below && *rest == '/');
     free(real);
     return leads;

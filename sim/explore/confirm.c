@@ -378,7 +378,8 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
         if (violated && detail) {
             *detail = g_strdup(detail_of(r, violated));
         }
-        if (violated && !wanted && r->has_late_error && r->status != RUN_INTERRUPTED && !x->leaves_out_requests) {
+        if (violated && !wanted && r->has_late_error && r->status != RUN_INTERRUPTED &&
+            !x->leaves_out_requests) {
             g_strlcpy(x->property_error, r->explanation, sizeof x->property_error);
         }
         note_cases(x, r);

@@ -1,6 +1,7 @@
 #include "run/reasons.h"
 
 #include "base/duration.h"
+#include "observe/names.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -99,9 +100,10 @@ static char *busy_words(const session *s)
 
 char *instruction_words(void)
 {
-    return g_strdup_printf("the functions of the scenario have used %" PRIu64
-                           " million instructions together, the maximum of this run",
-                           scenario_reached_instructions() / 1000000);
+    GString *text = g_string_new("the functions of the scenario have used ");
+    append_grouped(text, scenario_reached_instructions());
+    g_string_append(text, " instructions together, the maximum of this run");
+    return g_string_free(text, FALSE);
 }
 
 /* Begins the words for an interrupt. */
@@ -122,8 +124,8 @@ char *interrupted_words(const session *s, int signal_number)
 {
     const module_failure *failure = world_failure(s->world);
     char *words = failure ? failure_words(s, failure) : busy_words(s);
-    char *all = g_strconcat(limit_words(signal_number),
-                            "interrupted before its end", words ? ": " : NULL, words, NULL);
+    char *all = g_strconcat(limit_words(signal_number), "interrupted before its end",
+                            words ? ": " : NULL, words, NULL);
     g_free(words);
     return all;
 }

@@ -113,7 +113,8 @@ Test (cut_runs, a_signal_is_the_reason_if_it_ends_the_search_for_sums) {
     expect_interrupted_check(
         "local a = algorithm { name = 'a', provides = 'c', promises = { 'exact_sum' }, "
         "requests = { ADD = { value = 0 }, READ = {} }, "
-        "indications = { ADD_OK = {}, READ_OK = { value = 0 } }, on_request = { ADD = function() end, "
+        "indications = { ADD_OK = {}, READ_OK = { value = 0 } }, on_request = { ADD = function() "
+        "end, "
         "READ = function(me) me:indicate('READ_OK', { value = (1 << 18) - 1 }) end } } "
         "local faults = { at('2s', request(18, 'READ')) } for i = 0, 17 do "
         "faults[i + 2] = at('1s', request(i, 'ADD', { value = 1 << i })) end "
@@ -144,13 +145,14 @@ Test (cut_runs, an_error_of_a_property_does_not_hide_the_cut) {
 /* `rest`: an end of the scenario in which a function calls work() every millisecond. */
 static void expect_violation_at_limit(const char *rest)
 {
-    char *text = g_strconcat(
-        "property('never', 'x', function(run) return 'asked', run.history[1] end) "
-        "local function work() for _ = 1, 90000 do end end ", rest, NULL);
+    char *text =
+        g_strconcat("property('never', 'x', function(run) return 'asked', run.history[1] end) "
+                    "local function work() for _ = 1, 90000 do end end ",
+                    rest, NULL);
     scenario_limit_instructions(2000000);
     outcome o = perform(text, 1, NULL);
     cr_expect_eq(o.result->status, RUN_LIMIT);
-    cr_expect(strstr(o.result->explanation, "have used 2 million instructions together"));
+    cr_expect(strstr(o.result->explanation, "2,000,000 instructions together"));
     expect_finding(&o, "never", VERDICT_VIOLATED, "asked");
     outcome_clear(&o);
     g_free(text);
