@@ -93,7 +93,7 @@ typedef struct export_end {
     uint64_t events;
     const char *digest; /* 32 hexadecimal digits; "" if unknown */
     run_status status;
-    bool has_late_error;      /* after the last record, a function failed or a check was cut */
+    bool has_late_error;      /* after the last record: an error, or an interrupted check */
     run_status status_before; /* that error; the verdicts depend on this status */
     const char *explanation;  /* why the run ended before its workload was complete; or NULL */
     bool settled;             /* the run lasted long enough to check liveness */

@@ -82,10 +82,10 @@ typedef struct run_result {
     moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */
     uint64_t epilogue_faults;       /* those of `faults` that happened in it */
     GArray *late_lines;             /* int: lines whose faults happened only in it; or NULL */
-    bool has_late_error;      /* after the last record, a function failed or a check was cut */
-    run_status status_before; /* that error */
-    bool settled;             /* the second phase took place */
-    bool no_events_left;      /* the run ended because of that */
+    bool has_late_error;            /* after the last record: an error, or an interrupted check */
+    run_status status_before;       /* that error */
+    bool settled;                   /* the second phase took place */
+    bool no_events_left;            /* the run ended because of that */
     digest_value digest;
     char *suffered; /* {"on":["crash"],"hits":{"crash":{"holding":2}}}, see observe/fault_hits.h;
                      * NULL without chaos */
