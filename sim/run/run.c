@@ -124,17 +124,19 @@ static bool has_failed(execution *x)
 {
     const module_failure *failure = world_failure(x->session->world);
     const GError *error = scenario_callback_error(x->scenario);
-    char *standstill = failure || error ? NULL : standstill_words(x->session);
+    char *limit = failure || error                      ? NULL
+                  : scenario_reached_instructions() > 0 ? instruction_words()
+                                                        : standstill_words(x->session);
     if (failure) {
         bool crashed = failure->error == MODULE_CRASH || failure->error == MODULE_LOOP ||
                        failure->error == MODULE_LEAVE;
         execution_end_early(x, crashed ? RUN_CRASH : RUN_CHECK, failure_words(x->session, failure));
     } else if (error) {
         end_by_scenario(x, error);
-    } else if (standstill) {
-        execution_end_early(x, RUN_LIMIT, standstill);
+    } else if (limit) {
+        execution_end_early(x, RUN_LIMIT, limit);
     }
-    return failure || error || standstill;
+    return failure || error || limit;
 }
 
 bool execution_run_until(execution *x, int64_t limit, world_status *status)
@@ -469,6 +471,21 @@ static void end_by_late_error(execution *x, const GError *error)
     }
 }
 
+/* The run itself is complete, but a signal has cost a verdict. */
+static void note_interrupted_check(execution *x)
+{
+    run_result *r = x->result;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        if (g_array_index(r->verdicts, run_verdict, i).finding.is_interrupted &&
+            (r->status == RUN_DONE || r->status == RUN_SHORT)) {
+            r->has_late_error = true;
+            r->status_before = r->status;
+            execution_end_early(x, RUN_INTERRUPTED,
+                                interrupted_check_words(*x->options->interrupted));
+        }
+    }
+}
+
 static void finish(execution *x)
 {
     run_result *r = x->result;
@@ -510,6 +527,7 @@ static void finish(execution *x)
                 end_by_late_error(x, error);
             }
         }
+        note_interrupted_check(x);
     }
     if (r->breaches) {
         breaches_end(r->breaches, w);
