@@ -100,9 +100,10 @@ static void take_seed(void *into, guint cell, sqlite3_stmt *row)
     g_array_append_val(seeds, seed);
 }
 
-/* The rows of a run follow each other. */
+/* The rows of a run follow each other; violations come before inconclusive verdicts. */
 typedef struct violations {
-    uint64_t stalled, last_seed; /* runs that violate a liveness property, and the last of them */
+    uint64_t stalled, undecided; /* as in analysis_cell */
+    uint64_t last_seed;          /* of the last of these runs */
     GPtrArray *others;           /* char *: the names of other violated properties */
 } violations;
 
@@ -116,11 +117,14 @@ static void take_violation(void *into, guint cell, sqlite3_stmt *row)
     uint64_t seed = (uint64_t)sqlite3_column_int64(row, 1);
     bool is_liveness = sqlite3_column_int(row, 2) > 0 ||
                        (violated && violated->liveness && !violated->checks_answers);
-    if (is_liveness && (found->stalled == 0 || seed != found->last_seed)) {
-        found->stalled++;
+    bool is_violated = sqlite3_column_int(row, 4) == VERDICT_VIOLATED;
+    if (is_liveness && (found->stalled + found->undecided == 0 || seed != found->last_seed)) {
+        found->stalled += is_violated;
+        found->undecided += !is_violated;
         found->last_seed = seed;
     }
-    if (!is_liveness && !g_ptr_array_find_with_equal_func(found->others, name, g_str_equal, NULL)) {
+    if (is_violated && !is_liveness &&
+        !g_ptr_array_find_with_equal_func(found->others, name, g_str_equal, NULL)) {
         g_ptr_array_add(found->others, g_strdup(name));
     }
 }
@@ -255,15 +259,18 @@ static const char select_parameters[] =
     "SELECT name, value FROM parameters WHERE cell = ?1 ORDER BY position";
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
 static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
-/* An election whose nodes agree on another leader than the highest node has not stalled. */
+/* An election whose nodes agree on another leader than the highest node has not stalled. A limit
+ * or an error (status 1 to 5) makes all verdicts inconclusive, and has its own mark. */
 static const char select_violations[] =
     "SELECT p.name, v.seed, instr(' ' || c.liveness, ' ' || p.name || ' '), "
-    "instr(' ' || c.replaced, ' ' || p.name || ' ') "
+    "instr(' ' || c.replaced, ' ' || p.name || ' '), v.verdict "
     "FROM verdicts v JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
-    "WHERE v.cell = ?1 AND v.verdict = 1 AND (p.name <> 'agreement_on_leader' OR NOT EXISTS ("
+    "JOIN runs r ON r.cell = v.cell AND r.seed = v.seed WHERE v.cell = ?1 "
+    "AND (v.verdict = 1 OR (v.verdict = 2 AND r.status NOT BETWEEN 1 AND 5)) "
+    "AND (p.name <> 'agreement_on_leader' OR NOT EXISTS ("
     "  SELECT 1 FROM measurements m JOIN metrics k ON k.id = m.metric WHERE m.cell = v.cell "
     "  AND m.seed = v.seed AND k.name = 'not_agreed' AND m.numerator = 0 AND m.denominator > 0)) "
-    "ORDER BY v.seed, p.name";
+    "ORDER BY v.seed, v.verdict, p.name";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
@@ -342,6 +349,7 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, &found, i, select_violations, c->id, take_violation, error);
         g_array_sort(c->seeds, ascending);
         c->stalled = found.stalled;
+        c->undecided = found.undecided;
         if (found.others->len > 0) {
             g_ptr_array_add(found.others, NULL);
             c->violated = g_strjoinv(", ", (char **)found.others->pdata);

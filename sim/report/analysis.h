@@ -32,6 +32,9 @@ typedef struct analysis_cell {
      * wait forever. What never ended is in no mean, so the fewer requests were granted, the shorter
      * the waiting times can seem. */
     uint64_t stalled;
+    /* Other runs that ended, without a limit, before a liveness property was decided: for example,
+     * a client still waits. Their means have the same gap. */
+    uint64_t undecided;
     /* The other properties that a run violates, expected or not, with commas between them.
      * NULL: none. */
     char *violated;
@@ -115,8 +118,8 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
 void analysis_explain_equal_cells(const analysis *a, GString *out);
 /* The number of runs that ended during a time that `m` measures, so its values lack that time. */
 uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m);
-/* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete" or
- * "unfinished" runs, or "unanswered" or "given up" requests, so its means can look too good. NULL:
+/* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete",
+ * "unfinished" or "undecided" runs, or "unanswered" or "given up" requests, so its means can look too good. NULL:
  * it does. `m` is the compared metric, or NULL for any: the number of unanswered requests itself
  * can be compared. */
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m);

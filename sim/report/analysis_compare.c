@@ -110,7 +110,9 @@ static bool lacks_work(const analysis_cell *c, const char *metric)
 
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
 {
-    bool hides_requests = c->unanswered > 0 && !(m && g_str_equal(m->kind->name, "unanswered"));
+    bool counts_requests = m && g_str_equal(m->kind->name, "unanswered");
+    bool hides_requests = c->unanswered > 0 && !counts_requests;
+    bool hides_waits = c->undecided > 0 && !counts_requests;
     bool hides_times = m && analysis_unfinished(c, m) > 0;
     bool hides_work = m && lacks_work(c, m->kind->name);
     return c->stalled > 0      ? "stalled"
@@ -119,6 +121,7 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
            : c->limited > 0    ? "incomplete"
            : hides_requests    ? "unanswered"
            : hides_times       ? "unfinished"
+           : hides_waits       ? "undecided"
            : hides_work        ? "given up"
                                : NULL;
 }

@@ -152,7 +152,7 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
 /* The line below the title; "" if all runs of the chosen cells are as expected. */
 static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
 {
-    uint64_t stalled = 0, unexpected = 0, failed = 0, limited = 0, runs = 0;
+    uint64_t stalled = 0, undecided = 0, unexpected = 0, failed = 0, limited = 0, runs = 0;
     uint64_t not_agreed = 0, not_recovered = 0, unanswered = 0, waits = 0, writes = 0, missing = 0;
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < f->cells->len; i++) {
@@ -163,6 +163,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
         waits += c->waits_given_up;
         writes += c->writes_given_up;
         stalled += c->stalled;
+        undecided += c->undecided;
         unexpected += c->unexpected;
         failed += c->failed;
         limited += c->limited;
@@ -172,6 +173,8 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
     }
     append_share(text, stalled, runs,
                  "stalled: what never happened, such as a grant, is not in the values");
+    append_share(text, undecided, runs,
+                 "ended undecided: what was still pending, such as a grant, is not in the values");
     append_share(text, unexpected, runs,
                  plural_of(unexpected, "has unexpected verdicts", "have unexpected verdicts"));
     append_share(text, failed, runs,
@@ -319,11 +322,27 @@ static bool is_drawn(const analysis_metric *m, const plot_choice *choice)
     return m->is_notable && (choice->only || !g_strv_contains(omitted, m->kind->name));
 }
 
+/* Returns false and an error if no run of the chosen cells has a result. */
+static bool has_results(const plot_frame *f, GError **error)
+{
+    uint64_t failed = 0;
+    for (guint i = 0; i < f->cells->len; i++) {
+        const analysis_cell *c = f->analysis->cells->pdata[g_array_index(f->cells, guint, i)];
+        if (c->seeds->len > 0) {
+            return true;
+        }
+        failed += c->failed;
+    }
+    g_set_error(error, PLOT_ERROR, PLOT_ERROR_EMPTY, "there is nothing to draw: %s",
+                failed > 0 ? "every run has failed; `dasim report` says why" : "there are no runs");
+    return false;
+}
+
 GPtrArray *plots_of(const analysis *a, const plot_choice *choice, GError **error)
 {
     plot_frame f;
     GPtrArray *all = NULL;
-    if (plot_frame_init(&f, a, choice, error)) {
+    if (plot_frame_init(&f, a, choice, error) && has_results(&f, error)) {
         all = g_ptr_array_new();
         for (guint i = 0; i < a->metrics->len; i++) {
             const analysis_metric *m = a->metrics->pdata[i];

@@ -496,6 +496,11 @@ void report_explain_missing(const analysis *a, GString *out)
             out, "\nincomplete: cells take no part in comparisons if a limit has ended "
                  "some of their runs, because\nonly the beginning of these runs was measured.\n");
     }
+    if (report_has_excluded(a, "undecided")) {
+        g_string_append(out, "\nundecided: runs of the cell ended while something that must happen "
+                             "was still pending, for example\na grant. The means leave it out, so "
+                             "the cell takes no part in comparisons. Try a longer `settle`.\n");
+    }
     if (total(a, "waits_given_up") + total(a, "writes_given_up") > 0) {
         g_string_append(
             out, "\ngiven up: the cell has given up waits or writes. Values that can look better "
