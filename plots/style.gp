@@ -37,6 +37,8 @@ if (format eq 'svg') {
         background '#ffffff'
 }
 set border 3 linecolor rgb '#444444' linewidth thick(1)
+# With its default format, gnuplot rounds small labels to too few digits, so neighbours are equal.
+if (format ne 'tex') set format '% g'
 set tics nomirror textcolor rgb '#222222'
 set grid linecolor rgb '#e4e4e4' linetype 1 linewidth thick(0.6)
 set title font face(1.15, 0)

@@ -69,12 +69,15 @@ static void draw_in_flight(const trace_figures *t)
     bool is_short = t->seen.until < INT64_C(10000000000);
     const char *question = *t->about->question ? t->about->question : t->about->scenario;
     bool is_part = t->seen.nodes->len > 0 || t->seen.types->len > 0;
-    char *details =
-        g_strdup_printf("%s, seed %" G_GUINT64_FORMAT "%s%s%s%s", t->about->scenario,
-                        t->about->seed, *t->about->settings ? ", " : "", t->about->settings,
-                        t->cut ? "; ended early: " : "", t->cut ? t->cut : "");
-    plot_append_title(s, job->paper, job->title ? job->title : question,
-                      job->title || job->paper->is_slide ? "" : details);
+    GString *details = g_string_new(NULL);
+    if (job->title == NULL && !job->paper->is_slide) {
+        g_string_printf(details, "%s, seed %" G_GUINT64_FORMAT "%s%s", t->about->scenario,
+                        t->about->seed, *t->about->settings ? ", " : "", t->about->settings);
+    }
+    if (t->cut) {
+        g_string_append_printf(details, "%sended early: %s", details->len > 0 ? "; " : "", t->cut);
+    }
+    plot_append_title(s, job->paper, job->title ? job->title : question, details->str);
     g_string_append_printf(s, "set ylabel '%smessages in flight'\n", is_part ? "selected " : "");
     g_string_append_printf(s,
                            "set datafile separator ','\nflight = '" GNUPLOT_TABLE "'\n"
@@ -85,7 +88,7 @@ static void draw_in_flight(const trace_figures *t)
     append_seconds(s, t->seen.until);
     g_string_append_printf(s, "\n\n%s", built_in_text("in_flight.gp"));
     plot_draw(t->job, "in_flight", job->paper->height, s->str, NULL);
-    g_free(details);
+    g_string_free(details, TRUE);
     g_string_free(s, TRUE);
 }
 

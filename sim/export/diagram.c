@@ -486,9 +486,7 @@ void diagram_end(diagram *d, const world *w, const export_end *how)
     set_time(d, how->ended_at);
     g_array_sort(p->arrows, by_number);
     if (export_cut(how)) {
-        char *details = g_strdup_printf("%s; ended early: %s", p->details, export_cut(how));
-        g_free(p->details);
-        p->details = details;
+        p->cut = g_strdup_printf("ended early: %s", export_cut(how));
     }
     for (size_t i = 0; i < how->name_count; i++) {
         const export_name *name = &how->names[i];
@@ -537,6 +535,7 @@ void diagram_free(diagram *d)
     g_free(p->lanes);
     g_free(p->question);
     g_free(p->details);
+    g_free(p->cut);
     g_free(d->has_role);
     g_free(d);
 }

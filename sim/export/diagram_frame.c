@@ -122,6 +122,9 @@ static void draw_title(drawing *d)
     if (title == NULL && !d->sheet->is_full) { /* a slide has no room for details */
         write_lines(d, TEXT_SMALL, d->picture->details, LINE, 2);
     }
+    if (d->picture->cut) {
+        write_lines(d, TEXT_SMALL, d->picture->cut, LINE, 2);
+    }
     d->top += d->top > d->sheet->margin ? 80 : 0;
 }
 

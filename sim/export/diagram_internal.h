@@ -54,6 +54,7 @@ typedef enum lane_kind {
 /* What a run gives the diagram. */
 typedef struct picture {
     char *question, *details;
+    char *cut;           /* "ended early: ..."; NULL: the run is complete */
     GArray *arrows;      /* message_arrow, in the order of sending */
     GArray *intervals;   /* interval, in the order of their beginning */
     GArray *instants;    /* instant_mark, in the order of their records */

@@ -185,16 +185,25 @@ static bool choose_x(plot_frame *f, GError **error)
 char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_cell *c)
 {
     GString *name = g_string_new(NULL);
+    const char *absent = NULL; /* names a line that has no value for any of its parameters */
     for (guint i = 0; i < f->axes->len; i++) {
         const plot_axis *axis = f->axes->pdata[i];
         const char *value = parameter(c, axis->name);
-        if (axis != f->x && axis != y && *value) {
+        if (axis == f->x || axis == y) {
+            continue;
+        }
+        if (*value == '\0') {
+            absent = axis->name;
+        } else {
             g_string_append(name, name->len > 0 ? " " : "");
             if (axis->is_number || strcmp(value, "true") == 0 || strcmp(value, "false") == 0) {
                 g_string_append_printf(name, "%s=", axis->name);
             }
             g_string_append(name, value);
         }
+    }
+    if (name->len == 0 && absent) {
+        g_string_append_printf(name, "without %s", absent);
     }
     return g_string_free(name, FALSE);
 }
