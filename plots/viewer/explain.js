@@ -4,6 +4,7 @@
 
 const REASONS_MAX = 6;
 const CAUSES_MAX = 3; /* in one sentence */
+const RESOURCES_MAX = 3; /* in one sentence */
 const ACCESSES_MAX = 6; /* in one sentence */
 
 /* Among violations of the same importance, people understand these best. */
@@ -214,10 +215,25 @@ function deadlockInWords(run, edges) {
     return parts.length <= 3 ? listWords(parts) : `each of them holds a resource for which another one waits`;
 }
 
+/* A list of clients and a list of resources would not say which belong together. */
+function waitsByResourceInWords(run, spans, resources) {
+    if (resources.length > RESOURCES_MAX) {
+        return `${clientsInWords(run, spans)} wait for ${resources.length} different resources and never get them`;
+    }
+    const parts = resources.sort((a, b) => a - b).map((resource) => {
+        const waiting = spans.filter((span) => span.resource === resource), clients = clientsInWords(run, waiting);
+        return `${clients.charAt(0).toLowerCase()}${clients.slice(1)} ${waiting.length > 1 ? 'wait' : 'waits'} for resource ${resource}`;
+    });
+    return `${capitalised(parts.join(', '))}, and they never get them`;
+}
+
 function endlessWaitsInWords(run, spans) {
     const resources = [...new Set(spans.map((span) => span.resource))], areMany = resources.length > 1;
     const what = run.about.resources > 1 ? `resource${areMany ? 's' : ''} ${listWords(resources)}` : 'the resource';
     const isOne = new Set(spans.map(({ node, client }) => `${node},${client}`)).size === 1;
+    if (areMany && !isOne) {
+        return waitsByResourceInWords(run, spans, resources);
+    }
     return `${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} ${areMany ? 'them' : 'it'}`;
 }
 
@@ -273,8 +289,12 @@ function explain(run, violation, index = violation.index) {
     return index > violation.index && explanation.whatAtEnd ? { ...explanation, what: explanation.whatAtEnd } : explanation;
 }
 
-/* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named. */
-function otherTimingFaults(reasons, best) {
+/* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
+ * For an alternative, see withRecovery(). */
+function otherCauses(reasons, best) {
+    if (best === reasons[0] && reasons[1]?.isAlternative) {
+        return [reasons[1].text];
+    }
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
     return all[0] === best ? all.slice(1, CAUSES_MAX).map(({ text }) => text) : [];
 }
@@ -291,7 +311,7 @@ function makeExplanation(run, violation) {
     const found = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
     const missing = isDeadlock ? undefined : missingCause(run, violation, found), best = missing ?? found;
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
-    const others = best && violation.blamed && violation.others ? violation.others.split(/(?:^|; )also possible: /).filter(Boolean) : otherTimingFaults(reasons, best);
+    const others = best && violation.blamed && violation.others ? violation.others.split(/(?:^|; )also possible: /).filter(Boolean) : otherCauses(reasons, best);
     const isLater = !isSafety(violation) && best !== undefined &&
         (missing ? missing.number > run.number[violation.index] : timeOfReason(run, best) > run.at[violation.index]);
     return { violation, isLater, what: happened.text, whatAtEnd: happened.textAtEnd,

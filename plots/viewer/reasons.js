@@ -9,11 +9,12 @@
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing.
  * - A message that has only queued behind another reason on its link comes after that one.
- * - A message about another resource or object does not count.
+ * - A message whose fields name another resource or object does not count.
+ * - One run cannot show whether a slow message or a recovery is the cause, so the page names both.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
- *   has forgotten the request that is granted later.
+ *   has forgotten the request that is granted later, and a crash whose recovery is the violation.
  * - A fault counts if the property says that it still lasts, because it can be the true reason.
  * - What befell a message explains little if the node that it concerns has lost its state in a crash since, or, for a
  *   lost message, if a later one of the same kind has reached the node.
@@ -214,9 +215,9 @@ function lateLatency(run) {
 /* The latency that the scenario gives to the link of the message. 0: unknown, see export_latencies() in sim/export/export.h.
  * The record of set_links() does not say what changes, and a part of a run can lack it. */
 function usualOnLink(run, m) {
-    const sent = run.messageSend[m], from = run.node[sent], to = run.peer[sent], lacksRecords = run.number[sent] > sent + 1;
+    const sent = run.messageSend[m], from = run.node[sent], to = run.peer[sent], hasGaps = run.number[sent] > sent + 1;
     const hasChanged = run.linkChanges.size > 0 && [from, -1].some((node) => [to, -1].some((peer) => run.linkChanges.get(`${node},${peer}`) < sent));
-    return lacksRecords || hasChanged ? 0 : run.about.latencies[from * run.nodes + to] ?? 0;
+    return hasGaps || hasChanged ? 0 : run.about.latencies[from * run.nodes + to] ?? 0;
 }
 
 /* Other links say nothing about this one, so a message is never called delayed if its usual latency is unknown. */
@@ -336,7 +337,8 @@ const heldBetween = (run, { node, from, to }) => run.spans.from.some((start, i) 
 
 function weightOf(run, scene, fault) {
     const isParty = scene.nodes.includes(fault.node), isOver = !fault.lasts && fault.to <= scene.index;
-    const named = isNamedBy(run, scene.named, fault) ? WEIGHTS.named : 0;
+    const endsInViolation = fault.what === 'down' && !fault.lasts && fault.to === scene.named;
+    const named = endsInViolation || isNamedBy(run, scene.named, fault) ? WEIGHTS.named : 0;
     switch (fault.what) {
     case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0);
     case 'paused': return named + WEIGHTS.pause + (heldBetween(run, fault) ? 2 : isParty ? -10 : -20);
@@ -423,11 +425,24 @@ function wrongSuspicions(run, scene, faults) {
 /* The time that the sentence of the reason names. */
 const timeOfReason = (run, { kind, m, at, arrivals }) => arrivals?.at(-1) ?? (kind === 'dropped' ? run.at[run.messageEnd[m]] : at);
 
+/* Correct algorithms survive slow messages, but many do not survive a recovery. So if the best reason is only a slow
+ * message, a recovery stands beside it: before it, if the message had arrived before the crash. The second of the two gets
+ * `isAlternative`. */
+function withRecovery(run, scene, reasons) {
+    const [best] = reasons, recovery = reasons.find(({ kind, fault }) => kind === 'crash' && !fault.isLate && !fault.lasts && fault.to <= scene.index);
+    if (!recovery || !['late', 'inFlight'].includes(best.kind)) {
+        return reasons;
+    }
+    const end = run.messageEnd[best.m], [first, second] = end >= 0 && end < recovery.index ? [recovery, best] : [best, recovery];
+    return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
+}
+
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
-    return [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
-        .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index).slice(0, 8 * REASONS_MAX)
+    const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
+        .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
+    return withRecovery(run, scene, sorted).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i).slice(0, REASONS_MAX);
 }

@@ -113,7 +113,7 @@ function downNodesHaveNoVolatileState() {
 
 function reasonsFitTheirViolation() {
     equal(explanationOf(runOf('scenarios/lecture/13_opposite_order.lua', '--chaos', 'all', '--seed', '13'), 'every_request_granted'),
-        'Processes left and right wait for resources 1 and 0 and never get them.', 'no later fault explains a deadlock');
+        'Process right waits for resource 0, process left waits for resource 1, and they never get them.', 'no later fault explains a deadlock');
     const restart = explanationOf(runOf('scenarios/faults/carvalho_roucairol_restart.lua'), 'every_request_granted');
     claim(restart.endsWith('Before that, node 0 crashed at 12.0 ms.'), 'a violation does not precede the restart that causes it', restart);
     const later = explanationOf(runOf('scenarios/lecture/36_readers_together.lua', '--chaos', 'all', '--seed', '24'), 'every_request_granted');

@@ -38,7 +38,7 @@ const EXPLANATIONS = {
     'faults/maekawa_reorder': /at the same time\. Before that, INQUIRE from node 4 overtook its VOTE .* on the way to node 3\.$/,
     'faults/naimi_trehel_loss': /never get it\. Before that, REQUEST .* from node 0 to node 1 was lost at 11\.0 ms\.$/,
     'faults/token_ring_duplicate': /at the same time\. Before that, TOKEN .* from node 0 reached node 1 twice, the second time at 21\.0 ms\.$/,
-    'faults/bully_reorder': /^Node 0 names node 1, but the highest live node is 2; .* Before that, COORDINATOR .* from node 1 was delayed by 50\.0 ms on its way to node 0\.$/,
+    'faults/bully_reorder': /^Node 0 names node 1, but the highest live node is 2; .* Before that, COORDINATOR .* from node 1 was delayed by 50\.0 ms on its way to node 0\. Another possible cause: node 2, the leader, crashed at 10\.0 ms and recovered at 50\.0 ms without its volatile state\.$/,
     'faults/chang_roberts_loss': /^No node names a leader, but the highest live node is 4\. Before that, ELECTION .* from node 2 to node 3 was lost at 13\.0 ms\.$/,
     'textbook/blocked_commit': /uncertain for ever\. Before that, node 0 crashed at 1\.50 s\.$/,
     'textbook/causal_order': /^Node 2 delivers 2 before 1\. Before that, DATA .* from node 0 was delayed by 9\.00 s on its way to node 2\.$/,
@@ -66,6 +66,10 @@ const CAUSES = {
     overtaken: /never get it\. Before that, VOTE from node 2 overtook its FAILED .* on the way to node 0\.$/,
     paused_holder: /^Node 4 waited 34\.\d+ms\. Before that, node 1 was paused from 10\.0 ms to 40\.0 ms\.$/,
     replaced_value: /^Node 1 reads 2\. Before that, the link from node 0 to node 1 was cut at 14\.0 ms\.$/,
+    delay_before_recovery: /at the same time\. Before that, node 0, the coordinator, crashed at 100 ms and recovered .*\. Another possible cause: GRANT .* was delayed/,
+    other_page: /already written 7\. Before that, node 0,.* crashed at 100 ms and recovered .*\. Another possible cause: PAGE /,
+    second_token: /at the same time\. Before that, REQUEST .* Another possible cause: node 0 crashed at 20\.0 ms and recovered at 30\.0 ms without its state\.$/,
+    two_resources: /^Node 1 waits for resource 0, node 2 waits for resource 1, and they never get them\./,
     two_delays: /^Node 2 has DELIVER 2 .* Before that, DATA .* from node 0 was delayed by 9\.00 ms on its way to node 2\.$/,
     two_orders: /^Node 0 has DELIVER 2 at 16\.0 ms, after 1, but node 1 in the other order\.$/,
     two_violations: /^Node 0 names node 1, node 1 names node 1, node 2 names no leader, but the highest live node is 2; /,
@@ -78,6 +82,14 @@ function violationsAreExplained() {
         const text = viewer.explanationInWords(viewer.explain(run, viewer.mainViolation(run)));
         claim(expected.test(text), `${scenario}: one sentence says what happened, and why`, text);
     }
+}
+
+/* Many messages are slow in this run, but the second token appears with the recovery. */
+function recoveryExplainsItsViolation() {
+    const run = runOfText('recovery', `return scenario { nodes = 4, resources = 2, run = mutex.suzuki_kasami {}, links = { latency = exponential("2ms") },
+        workload = lock_clients { think = exponential("20ms"), hold = "3ms", entries = 6 } }`, '--seed', '3', '--chaos', 'all');
+    const text = viewer.explanationInWords(viewer.explain(run, run.violations.find(({ property }) => property === 'single_token')));
+    claim(/Before that, node 0 crashed at 176 ms and recovered at 176 ms without its state\.$/.test(text), 'a recovery that is the violation is its only reason', text);
 }
 
 /* One property was expected to hold and is violated later; the other one has no expectation. */
@@ -400,7 +412,7 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+module.exports = { recoveryExplainsItsViolation, noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
