@@ -53,8 +53,11 @@ function addFailedAssertion(run) {
 }
 
 /* What never happens becomes certain at a time that can be later than the last record about it. */
-function indexOfViolation(run, { record, at }) {
-    const index = indexOfRecord(run, record);
+function indexOfViolation(run, violation) {
+    const { record, at } = violation, index = indexOfRecord(run, record);
+    if (run.about.whole && (at > run.about.ended || !isSafety(violation))) {
+        return -1; /* only the rest of the run could show it */
+    }
     if (index < 0 || run.at[index] >= at) {
         return index;
     }
@@ -179,6 +182,11 @@ function indexClocks(run) {
 
 /* Returns true if options have selected a part of the run for the page. */
 const isPartOfRun = (run) => run.count < run.about.records;
+
+/* { records, ended, explanation } of the run. Those in `about` belong to the page if it ends before its trace. */
+const wholeRun = ({ about }) => about.whole ?? about;
+
+const lacksRecords = (run) => run.count < wholeRun(run).records;
 
 /* Returns true if records of the selected nodes are missing between the beginning of the part and this time. */
 const hasGapsUntil = ({ about }, at) => about.lacksTypes || about.until < Math.min(at, about.ended);

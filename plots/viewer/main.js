@@ -155,8 +155,8 @@ function renderHead() {
     const isEdit = runs[0].side === 'before', all = (fact) => [...new Set(runs.map(fact))].filter(Boolean).join(' and ');
     const settings = all((run) => run.about.settings);
     byId('facts').replaceChildren(h('b', all(algorithmOf)), ` · seed ${all((run) => run.about.seed)}`, settings && ` · ${settings}`,
-        ` · ${all((run) => countOf(run.about.nodes, 'node'))} · ${all((run) => countOf(run.about.records, 'record'))} · ` +
-        `${all(messagesInWords)} · ${all((run) => formatDuration(run.about.ended))}`);
+        ` · ${all((run) => countOf(run.about.nodes, 'node'))} · ${all((run) => countOf(wholeRun(run).records, 'record'))} · ` +
+        `${all(messagesInWords)} · ${all((run) => formatDuration(wholeRun(run).ended))}`);
     byId('verdict').replaceChildren(...(isEdit ? bothVerdictsInWords() : runs.length > 1 ? [differenceInWords()] : verdictsInWords(app.run)));
     byId('violation').disabled = app.run.violations.length === 0;
 }
@@ -164,7 +164,7 @@ function renderHead() {
 /* As in the summary, a message of a node to itself costs nothing. */
 function messagesInWords(run) {
     const { sends, toSelf, lost } = run.counts;
-    return `${countOf(sends - toSelf, 'message')}${toSelf > 0 ? ` and ${groupThousands(toSelf)} within nodes` : ''}${isPartOfRun(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost` : ''}`;
+    return `${countOf(sends - toSelf, 'message')}${toSelf > 0 ? ` and ${groupThousands(toSelf)} within nodes` : ''}${lacksRecords(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost` : ''}`;
 }
 
 /* The words and the colour of the whole run, by its exit status. Nothing is green if a run is not as
@@ -175,8 +175,12 @@ function verdictsInWords(run) {
     const all = run.about.verdicts, of = (verdict) => all.filter((v) => v.verdict === verdict && v.asExpected);
     const [colour, words] = OUTCOMES[run.about.exitStatus] ?? ['bad', '✕ not as expected'];
     const parts = [h(`span.${colour}`, { title: `exit status ${run.about.exitStatus}` }, words)];
-    if (run.about.explanation) {
-        parts.push(h(`span.${colour}`, `■ ${run.about.explanation}`));
+    const { explanation } = wholeRun(run);
+    if (explanation) {
+        parts.push(h(`span.${colour}`, `■ ${explanation}`));
+    }
+    if (run.about.whole) {
+        parts.push(h('span.open', `■ ${cutInWords(run)}`));
     }
     parts.push(...all.filter((v) => v.verdict === 'violated' || !v.asExpected).map((v) => {
         const index = v.record > 0 ? indexOfViolation(run, v) : -1;
@@ -202,7 +206,23 @@ function verdictsInWords(run) {
         parts.push(h('span.open', { title: missed.map(missedInWords).join('\n') },
             `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length, 'fault')} did not happen`));
     }
+    if (run.about.remarks.length > 0) {
+        parts.push(remarksLink(run));
+    }
     return parts;
+}
+
+const HEAD_REMARK_MAX = 110; /* characters */
+
+/* Without a violation, a reader has no reason to look further, so the head itself has the first remark. */
+function remarksLink({ about: { remarks, verdicts } }) {
+    const all = remarks.map(remarkInWords), more = all.length > 1 ? ` (and ${countOf(all.length - 1, 'more remark')})` : '';
+    const text = verdicts.some((v) => v.verdict === 'violated') ? countOf(all.length, 'remark') : `${shorten(all[0], HEAD_REMARK_MAX)}${more}`;
+    const show = () => {
+        showTab('run');
+        document.querySelector('#run .remark').scrollIntoView({ block: 'nearest' });
+    };
+    return h('span.open', h('button.link', { title: all.join('\n'), onclick: show }, `! ${text}`));
 }
 
 /* ---------------------------------------------------------------------------------- the runs */

@@ -235,27 +235,34 @@ function nodesTable(run, index) {
 function renderRun() {
     const box = byId('run');
     box.replaceChildren(...app.runs.map((run) => {
-        const about = run.about;
+        const about = run.about, whole = wholeRun(run);
         return h('div',
             app.runs.length > 1 && h('h2', run.side),
             h('dl', [['scenario', about.scenario], ['question', about.question], ['settings', about.settings || 'none'],
-                ['seed', about.seed], ['nodes', about.nodes], ['ended at', formatTime(about.ended)],
-                ['records', groupThousands(about.records)],
+                ['seed', about.seed], ['nodes', about.nodes], ['ended at', formatTime(whole.ended)],
+                ['records', groupThousands(whole.records)],
                 ['messages', `${groupThousands(run.counts.sends)} sent, ${groupThousands(run.counts.received)} received, ` +
-                    `${groupThousands(run.counts.lost)} lost${isPartOfRun(run) ? ' in this part' : ''}`],
+                    `${groupThousands(run.counts.lost)} lost${lacksRecords(run) ? ' in this part' : ''}`],
                 ['digest', about.digest]].filter(([, value]) => value !== '').map(([key, value]) =>
                 [h('dt', key), h('dd', key === 'digest' ? h('code', value) : value)])),
             h('h2', 'Algorithms, top of the stack first'),
             about.stack.slice().reverse().map((c) => h('p', h('b', c.name), ` (${c.service}): ${c.title}`)),
             h('h2', 'Verdicts'),
-            about.explanation && h('p.warn', about.explanation),
+            whole.explanation && h('p.warn', whole.explanation),
+            about.whole && h('p.warn', cutInWords(run)),
             about.verdicts.map((v) => verdictLine(run, v)),
+            about.remarks.length > 0 && h('h2', 'Remarks'),
+            about.remarks.map((remark) => h('p.remark', remarkInWords(remark))),
             about.missedFaults.length > 0 && h('h2', 'Faults that did not happen'),
             about.missedFaults.map((fault) => h('p.missed', missedInWords(fault))),
             about.cases.length > 0 && h('h2', 'Cases'),
             about.cases.map((c) => caseLine(run, c)));
     }));
 }
+
+const remarkInWords = ({ label, text }) => (label ? `${label}: ${text}` : text);
+
+const cutInWords = ({ about }) => `shown only until ${formatDuration(about.ended)}, record ${groupThousands(about.records)}; ${about.explanation}`;
 
 /* A verdict says nothing about such a fault. */
 const missedInWords = ({ line, text }) => `The fault in line ${line} ${text}.`;

@@ -35,6 +35,7 @@ static bool open_outputs(const arguments *a, const window *seen, writings *x, in
 
 typedef struct exporting {
     writings *outputs;
+    native_trace *trace;
     const world *world;
     memory_watch *memory;
     const char **cut; /* why a page has ended early; NULL: none has */
@@ -58,7 +59,7 @@ static const char *end_full_pages(const void *context)
         writing *x = &e->outputs->all[i];
         const char *limit = x->is_full ? NULL : limit_of(x, e->memory);
         if (limit) {
-            const export_end how = native_early_end(e->world, limit);
+            const export_end how = native_early_end(e->trace, limit);
             writing_end(x, e->world, &how);
             x->is_full = true;
             *e->cut = limit;
@@ -83,7 +84,7 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
         writing_begin(&x->all[i], w, *native_about(t));
     }
     const char *cut = NULL;
-    const exporting e = {x, w, &(memory_watch){0}, &cut};
+    const exporting e = {x, t, w, &(memory_watch){0}, &cut};
     int status = reading_replay_until(t, file, end_full_pages, &e);
     if (status == EXIT_AS_EXPECTED && cut) {
         complain("%s: %s", file, cut);

@@ -62,6 +62,16 @@ typedef struct export_missed_fault {
     const char *text; /* "did not happen: the node was not paused" */
 } export_missed_fault;
 
+/* A line of the summary that helps to understand a verdict. */
+typedef struct export_remark {
+    const char *kind;  /* for programs: "broken_assumption" */
+    const char *label; /* can be "" */
+    const char *text;
+} export_remark;
+
+/* Appends a JSON list: [{"kind":"no_requests","label":"no requests","text":"..."}] */
+void export_append_remarks(GString *json, const export_remark *remarks, size_t count);
+
 /* A name that the scenario gives to a process, or to the place of a node. */
 typedef struct export_name {
     uint32_t node;
@@ -111,6 +121,11 @@ typedef struct export_end {
     size_t name_count;
     const export_missed_fault *missed_faults;
     size_t missed_fault_count;
+    const export_remark *remarks;
+    size_t remark_count;
+    /* If this is only the end of a replay that was stopped: the end of the run. NULL otherwise, and
+     * if the trace lacks it. */
+    const struct export_end *whole;
 } export_end;
 
 /* The status at the last record. */

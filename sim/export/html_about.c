@@ -241,6 +241,21 @@ static void add_cases(GString *json, const export_end *how)
     g_string_append_c(json, ']');
 }
 
+void export_append_remarks(GString *json, const export_remark *remarks, size_t count)
+{
+    g_string_append_c(json, '[');
+    for (size_t i = 0; i < count; i++) {
+        g_string_append(json, i > 0 ? ",{" : "{");
+        add_key(json, "kind", remarks[i].kind);
+        g_string_append_c(json, ',');
+        add_key(json, "label", remarks[i].label);
+        g_string_append_c(json, ',');
+        add_key(json, "text", remarks[i].text);
+        g_string_append_c(json, '}');
+    }
+    g_string_append_c(json, ']');
+}
+
 static void add_missed_faults(GString *json, const export_end *how)
 {
     g_string_append(json, ",\n\"missedFaults\":[");
@@ -267,6 +282,24 @@ static void add_names(GString *json, const export_end *how)
         g_string_append_c(json, '}');
     }
     g_string_append_c(json, ']');
+}
+
+/* A page that ends before its trace still has the results of the whole run. */
+static void add_results(GString *json, const export_end *how)
+{
+    if (how->whole) {
+        how = how->whole;
+        g_string_append_printf(json, ",\n\"whole\":{\"records\":%" PRIu64 ",\"ended\":%" PRId64 ",",
+                               how->records, how->ended_at);
+        add_key(json, "explanation", how->explanation);
+        g_string_append_c(json, '}');
+    }
+    add_verdicts(json, how);
+    add_cases(json, how);
+    add_missed_faults(json, how);
+    g_string_append(json, ",\n\"remarks\":");
+    export_append_remarks(json, how->remarks, how->remark_count);
+    add_names(json, how);
 }
 
 static void add_columns(GString *json, const html_run *h)
@@ -353,10 +386,7 @@ void html_describe(html_run *h, const world *w, const export_end *how)
     add_key(json, "explanation", how->explanation);
     add_stack(json, w, h->has_states);
     add_what(json, h);
-    add_verdicts(json, how);
-    add_cases(json, how);
-    add_missed_faults(json, how);
-    add_names(json, how);
+    add_results(json, how);
     add_columns(json, h);
     g_string_append_printf(json, ",\n%s}\n", h->files->str);
 }

@@ -42,8 +42,9 @@ world *native_world(native_trace *t, GError **error);
  * valid. */
 void native_set_stop(native_trace *t, const char *(*reason_to_stop)(const void *context),
                      const void *context);
-/* The end of such an interrupted run, after the records that the world has replayed so far. */
-export_end native_early_end(const world *w, const char *reason);
+/* The end of such an interrupted run, after the records that the world has replayed so far. Its
+ * `whole` belongs to the trace. */
+export_end native_early_end(native_trace *t, const char *reason);
 /* native_replay() calls `on_epilogue` between two records, when the epilogue of the run begins. */
 void native_set_on_epilogue(native_trace *t, void (*on_epilogue)(void *context), void *context);
 /* Reads the valid record with this number, 1 to native_records(). Fast for neighbours of the last

@@ -6,9 +6,9 @@
 #include "export/native_bytes.h"
 #include "kernel/world.h"
 
-#define NATIVE_MAGIC "dasim trace 8\n\0\0"     /* 16 bytes, its NUL included */
-#define NATIVE_OLD_MAGIC "dasim trace 7\n\0\0" /* the same, but its end can lack parts */
-#define FRAME_MAGIC 0x46525444u                /* "DTRF" */
+#define NATIVE_MAGIC "dasim trace 9\n\0\0" /* 16 bytes, its NUL included */
+#define NATIVE_OLDEST '7' /* from this version on, traces differ only in the parts of their end */
+#define FRAME_MAGIC 0x46525444u /* "DTRF" */
 
 enum {
     MAGIC_SIZE = 16,

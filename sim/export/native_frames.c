@@ -161,12 +161,13 @@ bool frames_open(frames *f, const char *file, GError **error)
                     size == 0 ? "empty" : "not a trace");
         return false;
     }
-    if (memcmp(bytes, NATIVE_MAGIC, MAGIC_SIZE) != 0 &&
-        memcmp(bytes, NATIVE_OLD_MAGIC, MAGIC_SIZE) != 0) {
+    const size_t rest = name_size + 1; /* after the digit of the version */
+    if (bytes[name_size] < NATIVE_OLDEST || bytes[name_size] > NATIVE_MAGIC[name_size] ||
+        memcmp(bytes + rest, &NATIVE_MAGIC[rest], MAGIC_SIZE - rest) != 0) {
         g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_BAD,
-                    "%s: this trace has another version; this dasim reads versions %c and %c. "
+                    "%s: this trace has another version; this dasim reads versions %c to %c. "
                     "Record the run again",
-                    file, NATIVE_OLD_MAGIC[name_size], NATIVE_MAGIC[name_size]);
+                    file, NATIVE_OLDEST, NATIVE_MAGIC[name_size]);
         return false;
     }
     take_all(f, (const unsigned char *)bytes + MAGIC_SIZE, size - MAGIC_SIZE);

@@ -450,6 +450,14 @@ static void code_missed_fault(coder *c, void *item)
     missed->text = code_text(c, missed->text);
 }
 
+static void code_remark(coder *c, void *item)
+{
+    export_remark *remark = item;
+    remark->kind = code_text(c, remark->kind);
+    remark->label = code_text(c, remark->label);
+    remark->text = code_text(c, remark->text);
+}
+
 /* 32 hexadecimal digits, or "" if there is no digest. */
 static const char *code_digest(coder *c, const char *digits)
 {
@@ -464,7 +472,7 @@ static bool has_more(const coder *c)
     return c->out || c->in.at != c->in.end;
 }
 
-/* A trace of version 7 can end before each of these parts. */
+/* A trace of an older version can end before each of these parts. */
 static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts)
 {
     if (has_more(c)) {
@@ -507,6 +515,11 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
         end->has_fault = code_bool(c, end->has_fault);
         end->faults_stop.first = code_number(c, end->faults_stop.first, UINT64_MAX);
         end->faults_stop.last = code_number(c, end->faults_stop.last, UINT64_MAX);
+    }
+    if (has_more(c)) {
+        end->remark_count = MIN(end->remark_count, (size_t)LIST_MAX);
+        end->remarks =
+            code_list(c, end->remarks, &end->remark_count, sizeof(export_remark), code_remark);
     }
 }
 

@@ -445,7 +445,7 @@ void native_end_at(native_trace *t, int64_t last)
 }
 
 /* The verdicts and the digest in the file are not those of the records that were replayed. */
-export_end native_early_end(const world *w, const char *reason)
+static export_end end_of_replay(const world *w, const char *reason)
 {
     return (export_end){.ended_at = world_now(w),
                         .records = world_records(w),
@@ -453,6 +453,14 @@ export_end native_early_end(const world *w, const char *reason)
                         .status = RUN_INTERRUPTED,
                         .explanation = reason,
                         .worked_until = -1};
+}
+
+export_end native_early_end(native_trace *t, const char *reason)
+{
+    export_end end = end_of_replay(t->world, reason);
+    t->whole = t->head->end;
+    end.whole = t->frames.fault ? NULL : &t->whole;
+    return end;
 }
 
 bool native_replay(native_trace *t, GError **error)
@@ -463,13 +471,13 @@ bool native_replay(native_trace *t, GError **error)
     for (guint i = 1; i < t->frames.all->len; i++) {
         const char *reason = t->reason_to_stop ? t->reason_to_stop(t->stop_context) : NULL;
         if (reason) {
-            t->head->end = native_early_end(t->world, reason);
+            t->head->end = native_early_end(t, reason);
             return true;
         }
         if (native_header(t, i)->kind == FRAME_OF_RECORDS && !show_frame(t, i)) {
             native_set_invalid(i, world_records(t->world) + 1, error);
             t->head->end =
-                native_early_end(t->world, "the trace is incomplete: the next record is invalid");
+                end_of_replay(t->world, "the trace is incomplete: the next record is invalid");
             return false;
         }
     }

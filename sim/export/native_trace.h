@@ -38,6 +38,7 @@ struct native_trace {
     void (*on_epilogue)(void *context); /* NULL: there is none */
     void *epilogue_context;
     found_frame records, sends; /* of native_find(): for a record, and for the SEND of a RECEIVE */
+    export_end whole;           /* the end of the run, once a replay has been stopped */
 };
 
 static inline const frame_header *native_header(const native_trace *t, guint which)

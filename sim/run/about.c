@@ -1,6 +1,7 @@
 #include "run/about.h"
 
 #include "run/missed_faults.h"
+#include "run/summary.h"
 #include "run/session.h"
 
 #include <string.h>
@@ -106,6 +107,8 @@ export_end run_end_of(const scenario *s, const run_result *r)
     }
     GArray *missed = missed_faults_of(r);
     guint missed_count = missed->len;
+    size_t remark_count = 0;
+    const export_remark *remarks = r->remarks ? summary_remarks(s, r, &remark_count) : NULL;
     return (export_end){
         .ended_at = r->ended_at,
         .records = r->records,
@@ -130,6 +133,8 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .name_count = name_count,
         .missed_faults = (const export_missed_fault *)(const void *)g_array_free(missed, FALSE),
         .missed_fault_count = missed_count,
+        .remarks = remarks,
+        .remark_count = remark_count,
     };
 }
 
@@ -146,4 +151,5 @@ void run_end_clear(export_end *end)
         g_free((char *)(uintptr_t)end->missed_faults[i].text);
     }
     g_free((export_missed_fault *)(uintptr_t)end->missed_faults);
+    summary_remarks_free(end->remarks, end->remark_count);
 }

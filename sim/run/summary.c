@@ -526,9 +526,10 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
     put_assumptions(p, s, r);
 }
 
-char *summary_remarks_json(const scenario *s, const run_result *r)
+const export_remark *summary_remarks(const scenario *s, const run_result *r, size_t *count)
 {
-    page p = {.text = g_string_new(NULL), .remarks = g_string_new("[")};
+    page p = {.text = g_string_new(NULL),
+              .remarks = g_array_new(FALSE, FALSE, sizeof(export_remark))};
     if (r->reach) {
         put_cases(&p, r);
     }
@@ -537,7 +538,27 @@ char *summary_remarks_json(const scenario *s, const run_result *r)
     put_epilogue(&p, r);
     put_remarks(&p, s, r);
     g_string_free(p.text, TRUE);
-    return g_string_free(g_string_append_c(p.remarks, ']'), FALSE);
+    *count = p.remarks->len;
+    return (const export_remark *)(const void *)g_array_free(p.remarks, FALSE);
+}
+
+void summary_remarks_free(const export_remark *remarks, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        g_free((char *)(uintptr_t)remarks[i].label);
+        g_free((char *)(uintptr_t)remarks[i].text);
+    }
+    g_free((export_remark *)(uintptr_t)remarks);
+}
+
+char *summary_remarks_json(const scenario *s, const run_result *r)
+{
+    size_t count;
+    const export_remark *remarks = summary_remarks(s, r, &count);
+    GString *json = g_string_new(NULL);
+    export_append_remarks(json, remarks, count);
+    summary_remarks_free(remarks, count);
+    return g_string_free(json, FALSE);
 }
 
 /* The record for --stop-at, which starts the handler; 0: there is none. No record starts `accepts`,

@@ -5,6 +5,7 @@
 #ifndef DASIM_RUN_SUMMARY_H
 #define DASIM_RUN_SUMMARY_H
 
+#include "export/export.h"
 #include "run/run.h"
 
 /* Appends the summary. `colour`: with the escape sequences of a terminal. */
@@ -22,6 +23,9 @@ void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted,
  * until this moment. The summary says so if a property is violated. */
 bool summary_doubts_timing(const run_result *r, moment_of_run until);
 
+/* The remarks of the summary, for all other outputs. The result must have its metrics. */
+const export_remark *summary_remarks(const scenario *s, const run_result *r, size_t *count);
+void summary_remarks_free(const export_remark *remarks, size_t count);
 /* The value of run_result.remarks. To be freed. */
 char *summary_remarks_json(const scenario *s, const run_result *r);
 

@@ -4,6 +4,7 @@
 #ifndef DASIM_RUN_SUMMARY_INTERNAL_H
 #define DASIM_RUN_SUMMARY_INTERNAL_H
 
+#include "export/export.h"
 #include "run/run.h"
 
 enum { LABEL_WIDTH = 24 }; /* including the blank after the label */
@@ -13,7 +14,7 @@ typedef enum style { PLAIN, BOLD, DIM, GREEN, RED, YELLOW } style;
 typedef struct page {
     GString *text;
     bool colour;
-    GString *remarks; /* a JSON list that receives each remark; may be NULL */
+    GArray *remarks; /* export_remark: receives each remark; may be NULL */
 } page;
 
 /* A remark is a line of the summary that helps to understand a verdict. Adds it to `remarks` of the

@@ -67,14 +67,8 @@ void keep_remark(page *p, const char *kind, const char *label, const char *words
     if (p->remarks) {
         page plain = {.text = g_string_new(NULL)};
         put_word(&plain, words);
-        g_string_append_printf(p->remarks,
-                               "%s{\"kind\":\"%s\",\"label\":", p->remarks->len > 1 ? "," : "",
-                               kind);
-        append_json_string(p->remarks, label);
-        g_string_append(p->remarks, ",\"text\":");
-        append_json_string(p->remarks, plain.text->str);
-        g_string_append_c(p->remarks, '}');
-        g_string_free(plain.text, TRUE);
+        export_remark remark = {kind, g_strdup(label), g_string_free(plain.text, FALSE)};
+        g_array_append_val(p->remarks, remark);
     }
 }
 

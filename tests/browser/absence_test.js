@@ -1,4 +1,4 @@
-/* Pages of runs in which something is missing: all records, or a fault of the scenario. */
+/* Pages of runs in which something is missing: all records, the last ones, or a fault of the scenario. */
 'use strict';
 
 const fs = require('fs');
@@ -39,4 +39,29 @@ async function missedFaultIsNamed(browser, name) {
     await page.close();
 }
 
-module.exports = { emptyRunLoads, missedFaultIsNamed };
+async function remarksAreInTheHead(browser, name) {
+    const base = path.join(work, `remarks-${browser.name}`);
+    dasim(['export', writePage('tests/browser/remarks.lua', `${base}.dtrace`), '-o', `${base}.html`]);
+    const page = await open(browser, `${base}.html`), head = await page.text('#verdict');
+    claim(/too late .*\(and 2 more remarks\)/.test(head), `${name}: the head has a remark of the trace if all properties hold`, head);
+    await page.click('#verdict .open .link');
+    claim(await page.isVisible('#run .remark'), `${name}: ... which leads to all remarks`);
+    await page.close();
+}
+
+async function cutPageHasVerdicts(browser, name) {
+    const base = path.join(work, `cut-${browser.name}`);
+    fs.writeFileSync(`${base}.lua`, `return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { duplicate = "30%", latency = exponential("1ms") },
+        workload = lock_clients { think = "3ms", hold = "1ms", entries = 500 }, faults = { at("2s", crash(0)) } }`);
+    writePage(`${base}.lua`, `${base}.dtrace`);
+    for (const command of ['view', 'export']) {
+        dasim([command, `${base}.dtrace`, '--out', `${base}.html`, '--trace-limit', '50kB']);
+        const page = await open(browser, `${base}.html`), head = await page.text('#verdict');
+        claim(/not as expected.*size limit.*every_request_granted violated.*mutual_exclusion violated/.test(head), `${name}: a page that ${command} cuts has the verdicts of the run`, head);
+        const shown = await page.evaluate('viewer.app.run.violations.map((v) => v.property)');
+        claim(shown.includes('mutual_exclusion') && !shown.includes('every_request_granted'), `${name}: ... and explains only the violations that it contains`, shown);
+        await page.close();
+    }
+}
+
+module.exports = { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts };

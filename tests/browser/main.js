@@ -19,7 +19,7 @@ const story = require('./story_test');
 const stage = require('./stage_test');
 const editor = require('./editor_test');
 const { differenceIsShown, partsAreCompared, restsAreNotEqual } = require('./difference_test');
-const { emptyRunLoads, missedFaultIsNamed } = require('./absence_test');
+const { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts } = require('./absence_test');
 const { damageIsSaid } = require('./damage_test');
 const { lessonsAreReadable, makeContactSheets } = require('./layout_test');
 const { hostileTextsAreTexts, hostileLinksAreHarmless } = require('./hostile_test');
@@ -32,7 +32,7 @@ const { writeLargeRun, opensLargeRun } = require('./speed_test');
 
 /* What is read out of each: a partition with two leaders, several resources, a crash and a restart,
  * clocks that drift, a memory, an election, processes of one node, a
- * violation that was expected and did not occur. */
+ * violation that was expected and did not occur, remarks on properties that hold. */
 const SCENARIOS = {
     partition: 'scenarios/faults/coordinator_partition.lua',
     philosophers: 'scenarios/lecture/14_dining_philosophers.lua',
@@ -42,6 +42,7 @@ const SCENARIOS = {
     election: 'scenarios/lecture/65_split_brain.lua',
     processes: 'scenarios/lecture/15_the_lost_update.lua',
     missed: 'tests/browser/missed.lua',
+    remarks: 'tests/browser/remarks.lua',
 };
 
 /* What readers change. */
@@ -125,6 +126,8 @@ const GROUPS = {
     plurals: { test: countsAgree, only: 'chromium' },
     'absent records': { test: emptyRunLoads },
     'absent fault': { test: missedFaultIsNamed },
+    'absent violation': { test: remarksAreInTheHead },
+    'absent end': { test: cutPageHasVerdicts },
     difference: { test: compareTwo },
     'difference of rests': { test: restsAreNotEqual },
     damage: { test: (browser, words) => damageIsSaid(browser, words, runOf('partition')) },

@@ -24,6 +24,8 @@ async function showsCounts(page, name, run) {
     const colour = { 0: 'good', 3: 'open' }[run.status] ?? 'bad';
     claim(colours[0] === colour && colours.includes('good') === (run.status === 0) && colours.includes('bad') === (colour === 'bad'),
         `${name}: the head has the colour of exit status ${run.status}`, colours);
+    const remarks = await page.evaluate(`[...document.querySelectorAll('#run .remark')].map((line) => line.textContent)`);
+    equal(remarks, run.remarks.map(({ label, text }) => (label ? `${label}: ${text}` : text)), `${name}: the page has the remarks of the summary`);
 }
 
 /* Where the page draws a record. */

@@ -46,6 +46,7 @@ function record(name, scenario, ...options) {
         ...['html', 'jsonl', 'txt', 'dtrace'].flatMap((form) => ['--trace', `${base}.${form}`])]);
     return {
         scenario: file, html: `${base}.html`, status: JSON.parse(fs.readFileSync(`${base}.json`, 'utf8')).exit_status, trace: `${base}.dtrace`,
+        remarks: JSON.parse(fs.readFileSync(`${base}.json`, 'utf8')).remarks,
         verdicts: Object.entries(JSON.parse(fs.readFileSync(`${base}.json`, 'utf8')).verdicts)
             .map(([property, verdict]) => ({ property, ...verdict })),
         records: fs.readFileSync(`${base}.jsonl`, 'utf8').trim().split('\n').map((line) => JSON.parse(line)),

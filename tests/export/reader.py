@@ -50,7 +50,7 @@ def unfold(value):
 
 
 def frames(data):
-    assert data[:16] == b"dasim trace 8\n\0\0"
+    assert data[:16] == b"dasim trace 9\n\0\0"
     at = 16
     while at < len(data):
         magic, kind, raw, packed, first, count, _ = struct.unpack_from("<4sIIIQII", data, at)
