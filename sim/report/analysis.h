@@ -118,10 +118,10 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
 void analysis_explain_equal_cells(const analysis *a, GString *out);
 /* The number of runs that ended during a time that `m` measures, so its values lack that time. */
 uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m);
-/* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete",
- * "unfinished" or "undecided" runs, or "unanswered" or "given up" requests, so its means can look too good. NULL:
- * it does. `m` is the compared metric, or NULL for any: the number of unanswered requests itself
- * can be compared. */
+/* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete", "unfinished"
+ * or "undecided" runs, or "unanswered" or "given up" requests, so its means can look too good.
+ * NULL: it does. `m` is the compared metric, or NULL for any: the number of unanswered requests
+ * itself can be compared. */
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m);
 
 typedef struct analysis_comparison {

@@ -10,5 +10,9 @@ return scenario {
       p:sleep("150ms")
     end),
   },
-  faults = { delay("PAGE", nth(1), "50ms"), at("90ms", crash(1)), at("100ms", crash(0, { lasts = "10ms" })) },
+  faults = {
+    delay("PAGE", nth(1), "50ms"),
+    at("90ms", crash(1)),
+    at("100ms", crash(0, { lasts = "10ms" })),
+  },
 }
