@@ -20,7 +20,7 @@ async function emptyRunLoads(browser, name) {
     const page = await open(browser, writePage(file, `${file}.html`));
     equal([await page.evaluate('viewer.app.run.about.records'), await page.isVisible('#curtain')], [0, false], `${name}: a run without a record is shown`);
     const head = await page.text('#verdict');
-    claim(head.includes('6 properties never tested') && !head.includes('hold'), `${name}: ... and its head says that nothing was tested`, head);
+    claim(head.includes('6 properties never tested') && !head.replace('"holds" says little', '').includes('hold'), `${name}: ... and its head says that nothing was tested`, head);
     await page.evaluate(`document.querySelectorAll('[role=tab]').forEach((tab) => tab.click())`);
     await page.press('ArrowRight', 'ArrowLeft', 'End', 'Home', ' ');
     await page.nextFrame();
@@ -43,7 +43,7 @@ async function remarksAreInTheHead(browser, name) {
     const base = path.join(work, `remarks-${browser.name}`);
     dasim(['export', writePage('tests/browser/remarks.lua', `${base}.dtrace`), '-o', `${base}.html`]);
     const page = await open(browser, `${base}.html`), head = await page.text('#verdict');
-    claim(/too late .*\(and 2 more remarks\)/.test(head), `${name}: the head has a remark of the trace if all properties hold`, head);
+    claim(/too late .*\(and 1 more remark\)/.test(head), `${name}: the head has a remark of the trace if all properties hold`, head);
     await page.click('#verdict .open .link');
     claim(await page.isVisible('#run .remark'), `${name}: ... which leads to all remarks`);
     await page.close();

@@ -1,5 +1,5 @@
--- Does the page say that a verdict is the scenario's own, and that a crash came too late?
-property("no_deadlock", "nothing is checked", function(run) end)
+-- Does the page say that the crash came too late for the properties of dasim?
+property("mine", "the run goes on after the workload", function(run) end)
 return scenario {
   nodes = 3,
   run = mutex.coordinator {},
