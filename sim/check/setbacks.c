@@ -92,7 +92,10 @@ static uint64_t fault_of_loss(const setbacks *s, const record *r)
 static void on_lost(setbacks *s, const record *r)
 {
     uint64_t fault = fault_of_loss(s, r);
-    if (map_count(&s->first_losses) < REMOTE_FAULTS_MAX && !map_find(&s->first_losses, fault)) {
+    setback *first = map_find(&s->first_losses, fault);
+    if (first) {
+        first->has_more |= first->record.cause != r->cause; /* else it is a copy */
+    } else if (map_count(&s->first_losses) < REMOTE_FAULTS_MAX) {
         *(setback *)map_at(&s->first_losses, fault) = (setback){*r, .fault = fault};
     }
     if (!(s->components >> r->component & 1)) {

@@ -8,6 +8,10 @@
  * `closeness`. A reason names the first three, and says if there are more. All messages that one
  * crash, partition or cut has lost are one fault, and so are the repetitions of a message.
  *
+ * A reason names the fault itself, and a lost message only if the fault has lost no other one. A
+ * crash also loses state, so it is named with this message. If no record shows the fault, as with
+ * repetitions that a rule drops, the first message stands for it, but only as a possible cause.
+ *
  * The wait counts as without hope after the closest fault; among equally close ones, after the last
  * that is named. If all faults are remote, the reason also names the last message that arrived
  * because of the request and after which its receiver sent nothing, unless a long run has forgotten

@@ -11,6 +11,7 @@ typedef struct setback {
     record record;
     request_id request; /* that has led to a lost message */
     uint64_t fault;     /* equal for all records of one fault; of a crash, its record */
+    bool has_more;      /* in `first_losses`: the fault has lost further messages */
 } setback;
 
 /* Of the messages on one way after which none arrived. */
@@ -55,6 +56,8 @@ typedef struct suspect {
     record record;
     uint64_t fault;
     closeness closeness;
+    const record *crash; /* `record` is the only message that this crash has lost; or NULL */
+    bool is_doubtful;    /* even if there is no other fault */
 } suspect;
 
 typedef struct suspects {

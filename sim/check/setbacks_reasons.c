@@ -93,7 +93,7 @@ static void prepend(const setbacks *s, const world *w, const record *r, GString 
 
 static void blame(const setbacks *s, const record *r)
 {
-    if (s->notes && r->kind != RECORD_SEND && r->kind != RECORD_LINKS) {
+    if (s->notes && r->kind != RECORD_SEND) {
         s->notes->blamed = r->number;
     }
 }
@@ -208,7 +208,7 @@ static bool is_doubtful(const suspects *found)
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                              const suspects *found, GString *text)
 {
-    bool is_uncertain = wait->is_election || is_doubtful(found);
+    bool is_uncertain = wait->is_election || is_doubtful(found) || found->closest[0].is_doubtful;
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
     size_t before = text->len;
@@ -217,10 +217,15 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
         const record *r = &found->closest[i].record;
         before = i > 0 ? before : text->len;
         prepend_with(s, w, r, r->number == wait->holder_crash ? held : "; ", text);
+        if (found->closest[i].crash) {
+            prepend_with(s, w, found->closest[i].crash, ", and ", text);
+        }
         g_string_prepend(text, i > 0 ? ALSO_POSSIBLE : is_uncertain ? POSSIBLE_CAUSE : "");
         reason_notes_add(s->notes, i > 0 ? PART_OTHERS : PART_CAUSE, text, text->len - before);
-        /* Nearly every election follows a fault, so a remote one says little. */
-        if (!wait->is_common || found->closest[i].closeness > FAULT_REMOTE) {
+        /* Nearly every election follows a fault, so a remote one says little. A page finds out
+         * itself what a split or a cut has done to an election. */
+        if ((!wait->is_common || found->closest[i].closeness > FAULT_REMOTE) &&
+            !(wait->is_election && r->kind == RECORD_LINKS)) {
             blame(s, r);
         }
     }

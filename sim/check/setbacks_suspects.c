@@ -86,8 +86,13 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     (void)unused;
     ranking *k = context;
     const losses *lost = map_find(&k->of->lost, way);
+    /* Without a new request, the last message repeats the first, perhaps until the run ends. */
+    request_id request = lost->last.request;
+    bool is_new = request.node != NOBODY && request.record != lost->first.request.record;
+    const setback *last =
+        lost->last.fault == lost->first.fault && !is_new ? &lost->first : &lost->last;
     rank(k, &lost->first, closeness_of_loss(k->of, k->wait, &lost->first));
-    rank(k, &lost->last, closeness_of_loss(k->of, k->wait, &lost->last));
+    rank(k, last, closeness_of_loss(k->of, k->wait, &lost->last));
 }
 
 static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
@@ -107,20 +112,35 @@ static void rank_stop(ranking *k, const world *w, const record *r)
     }
 }
 
-/* A crash during the wait, of a holder, or with the loss of the stable storage, says more than a
- * message that found the node down. In an election, so does every fault: it is not known which of
- * the lost messages were needed. */
-static void prefer_fault(const setbacks *s, const endless_wait *wait, suspect *loss)
+/* It is not known which of several lost messages was needed, or whether a crashed node has lost
+ * something that it knew. So a message stands for its fault only if the fault did nothing else.
+ * Returns the record from which on the fault has done harm: mostly that of its first loss. */
+static record trace_to_fault(const setbacks *s, const endless_wait *wait, suspect *loss)
 {
-    const record *fault = loss->record.reason == REASON_DOWN ? setbacks_crash(s, loss->fault)
-                          : wait->is_election && loss->closeness < FAULT_DIRECT
-                              ? map_find(&s->link_faults, loss->fault)
-                              : NULL;
-    if (fault && (wait->is_election || fault->number > wait->since.record ||
-                  fault->number == wait->holder_crash ||
-                  (fault->kind == RECORD_CRASH && fault->type == STABLE_LOST))) {
+    const setback *first = map_find(&s->first_losses, loss->fault);
+    bool is_only = first && !first->has_more;
+    const record *crash = setbacks_crash(s, loss->fault);
+    const record *fault = crash ? crash : map_find(&s->link_faults, loss->fault);
+    bool says_more = crash && (crash->number > wait->since.record ||
+                               crash->number == wait->holder_crash || crash->type == STABLE_LOST);
+    bool is_indirect = wait->is_election && !crash && loss->closeness < FAULT_DIRECT;
+    if (fault && (!is_only || says_more || is_indirect)) {
         loss->record = *fault;
+    } else {
+        loss->crash = crash;
+        loss->is_doubtful = !is_only;
     }
+    return !fault                                      ? loss->record
+           : first && !says_more && !wait->is_election ? first->record
+                                                       : *fault;
+}
+
+/* All nodes take part in a common wait, so that says little. Nothing shows that a crash or a pause
+ * has disturbed it if no message was sent to the node or by it afterwards. */
+static bool is_unnoticed(const setbacks *s, const endless_wait *wait, const record *r)
+{
+    return wait->is_common && s->missed[r->node] < r->number &&
+           followups_last_message(s->followups, r->node) < r->number;
 }
 
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
@@ -138,8 +158,10 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     }
     closeness best = found->closest[0].closeness;
     if (wait->is_common && best == FAULT_REMOTE && found->count == 1 &&
-        found->closest[0].record.reason == REASON_DOWN) {
-        return (suspects){.since = wait->since}; /* every election calls the crashed leader */
+        found->closest[0].record.reason == REASON_DOWN &&
+        setback_lasts(w, &found->closest[0].record)) {
+        /* Every election calls the crashed leader. lasting_faults.h names it. */
+        return (suspects){.since = wait->since};
     }
     while (wait->is_election && best == FAULT_DIRECT &&
            found->closest[found->count - 1].closeness < best) {
@@ -148,9 +170,14 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     }
     for (uint32_t i = 0; i < found->count; i++) {
         suspect *each = &found->closest[i];
-        prefer_fault(s, wait, each);
+        record harm = each->record;
+        if (each->record.kind == RECORD_LOST) {
+            harm = trace_to_fault(s, wait, each);
+        } else if (each->record.kind != RECORD_SEND) {
+            each->is_doubtful = is_unnoticed(s, wait, &each->record);
+        }
         if (each->closeness == best) {
-            take_later(&found->since, (moment_of_run){each->record.number, each->record.at});
+            take_later(&found->since, (moment_of_run){harm.number, harm.at});
         }
     }
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);

@@ -95,6 +95,7 @@ Test (blocked, a_wait_is_not_dated_by_the_last_of_many_equal_losses) {
         "return scenario { nodes = 2, late = { 0 }, preempt = false, duration = '1s', "
         "run = mutex.coordinator { request_timeout = '100ms' }, processes = { "
         "process(1, function(p) p:lock(0, { timeout = '5ms' }) p:lock(0) end) } }",
+        "possible cause: "
         "the REQUEST from node 1 to node 0 was lost at 1.00 ms, because its receiver was down; "
         "p1 (line 1) waits for resource 0, which no process holds; from 5.00 ms on,");
 }

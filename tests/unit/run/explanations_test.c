@@ -478,7 +478,7 @@ Test (explanations, a_node_that_becomes_slow_after_the_violation_is_not_named) {
 Test (explanations, a_holder_that_the_lock_has_replaced_does_not_hide_the_cause) {
     expect_words(OLD_HOLDER("coordinator { request_timeout = '10ms', lease = '20ms' }",
                             "at('300ms', crash(0))"),
-                 "possible cause: the REQUEST from node 2 to node 0 was lost", true);
+                 "possible cause: node 0 crashed at 300 ms", true);
     expect_words(OLD_HOLDER(WATCHED("interval = '5ms', timeout = '20ms'"),
                             "drop('REPLY', nth(40))"),
                  "possible cause: the REPLY from node 0 to node 2 was lost", true);

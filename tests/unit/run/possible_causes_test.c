@@ -24,7 +24,7 @@ static scripted_fault draw_fault(GRand *random, int node)
                    node, node);
     } else if (kind == 2) {
         g_snprintf(f.text, sizeof f.text, "at('%dms', cut(%d, %d)),", ms, node, peer);
-        g_snprintf(f.pattern, sizeof f.pattern, "node %d to node %d was lost[^;]* cut;", node,
+        g_snprintf(f.pattern, sizeof f.pattern, "node %d to node %d was (cut|lost[^;]* cut;)", node,
                    peer);
     } else {
         g_snprintf(f.text, sizeof f.text, "drop({ sent = true, from = %d }, nth(%d)),", node,
@@ -111,4 +111,69 @@ Test (possible_causes, of_an_election_include_a_loss_before_a_harmless_restart) 
         outcome_clear(&o);
         g_free(text);
     }
+}
+
+/* The property is violated, and its reason begins with these words. Returns the time in ms. */
+static int64_t expect_cause(const char *keys, const char *name, const char *words)
+{
+    char *text = g_strdup_printf("return scenario { %s }", keys);
+    outcome o = perform(text, 1, NULL);
+    const finding *found = &verdict_of(&o, name)->finding;
+    cr_assert_eq(found->verdict, VERDICT_VIOLATED, "%s", keys);
+    cr_expect(g_str_has_prefix(found->reason, words), "%s", found->reason);
+    int64_t ms = found->at / 1000000;
+    outcome_clear(&o);
+    g_free(text);
+    return ms;
+}
+
+/* In both runs a harmless REQUEST is lost before the TOKEN. */
+Test (possible_causes, are_the_fault_and_not_one_of_several_messages_that_it_has_lost) {
+    expect_cause("nodes = 3, run = mutex.suzuki_kasami {}, "
+                 "links = { latency = '1ms', link(1, 2, { latency = '2ms' }) }, "
+                 "workload = lock_clients { clients = { 1 }, think = '10ms', entries = 1 }, "
+                 "faults = { at('11.5ms', partition({ 1 }, { lasts = '5ms' })) }",
+                 "every_request_granted", "the network was split at 11.5 ms; node 1 has waited");
+    expect_cause("nodes = 4, run = mutex.suzuki_kasami {}, faults = { at('18ms', crash(3)) }, "
+                 "workload = lock_clients { think = '10ms', hold = '5ms', entries = 3 }",
+                 "every_request_granted", "node 3 crashed at 18.0 ms; node 0 has waited");
+}
+
+#define REPEATING_MEMORY                                                                           \
+    "nodes = 4, objects = 2, settle = '1s', "                                                      \
+    "run = memory.write_invalidate { retransmit = '10ms', durable = true }, "                      \
+    "workload = memory_clients { think = '10ms', writes = '50%', accesses = 4 }, "
+
+Test (possible_causes, are_not_the_last_repetition_of_a_message) {
+    cr_expect_eq(expect_cause(REPEATING_MEMORY "faults = { at('26ms', crash(3)) }",
+                              "every_access_completed", "node 3 crashed at 26.0 ms; "),
+                 34);
+    cr_expect_eq(expect_cause("nodes = 5, duration = '100ms', settle = '1s', run = election.bully "
+                              "{ timeout = '3ms', terms = true, contest = true, announce_every = "
+                              "'10ms', failure_detector = failure_detector.heartbeat { interval = "
+                              "'5ms', timeout = '20ms' } }, "
+                              "faults = { at('12ms', partition({ 0, 1 }, { 2, 3, 4 })) }",
+                              "agreement_on_leader",
+                              "possible cause: the network was split at 12.0 ms; "),
+                 35);
+}
+
+Test (possible_causes, of_an_election_include_a_crash_that_is_over) {
+    expect_cause("nodes = 5, run = election.chang_roberts {}, duration = '100ms', "
+                 "faults = { at('26ms', crash(0, { lasts = '28ms' })), at('41ms', elect(2)) }",
+                 "agreement_on_leader",
+                 "possible cause: node 0 crashed at 26.0 ms, and the ELECTION from node 4 to node "
+                 "0 was lost at 44.0 ms, because its receiver was down; no node names a leader");
+}
+
+/* The sender forgets to deliver its own message. */
+Test (possible_causes, are_not_certain_if_no_message_follows_a_crash) {
+    expect_cause(
+        "nodes = 3, duration = '1s', run = algorithm { name = 'b', provides = 'broadcast', "
+        "promises = { 'reliable_delivery' }, requests = { BROADCAST = { value = 0 } }, "
+        "indications = { DELIVER = { value = 0 } }, messages = { DATA = { value = 0 } }, "
+        "on_request = { BROADCAST = function(me, m) me:broadcast('DATA', m) end }, "
+        "on_message = { DATA = function(me, m) me:indicate('DELIVER', m) end } } {}, faults = { "
+        "at('1ms', request(0, 'BROADCAST', { value = 1 })), at('500ms', crash(2)) }",
+        "reliable_delivery", "possible cause: node 2 crashed at 500 ms; ");
 }
