@@ -22,7 +22,7 @@ Test (process_reasons, readers_without_a_writer_are_in_no_cycle) {
         SCENARIO("resources = 2, run = mutex.read_write {}, faults = { at('5ms', crash(0)) }",
                  ON(1, READS(0) READS(1)) ON(2, READS(1) READS(0)));
     expect_reason(text, "every_process_ends", "resource 1, which it could share");
-    expect_reason(text, "every_request_granted", "was lost");
+    expect_reason(text, "every_request_granted", "node 0 crashed at 5.00 ms");
 }
 
 Test (process_reasons, a_reader_whose_grant_is_lost_does_not_wait_for_a_later_writer) {
