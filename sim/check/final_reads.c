@@ -45,7 +45,8 @@ typedef struct node_state {
     uint64_t read_since, last_read;    /* records: of READ without an answer, of the last READ_OK */
     int64_t read_since_at, last_read_at;
     /* `read_since` of the open reads and of the last READ_OK, but 0 if one of these reads was not
-     * after all earlier acknowledgements. */
+     * after all earlier acknowledgements. `last_began` is 0 after a further request, too: the client
+     * had not finished. */
     uint64_t began, last_began;
     int64_t last_began_at;
     GArray *values; /* int64_t: of the last READ_OK */
@@ -62,7 +63,7 @@ typedef struct final_reads {
     GArray *last_answers; /* the last acknowledgements, see instant_add_last() */
     uint64_t last_done;   /* record of the very last one */
     int64_t last_done_at;
-    uint64_t lost_read;  /* the highest `last_began` of a node when it crashed */
+    uint64_t any_began;  /* the highest `last_began` that a node has ever had */
     node_state *of_node; /* [node] */
     finding unjudged;    /* see operations_check_answer() */
 
@@ -152,6 +153,9 @@ static void begin_read(final_reads *self, const record *r)
 static void on_request(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
+    if (r->type == self->read || r->type == self->reader.request_op) {
+        n->last_began = 0;
+    }
     if (r->type == self->read) {
         begin_read(self, r);
     } else if (r->type == self->reader.request_op) {
@@ -220,6 +224,7 @@ static void on_indication(final_reads *self, const world *w, const record *r)
     node_state *n = &self->of_node[r->node];
     if (r->type == self->reader.indication_op && n->read_since > 0) {
         n->last_began = n->began;
+        self->any_began = MAX(self->any_began, n->began);
         n->last_began_at = n->read_since_at;
         n->read_since = --n->reads_open > 0 ? n->read_since : 0;
         n->last_read = r->number;
@@ -246,7 +251,6 @@ static void on_record(void *state, const world *w, const record *r)
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         node_state *n = &self->of_node[r->node];
-        self->lost_read = MAX(self->lost_read, n->last_began);
         *n = (node_state){.up = r->kind == RECORD_BOOT, .values = n->values};
     } else if (r->component == self->reader.component && r->kind == RECORD_REQUEST) {
         on_request(self, r);
@@ -301,7 +305,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                                      reads ? n->read_since_at : c->at, text);
             return;
         }
-        bool is_final = n->last_read > 0 && n->last_began > self->last_done;
+        bool is_final = n->last_began > self->last_done && !world_is_paused(self->world, node);
         bool can_lag = false;
         GString *text = is_final ? judge(self, node, &can_lag) : NULL;
         has_read |= is_final;
@@ -329,8 +333,8 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
     if (!has_read && self->changes->len > 0) {
         *result = stragglers_without_read(
             self->stragglers, self->world, end,
-            self->lost_read > self->last_done
-                ? "each node that has read after the last change has crashed since"
+            self->any_began > self->last_done
+                ? "each node that has read after the last change " NOT_FINAL_WORDS
                 : "no node has read after the last change");
     }
     result->is_empty = !has_read;
@@ -599,10 +603,9 @@ static bool applies_to_counters(const world_config *config)
 }
 
 #define FINAL_READ                                                                                 \
-    "The last read of a node is final if it begins after the last acknowledgement, and the node\n" \
-    "does not crash afterwards. Other reads are not checked. A change without an\n"                \
-    "acknowledgement may count or not. Missing answers are the subject of\n"                       \
-    "every_request_answered.\n" STRAGGLER_WORDS
+    FINAL_WORDS("read")                                                                            \
+    "Other reads are not checked. A change without an acknowledgement may count or not.\n"         \
+    "Missing answers are the subject of every_request_answered.\n" STRAGGLER_WORDS
 #define MAELSTROM "Maelstrom, doc/workloads.md, "
 #define RECORDS_OF_READS                                                                           \
     (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) |                      \

@@ -46,7 +46,7 @@ typedef struct last_requests {
     bool send_waits, poll_waits; /* for an answer */
     uint64_t poll_began;         /* record of the POLL; 0: an earlier SEND_OK is not before it */
     int64_t poll_began_at;
-    moment_of_run empty_answer; /* to this POLL; record 0: none, or the node has crashed since */
+    moment_of_run empty_answer; /* to this POLL; record 0: none, or it is not final */
 } last_requests;
 
 /* An offset in a COMMITTED_OK. */
@@ -66,9 +66,8 @@ typedef struct streams {
     GArray *highest;     /* int64_t, by stream: the highest offset that a client has committed */
     GArray *uncommitted; /* claimed_offset: those that no COMMIT explains so far */
     moment_of_run last_acknowledged; /* the last SEND_OK */
-    uint64_t
-        lost_poll; /* the highest `poll_began` with an empty answer of a node when it crashed */
-    GArray *last_answers; /* all of that instant, see instant_add_last() */
+    uint64_t empty_poll;             /* the highest `poll_began` that has had an empty answer */
+    GArray *last_answers;            /* all of that instant, see instant_add_last() */
     instant *instant;
     stragglers *stragglers;
     finding wrong;
@@ -177,6 +176,9 @@ static void add_poll(streams *self, const record *r, const GArray *list)
     }
     self->last[r->node].empty_answer = (moment_of_run){p.count == 0 ? r->number : 0, r->at};
     self->has_polled |= p.count > 0;
+    if (p.count == 0) {
+        self->empty_poll = MAX(self->empty_poll, self->last[r->node].poll_began);
+    }
     g_array_append_val(self->polls, p);
 }
 
@@ -239,6 +241,7 @@ static void on_request(streams *self, const record *r, const GArray *list)
         last->send = self->sent->len;
         self->overlap = last->send_waits ? *r : self->overlap;
         last->send_waits = true;
+        last->empty_answer.record = 0;
     } else if (r->type == self->poll) {
         g_array_set_size(last->from, 0);
         g_array_append_vals(last->from, list->data, list->len);
@@ -287,9 +290,6 @@ static void on_record(void *state, const world *w, const record *r)
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_CRASH) {
         self->last[r->node].send_waits = self->last[r->node].poll_waits = false;
-        if (self->last[r->node].empty_answer.record > 0) {
-            self->lost_poll = MAX(self->lost_poll, self->last[r->node].poll_began);
-        }
         self->last[r->node].empty_answer.record = 0;
     } else if (r->component == self->reader.component &&
                (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION)) {
@@ -569,7 +569,8 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = since == 0};
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         moment_of_run answer = self->last[node].empty_answer;
-        bool is_final = answer.record > 0 && self->last[node].poll_began > since;
+        bool is_final =
+            answer.record > 0 && self->last[node].poll_began > since && !world_is_paused(w, node);
         bool looks = is_final && world_allows_check(w, self->messages->len);
         GString *text = looks ? find_unpolled(self, node) : NULL;
         has_final_poll |= is_final;
@@ -585,9 +586,9 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
     if (since > 0 && !has_final_poll) {
         *result = stragglers_without_read(
             self->stragglers, w, end,
-            self->lost_poll > since
+            self->empty_poll > since
                 ? "each node that has answered a poll with nothing after the last "
-                  "acknowledgement has crashed since"
+                  "acknowledgement " NOT_FINAL_WORDS
                 : "after the last acknowledgement, no client has polled until its node returned "
                   "nothing");
     }
@@ -650,11 +651,8 @@ const property polls_catch_up = {
     .name = "polls_catch_up",
     .subject = "acknowledged message",
     .statement = "a final poll is empty only if it asks for no acknowledged message",
-    .detail =
-        "The last poll of a node is final if it begins after the last acknowledgement, and the "
-        "node\n"
-        "does not crash afterwards. This is stricter than Maelstrom, which lets polls lag for "
-        "ever.\n" STRAGGLER_WORDS,
+    .detail = FINAL_WORDS(
+        "poll") "This is stricter than Maelstrom, which lets polls lag for ever.\n" STRAGGLER_WORDS,
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .liveness = true,
     .operations = &of_streams,

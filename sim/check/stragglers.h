@@ -45,7 +45,14 @@ bool stragglers_keep_worse(finding *result, finding found);
 finding stragglers_without_read(const stragglers *s, const world *w, run_end end,
                                 const char *reason);
 
+/* Why a read is not final, although it began after the last acknowledgement. */
+#define NOT_FINAL_WORDS "has then crashed, stayed paused, or received another request"
+
 /* For `dasim doc`. */
+#define FINAL_WORDS(read)                                                                          \
+    "A " read                                                                                      \
+    " is final if it begins after the last acknowledgement, and its node does not crash\n"         \
+    "afterwards, does not stay paused, and receives no further " read " or change.\n"
 #define STRAGGLER_WORDS                                                                            \
     "If a node misses a change while an old message is still in flight, or waits at a busy\n"      \
     "node, the verdict is inconclusive."

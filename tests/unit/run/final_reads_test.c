@@ -243,18 +243,36 @@ Test (final_reads, take_place_although_a_client_is_blocked_while_timers_repeat) 
     outcome_clear(&o);
 }
 
-Test (final_reads, that_a_crash_cancels_are_not_called_missing) {
-    outcome o = perform(
-        "local a = algorithm { name = 'a', promises = { 'exact_sum' },\n"
-        "  requests = { ADD = { value = 0 }, READ = {} },\n"
+/* Node 0 adds 1 and then reads 0. It answers no request after that. */
+static void expect_early_read(const char *then, verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local function answer(me, name)\n"
+        "  me.count = me.count + 1 if me.count <= 2 then me:indicate(name) end end\n"
+        "local a = algorithm { name = 'a', promises = { 'exact_sum' }, state = { count = 0 },\n"
+        "  requests = { ADD = { value = 1 }, READ = {} },\n"
         "  indications = { ADD_OK = {}, READ_OK = { value = 0 } },\n"
         "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' },\n"
-        "  on_request = { ADD = function(me) me:indicate('ADD_OK') end,\n"
-        "    READ = function(me) me:indicate('READ_OK') end } }\n"
+        "  on_request = { ADD = function(me) answer(me, 'ADD_OK') end,\n"
+        "    READ = function(me) answer(me, 'READ_OK') end } }\n"
         "return scenario { nodes = 2, run = a {}, duration = '1s', faults = {\n"
-        "  at('1ms', request(0, 'ADD')), at('2ms', request(0, 'READ')), at('3ms', crash(0)) } }",
-        1, NULL);
-    cr_expect_str_eq(verdict_of(&o, "exact_sum")->finding.reason,
-                     "each node that has read after the last change has crashed since");
+        "  at('1ms', request(0, 'ADD')), at('2ms', request(0, 'READ')), at('3ms', %s) } }",
+        then);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "exact_sum")->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", then, f->reason);
+    cr_expect(expected == VERDICT_VIOLATED ||
+                  g_str_has_prefix(f->reason, "each node that has read"),
+              "%s", f->reason);
     outcome_clear(&o);
+    g_free(text);
+}
+
+Test (final_reads, are_not_those_after_which_a_node_stops_or_gets_another_request) {
+    expect_early_read("crash(1)", VERDICT_VIOLATED);
+    expect_early_read("pause(0, { lasts = '1ms' })", VERDICT_VIOLATED);
+    expect_early_read("crash(0)", VERDICT_INCONCLUSIVE);
+    expect_early_read("pause(0)", VERDICT_INCONCLUSIVE);
+    expect_early_read("request(0, 'ADD')", VERDICT_INCONCLUSIVE);
+    expect_early_read("request(0, 'READ')", VERDICT_INCONCLUSIVE);
 }
