@@ -241,21 +241,6 @@ static void add_cases(GString *json, const export_end *how)
     g_string_append_c(json, ']');
 }
 
-void export_append_remarks(GString *json, const export_remark *remarks, size_t count)
-{
-    g_string_append_c(json, '[');
-    for (size_t i = 0; i < count; i++) {
-        g_string_append(json, i > 0 ? ",{" : "{");
-        add_key(json, "kind", remarks[i].kind);
-        g_string_append_c(json, ',');
-        add_key(json, "label", remarks[i].label);
-        g_string_append_c(json, ',');
-        add_key(json, "text", remarks[i].text);
-        g_string_append_c(json, '}');
-    }
-    g_string_append_c(json, ']');
-}
-
 static void add_missed_faults(GString *json, const export_end *how)
 {
     g_string_append(json, ",\n\"missedFaults\":[");
