@@ -139,7 +139,7 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest, 
     return text;
 }
 
-/* Faults stop at the end of the workload. If it has never ended, the second half of the run counts. */
+/* Faults stop when the workload ends. If it has never ended, the second half of the run counts. */
 static int64_t calm_since(const world *w)
 {
     return world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
@@ -174,13 +174,28 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
     }
 }
 
+static void note_separation(void *leader, outage found)
+{
+    uint32_t *id = leader;
+    bool is_its = found.kind != OUTAGE_DOWN && found.kind != OUTAGE_DISK &&
+                  (found.node == *id || found.node == NOBODY);
+    *id = is_its || found.kind == OUTAGE_SPLIT ? NOBODY : *id;
+}
+
+/* Is the leader paused, or does a fault of the network last that can separate it from others? */
+static bool is_separated(const world *w, uint32_t leader)
+{
+    world_each_outage(w, note_separation, &leader);
+    return leader == NOBODY;
+}
+
 /* All nodes agreed until the last tenth of the time without faults. No fault explains the
  * disagreement at the end, and the election has had little time to end it. */
 static bool judge_late_breach(const leader_agreement *self, const world *w, run_end end,
                               finding *result)
 {
     moment_of_run at = self->breach.moment;
-    if (!end.has_events || at.record == 0 ||
+    if (!end.has_events || at.record == 0 || is_separated(w, leadership_highest(self->history)) ||
         world_now(w) - at.at >= (world_now(w) - calm_since(w)) / 10) {
         return false;
     }
@@ -197,20 +212,10 @@ static bool judge_late_breach(const leader_agreement *self, const world *w, run_
     return true;
 }
 
-static void note_separation(void *leader, outage found)
-{
-    uint32_t *id = leader;
-    bool is_its = found.kind != OUTAGE_DOWN && found.kind != OUTAGE_DISK &&
-                  (found.node == *id || found.node == NOBODY);
-    *id = is_its || found.kind == OUTAGE_SPLIT ? NOBODY : *id;
-}
-
 /* The run has ended before a pending timeout, which can show a node that it has lost its leader. */
 static void judge_unnoticed(const world *w, uint32_t leader, finding *result)
 {
-    uint32_t reachable = leader;
-    world_each_outage(w, note_separation, &reachable);
-    if (reachable == NOBODY && result->verdict == VERDICT_HOLDS) {
+    if (is_separated(w, leader) && result->verdict == VERDICT_HOLDS) {
         *result = (finding){.verdict = VERDICT_INCONCLUSIVE, .at = world_now(w)};
         result->reason = g_strdup_printf("all live nodes name node %" PRIu32 ", but they can still "
                                          "notice a pause or a fault of the network that lasts",

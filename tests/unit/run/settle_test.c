@@ -641,3 +641,15 @@ Test (settle, a_disagreement_that_begins_just_before_the_end_is_no_violation) {
     outcome_clear(&cut);
     outcome_clear(&longer);
 }
+
+Test (settle, a_late_disagreement_names_a_partition_that_lasts) {
+    outcome o = perform(
+        "return scenario { nodes = 3, duration = '1s', settle = '1s', links = { latency = '2ms' }, "
+        "run = election.bully { failure_detector = failure_detector.heartbeat { interval = "
+        "'100ms', "
+        "timeout = '950ms' } }, faults = { at(0, elect(any())), at('990ms', partition { 2 }) } }",
+        1, NULL);
+    const finding *f = &verdict_of(&o, "agreement_on_leader")->finding;
+    cr_expect(f->reason && strstr(f->reason, "the network was split"), "%s", f->reason);
+    outcome_clear(&o);
+}
