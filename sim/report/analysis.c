@@ -260,13 +260,13 @@ static const char select_parameters[] =
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
 static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
 /* An election whose nodes agree on another leader than the highest node has not stalled. A limit
- * or an error (status 1 to 5) makes all verdicts inconclusive, and has its own mark. */
+ * or an error (status 1 to 5) makes all verdicts inconclusive, and has its own mark. A property that does not apply has no record. */
 static const char select_violations[] =
     "SELECT p.name, v.seed, instr(' ' || c.liveness, ' ' || p.name || ' '), "
     "instr(' ' || c.replaced, ' ' || p.name || ' '), v.verdict "
     "FROM verdicts v JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
     "JOIN runs r ON r.cell = v.cell AND r.seed = v.seed WHERE v.cell = ?1 "
-    "AND (v.verdict = 1 OR (v.verdict = 2 AND r.status NOT BETWEEN 1 AND 5)) "
+    "AND (v.verdict = 1 OR (v.verdict = 2 AND v.record > 0 AND r.status NOT BETWEEN 1 AND 5)) "
     "AND (p.name <> 'agreement_on_leader' OR NOT EXISTS ("
     "  SELECT 1 FROM measurements m JOIN metrics k ON k.id = m.metric WHERE m.cell = v.cell "
     "  AND m.seed = v.seed AND k.name = 'not_agreed' AND m.numerator = 0 AND m.denominator > 0)) "
