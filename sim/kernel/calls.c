@@ -128,6 +128,24 @@ static void call_handle(world *w, const component_call *call, const void *arg)
     }
 }
 
+COLD void module_record_indications(const dasim_node *self)
+{
+    world *w = module_context_of(self).world;
+    handler *h = &w->handler;
+    h->in_module = false;
+    /* If the node has crashed within the handler, the run goes on and drops nothing. */
+    for (uint32_t i = 0; i < w->call_count && !h->crashes; i++) {
+        const waiting_call next = w->calls[(w->call_first + i) & (w->call_capacity - 1)];
+        const component_call *call = &next.call;
+        if (!call->is_request && call->node == h->node && call->component == h->component) {
+            emit(w, RECORD_INDICATION, call->component, call->node, NOBODY, call->op, call->cause,
+                 call->size <= ARGUMENT_INLINE ? (const void *)next.arg : next.block, call->size,
+                 (record_reason)call->reason);
+        }
+    }
+    handler_continue(h);
+}
+
 /* The last handler has sent a request or indication that leads to the next one, and so on. */
 COLD static void end_endless_calls(world *w, uint64_t calls)
 {

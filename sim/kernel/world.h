@@ -196,6 +196,9 @@ module_context module_context_of(const dasim_node *self);
 /* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
  * crash does not lose them. */
 void module_sets_first_values(const dasim_node *self);
+/* Only immediately before dasim_leave(), which drops all pending indications: makes the records of
+ * those that the running component has sent. */
+void module_record_indications(const dasim_node *self);
 
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
  * has called, then returns true. `step` changes only when the kernel calls the next handler. */

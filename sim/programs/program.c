@@ -256,17 +256,16 @@ static bool take_lines(program *p, bool sleeps, GString *reply)
     return true;
 }
 
-/* The last lines of a program count. So its end is reported only after them, when it is continued
- * again. Returns false and the reason if there are none. */
-static bool take_last_lines(program *p, GString *reply)
+/* The last lines of a program count, so they stand before the reason for its end. */
+static void take_last_lines(program *p, GString *reply)
 {
     if (p->ending == NULL) {
         describe_end(p, reply);
         p->ending = g_strdup(reply->str);
+        g_string_truncate(reply, 0);
     }
-    bool has_lines = strchr(p->lines->str, '\n') != NULL;
-    g_string_assign(reply, has_lines ? "" : p->ending);
-    return has_lines && take_lines(p, true, reply);
+    take_lines(p, true, reply);
+    g_string_append(reply, p->ending);
 }
 
 /* Returns false if there is no input, or no room for it. */
@@ -306,8 +305,7 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     threads_end end = give(p, owner, line, wake);
     bool good = false, has_room = program_collect(p);
     if (end == THREADS_ENDED) {
-        good = take_last_lines(p, reply);
-        *wake = now;
+        take_last_lines(p, reply);
     } else if (end == THREADS_BLOCK) {
         g_string_assign(reply,
                         "its program has waited for 10 s in a call that dasim does not simulate, "

@@ -95,8 +95,9 @@ static bool await_answer(void)
     return true;
 }
 
-/* Returns what the program has written. If it has failed, the run ends. */
-static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size)
+/* Returns what the program has written. If it has failed, the reason follows the last line. */
+static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size,
+                          bool *has_failed)
 {
     static char lines[EXTERNAL_TEXT_MAX + 1];
     static bool is_answer_left; /* by a run that was interrupted */
@@ -118,11 +119,9 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
         dasim_leave(self, "the process that starts programs has ended");
     }
     lines[a.size] = '\0';
-    if (a.failed) {
-        dasim_leave(self, note_remarks(self, lines));
-    }
+    *has_failed = a.failed;
     ((state *)self->state)->sleeps = a.wake != INT64_MAX;
-    if (a.wake == INT64_MAX) {
+    if (a.failed || a.wake == INT64_MAX) {
         dasim_disarm(self, TIMER_WAKE);
     } else {
         dasim_arm(self, TIMER_WAKE, a.wake - now);
@@ -312,10 +311,15 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
     if (my->at_once > AT_ONCE_MAX) {
         dasim_leave(self, "its program works without end, although no time passes");
     }
-    char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line)));
+    bool has_failed;
+    char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line), &has_failed));
     for (char *end; (end = strchr(next, '\n')) != NULL; next = end + 1) {
         *end = '\0';
         carry_out(self, next);
+    }
+    if (has_failed) {
+        module_record_indications(self); /* its last answers count */
+        dasim_leave(self, next);
     }
 }
 
@@ -401,7 +405,12 @@ static void on_boot(dasim_node *self, bool recovering)
     }
     int size = snprintf(text, sizeof text, "%" PRIu64 " ", dasim_random(self, 1 << 30));
     memcpy(text + size, a->start, a->start_size);
-    ask_launcher(self, EXTERNAL_START, text, (size_t)size + a->start_size);
+    bool has_failed;
+    const char *reason =
+        ask_launcher(self, EXTERNAL_START, text, (size_t)size + a->start_size, &has_failed);
+    if (has_failed) {
+        dasim_leave(self, reason);
+    }
     send_init(self);
     state *my = self->state;
     my->needs_topology = strcmp(a->algorithm.provides, "broadcast") == 0;
