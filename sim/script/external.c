@@ -19,7 +19,7 @@ enum { OPEN_MAX = 64, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
     TIMER_WAKE,   /* the program has slept */
-    TIMER_SERVICE /* a request arrives at a service, or its answer at this node */
+    TIMER_SERVICE /* the answer of a service arrives */
 };
 
 static const int64_t repeat_after = 10000000; /* ns */
@@ -281,8 +281,9 @@ static void carry_out(dasim_node *self, const char *line)
     json_string(json_member(line, "dest"), service, sizeof service);
     if (services_know(service) && has_body) {
         dasim_note(self, "%s", line);
-        services_send(self, service, line);
-        wait_for_services(self);
+        if (services_send(self, service, line)) { /* an earlier answer keeps its turn */
+            wait_for_services(self);
+        }
         return;
     }
     if (!read_place(self, line, &is_client, &node) || !has_body) {

@@ -1,9 +1,9 @@
 /*
  * The data are no part of the world: programs cannot be saved and restored either.
  *
- * A service has no events. A timer of the sender carries out a request when it arrives. If the
- * sender is down or paused then, the next node that uses a service does it first, with its own
- * random draws. No node can see the difference.
+ * A service has no events. The only event of a request is a timer of its sender, at the time at
+ * which the answer arrives. Before a node takes an answer, it carries out the requests of all nodes
+ * that have arrived, in their order and with its own random draws. No node can see the difference.
  *
  * seq-kv keeps the values that each key had in the last STATES_MAX states. A request that changes
  * nothing can see any of them, but none before the last one that its node has seen. Other requests
@@ -29,12 +29,12 @@ typedef struct version {
     char *value;
 } version;
 
-/* A request on its way to a service, or an answer on its way back. */
+/* A request to a service, until its node has the answer. */
 typedef struct transfer {
     uint32_t node;
-    bool is_answer;
+    bool is_answer;    /* the request has taken effect, and `line` is the answer */
     bool is_forgotten; /* the node has crashed */
-    int64_t at;        /* of its arrival, in simulated time */
+    int64_t at, back;  /* simulated times: the request arrives; the answer arrives */
     char *line;
     const struct service *service;
 } transfer;
@@ -269,25 +269,14 @@ static void clear_transfer(void *t)
 }
 
 /* As long as a message from this node to the next one. `base` counts with its median. */
-static int64_t draw_delay(dasim_node *self, uint32_t node)
+static int64_t draw_delay(dasim_node *self)
 {
     const world *w = module_context_of(self).world;
-    const uint32_t next = (node + 1) % self->nodes;
-    const distribution *delay = &world_quality(w, node, next)->delay;
+    const uint32_t next = (self->id + 1) % self->nodes;
+    const distribution *delay = &world_quality(w, self->id, next)->delay;
     int64_t constant =
-        world_usual_latency(w, node, next) - distribution_sample(delay, UINT64_MAX / 2);
+        world_usual_latency(w, self->id, next) - distribution_sample(delay, UINT64_MAX / 2);
     return duration_after(constant, distribution_sample(delay, dasim_random(self, UINT64_MAX)));
-}
-
-/* `t.at` is the time at which it is sent. */
-static void add_transfer(dasim_node *self, transfer t)
-{
-    t.at = duration_after(t.at, draw_delay(self, t.node));
-    if (all.transfers == NULL) {
-        all.transfers = g_array_new(FALSE, FALSE, sizeof(transfer));
-        g_array_set_clear_func(all.transfers, clear_transfer);
-    }
-    g_array_append_val(all.transfers, t);
 }
 
 static transfer *transfer_at(guint index)
@@ -295,41 +284,59 @@ static transfer *transfer_at(guint index)
     return &g_array_index(all.transfers, transfer, index);
 }
 
-/* The index of the first one that is for this node to handle: its own, or any request that has
- * arrived before `now`. UINT32_MAX: there is none. */
-static guint next_transfer(uint32_t node, int64_t now)
+/* The index of the first answer for this node. UINT32_MAX: there is none. */
+static guint next_answer(uint32_t node)
 {
     guint next = UINT32_MAX;
     for (guint i = 0; all.transfers && i < all.transfers->len; i++) {
         const transfer *t = transfer_at(i);
-        if ((t->node == node || (!t->is_answer && t->at < now)) &&
-            (next == UINT32_MAX || t->at < transfer_at(next)->at)) {
+        if (t->node == node && !t->is_forgotten &&
+            (next == UINT32_MAX || t->back < transfer_at(next)->back)) {
             next = i;
         }
     }
     return next;
 }
 
-void services_send(dasim_node *self, const char *name, const char *line)
+/* The first request that has arrived until `now`, but has not taken effect. NULL: there is none. */
+static transfer *next_request(int64_t now)
+{
+    transfer *next = NULL;
+    for (guint i = 0; i < all.transfers->len; i++) {
+        transfer *t = transfer_at(i);
+        if (!t->is_answer && t->at <= now && (next == NULL || t->at < next->at)) {
+            next = t;
+        }
+    }
+    return next;
+}
+
+bool services_send(dasim_node *self, const char *name, const char *line)
 {
     module_context context = module_context_of(self);
-    if (!context.has_crashed) {
-        add_transfer(self, (transfer){.node = self->id,
-                                      .at = world_now(context.world),
-                                      .line = g_strdup(line),
-                                      .service = find_service(name)});
+    if (context.has_crashed) {
+        return false;
     }
+    if (all.transfers == NULL) {
+        all.transfers = g_array_new(FALSE, FALSE, sizeof(transfer));
+        g_array_set_clear_func(all.transfers, clear_transfer);
+    }
+    transfer t = {.node = self->id, .line = g_strdup(line), .service = find_service(name)};
+    t.at = duration_after(world_now(context.world), draw_delay(self));
+    t.back = duration_after(t.at, draw_delay(self));
+    g_array_append_val(all.transfers, t);
+    return next_answer(self->id) == all.transfers->len - 1;
 }
 
 int64_t services_delay(const dasim_node *self)
 {
     enum { BILLION = 1000000000 };
     const world *w = module_context_of(self).world;
-    guint next = next_transfer(self->id, 0);
+    guint next = next_answer(self->id);
     if (next == UINT32_MAX) {
         return INT64_MAX;
     }
-    __int128 delay = MAX(transfer_at(next)->at - world_now(w), 0);
+    __int128 delay = MAX(transfer_at(next)->back - world_now(w), 0);
     delay = (delay * (BILLION + world_clock_drift(w, self->id)) + BILLION - 1) / BILLION;
     return (int64_t)MIN(delay, INT64_MAX);
 }
@@ -337,21 +344,23 @@ int64_t services_delay(const dasim_node *self)
 bool services_take_answer(dasim_node *self, char *line, size_t size)
 {
     const int64_t now = world_now(module_context_of(self).world);
-    bool found = false;
-    for (guint next; !found && (next = next_transfer(self->id, now)) < UINT32_MAX &&
-                     transfer_at(next)->at <= now;) {
-        transfer t = *transfer_at(next);
-        found = t.is_answer && !t.is_forgotten;
-        if (found) {
-            g_strlcpy(line, t.line, size);
-        } else if (!t.is_answer) {
-            t.line = carry_out(self, &t);
-            t.is_answer = true;
-            add_transfer(self, t);
-        }
-        g_array_remove_index(all.transfers, next);
+    guint next = next_answer(self->id);
+    if (next == UINT32_MAX || transfer_at(next)->back > now) {
+        return false;
     }
-    return found;
+    for (transfer *t; (t = next_request(now)) != NULL;) {
+        char *answer = carry_out(self, t);
+        g_free(t->line);
+        t->line = answer;
+        t->is_answer = true;
+    }
+    g_strlcpy(line, transfer_at(next)->line, size);
+    for (guint i = all.transfers->len; i-- > 0;) {
+        if (i == next || (transfer_at(i)->is_answer && transfer_at(i)->is_forgotten)) {
+            g_array_remove_index(all.transfers, i);
+        }
+    }
+    return true;
 }
 
 void services_forget(const dasim_node *self)
