@@ -20,6 +20,24 @@ static void consider(search *s, const record *r)
     }
 }
 
+/* For a message or a timer. A program can have written to its client or to a service. */
+static char *words_of_silence(const world *w, const record *r)
+{
+    const char *name = record_type_name(w, r);
+    bool is_program = strcmp(record_component_name(w, r), PROGRAMS_ALGORITHM) == 0;
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "node %" PRIu32 " sent nothing%s when ", r->node,
+                    is_program ? " to other nodes" : "");
+    if (r->kind != RECORD_TIMER) {
+        g_string_append_printf(text, "it received the %s from node %" PRIu32, name, r->peer);
+    } else if (is_program && strcmp(name, PROGRAMS_SERVICE_TIMER) == 0) {
+        g_string_append(text, "it received the answer of a service");
+    } else {
+        g_string_append_printf(text, "its timer %s expired", name);
+    }
+    return g_string_free(text, FALSE);
+}
+
 /* "node 3 crashed" */
 static char *words_of(const world *w, const record *r)
 {
@@ -36,12 +54,7 @@ static char *words_of(const world *w, const record *r)
            : r->kind == RECORD_LOST || r->kind == RECORD_SEND
                ? g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32 " was %s", name,
                                  r->node, r->peer, r->kind == RECORD_LOST ? "lost" : "sent")
-           : r->kind == RECORD_TIMER
-               ? g_strdup_printf("node %" PRIu32 " sent nothing when its timer %s expired", r->node,
-                                 name)
-               : g_strdup_printf("node %" PRIu32
-                                 " sent nothing when it received the %s from node %" PRIu32,
-                                 r->node, name, r->peer);
+               : words_of_silence(w, r);
 }
 
 /* The reason of a loss, unless that is chance or a rule; or what became of a message. */

@@ -6,6 +6,11 @@
 
 #include <glib.h>
 
+/* The algorithm whose nodes are programs, and its timer at which the answer of a service such as
+ * lin-kv arrives. Lines to services and to the own client are notes, not messages. */
+#define PROGRAMS_ALGORITHM "external"
+#define PROGRAMS_SERVICE_TIMER "SERVICE"
+
 /* The type of a record: the name of a message ("REQUEST"), a request ("ACQUIRE"), an indication
  * ("GRANTED") or a timer; "RECOVERING" for the boot of a node that has crashed; "STABLE_LOST" for a
  * crash that also deletes the stable storage; "" for all other records. */

@@ -1,7 +1,6 @@
 #include "run/blocked.h"
 
 #include "base/plural.h"
-#include "script/external.h"
 #include "base/duration.h"
 
 #include <inttypes.h>
@@ -456,7 +455,6 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     g_string_append_printf(text, "no client has made progress since %s",
                            duration_format(since).text);
     append_waiting(s, text);
-    external_append_errors(s->scenario, s->world, text);
     bool has_loops = progress_watch_sees_loop(s) || progress_watch_cuts_processes(p);
     if (has_loops && all_loops_serve(s)) {
         g_string_append(text,

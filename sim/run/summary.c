@@ -230,6 +230,9 @@ static void put_programs(page *p, const scenario *s, const run_result *r)
     if (r->world && r->exit_status != 0) {
         put_about_program(p, "ignored_answer", external_ignored_answer(s, r->world));
     }
+    if (r->world && r->status != RUN_CRASH && (r->exit_status != 0 || r->explanation)) {
+        put_about_program(p, "missing_answer", external_missing_answer(s, r->world));
+    }
 }
 
 /* Returns false if the set has these words already, perhaps with other numbers. Else adds them. */

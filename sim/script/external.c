@@ -5,6 +5,7 @@
 
 #include "base/plural.h"
 #include "base/transfer.h"
+#include "observe/names.h"
 #include "script/external_algorithm.h"
 #include "script/external_requests.h"
 #include "script/external_services.h"
@@ -15,7 +16,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { OPEN_MAX = 64, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
+enum { OPEN_MAX = 64, STRAY_MAX = 16, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
     TIMER_WAKE,   /* the program has slept */
@@ -27,8 +28,16 @@ static const int64_t repeat_after = 10000000; /* ns */
 int external_launcher = -1;
 static const volatile sig_atomic_t *run_interrupted;
 
+/* An answer that fits no open request of its client. Perhaps it was meant for another client. */
+typedef struct stray_answer {
+    uint64_t number; /* its in_reply_to */
+    char type[TYPE_SIZE];
+} stray_answer;
+
 typedef struct state {
     open_request open[OPEN_MAX];
+    stray_answer strays[STRAY_MAX]; /* a ring of the last ones */
+    uint64_t stray_count;
     uint64_t init, topology;   /* the numbers of these requests; 0: there was none */
     int64_t last;              /* when the program got its last line */
     uint32_t at_once;          /* lines at this time, since the last request of the client */
@@ -184,10 +193,10 @@ static void forget_releases(state *my, const open_request *granted)
 }
 
 /* The answer has no effect. Perhaps the program has meant a request that still waits. */
-static void ignore_answer(state *my, uint64_t number, const char *body)
+static void ignore_answer(state *my, uint64_t number, const char *type)
 {
     for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
-        if (r->number != 0 && request_is_answered(r) && reply_has_type_for(r, body)) {
+        if (r->number != 0 && request_is_answered(r) && reply_has_type_for(r, type)) {
             r->ignored = number;
         }
     }
@@ -201,15 +210,15 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
     state *my = self->state;
     uint64_t number = 0;
     open_request *r = my->open;
-    char type[8];
+    char type[TYPE_SIZE] = "";
+    json_string(json_member(body, "type"), type, sizeof type);
     json_number(json_member(body, "in_reply_to"), &number);
     if (number == 0 || number > ((stable *)self->stable)->requests) {
         complain_about_part(self, writer,
                             "an answer whose in_reply_to is not the number of a request", body,
                             "in_reply_to", NULL);
     }
-    if ((number == my->init || number == my->topology) &&
-        json_string(json_member(body, "type"), type, sizeof type) && strcmp(type, "error") == 0) {
+    if ((number == my->init || number == my->topology) && strcmp(type, "error") == 0) {
         complain_about_part(self, writer,
                             number == my->init ? "an error as the answer to init"
                                                : "an error as the answer to topology",
@@ -225,7 +234,10 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r++;
     }
     if (r == my->open + OPEN_MAX) {
-        ignore_answer(my, number, body);
+        stray_answer *stray = &my->strays[my->stray_count++ % STRAY_MAX];
+        stray->number = number;
+        g_strlcpy(stray->type, type, sizeof stray->type);
+        ignore_answer(my, number, type);
         return;
     }
     reply_read(r, body, &reply);
@@ -237,7 +249,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r->code = reply.code;
         dasim_arm(self, TIMER_REPEAT, repeat_after);
     } else if (reply.kind == REPLY_NEEDLESS) {
-        ignore_answer(my, number, body);
+        ignore_answer(my, number, type);
         *r = (open_request){0};
     } else {
         forget_releases(my, r);
@@ -531,13 +543,13 @@ const dasim_algorithm external_template = {
     .magic = DASIM_MAGIC,
     .abi = DASIM_ABI,
     .size = sizeof(dasim_algorithm),
-    .name = "external",
+    .name = PROGRAMS_ALGORITHM,
     .provides = external_any_service,
     .title = "programs that read and write lines of JSON",
     .messages = (const dasim_message[]){{"LINE", LINE_MAX_SIZE}, {0}},
     .timers =
         (const char *const[]){
-            [TIMER_REPEAT] = "REPEAT", [TIMER_WAKE] = "WAKE", [TIMER_SERVICE] = "SERVICE", NULL},
+            [TIMER_REPEAT] = "REPEAT", [TIMER_WAKE] = "WAKE", [TIMER_SERVICE] = PROGRAMS_SERVICE_TIMER, NULL},
     .nodes_max = EXTERNAL_NODES_MAX,
     .state_size = state_size,
     .stable_size = stable_size,
@@ -587,40 +599,60 @@ char *external_warning(const scenario *s, const world *w)
     return NULL;
 }
 
+/* The first node whose client has ignored an answer that fits this request; NOBODY: none. */
+static uint32_t find_stray(const scenario *s, const world *w, const open_request *r)
+{
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        const state *of_node = world_state(w, node, find_component(s));
+        for (const stray_answer *a = of_node->strays; a < of_node->strays + STRAY_MAX; a++) {
+            if (a->number == r->number && reply_has_type_for(r, a->type)) {
+                return node;
+            }
+        }
+    }
+    return NOBODY;
+}
+
 char *external_ignored_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = world_state(w, node, find_component(s));
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
+            bool waits = r->number != 0 && request_is_answered(r);
+            uint32_t other = waits ? find_stray(s, w, r) : NOBODY;
             if (r->ignored != 0) {
                 return g_strdup_printf(
                     "the client of node %" PRIu32 " waits for the answer to msg_id %" PRIu64
                     "; it has ignored one of this type with in_reply_to %" PRIu64,
                     node, r->number, r->ignored);
             }
+            if (other != NOBODY) {
+                return g_strdup_printf(
+                    "the client of node %" PRIu32 " waits for the answer to msg_id %" PRIu64
+                    "; one of this type with this in_reply_to went to c%" PRIu32
+                    ", which has ignored it",
+                    node, r->number, other);
+            }
         }
     }
     return NULL;
 }
 
-void external_append_errors(const scenario *s, const world *w, GString *text)
+char *external_missing_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = world_state(w, node, find_component(s));
         if (!of_node->is_ready && of_node->open[0].number != 0) {
-            g_string_append_printf(text, "; the program of node %" PRIu32 " has not answered init",
-                                   node);
-            return;
+            return g_strdup_printf("the program of node %" PRIu32 " has not answered init", node);
         }
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
             if (r->refusals > 0 && (request_is_answered(r) || r->is_refused)) {
-                g_string_append_printf(
-                    text,
-                    "; the client of node %" PRIu32 " has received %" PRIu64
+                return g_strdup_printf(
+                    "the client of node %" PRIu32 " has received %" PRIu64
                     " error%s instead of its answer, the last with the code %" PRIu64,
                     node, r->refusals, plural_s(r->refusals), r->code);
-                return;
             }
         }
     }
+    return NULL;
 }

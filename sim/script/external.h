@@ -60,13 +60,11 @@ bool external_is_used(const scenario *s);
 /* Has a program written to its standard error since its node has started? */
 bool external_has_remarks(const scenario *s, const world *w);
 
-/* These two return words, to be freed, or NULL: about the first warning that dasim has added to the
- * standard error of a program; about the first client that waits, but has ignored an answer. */
+/* These return words, to be freed, or NULL: about the first warning that dasim has added to the
+ * standard error of a program; about the first client that waits, although an answer was ignored;
+ * about the first request that a program has answered only with errors, or that waits for init. */
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
-
-/* Appends words about the first request that a program has answered only with errors, if there is
- * one, or that waits for init. They begin with "; ". */
-void external_append_errors(const scenario *s, const world *w, GString *text);
+char *external_missing_answer(const scenario *s, const world *w);
 
 #endif

@@ -418,18 +418,17 @@ static void read_error(const struct request_kind *k, const open_request *r, uint
     }
 }
 
-bool reply_has_type_for(const open_request *r, const char *body)
+bool reply_has_type_for(const open_request *r, const char *type)
 {
-    char type[32] = "", wanted[32];
+    char wanted[TYPE_SIZE];
     snprintf(wanted, sizeof wanted, "%s_ok", kinds[r->kind].type);
-    json_string(json_member(body, "type"), type, sizeof type);
     return strcmp(type, wanted) == 0;
 }
 
 void reply_read(const open_request *r, const char *body, program_reply *a)
 {
     const struct request_kind *k = &kinds[r->kind];
-    char type[32] = "";
+    char type[TYPE_SIZE] = "";
     a->kind = REPLY_GOOD;
     a->element = NULL;
     a->remark[0] = '\0';
@@ -443,7 +442,7 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         }
     } else if (!request_is_answered(r)) {
         a->kind = REPLY_NEEDLESS;
-    } else if (!reply_has_type_for(r, body)) {
+    } else if (!reply_has_type_for(r, type)) {
         a->kind = REPLY_WRONG;
         a->error = "a wrong answer";
         a->member = "type";

@@ -26,6 +26,7 @@ typedef struct open_request {
     number_list list; /* of a transaction, or offsets of streams */
 } open_request;
 
+enum { TYPE_SIZE = 32 }; /* bytes for the type of an answer */
 enum { VALUES_MAX = 8000 }; /* that a client can read at the same time */
 
 typedef enum reply_kind {
@@ -69,8 +70,8 @@ bool request_releases(const open_request *r, const open_request *other);
 /* Writes the body of the request as JSON. */
 void request_write(const open_request *r, char *text, size_t size);
 
-/* Has the body the type of a good answer to this request? */
-bool reply_has_type_for(const open_request *r, const char *body);
+/* Is this the type of a good answer to the request? */
+bool reply_has_type_for(const open_request *r, const char *type);
 /* Reads the body of an answer. */
 void reply_read(const open_request *r, const char *body, program_reply *reply);
 
