@@ -649,7 +649,7 @@ char *external_missing_answer(const scenario *s, const world *w)
             if (r->refusals > 0 && (request_is_answered(r) || r->is_refused)) {
                 return g_strdup_printf(
                     "the client of node %" PRIu32 " has received %" PRIu64
-                    " error%s instead of its answer, the last with the code %" PRIu64,
+                    " error%s instead of its answer, the last with the code %" PRId64,
                     node, r->refusals, plural_s(r->refusals), r->code);
             }
         }

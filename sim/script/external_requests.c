@@ -280,7 +280,7 @@ typedef enum error_meaning {
     ERROR_USELESS    /* and it would be the same each time */
 } error_meaning;
 
-static error_meaning meaning_of(uint64_t code)
+static error_meaning meaning_of(int64_t code)
 {
     switch (code) {
     case 10: /* not-supported */
@@ -390,7 +390,7 @@ static bool read_result(const struct request_kind *k, const open_request *r, con
     }
 }
 
-static void read_error(const struct request_kind *k, const open_request *r, uint64_t code,
+static void read_error(const struct request_kind *k, const open_request *r, int64_t code,
                        program_reply *a)
 {
     bool is_read = k->request == DASIM_READ && strcmp(k->service, DASIM_MEMORY) == 0;
@@ -435,7 +435,7 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
     a->op = k->indication;
     json_string(json_member(body, "type"), type, sizeof type);
     if (strcmp(type, "error") == 0) {
-        if (json_number(json_member(body, "code"), &a->code)) {
+        if (json_integer(json_member(body, "code"), &a->code)) {
             read_error(k, r, a->code, a);
         } else {
             *a = (program_reply){.kind = REPLY_WRONG, .error = "an error without a code"};

@@ -19,7 +19,7 @@ typedef struct open_request {
     uint32_t object, tag;
     uint32_t is_refused; /* 1: the client will repeat it */
     uint64_t refusals;   /* how often the program has answered with an error ... */
-    uint64_t code;       /* ... and the last code */
+    int64_t code;        /* ... and the last code */
     uint64_t ignored; /* in_reply_to of an answer of the right type that had no effect; 0: none */
     uint64_t value;
     int64_t to;       /* of compare and set; a message for a stream */
@@ -41,7 +41,7 @@ typedef struct program_reply {
     const char *error;   /* REPLY_WRONG: what is wrong, for example "a wrong answer" */
     const char *member;  /* REPLY_WRONG: the name of the member that is wrong; NULL: none */
     const char *element; /* REPLY_WRONG: the wrong element of its list; NULL: none */
-    uint64_t code;       /* REPLY_REFUSED: of the error */
+    int64_t code;        /* REPLY_REFUSED: of the error */
     char remark[160];    /* for the trace: what the argument does not show; "": nothing */
     uint32_t op;         /* REPLY_GOOD: the indication, with its argument */
     size_t size;
