@@ -27,9 +27,9 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
 /* Gives the program a line, or only time if `line` is NULL, and lets it run until all its threads
  * wait. Appends what it writes meanwhile. *wake is the time at which it wants to continue without a
  * new line, or PROGRAM_NEVER. Returns false and the reason in `reply` if it has ended, or if it
- * does not wait; its last remarks and lines are before the reason. `owner` is a socket: nobody needs the
- * result any more if something arrives there. `stepped`: the sum of all steps of the clock, which
- * only dates show; `now` and *wake are without them. */
+ * does not wait; its last remarks and lines are before the reason. `owner` is a socket: nobody
+ * needs the result any more if something arrives there. `stepped`: the sum of all steps of the
+ * clock, which only dates show; `now` and *wake are without them. */
 bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
                       GString *reply, int64_t *wake);
 

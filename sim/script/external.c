@@ -547,9 +547,10 @@ const dasim_algorithm external_template = {
     .provides = external_any_service,
     .title = "programs that read and write lines of JSON",
     .messages = (const dasim_message[]){{"LINE", LINE_MAX_SIZE}, {0}},
-    .timers =
-        (const char *const[]){
-            [TIMER_REPEAT] = "REPEAT", [TIMER_WAKE] = "WAKE", [TIMER_SERVICE] = PROGRAMS_SERVICE_TIMER, NULL},
+    .timers = (const char *const[]){[TIMER_REPEAT] = "REPEAT",
+                                    [TIMER_WAKE] = "WAKE",
+                                    [TIMER_SERVICE] = PROGRAMS_SERVICE_TIMER,
+                                    NULL},
     .nodes_max = EXTERNAL_NODES_MAX,
     .state_size = state_size,
     .stable_size = stable_size,
@@ -627,11 +628,11 @@ char *external_ignored_answer(const scenario *s, const world *w)
                     node, r->number, r->ignored);
             }
             if (other != NOBODY) {
-                return g_strdup_printf(
-                    "the client of node %" PRIu32 " waits for the answer to msg_id %" PRIu64
-                    "; one of this type with this in_reply_to went to c%" PRIu32
-                    ", which has ignored it",
-                    node, r->number, other);
+                return g_strdup_printf("the client of node %" PRIu32
+                                       " waits for the answer to msg_id %" PRIu64
+                                       "; one of this type with this in_reply_to went to c%" PRIu32
+                                       ", which has ignored it",
+                                       node, r->number, other);
             }
         }
     }

@@ -26,7 +26,7 @@ typedef struct open_request {
     number_list list; /* of a transaction, or offsets of streams */
 } open_request;
 
-enum { TYPE_SIZE = 32 }; /* bytes for the type of an answer */
+enum { TYPE_SIZE = 32 };    /* bytes for the type of an answer */
 enum { VALUES_MAX = 8000 }; /* that a client can read at the same time */
 
 typedef enum reply_kind {
