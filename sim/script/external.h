@@ -31,8 +31,7 @@ typedef struct external_request {
 } external_request;
 
 typedef struct external_answer {
-    uint32_t failed,
-        size;     /* failed: the text ends with the reason, such as "its program has ended" */
+    uint32_t failed, size; /* failed: the reason follows the last line of the text */
     int64_t wake; /* the time at which the program wants to continue; INT64_MAX: it waits for a
                    * line */
 } external_answer;
