@@ -5,6 +5,7 @@
 
 #include "base/plural.h"
 #include "base/transfer.h"
+#include "observe/names.h"
 #include "script/external_algorithm.h"
 #include "script/external_requests.h"
 #include "script/external_services.h"
@@ -15,11 +16,11 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { OPEN_MAX = 64, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
+enum { OPEN_MAX = 64, STRAY_MAX = 16, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
     TIMER_WAKE,   /* the program has slept */
-    TIMER_SERVICE /* a request arrives at a service, or its answer at this node */
+    TIMER_SERVICE /* the answer of a service arrives */
 };
 
 static const int64_t repeat_after = 10000000; /* ns */
@@ -27,8 +28,16 @@ static const int64_t repeat_after = 10000000; /* ns */
 int external_launcher = -1;
 static const volatile sig_atomic_t *run_interrupted;
 
+/* An answer that fits no open request of its client. Perhaps it was meant for another client. */
+typedef struct stray_answer {
+    uint64_t number; /* its in_reply_to */
+    char type[TYPE_SIZE];
+} stray_answer;
+
 typedef struct state {
     open_request open[OPEN_MAX];
+    stray_answer strays[STRAY_MAX]; /* a ring of the last ones */
+    uint64_t stray_count;
     uint64_t init, topology;   /* the numbers of these requests; 0: there was none */
     int64_t last;              /* when the program got its last line */
     uint32_t at_once;          /* lines at this time, since the last request of the client */
@@ -95,8 +104,9 @@ static bool await_answer(void)
     return true;
 }
 
-/* Returns what the program has written. If it has failed, the run ends. */
-static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size)
+/* Returns what the program has written. If it has failed, the reason follows the last line. */
+static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size,
+                          bool *has_failed)
 {
     static char lines[EXTERNAL_TEXT_MAX + 1];
     static bool is_answer_left; /* by a run that was interrupted */
@@ -118,11 +128,9 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
         dasim_leave(self, "the process that starts programs has ended");
     }
     lines[a.size] = '\0';
-    if (a.failed) {
-        dasim_leave(self, note_remarks(self, lines));
-    }
+    *has_failed = a.failed;
     ((state *)self->state)->sleeps = a.wake != INT64_MAX;
-    if (a.wake == INT64_MAX) {
+    if (a.failed || a.wake == INT64_MAX) {
         dasim_disarm(self, TIMER_WAKE);
     } else {
         dasim_arm(self, TIMER_WAKE, a.wake - now);
@@ -185,10 +193,10 @@ static void forget_releases(state *my, const open_request *granted)
 }
 
 /* The answer has no effect. Perhaps the program has meant a request that still waits. */
-static void ignore_answer(state *my, uint64_t number, const char *body)
+static void ignore_answer(state *my, uint64_t number, const char *type)
 {
     for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
-        if (r->number != 0 && request_is_answered(r) && reply_has_type_for(r, body)) {
+        if (r->number != 0 && request_is_answered(r) && reply_has_type_for(r, type)) {
             r->ignored = number;
         }
     }
@@ -202,15 +210,15 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
     state *my = self->state;
     uint64_t number = 0;
     open_request *r = my->open;
-    char type[8];
+    char type[TYPE_SIZE] = "";
+    json_string(json_member(body, "type"), type, sizeof type);
     json_number(json_member(body, "in_reply_to"), &number);
     if (number == 0 || number > ((stable *)self->stable)->requests) {
         complain_about_part(self, writer,
                             "an answer whose in_reply_to is not the number of a request", body,
                             "in_reply_to", NULL);
     }
-    if ((number == my->init || number == my->topology) &&
-        json_string(json_member(body, "type"), type, sizeof type) && strcmp(type, "error") == 0) {
+    if ((number == my->init || number == my->topology) && strcmp(type, "error") == 0) {
         complain_about_part(self, writer,
                             number == my->init ? "an error as the answer to init"
                                                : "an error as the answer to topology",
@@ -226,7 +234,10 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r++;
     }
     if (r == my->open + OPEN_MAX) {
-        ignore_answer(my, number, body);
+        stray_answer *stray = &my->strays[my->stray_count++ % STRAY_MAX];
+        stray->number = number;
+        g_strlcpy(stray->type, type, sizeof stray->type);
+        ignore_answer(my, number, type);
         return;
     }
     reply_read(r, body, &reply);
@@ -238,7 +249,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r->code = reply.code;
         dasim_arm(self, TIMER_REPEAT, repeat_after);
     } else if (reply.kind == REPLY_NEEDLESS) {
-        ignore_answer(my, number, body);
+        ignore_answer(my, number, type);
         *r = (open_request){0};
     } else {
         forget_releases(my, r);
@@ -282,8 +293,9 @@ static void carry_out(dasim_node *self, const char *line)
     json_string(json_member(line, "dest"), service, sizeof service);
     if (services_know(service) && has_body) {
         dasim_note(self, "%s", line);
-        services_send(self, service, line);
-        wait_for_services(self);
+        if (services_send(self, service, line)) { /* an earlier answer keeps its turn */
+            wait_for_services(self);
+        }
         return;
     }
     if (!read_place(self, line, &is_client, &node) || !has_body) {
@@ -312,10 +324,15 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
     if (my->at_once > AT_ONCE_MAX) {
         dasim_leave(self, "its program works without end, although no time passes");
     }
-    char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line)));
+    bool has_failed;
+    char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line), &has_failed));
     for (char *end; (end = strchr(next, '\n')) != NULL; next = end + 1) {
         *end = '\0';
         carry_out(self, next);
+    }
+    if (has_failed) {
+        module_record_indications(self); /* its last answers count */
+        dasim_leave(self, next);
     }
 }
 
@@ -401,7 +418,12 @@ static void on_boot(dasim_node *self, bool recovering)
     }
     int size = snprintf(text, sizeof text, "%" PRIu64 " ", dasim_random(self, 1 << 30));
     memcpy(text + size, a->start, a->start_size);
-    ask_launcher(self, EXTERNAL_START, text, (size_t)size + a->start_size);
+    bool has_failed;
+    const char *reason =
+        ask_launcher(self, EXTERNAL_START, text, (size_t)size + a->start_size, &has_failed);
+    if (has_failed) {
+        dasim_leave(self, reason);
+    }
     send_init(self);
     state *my = self->state;
     my->needs_topology = strcmp(a->algorithm.provides, "broadcast") == 0;
@@ -521,13 +543,14 @@ const dasim_algorithm external_template = {
     .magic = DASIM_MAGIC,
     .abi = DASIM_ABI,
     .size = sizeof(dasim_algorithm),
-    .name = "external",
+    .name = PROGRAMS_ALGORITHM,
     .provides = external_any_service,
     .title = "programs that read and write lines of JSON",
     .messages = (const dasim_message[]){{"LINE", LINE_MAX_SIZE}, {0}},
-    .timers =
-        (const char *const[]){
-            [TIMER_REPEAT] = "REPEAT", [TIMER_WAKE] = "WAKE", [TIMER_SERVICE] = "SERVICE", NULL},
+    .timers = (const char *const[]){[TIMER_REPEAT] = "REPEAT",
+                                    [TIMER_WAKE] = "WAKE",
+                                    [TIMER_SERVICE] = PROGRAMS_SERVICE_TIMER,
+                                    NULL},
     .nodes_max = EXTERNAL_NODES_MAX,
     .state_size = state_size,
     .stable_size = stable_size,
@@ -577,40 +600,60 @@ char *external_warning(const scenario *s, const world *w)
     return NULL;
 }
 
+/* The first node whose client has ignored an answer that fits this request; NOBODY: none. */
+static uint32_t find_stray(const scenario *s, const world *w, const open_request *r)
+{
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        const state *of_node = world_state(w, node, find_component(s));
+        for (const stray_answer *a = of_node->strays; a < of_node->strays + STRAY_MAX; a++) {
+            if (a->number == r->number && reply_has_type_for(r, a->type)) {
+                return node;
+            }
+        }
+    }
+    return NOBODY;
+}
+
 char *external_ignored_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = world_state(w, node, find_component(s));
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
+            bool waits = r->number != 0 && request_is_answered(r);
+            uint32_t other = waits ? find_stray(s, w, r) : NOBODY;
             if (r->ignored != 0) {
                 return g_strdup_printf(
                     "the client of node %" PRIu32 " waits for the answer to msg_id %" PRIu64
                     "; it has ignored one of this type with in_reply_to %" PRIu64,
                     node, r->number, r->ignored);
             }
+            if (other != NOBODY) {
+                return g_strdup_printf("the client of node %" PRIu32
+                                       " waits for the answer to msg_id %" PRIu64
+                                       "; one of this type with this in_reply_to went to c%" PRIu32
+                                       ", which has ignored it",
+                                       node, r->number, other);
+            }
         }
     }
     return NULL;
 }
 
-void external_append_errors(const scenario *s, const world *w, GString *text)
+char *external_missing_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = world_state(w, node, find_component(s));
         if (!of_node->is_ready && of_node->open[0].number != 0) {
-            g_string_append_printf(text, "; the program of node %" PRIu32 " has not answered init",
-                                   node);
-            return;
+            return g_strdup_printf("the program of node %" PRIu32 " has not answered init", node);
         }
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
             if (r->refusals > 0 && (request_is_answered(r) || r->is_refused)) {
-                g_string_append_printf(
-                    text,
-                    "; the client of node %" PRIu32 " has received %" PRIu64
-                    " error%s instead of its answer, the last with the code %" PRIu64,
+                return g_strdup_printf(
+                    "the client of node %" PRIu32 " has received %" PRIu64
+                    " error%s instead of its answer, the last with the code %" PRId64,
                     node, r->refusals, plural_s(r->refusals), r->code);
-                return;
             }
         }
     }
+    return NULL;
 }

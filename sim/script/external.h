@@ -31,7 +31,7 @@ typedef struct external_request {
 } external_request;
 
 typedef struct external_answer {
-    uint32_t failed, size; /* failed: the text says why, for example "its program has ended" */
+    uint32_t failed, size; /* failed: the reason follows the last line of the text */
     int64_t wake; /* the time at which the program wants to continue; INT64_MAX: it waits for a
                    * line */
 } external_answer;
@@ -60,13 +60,11 @@ bool external_is_used(const scenario *s);
 /* Has a program written to its standard error since its node has started? */
 bool external_has_remarks(const scenario *s, const world *w);
 
-/* These two return words, to be freed, or NULL: about the first warning that dasim has added to the
- * standard error of a program; about the first client that waits, but has ignored an answer. */
+/* These return words, to be freed, or NULL: about the first warning that dasim has added to the
+ * standard error of a program; about the first client that waits, although an answer was ignored;
+ * about the first request that a program has answered only with errors, or that waits for init. */
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
-
-/* Appends words about the first request that a program has answered only with errors, if there is
- * one, or that waits for init. They begin with "; ". */
-void external_append_errors(const scenario *s, const world *w, GString *text);
+char *external_missing_answer(const scenario *s, const world *w);
 
 #endif

@@ -280,7 +280,7 @@ typedef enum error_meaning {
     ERROR_USELESS    /* and it would be the same each time */
 } error_meaning;
 
-static error_meaning meaning_of(uint64_t code)
+static error_meaning meaning_of(int64_t code)
 {
     switch (code) {
     case 10: /* not-supported */
@@ -390,7 +390,7 @@ static bool read_result(const struct request_kind *k, const open_request *r, con
     }
 }
 
-static void read_error(const struct request_kind *k, const open_request *r, uint64_t code,
+static void read_error(const struct request_kind *k, const open_request *r, int64_t code,
                        program_reply *a)
 {
     bool is_read = k->request == DASIM_READ && strcmp(k->service, DASIM_MEMORY) == 0;
@@ -418,32 +418,31 @@ static void read_error(const struct request_kind *k, const open_request *r, uint
     }
 }
 
-bool reply_has_type_for(const open_request *r, const char *body)
+bool reply_has_type_for(const open_request *r, const char *type)
 {
-    char type[32] = "", wanted[32];
+    char wanted[TYPE_SIZE];
     snprintf(wanted, sizeof wanted, "%s_ok", kinds[r->kind].type);
-    json_string(json_member(body, "type"), type, sizeof type);
     return strcmp(type, wanted) == 0;
 }
 
 void reply_read(const open_request *r, const char *body, program_reply *a)
 {
     const struct request_kind *k = &kinds[r->kind];
-    char type[32] = "";
+    char type[TYPE_SIZE] = "";
     a->kind = REPLY_GOOD;
     a->element = NULL;
     a->remark[0] = '\0';
     a->op = k->indication;
     json_string(json_member(body, "type"), type, sizeof type);
     if (strcmp(type, "error") == 0) {
-        if (json_number(json_member(body, "code"), &a->code)) {
+        if (json_integer(json_member(body, "code"), &a->code)) {
             read_error(k, r, a->code, a);
         } else {
             *a = (program_reply){.kind = REPLY_WRONG, .error = "an error without a code"};
         }
     } else if (!request_is_answered(r)) {
         a->kind = REPLY_NEEDLESS;
-    } else if (!reply_has_type_for(r, body)) {
+    } else if (!reply_has_type_for(r, type)) {
         a->kind = REPLY_WRONG;
         a->error = "a wrong answer";
         a->member = "type";
