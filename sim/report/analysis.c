@@ -260,7 +260,8 @@ static const char select_parameters[] =
 static const char select_seeds[] = "SELECT seed FROM runs WHERE cell = ?1";
 static const char select_failed[] = "SELECT seed FROM failures WHERE cell = ?1 ORDER BY seed";
 /* An election whose nodes agree on another leader than the highest node has not stalled. A limit
- * or an error (status 1 to 5) makes all verdicts inconclusive, and has its own mark. A property that does not apply has no record. */
+ * or an error (status 1 to 5) makes all verdicts inconclusive, and has its own mark.
+ * A property that does not apply has no record. */
 static const char select_violations[] =
     "SELECT p.name, v.seed, instr(' ' || c.liveness, ' ' || p.name || ' '), "
     "instr(' ' || c.replaced, ' ' || p.name || ' '), v.verdict "

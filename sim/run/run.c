@@ -239,12 +239,12 @@ static bool run_experiment(execution *x, int64_t end)
                 continue;
             }
             if (progress_watch_sees_work(&x->progress, x->session)) {
-                x->result->explanation = progress_watch_words(&x->progress, x->session);
                 x->leaves_servers = progress_watch_leaves_servers(&x->progress, x->session);
                 x->is_blocked = !x->leaves_servers;
                 bool is_unclear = x->is_blocked && (progress_watch_sees_loop(x->session) ||
                                                     progress_watch_cuts_processes(&x->progress));
-                x->result->status = is_unclear ? RUN_LIMIT : RUN_DONE;
+                execution_end_early(x, is_unclear ? RUN_LIMIT : RUN_DONE,
+                                    progress_watch_words(&x->progress, x->session));
             }
             return true;
         }
