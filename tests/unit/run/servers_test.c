@@ -574,6 +574,38 @@ Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
                    VERDICT_HOLDS, "serving");
 }
 
+#define WORKER SERVES("p:wait(jobs)")
+
+Test (servers, a_loop_that_never_posts_signals_or_writes_is_no_help) {
+    static const char *const lists[] =
+        {WORKER SERVES("p:sleep('1ms')"), WORKER SERVES("p:wait(x) p:post(x) p:sleep('1ms')"),
+         ON(0, MONITOR "p:serve() p:wait(d, 'c')")
+             ON(0, "p:serve() local d = p:monitor('d') while true do "
+                   "p:enter(d) p:signal(d, 'other') p:leave(d) p:sleep('1ms') end"),
+         ON(0, "p:serve() local r, w = p:pipe() p:fork(function(c) c:serve() c:read(r) end) "
+               "while true" PAUSES)};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE,
+                       "only repeat the same steps, so it is probably endless");
+    }
+}
+
+Test (servers, a_loop_is_a_help_if_it_posts_or_a_request_can_reach_it) {
+    static const char *const lists[] =
+        {WORKER SERVES("if p:receive({ timeout = '1ms' }) then p:post(jobs) end"),
+         WORKER ON(0, OPENS "p:serve() local own = p:semaphore('own', 0) "
+                            "while not p:try_wait(own)" PAUSES " p:post(jobs)"),
+         WORKER ON(0, OPENS WORDS "p:serve() while p:read(l, 0) == 0" PAUSES " p:post(jobs)")
+             ON(0, WORDS "p:serve() p:receive() p:write(l, 0, 1)"),
+         /* Each worker waits for longer than half of the run. */
+         ON(0, OPENS "p:serve() for _ = 1, 200 do "
+                     "p:fork(function(c) c:serve() while c:wait(jobs) do end end) end "
+                     "while true do p:post(jobs) p:sleep('4ms') end")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s', children = 256,", lists[i], VERDICT_HOLDS, "serving");
+    }
+}
+
 #define HOLDER_POLLS(call)                                                                         \
     ON(0, RECURSIVE "p:mkfifo('f') local r, s = p:open('f', 'rw'), p:semaphore('s', 0) "           \
                     "p:lock(m) while true do " call " p:sleep('1ms') end")                         \
