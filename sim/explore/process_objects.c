@@ -180,12 +180,13 @@ bool process_steps_waits_for_lock(const process_steps *p, uint32_t number)
                                               !(c->call.flags & DASIM_WAIT_TRY)));
 }
 
-bool process_steps_waits_for_signal(const process_steps *p, uint32_t number)
+bool process_steps_needs_signal(const process_steps *p, uint32_t number)
 {
     uint32_t size;
     const process_view *v = process_steps_view(p, number);
-    return process_steps_waits_in(p, number, PROCESS_MAKES_CALL) &&
-           (v->awaits || process_steps_call(p, v->call, &size)->improvised != 0);
+    const process_call *c = process_steps_call(p, v->call, &size);
+    return c->kind == PROCESS_MAKES_CALL && c->op == DASIM_WAIT &&
+           (v->awaits || c->improvised != 0);
 }
 
 bool process_steps_tries_lock(const process_steps *p, uint32_t number)
@@ -392,6 +393,20 @@ void process_note_role(process_steps *p, const position *at)
         ((object_roles *)map_at(&p->roles, o->name))->takers |= 1u << at->process;
     } else if (at->view.pipe != 0) {
         ((object_roles *)map_at(&p->roles, at->view.pipe))->posters |= 1u << at->process;
+    }
+}
+
+void process_note_taking(process_steps *p, uint32_t before, uint32_t given)
+{
+    if (before == 0) {
+        return;
+    }
+    uint32_t size;
+    const position *at = &g_array_index(p->positions, position, before);
+    const process_call *c = process_steps_call(p, at->view.call, &size);
+    if (c->improvised != 0 && c->op == DASIM_WAIT && process_steps_result(p, given) >= 0) {
+        const open_object *o = find(p, at->view.objects, c);
+        ((object_roles *)map_at(&p->roles, o->name))->have_taken |= 1u << at->process;
     }
 }
 

@@ -253,6 +253,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
     position new = {.process = process, .before = before, .answer = given};
     new.view.objects = process_objects_after(p, before, given);
     new.view.held = process_held_after(p, before);
+    process_note_taking(p, before, given);
     new.known = before ? position_at(p, before)->known : 0;
     new.known |= o->kind == OPERATION_CALL ? 1u << o->object : 0;
     new.view.next = o->kind == OPERATION_FAIL  ? PROCESS_FAILS
@@ -454,7 +455,7 @@ process_steps *process_steps_new(scenario *s, const char **reason)
                          .openings = g_array_new(FALSE, TRUE, sizeof(opening))};
     g_array_set_size(p->positions, 1);
     map_init(&p->after, sizeof(uint64_t));
-    map_init(&p->roles, sizeof(object_roles));
+    map_init(&p->roles, (sizeof(object_roles) + 7) / 8 * 8);
     map_init(&p->sleeps, sizeof(int64_t));
     for (uint32_t i = 0; i < p->count; i++) {
         p->nodes[i] = s->processes[i].node;

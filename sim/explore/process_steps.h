@@ -122,8 +122,8 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
 /* How long it then sleeps before its next call, in ns. With `number` 0: before its first call. */
 int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t answer);
 
-/* Does the process wait for a semaphore, or for a condition of a monitor? */
-bool process_steps_waits_for_signal(const process_steps *p, uint32_t number);
+/* Is its call, next or in progress, a wait for a semaphore or for a condition of a monitor? */
+bool process_steps_needs_signal(const process_steps *p, uint32_t number);
 /* Did the search know of a server when it began? Only then do nodes have a node_doubts. */
 bool process_steps_have_servers(const process_steps *p);
 
@@ -143,8 +143,9 @@ bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32
 bool process_steps_has_request(const process_steps *p, uint32_t number, uint32_t holder);
 /* A bit for each process that uses an object, in any run that the search has seen so far. */
 typedef struct object_roles {
-    uint32_t posters; /* they post, signal or leave it, or open the named pipe */
-    uint32_t takers;  /* it is a semaphore, and they wait for it */
+    uint32_t posters;    /* they post, signal or leave it, or open the named pipe */
+    uint32_t takers;     /* it is a semaphore, and they wait for it */
+    uint32_t have_taken; /* ... with success */
 } object_roles;
 /* For the object of its next call. */
 object_roles process_steps_roles(const process_steps *p, uint32_t number);

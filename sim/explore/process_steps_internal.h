@@ -78,6 +78,7 @@ uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t answe
 uint32_t process_held_after(const process_steps *p, uint32_t before);
 /* For process_steps_roles(). */
 void process_note_role(process_steps *p, const position *at);
+void process_note_taking(process_steps *p, uint32_t before, uint32_t answer);
 /* For the last position: sets `opened`, and what its view says about the peers of its call. */
 void process_find_peers(const process_steps *p, position *at);
 /* Sets `word`, `writes` and `is_private` of a position, from its call and what is open. */

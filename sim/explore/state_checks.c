@@ -193,40 +193,68 @@ static uint32_t users_of_polled(const process_steps *p, node_steps *s, const uin
     return polls ? users_of(p, numbers, process) : 0;
 }
 
-/* A bit for each process that waits for a semaphore or a condition which is not for requests, while
- * all that would post it wait in the same way. A process that takes and posts a semaphore is no
- * help while it waits, unless it is known to hold it. Any other process can be the peer of a
- * connection, and none that of a pipe without a name. */
-static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numbers,
-                                    const uint32_t *holders)
+/* Of the `users` of a semaphore or a monitor: those that would post it. The best evidence counts:
+ * they post it, or else have taken it, or else have it open. A process that takes and posts a
+ * semaphore is no help while it waits. */
+static uint32_t likely_posters(object_roles roles, uint32_t users, uint32_t waiting)
 {
-    uint32_t helpers[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p);
-    uint32_t waiting = 0, alive = 0, out = 0, before;
-    for (uint32_t i = 0; i < count; i++) {
+    if (roles.takers != 0 && (roles.posters & users)) {
+        return roles.posters & users & ~(roles.takers & waiting);
+    }
+    return roles.have_taken & users ? roles.have_taken & users : users;
+}
+
+/* Can a request reach the process by its call, which is next or in progress? Otherwise, `helpers`
+ * are the processes that could pass one on to it. Any other process can be the peer of a
+ * connection, and none that of a pipe without a name. Other rules judge waits for locks or room. */
+static bool is_open_to_requests(const process_steps *p, const uint32_t *numbers, uint32_t process,
+                                uint32_t *helpers)
+{
+    uint32_t number = numbers[process], waiting = 0, alive = 0;
+    const process_view *v = process_steps_view(p, number);
+    for (uint32_t i = 0; i < process_steps_count(p); i++) {
         alive |= (uint32_t)(numbers[i] != 0) << i;
         waiting |= (uint32_t)process_waits(numbers[i]) << i;
     }
+    if (process_steps_needs_signal(p, number)) {
+        const object_roles roles = process_steps_roles(p, number);
+        uint32_t users = users_of(p, numbers, process);
+        *helpers |= likely_posters(roles, users, waiting);
+        return is_for_requests((roles.posters & ~roles.takers & ~users) != 0,
+                               (users & ~(1u << process)) != 0,
+                               roles.takers != 0 && (roles.posters & users));
+    }
+    if (!process_waits(number)) {
+        *helpers |= users_of(p, numbers, process);
+        return v->listens;
+    }
+    *helpers |= v->source == SOURCE_PEER ? alive : 0;
+    return v->source == SOURCE_ANY;
+}
+
+/* A bit for each process that waits, and that no request can reach, not even through others. A
+ * process that goes on does not count as a request: if this stays so, it is in a loop that never
+ * ends the wait. */
+static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numbers,
+                                    const uint32_t *holders)
+{
+    uint32_t helpers[SEARCH_PROCESSES_MAX], count = process_steps_count(p);
+    uint32_t waiting = 0, reached = 0, before;
     for (uint32_t i = 0; i < count; i++) {
-        if (numbers[i] != 0 && process_steps_waits_for_signal(p, numbers[i])) {
-            const object_roles roles = process_steps_roles(p, numbers[i]);
-            uint32_t users = users_of(p, numbers, i);
-            uint32_t posters = roles.takers != 0 ? roles.posters & users : 0;
-            bool has_client = (roles.posters & ~roles.takers & ~users) != 0;
-            out |= (uint32_t)!is_for_requests(has_client, (users & ~(1u << i)) != 0, posters != 0)
+        waiting |= (uint32_t)process_waits(numbers[i]) << i;
+    }
+    for (uint32_t i = 0; waiting != 0 && i < count; i++) {
+        helpers[i] = holders[i];
+        reached |= (uint32_t)(numbers[i] != 0 && is_open_to_requests(p, numbers, i, &helpers[i]))
                    << i;
-            helpers[i] = posters != 0 ? (posters & ~(roles.takers & waiting)) | holders[i] : users;
-        } else if ((waiting >> i & 1) && process_steps_view(p, numbers[i])->source != SOURCE_ANY) {
-            helpers[i] = process_steps_view(p, numbers[i])->source == SOURCE_PEER ? alive : 0;
-            out |= 1u << i;
-        }
     }
     do {
-        before = out;
-        for (uint32_t i = 0; i < count; i++) {
-            out &= ~((uint32_t)((helpers[i] & ~out) != 0) << i);
+        before = reached;
+        for (uint32_t i = 0; (waiting & ~reached) && i < count; i++) {
+            reached |= (uint32_t)((helpers[i] & reached) != 0) << i;
         }
-    } while (out != before);
-    return out;
+    } while (reached != before);
+    return waiting & ~reached;
 }
 
 /* A bit for each process that waits to open a named pipe which only such processes open, while one
@@ -312,8 +340,9 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
         }
         if (holders[i] != 0 || users[i] != 0) {
             blocked |= 1u << i;
-        } else if (numbers[i] == 0 || process_steps_waits_for_signal(p, numbers[i]) ||
-                   (process_waits(numbers[i]) && process_steps_view(p, numbers[i])->reads_socket)) {
+        } else if (numbers[i] == 0 || (process_waits(numbers[i]) &&
+                                       (process_steps_needs_signal(p, numbers[i]) ||
+                                        process_steps_view(p, numbers[i])->reads_socket))) {
             idle |= 1u << i;
         }
     }
