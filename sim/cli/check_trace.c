@@ -185,9 +185,32 @@ static void append_head(const checking *c, GString *text)
     g_string_append(text, "\n\n");
 }
 
+static bool lacks_liveness(const GArray *verdicts)
+{
+    for (guint i = 0; i < verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
+        if (v->property->liveness && v->finding.verdict == VERDICT_INCONCLUSIVE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A signal that has only ended the checks of the live run does not count: they are repeated. As in
+ * a live run, a second phase that was too short counts only if it has cost a verdict. */
+static export_end end_without_checks(const checking *c)
+{
+    export_end end = *native_end(c->trace);
+    if (end.has_late_error && end.status == RUN_INTERRUPTED) {
+        end.status = lacks_liveness(c->verdicts) ? end.status_before : RUN_DONE;
+        end.explanation = NULL;
+    }
+    return end;
+}
+
 static int report(const checking *c, bool quiet)
 {
-    const export_end *end = native_end(c->trace);
+    const export_end ended = end_without_checks(c), *end = &ended;
     GString *text = g_string_new(NULL);
     append_head(c, text);
     summary_append_verdicts(c->verdicts, end->status, end->explanation, cli_colour(), text);
@@ -269,7 +292,8 @@ const command command_check_trace = {
     .more = "Verdicts, digest and exit status are those of the recorded run. But in a trace\n"
             "with --no-state, properties that read the states of nodes are inconclusive, so\n"
             "the exit status can be 3. If the trace is incomplete, damaged or changed, it is\n"
-            "4. If the scenario defines properties, its modules must be there, too: see\n"
+            "4. If a signal has ended only the checks of the run, the new verdicts decide.\n"
+            "If the scenario defines properties, its modules must be there, too: see\n"
             "--plugin-path.",
     .run = run,
 };
