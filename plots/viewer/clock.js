@@ -58,6 +58,9 @@ function momentOf(run, index) {
 
 /* The last record up to the moment, the simulated time, and the position on the axis of records. */
 function placeInRun(run, moment) {
+    if (run.count === 0) {
+        return { index: 0, at: run.about.from, position: 0 };
+    }
     const index = Math.max(0, firstAtLeast(run.moment, moment + RECORD_SECONDS / 100, 0, run.count) - 1);
     const next = Math.min(index + 1, run.count - 1), duration = run.moment[next] - run.moment[index];
     const share = duration > 0 ? Math.min(1, Math.max(0, (moment - run.moment[index]) / duration)) : 0;

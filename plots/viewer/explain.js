@@ -260,7 +260,7 @@ function whatHappened(run, violation) {
             return { ...of(`${clientsInWords(run, spans)} wait for each other${isForever ? ' forever' : ''}`, spans), because: deadlockInWords(run, edges) };
         }
     } else if (property === 'every_request_granted') {
-        const spans = endlessWaits(run).filter((span) => span.since <= index || !isServedAfter(run, span, index));
+        const spans = endlessWaits(run).filter((span) => span.since <= index || (span.at <= run.about.until && !isServedAfter(run, span, index)));
         if (spans.length > 0) {
             const because = violation.holder ?? violation.unrequested?.replace(', so its', ', and its');
             const happened = { ...of(endlessWaitsInWords(run, spans), spans), textAtEnd: endlessWaitsInWords(run, endlessWaits(run)) };

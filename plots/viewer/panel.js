@@ -239,7 +239,8 @@ function renderRun() {
         return h('div',
             app.runs.length > 1 && h('h2', run.side),
             h('dl', [['scenario', about.scenario], ['question', about.question], ['settings', about.settings || 'none'],
-                ['seed', about.seed], ['nodes', about.nodes], ['ended at', formatTime(whole.ended)],
+                ['seed', about.seed], ['nodes', about.nodes],
+                ['ended at', whole.ended < about.ended ? '' : formatTime(whole.ended)], /* a damaged trace lacks its end */
                 ['records', groupThousands(whole.records)],
                 ['messages', `${groupThousands(run.counts.sends)} sent, ${groupThousands(run.counts.received)} received, ` +
                     `${groupThousands(run.counts.lost)} lost${lacksRecords(run) ? ' in this part' : ''}`],

@@ -86,9 +86,9 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
     const char *cut = NULL;
     const exporting e = {x, t, w, &(memory_watch){0}, &cut};
     int status = reading_replay_until(t, file, end_full_pages, &e);
-    if (status == EXIT_AS_EXPECTED && cut) {
+    if (cut) {
         complain("%s: %s", file, cut);
-        status = EXIT_INCONCLUSIVE;
+        status = status == EXIT_AS_EXPECTED ? EXIT_INCONCLUSIVE : status;
     }
     for (size_t i = 0; i < x->count; i++) {
         if (!x->all[i].is_full) {

@@ -239,9 +239,9 @@ int cli_page(const arguments *a, const window *seen, int64_t limit, const char *
                                               : read_trace(file, &c, &result);
         if (c.has_error) {
             result = EXIT_USAGE;
-        } else if (c.cut && result == EXIT_AS_EXPECTED) {
+        } else if (c.cut && *written) {
             complain("%s: %s", file, c.cut);
-            result = EXIT_INCONCLUSIVE;
+            result = result == EXIT_AS_EXPECTED ? EXIT_INCONCLUSIVE : result;
         }
         status = result == EXIT_AS_EXPECTED ? status : result;
         if (c.run) {

@@ -123,8 +123,8 @@ typedef struct export_end {
     size_t missed_fault_count;
     const export_remark *remarks;
     size_t remark_count;
-    /* If this is only the end of a replay that was stopped: the end of the run. NULL otherwise, and
-     * if the trace lacks it. */
+    /* If this is only the end of a replay that was stopped: the end of the run or, if the trace is
+     * damaged, of its valid part. NULL otherwise. */
     const struct export_end *whole;
 } export_end;
 

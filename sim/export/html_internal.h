@@ -21,7 +21,7 @@ typedef enum html_column {
     COLUMN_TEXT,  /* the texts of all bodies, UTF-8 */
     COLUMN_CHANGE_PLACE, /* 2 * (index of the record whose handling made the change, minus that of
                           * the previous change), + 1 if an earlier record, which is not in the
-                          * page, made it. After the last record, the index is that of no record */
+                          * page, made it */
     COLUMN_CHANGE_NODE,
     COLUMN_CHANGE_SLOT,  /* change.slot */
     COLUMN_CHANGE_VALUE, /* signed: the new value */

@@ -2,7 +2,9 @@
  * Each selected record becomes a few numbers. Most are differences to the previous record, because
  * small numbers need fewer bytes. Records that are not selected also begin or end intervals, which
  * the page shows at the last selected record before them. Their changes of nodes appear with the
- * next selected record, so that the states after each record are those of the whole run.
+ * next selected record, so that the states after each record are those of the whole run. The page
+ * has only the last of these changes for each value, and only the intervals that it can show. So
+ * its size does not grow with the rest of the run.
  */
 #include "export/html_internal.h"
 
@@ -20,8 +22,16 @@ typedef struct kept_range {
     uint32_t index, count; /* its index in the page; number of records */
 } kept_range;
 
+typedef struct new_value {
+    uint64_t record; /* whose handling has set it */
+    int64_t value;
+    uint32_t node, slot;
+} new_value;
+
 typedef struct html_collector {
     changes *changes;
+    GArray *pending; /* new_value, those that appear with the next record of the page */
+    map *places;     /* node and slot -> index in `pending` + 1 */
     intervals *intervals;
     GArray *ended;     /* interval, those that the page cannot draw from records */
     GHashTable *known; /* key of an html_what -> its index in `what` + 1 */
@@ -194,27 +204,75 @@ static void put_record(html_run *h, const world *w, const record *r)
     h->kept++;
 }
 
-static void put_changes(html_run *h, const change *all, size_t count)
+static void put_value(html_run *h, const new_value *next)
 {
     html_collector *c = h->collector;
-    for (size_t i = 0; i < count; i++) {
-        const change *next = &all[i];
-        uint64_t index = kept_before(h, next->record);
-        put(h, COLUMN_CHANGE_PLACE,
-            (index - c->last_index) * 2 + (was_kept(h, next->record) ? 0 : 1));
-        put(h, COLUMN_CHANGE_NODE, next->node);
-        put(h, COLUMN_CHANGE_SLOT, next->slot);
-        put_signed(&h->columns[COLUMN_CHANGE_VALUE], next->new);
-        c->last_index = index;
-        h->changed++;
+    uint64_t index = kept_before(h, next->record);
+    put(h, COLUMN_CHANGE_PLACE, (index - c->last_index) * 2 + (was_kept(h, next->record) ? 0 : 1));
+    put(h, COLUMN_CHANGE_NODE, next->node);
+    put(h, COLUMN_CHANGE_SLOT, next->slot);
+    put_signed(&h->columns[COLUMN_CHANGE_VALUE], next->value);
+    c->last_index = index;
+    h->changed++;
+}
+
+static void postpone_value(html_collector *c, const new_value *next)
+{
+    int64_t *place = map_at(c->places, (uint64_t)next->node << 32 | next->slot);
+    if (*place == 0) {
+        g_array_set_size(c->pending, c->pending->len + 1);
+        *place = c->pending->len;
     }
+    g_array_index(c->pending, new_value, *place - 1) = *next;
+}
+
+static int compare_values(const void *first, const void *second)
+{
+    const new_value *a = first, *b = second;
+    if (a->record != b->record) {
+        return a->record < b->record ? -1 : 1;
+    }
+    return (a->slot > b->slot) - (a->slot < b->slot);
+}
+
+static void put_pending_values(html_run *h)
+{
+    html_collector *c = h->collector;
+    if (c->pending->len == 0) {
+        return;
+    }
+    g_array_sort(c->pending, compare_values);
+    for (guint i = 0; i < c->pending->len; i++) {
+        put_value(h, &g_array_index(c->pending, new_value, i));
+    }
+    g_array_set_size(c->pending, 0);
+    map_clear(c->places);
+}
+
+static void put_changes(html_run *h, const change *all, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        const new_value next = {all[i].record, all[i].new, all[i].node, (uint32_t)all[i].slot};
+        if (next.record > h->collector->last_number) {
+            postpone_value(h->collector, &next);
+        } else {
+            put_value(h, &next);
+        }
+    }
+}
+
+/* The page also has faults outside the selected time, and shows the intervals that last then. */
+static bool can_show(const html_run *h, const interval *span)
+{
+    return (span->from <= h->until && span->to >= h->from) ||
+           span->first <= h->collector->last_number;
 }
 
 static void on_interval(void *self, const interval *ended)
 {
-    html_collector *c = self;
-    if (html_span_kind(ended->kind) >= 0) {
-        g_array_append_vals(c->ended, ended, 1);
+    html_run *h = self;
+    if (html_span_kind(ended->kind) >= 0 && can_show(h, ended)) {
+        g_array_append_vals(h->collector->ended, ended, 1);
     }
 }
 
@@ -262,7 +320,9 @@ html_run *html_run_new(const world *w, const export_about *about)
     html_describe_latencies(h->files, about, w);
     h->about = g_string_new(NULL);
     c->changes = about->without_state ? NULL : changes_new(w);
-    c->intervals = intervals_new(w, on_interval, c);
+    c->pending = g_array_new(FALSE, FALSE, sizeof(new_value));
+    c->places = map_new();
+    c->intervals = intervals_new(w, on_interval, h);
     intervals_pair_answers(c->intervals, w);
     c->ended = g_array_new(FALSE, FALSE, sizeof(interval));
     c->known = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, NULL);
@@ -292,6 +352,7 @@ void html_run_record(html_run *h, const world *w, const record *r, bool selected
     }
     intervals_record(c->intervals, r);
     if (selected) {
+        put_pending_values(h);
         put_record(h, w, r);
     }
 }
@@ -299,6 +360,8 @@ void html_run_record(html_run *h, const world *w, const record *r, bool selected
 static void free_collector(html_collector *c)
 {
     changes_free(c->changes);
+    g_array_free(c->pending, TRUE);
+    map_free(c->places);
     intervals_free(c->intervals);
     g_array_free(c->ended, TRUE);
     g_hash_table_destroy(c->known);
@@ -335,6 +398,7 @@ uint64_t html_run_memory(const html_run *h)
 {
     const html_collector *c = h->collector;
     return html_run_size(h) + (uint64_t)c->ended->len * sizeof(interval) +
+           (uint64_t)c->pending->len * sizeof(new_value) +
            (uint64_t)c->ranges->len * sizeof(kept_range);
 }
 

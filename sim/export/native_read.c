@@ -459,7 +459,7 @@ export_end native_early_end(native_trace *t, const char *reason)
 {
     export_end end = end_of_replay(t->world, reason);
     t->whole = t->head->end;
-    end.whole = t->frames.fault ? NULL : &t->whole;
+    end.whole = &t->whole;
     return end;
 }
 

@@ -19,6 +19,7 @@ async function emptyRunLoads(browser, name) {
     const file = writeScenario(`empty-${browser.name}`, 'late = { 0 }, duration = "1s"');
     const page = await open(browser, writePage(file, `${file}.html`));
     equal([await page.evaluate('viewer.app.run.about.records'), await page.isVisible('#curtain')], [0, false], `${name}: a run without a record is shown`);
+    equal(await page.evaluate('viewer.placeInRun(viewer.app.run, 0).at'), 0, `${name}: ... and its clock has a time`);
     const head = await page.text('#verdict');
     claim(head.includes('6 properties never tested') && !head.replace('"holds" says little', '').includes('hold'), `${name}: ... and its head says that nothing was tested`, head);
     await page.evaluate(`document.querySelectorAll('[role=tab]').forEach((tab) => tab.click())`);
