@@ -188,6 +188,7 @@ static int run_seeded(const arguments *a, uint64_t seed, outputs *o)
     if (o->is_untrusted) {
         scenario_limit_instructions(UNTRUSTED_INSTRUCTIONS);
         cli_limit(&(run_limits){.cpu_ms = UNTRUSTED_CPU_MS, .memory = UNTRUSTED_MEMORY});
+        confine_leave_time(); /* that limit has replaced the timer for `ulimit -t 1` */
     }
     catalogue *modules = arguments_catalogue(a);
     scenario *s = good ? cli_load_for_run(a->words->pdata[0], a, modules, &seed, &status) : NULL;

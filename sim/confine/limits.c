@@ -134,11 +134,9 @@ static void signal_within_second(void)
 {
     enum { MOST_MS = 500 };
     if (time_limit_ms == 0 || time_limit_ms > MOST_MS) {
-        confine_time(MOST_MS);
-    }
-    struct sigaction own = {.sa_handler = report_as_limit, .sa_flags = SA_RESTART}, other;
-    if (sigaction(SIGPROF, NULL, &other) == 0 && other.sa_handler == SIG_DFL) {
+        struct sigaction own = {.sa_handler = report_as_limit, .sa_flags = SA_RESTART};
         sigaction(SIGPROF, &own, NULL);
+        confine_time(MOST_MS);
     }
 }
 

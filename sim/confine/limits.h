@@ -29,7 +29,8 @@ void confine_time(int64_t cpu_ms);
 /* `ulimit -t` sets the limit at which Linux sends SIGXCPU, and the limit at which it kills the
  * process, to the same number of seconds; then SIGXCPU never arrives. After this call it arrives
  * when a quarter of the time is left, but at most a minute, so that the process can write its
- * results. If the limit is 1 second, half of it is left. */
+ * results. If the limit is 1 second, half of it is left; that needs the timer of confine_time(),
+ * so call this function again after that one. */
 void confine_leave_time(void);
 /* For results that need more time than that: raises SIGXCPU if no more than `cpu_ms` are left. */
 void confine_reserve_time(uint64_t cpu_ms);
