@@ -218,17 +218,19 @@ static bool leads_to(const char *path, const char *upload, bool may_be_below)
 
 /* The first part of the path that is a link which a stranger can have made. For g_free(); NULL:
  * there is none. Only the beginning of an absolute path belongs to the service, as /var/run does.
- * It ends before the last part, and before the folder of the scenario. */
+ * It ends before the last part, and before the folder of the scenario. If `scenario_file` is NULL,
+ * that folder is unknown, and every link counts. */
 static char *uploaded_link(const char *path, const char *scenario_file)
 {
-    char *folder = g_path_get_dirname(scenario_file), *upload = realpath(folder, NULL);
+    char *folder = scenario_file ? g_path_get_dirname(scenario_file) : NULL;
+    char *upload = folder ? realpath(folder, NULL) : NULL;
     char *link = NULL;
     for (size_t size = 1; link == NULL && size <= strlen(path); size++) {
         if (path[size] != '/' && path[size] != '\0') {
             continue;
         }
         char *part = g_strndup(path, size), *parent = g_path_get_dirname(part);
-        bool is_uploaded = !g_path_is_absolute(path) || path[size] == '\0' ||
+        bool is_uploaded = folder == NULL || !g_path_is_absolute(path) || path[size] == '\0' ||
                            leads_to(part, upload, false) || leads_to(parent, upload, true);
         if (is_uploaded && g_file_test(part, G_FILE_TEST_IS_SYMLINK)) {
             link = g_steal_pointer(&part);
@@ -296,10 +298,10 @@ static bool is_result(const char *name)
 /* A service must not take the result of an earlier run for that of this upload, however dasim ends.
  * Any other file stays: it can be the scenario, or data that it has not read yet. Returns the exit
  * status. */
-static int replace_old_result(const arguments *a)
+static int replace_old_result(const arguments *a, const char *scenario_file)
 {
-    const char *name = arguments_value(a, "json");
-    char *link = name ? uploaded_link(name, a->words->pdata[0]) : NULL;
+    const char *name = arguments_value(a, "untrusted") ? arguments_value(a, "json") : NULL;
+    char *link = name ? uploaded_link(name, scenario_file) : NULL;
     bool is_old = name && link == NULL && g_str_has_suffix(name, ".json") && is_result(name);
     g_free(link);
     output json = {0};
@@ -326,7 +328,7 @@ static int run_parsed(const arguments *a, int count, char **words)
 {
     uint64_t seed;
     outputs o = {.is_untrusted = arguments_value(a, "untrusted") != NULL};
-    int status = o.is_untrusted ? replace_old_result(a) : EXIT_AS_EXPECTED;
+    int status = replace_old_result(a, a->words->pdata[0]);
     if (status != EXIT_AS_EXPECTED) {
         return status;
     }
@@ -349,6 +351,9 @@ static int run(int count, char **words)
     arguments a;
     bool is_read = arguments_parse(&command_run, count, words, 1, 1, &a);
     int status = a.help ? EXIT_AS_EXPECTED : is_read ? run_parsed(&a, count, words) : EXIT_USAGE;
+    if (!is_read && !a.help) { /* `a` has the options before the first wrong one */
+        replace_old_result(&a, NULL);
+    }
     arguments_clear(&a);
     cli_raise_again();
     return status;
