@@ -23,15 +23,20 @@ typedef struct relapse {
     uint32_t node;
 } relapse;
 
+typedef struct node_changes {
+    moment_of_run last; /* it changed its leader, started or crashed */
+    uint32_t right;     /* the last right leader that it has named since its start, or NOBODY */
+} node_changes;
+
 typedef struct leader_agreement {
     leadership *history; /* NULL: there is no election in the stack */
     setbacks *setbacks;
-    moment_of_run last; /* a node changed its leader, started or crashed */
-    uint64_t *changed;  /* by node: the record with which it did so */
-    GArray *relapses;   /* relapse, since the last fault or call of an election */
-    relapse breach;     /* the last one that has ended an agreement of all nodes; record 0: none */
-    uint64_t active;    /* the last record of a call, a message or a result of the election */
-    record unnoticed;   /* the last start or crash; number 0: the election has been active since */
+    moment_of_run last;    /* a node started, crashed or found a new right leader */
+    node_changes *changed; /* by node */
+    GArray *relapses;      /* relapse, since the last fault or call of an election */
+    relapse breach;   /* the last one that has ended an agreement of all nodes; record 0: none */
+    uint64_t active;  /* the last record of a call, a message or a result of the election */
+    record unnoticed; /* the last start or crash; number 0: the election has been active since */
 } leader_agreement;
 
 static void *make(const property *p, const world *w)
@@ -40,7 +45,7 @@ static void *make(const property *p, const world *w)
     leader_agreement *self = g_new0(leader_agreement, 1);
     self->history = leadership_new(w);
     self->setbacks = setbacks_new(w, DASIM_ELECTION);
-    self->changed = g_new0(uint64_t, world_nodes(w));
+    self->changed = g_new0(node_changes, world_nodes(w));
     self->relapses = g_array_new(FALSE, FALSE, sizeof(relapse));
     return self;
 }
@@ -53,6 +58,18 @@ static bool is_election(const world *w, uint32_t component)
 #define DISTURBANCES                                                                               \
     (RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) |                        \
      RECORDS(RECORD_RESUME) | RECORDS(RECORD_LINKS))
+
+/* `named`: NULL for a start or a crash. */
+static void note_change(leader_agreement *self, const record *r, const dasim_leader *named)
+{
+    node_changes *node = &self->changed[r->node];
+    node->last = (moment_of_run){r->number, r->at};
+    if (named == NULL ||
+        (named->leader != node->right && named->leader == leadership_highest(self->history))) {
+        node->right = named ? named->leader : NOBODY;
+        self->last = node->last;
+    }
+}
 
 static void on_record(void *state, const world *w, const record *r)
 {
@@ -86,8 +103,7 @@ static void on_record(void *state, const world *w, const record *r)
         self->breach = agreed == before ? new : self->breach;
     }
     if (step != LEADER_OTHER && (step != LEADER_NAMED || named.leader != before)) {
-        self->last = (moment_of_run){r->number, r->at};
-        self->changed[r->node] = r->number;
+        note_change(self, r, step == LEADER_NAMED ? &named : NULL);
     }
 }
 
@@ -244,8 +260,21 @@ static bool lacks_call(const leader_agreement *self, const world *w, uint32_t wr
 {
     uint32_t leader = leadership_of(self->history, wrong);
     bool is_down = leader < world_nodes(w) && !leadership_lives(self->history, leader);
-    return self->active == 0 || (is_down && self->changed[leader] > self->active) ||
+    return self->active == 0 || (is_down && self->changed[leader].last.record > self->active) ||
            (self->unnoticed.number > 0 && self->unnoticed.kind == RECORD_BOOT);
+}
+
+/* A follower that has left the right leader and has returned to it has changed nothing. */
+static moment_of_run last_change(const leader_agreement *self, const world *w, uint32_t highest)
+{
+    moment_of_run since = self->last;
+    take_later(&since, self->changed[highest].last);
+    uint32_t nodes = world_nodes(w);
+    for (uint32_t node = next_wrong(self->history, nodes, highest, 0); node < nodes;
+         node = next_wrong(self->history, nodes, highest, node + 1)) {
+        take_later(&since, self->changed[node].last);
+    }
+    return since;
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)
@@ -270,8 +299,8 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     uint32_t wrong = next_wrong(self->history, world_nodes(w), highest, 0);
     endless_wait wait = {wrong,
                          NOBODY,
-                         self->last,
-                         self->changed[wrong],
+                         last_change(self, w, highest),
+                         self->changed[wrong].last.record,
                          .is_common = true,
                          .is_election = true,
                          .leader = highest};
@@ -279,8 +308,8 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     setbacks_date(self->setbacks, w, &wait, &closest);
     setbacks_begin_reason(self->setbacks, end);
     moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
-    since = closest == FAULT_REMOTE ? self->last : since;
-    if (since.record == self->last.record) {
+    since = closest == FAULT_REMOTE ? wait.since : since;
+    if (since.record == wait.since.record) {
         g_string_append_printf(reason, "; this has not changed since %s",
                                duration_format(since.at).text);
         append_missing_call(reason, self, w, wrong);
