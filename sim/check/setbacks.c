@@ -27,7 +27,7 @@ setbacks *setbacks_new(const world *w, const char *service)
     map_init(&s->lost, sizeof(losses));
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->cuts, sizeof(uint64_t));
-    map_init(&s->link_faults, sizeof(record));
+    map_init(&s->faults, sizeof(record));
     map_init(&s->crashes, sizeof(uint64_t));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
@@ -44,7 +44,7 @@ void setbacks_free(setbacks *s)
     map_clear(&s->lost);
     map_clear(&s->first_losses);
     map_clear(&s->cuts);
-    map_clear(&s->link_faults);
+    map_clear(&s->faults);
     map_clear(&s->crashes);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
@@ -69,8 +69,27 @@ static uint64_t key_of_link(uint32_t from, uint32_t to)
     return (uint64_t)(from + 1) << 32 | (to + 1); /* NOBODY becomes 0 */
 }
 
-/* Identifies the fault that has lost the message: by its record, or by a hash. */
-static uint64_t fault_of_loss(const setbacks *s, const record *r)
+static void keep_fault(setbacks *s, uint64_t fault, const record *r)
+{
+    if (map_count(&s->faults) < REMOTE_FAULTS_MAX && !map_find(&s->faults, fault)) {
+        *(record *)map_at(&s->faults, fault) = *r;
+    }
+}
+
+static uint64_t fault_of_absence(setbacks *s, uint32_t node, const record *loss)
+{
+    const uint64_t *crash = map_find(&s->crashes, node);
+    if (crash) {
+        return *crash;
+    }
+    uint64_t fault = (uint64_t)INT64_MAX + node;
+    const record absence = {loss->at, loss->number, .node = node, .kind = FAULT_NOT_JOINED};
+    keep_fault(s, fault, &absence);
+    return fault;
+}
+
+/* The crash, absence, partition or cut that has lost the message; 0: none. */
+static uint64_t fault_of_loss(setbacks *s, const record *r)
 {
     bool has_hop = record_has_hop(r);
     uint32_t from = has_hop ? r->hop.from : r->node, to = has_hop ? r->hop.to : r->peer;
@@ -78,20 +97,35 @@ static uint64_t fault_of_loss(const setbacks *s, const record *r)
     if (r->reason == REASON_PARTITION) {
         return s->partition;
     }
-    if (r->reason == REASON_DOWN || r->reason == REASON_RELAY_DOWN) { /* or it has not joined */
-        return map_get(&s->crashes, to, &fault) ? (uint64_t)fault : (uint64_t)INT64_MAX + to;
+    if (r->reason == REASON_DOWN || r->reason == REASON_RELAY_DOWN) {
+        return fault_of_absence(s, to, r);
     }
     for (int any = 0; r->reason == REASON_CUT && any < 4; any++) {
         map_get(&s->cuts, key_of_link(any & 1 ? NOBODY : from, any & 2 ? NOBODY : to), &cut);
         fault = MAX(fault, cut);
     }
+    return (uint64_t)fault;
+}
+
+/* Any other loss is a fault of its own, together with the losses of equal messages. */
+static uint64_t hash_of_loss(const setbacks *s, const record *r)
+{
     uint64_t content = digest_of(r->body, r->body ? r->size : 0).low;
-    return fault > 0 ? (uint64_t)fault : (content ^ way_of(s, r, r->node, r->peer)) & INT64_MAX;
+    return (content ^ way_of(s, r, r->node, r->peer)) & INT64_MAX;
+}
+
+/* Without a new request, a message repeats the one before it, even if its content differs. */
+static bool is_repetition(const setback *loss, const setback *before, bool has_own_fault)
+{
+    bool is_new = loss->request.node != NOBODY && loss->request.record != before->request.record;
+    return before->record.number > 0 && !is_new &&
+           (has_own_fault ? loss->record.reason == before->record.reason
+                          : loss->fault == before->fault);
 }
 
 static void on_lost(setbacks *s, const record *r)
 {
-    uint64_t fault = fault_of_loss(s, r);
+    uint64_t known = fault_of_loss(s, r), fault = known > 0 ? known : hash_of_loss(s, r);
     setback *first = map_find(&s->first_losses, fault);
     if (first) {
         first->has_more |= first->record.cause != r->cause; /* else it is a copy */
@@ -104,7 +138,11 @@ static void on_lost(setbacks *s, const record *r)
     losses *lost = map_at(&s->lost, way_of(s, r, r->node, r->peer));
     bool is_other_hop = r->hop.from != lost->last.record.hop.from;
     lost->has_several_hops = lost->in_a_row > 0 && (lost->has_several_hops || is_other_hop);
-    lost->last = (setback){*r, followups_request(s->followups, r->cause), fault};
+    const setback loss = {*r, followups_request(s->followups, r->cause), fault};
+    if (!is_repetition(&loss, &lost->last, known == 0)) {
+        lost->original = loss;
+    }
+    lost->last = loss;
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
     }
@@ -126,19 +164,45 @@ static void on_stop(setbacks *s, const record *r)
     }
 }
 
+/* A cut in both directions has two records, but it is one fault. */
+static void on_cut(setbacks *s, const record *r)
+{
+    const record *half = &s->last_cut;
+    bool is_back = half->number > 0 && half->number + 1 == r->number && half->at == r->at &&
+                   half->node == r->peer && half->peer == r->node;
+    uint64_t fault = is_back ? half->number : r->number;
+    keep_fault(s, fault, r);
+    record *kept = map_find(&s->faults, fault);
+    if (kept && is_back) {
+        kept->type = CUT_BOTH_WAYS;
+    }
+    *(uint64_t *)map_at(&s->cuts, key_of_link(r->node, r->peer)) = fault;
+    s->last_cut = *r;
+}
+
+static void on_links(setbacks *s, const record *r)
+{
+    bool heals_all = r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY;
+    if (r->reason == REASON_CUT) {
+        on_cut(s, r);
+    } else if (r->reason == REASON_PARTITION) {
+        keep_fault(s, r->number, r);
+        s->partition = r->number;
+    } else if (heals_all) {
+        map_clear(&s->cuts);
+    } else if (r->reason == REASON_HEAL || r->reason == REASON_MEND) {
+        map_take(&s->cuts, key_of_link(r->node, r->peer), NULL);
+    }
+}
+
 /* What is rare is not inlined, so that the functions below need no stack. */
 COLD static void on_fault(setbacks *s, const record *r)
 {
     if (r->kind == RECORD_LOST && r->reason == REASON_DOWN && r->peer != NOBODY) {
         s->missed[r->peer] = r->number;
     }
-    if (r->kind == RECORD_LINKS && map_count(&s->link_faults) < REMOTE_FAULTS_MAX) {
-        *(record *)map_at(&s->link_faults, r->number) = *r;
-    }
-    if (r->kind == RECORD_LINKS && r->reason == REASON_CUT) {
-        map_put(&s->cuts, key_of_link(r->node, r->peer), (int64_t)r->number);
-    } else if (r->kind == RECORD_LINKS) {
-        s->partition = r->reason == REASON_PARTITION ? r->number : s->partition;
+    if (r->kind == RECORD_LINKS) {
+        on_links(s, r);
     } else if (r->kind != RECORD_LOST) {
         on_stop(s, r);
     } else if (s->below >> r->component & 1 && !followups_has_arrived(s->followups, r->cause)) {
@@ -167,7 +231,7 @@ static NOINLINE void on_receive_after_loss(setbacks *s, const record *r)
     if (lost && r->cause >= lost->last.record.cause) { /* the causes are the records SEND */
         map_take(&s->lost, way, NULL);
     } else if (lost && r->cause >= lost->first.record.cause) {
-        *lost = (losses){.first = lost->last, .last = lost->last};
+        *lost = (losses){.first = lost->last, .last = lost->last, .original = lost->last};
     }
     followups_add(s->followups, r);
 }

@@ -17,6 +17,7 @@ typedef struct setback {
 /* Of the messages on one way after which none arrived. */
 typedef struct losses {
     setback first, last;
+    setback original;  /* the first one of those that `last` repeats, or `last` itself */
     uint64_t in_a_row; /* the last ones that the `loss` of the link has hit */
     int64_t row_since;
     bool has_several_hops; /* these were lost on different links of their route */
@@ -27,18 +28,27 @@ struct setbacks {
     bool is_separate;    /* see setbacks_separate() */
     uint32_t below;      /* `components`, and those that they use */
     uint64_t partition;  /* the record of the last one */
+    record last_cut;     /* the second half of a cut in both directions can follow it */
     map first_losses;    /* fault -> setback, even if later messages have arrived */
     map lost;            /* way of a message -> losses */
-    map cuts;            /* link, whose ends can be NOBODY -> the record of its last cut */
-    map link_faults;     /* number -> record LINKS, the first ones of the run */
+    map cuts;            /* link, whose ends can be NOBODY -> the fault that cuts it now */
+    map faults;          /* fault -> record, the first ones of the run; crashes are in `stops` */
     map crashes;         /* node -> the record of its last crash */
     GArray *stops;       /* record: crashes, and pauses that have not ended */
     bool *is_paused;     /* by node */
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
     followups *followups;
-    reason_notes *notes; /* only during judge() */
+    reason_notes *notes;  /* only during judge() */
+    int64_t prolonged_at; /* the same; see run_end */
 };
+
+/* Faults that no record of the run describes. Setbacks describe them with records of these kinds. */
+enum {
+    FAULT_NOT_JOINED = RECORD_BOOT, /* number, at: of the first message that the node has missed */
+    FAULT_PROLONGING = RECORD_NOTE  /* only `at` */
+};
+enum { CUT_BOTH_WAYS = 1 }; /* the `type` of a record in `faults` */
 
 /* With more than 2^24 nodes, or if requests are separate, two ways can have the same key; then the
  * answer is less exact. */

@@ -24,10 +24,17 @@ static void consider(search *s, const record *r)
 static char *words_of(const world *w, const record *r)
 {
     if (r->kind == RECORD_LINKS) {
-        return r->reason == REASON_PARTITION ? g_strdup("the network was split")
-               : r->node == NOBODY || r->peer == NOBODY
-                   ? g_strdup("links were cut")
+        return r->reason == REASON_PARTITION            ? g_strdup("the network was split")
+               : r->node == NOBODY || r->peer == NOBODY ? g_strdup("links were cut")
+               : r->type == CUT_BOTH_WAYS
+                   ? g_strdup_printf("the link between nodes %u and %u was cut", r->node, r->peer)
                    : g_strdup_printf("the link from node %u to node %u was cut", r->node, r->peer);
+    }
+    if (r->kind == FAULT_NOT_JOINED) {
+        return g_strdup_printf("node %" PRIu32 " had not joined and missed a message", r->node);
+    }
+    if (r->kind == FAULT_PROLONGING) {
+        return g_strdup("a crash, pause or cut prolonged an earlier one");
     }
     const char *name = record_type_name(w, r);
     const char *loss = r->type == STABLE_LOST ? " and lost its stable storage" : "";
@@ -62,6 +69,7 @@ static const char *fault_of(const record *r)
 void setbacks_begin_reason(setbacks *s, run_end end)
 {
     s->notes = end.notes;
+    s->prolonged_at = end.prolonged_at;
 }
 
 void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node)
@@ -110,8 +118,9 @@ static void prepend_cause(const setbacks *s, const world *w, const record *r, GS
 bool setback_lasts(const world *w, const record *r)
 {
     if (r->number == 0 || r->kind != RECORD_LOST) {
+        bool is_absence = r->kind == RECORD_CRASH || r->kind == FAULT_NOT_JOINED;
         return r->number > 0 &&
-               (r->kind == RECORD_PAUSE || (r->kind == RECORD_CRASH && !world_is_up(w, r->node)));
+               (r->kind == RECORD_PAUSE || (is_absence && !world_is_up(w, r->node)));
     }
     return r->reason == REASON_DOWN        ? !world_is_up(w, r->peer)
            : r->reason == REASON_PARTITION ? world_is_split(w)
@@ -216,7 +225,8 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
     for (uint32_t i = found->count; i-- > 0;) {
         const record *r = &found->closest[i].record;
         before = i > 0 ? before : text->len;
-        prepend_with(s, w, r, r->number == wait->holder_crash ? held : "; ", text);
+        bool is_holder = r->kind == RECORD_CRASH && r->number == wait->holder_crash;
+        prepend_with(s, w, r, is_holder ? held : "; ", text);
         if (found->closest[i].crash) {
             prepend_with(s, w, found->closest[i].crash, ", and ", text);
         }

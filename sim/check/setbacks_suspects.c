@@ -86,13 +86,9 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     (void)unused;
     ranking *k = context;
     const losses *lost = map_find(&k->of->lost, way);
-    /* Without a new request, the last message repeats the first, perhaps until the run ends. */
-    request_id request = lost->last.request;
-    bool is_new = request.node != NOBODY && request.record != lost->first.request.record;
-    const setback *last =
-        lost->last.fault == lost->first.fault && !is_new ? &lost->first : &lost->last;
     rank(k, &lost->first, closeness_of_loss(k->of, k->wait, &lost->first));
-    rank(k, last, closeness_of_loss(k->of, k->wait, &lost->last));
+    /* Repetitions can go on until the run ends, so the last one says nothing about the time. */
+    rank(k, &lost->original, closeness_of_loss(k->of, k->wait, &lost->last));
 }
 
 static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
@@ -120,7 +116,7 @@ static record trace_to_fault(const setbacks *s, const endless_wait *wait, suspec
     const setback *first = map_find(&s->first_losses, loss->fault);
     bool is_only = first && !first->has_more;
     const record *crash = setbacks_crash(s, loss->fault);
-    const record *fault = crash ? crash : map_find(&s->link_faults, loss->fault);
+    const record *fault = crash ? crash : map_find(&s->faults, loss->fault);
     bool says_more = crash && (crash->number > wait->since.record ||
                                crash->number == wait->holder_crash || crash->type == STABLE_LOST);
     bool is_indirect = wait->is_election && !crash && loss->closeness < FAULT_DIRECT;
@@ -141,6 +137,24 @@ static bool is_unnoticed(const setbacks *s, const endless_wait *wait, const reco
 {
     return wait->is_common && s->missed[r->node] < r->number &&
            followups_last_message(s->followups, r->node) < r->number;
+}
+
+static void rank_reserve(void *context, uint64_t fault, int64_t unused)
+{
+    (void)unused;
+    ranking *k = context;
+    const record *r = map_find(&k->of->faults, fault);
+    rank(k, &(setback){*r, .fault = fault}, NO_FAULT);
+}
+
+/* A cut or partition that has lost nothing can do the same harm if the named fault is removed. And
+ * records do not show whether a fault that was prolonged would have ended in time. */
+static void rank_reserves(ranking *k)
+{
+    map_each(&k->of->faults, rank_reserve, k);
+    if (k->of->prolonged_at > 0) {
+        rank(k, &(setback){.record = {k->of->prolonged_at, .kind = FAULT_PROLONGING}}, NO_FAULT);
+    }
 }
 
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
@@ -179,6 +193,9 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         if (each->closeness == best) {
             take_later(&found->since, (moment_of_run){harm.number, harm.at});
         }
+    }
+    if (found->count > 0 && !wait->is_election) {
+        rank_reserves(&k);
     }
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
     if (best <= FAULT_REMOTE && !wait->is_common && !(wait->ignored >> silence.component & 1)) {

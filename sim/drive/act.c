@@ -162,7 +162,9 @@ static void last_until(faults *f, world *w, const action *a, uint32_t node, bool
     int64_t until = fault_mark_of(f, w, node)->until[kind];
     if (begins || (until > 0 && (a->lasts == 0 || a->lasts > until - world_now(w)))) {
         plan_end(f, w, kind, node, a->lasts);
-        fault_state_of(f, w)->done += !begins; /* because it writes no record */
+        if (!begins) {
+            fault_note_prolonging(f, w);
+        }
     }
 }
 

@@ -109,8 +109,12 @@ void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uin
         world_set_quality(w, from, to, a->quality_mask, &a->quality);
     } else if (a->kind == ACTION_CUT) {
         int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;
-        fault_state_of(f, w)->done += cut(f, w, from, to, until);
-        fault_state_of(f, w)->done += back && cut(f, w, to, from, until);
+        if (cut(f, w, from, to, until)) {
+            fault_note_prolonging(f, w);
+        }
+        if (back && cut(f, w, to, from, until)) {
+            fault_note_prolonging(f, w);
+        }
     } else {
         mend(f, w, (link_set){from, to});
         if (back) {

@@ -551,6 +551,17 @@ int64_t faults_first(const faults *f)
     return first > 0 ? (int64_t)(first - 1) : -1;
 }
 
+void fault_note_prolonging(faults *f, const world *w)
+{
+    fault_state_of(f, w)->done++;
+    f->prolonged_at = world_now(w);
+}
+
+int64_t faults_prolonged_at(const faults *f)
+{
+    return f->prolonged_at;
+}
+
 uint64_t faults_done(const faults *f, const world *w)
 {
     return fault_state_of(f, w)->done;

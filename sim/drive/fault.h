@@ -234,6 +234,9 @@ const fault *faults_endless(const faults *f);
  * count. */
 uint64_t faults_done(const faults *f, const world *w);
 
+/* The last time that a crash, pause or cut made an earlier one last longer; 0: never. */
+int64_t faults_prolonged_at(const faults *f);
+
 /* When an action or a message rule first had an effect, or made a request; -1: never. */
 int64_t faults_first(const faults *f);
 

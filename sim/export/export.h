@@ -111,6 +111,7 @@ typedef struct export_end {
     int64_t worked_until;     /* ns, see metrics_end() */
     bool has_fault;           /* before the epilogue */
     int64_t first_fault_at;   /* ns, see metrics_note_fault() */
+    int64_t prolonged_at;     /* ns, see faults_prolonged_at(); before the epilogue */
     record_range faults_stop; /* what dasim did when it ended the faults for `settle` */
     moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
     const export_verdict *verdicts;

@@ -521,6 +521,9 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
         end->remarks =
             code_list(c, end->remarks, &end->remark_count, sizeof(export_remark), code_remark);
     }
+    if (has_more(c)) {
+        end->prolonged_at = (int64_t)code_number(c, (uint64_t)end->prolonged_at, INT64_MAX);
+    }
 }
 
 static void code_end(coder *c, export_end *end)

@@ -364,12 +364,13 @@ static void judge_once(check *c, const world *w, run_end end)
     }
 }
 
-void checker_begin_epilogue(checker *c, const world *w)
+void checker_begin_epilogue(checker *c, const world *w, int64_t prolonged_at)
 {
+    const run_end end = {.settled = true, .has_events = true, .prolonged_at = prolonged_at};
     for (guint i = 0; i < c->checks->len; i++) {
         check *each = &g_array_index(c->checks, check, i);
         if (!scenario_owns(each->property)) {
-            judge_once(each, w, (run_end){.settled = true, .has_events = true});
+            judge_once(each, w, end);
         }
     }
     sort_by_kind(c);

@@ -91,13 +91,11 @@ Test (blocked, a_lost_message_of_a_lock_does_not_explain_a_wait_for_mail) {
 }
 
 Test (blocked, a_wait_is_not_dated_by_the_last_of_many_equal_losses) {
-    expect_wait(
-        "return scenario { nodes = 2, late = { 0 }, preempt = false, duration = '1s', "
-        "run = mutex.coordinator { request_timeout = '100ms' }, processes = { "
-        "process(1, function(p) p:lock(0, { timeout = '5ms' }) p:lock(0) end) } }",
-        "possible cause: "
-        "the REQUEST from node 1 to node 0 was lost at 1.00 ms, because its receiver was down; "
-        "p1 (line 1) waits for resource 0, which no process holds; from 5.00 ms on,");
+    expect_wait("return scenario { nodes = 2, late = { 0 }, preempt = false, duration = '1s', "
+                "run = mutex.coordinator { request_timeout = '100ms' }, processes = { "
+                "process(1, function(p) p:lock(0, { timeout = '5ms' }) p:lock(0) end) } }",
+                "node 0 had not joined and missed a message at 1.00 ms; "
+                "p1 (line 1) waits for resource 0, which no process holds; from 5.00 ms on,");
 }
 
 Test (blocked, a_run_ends_if_only_timeouts_repeat) {

@@ -177,3 +177,78 @@ Test (possible_causes, are_not_certain_if_no_message_follows_a_crash) {
         "at('1ms', request(0, 'BROADCAST', { value = 1 })), at('500ms', crash(2)) }",
         "reliable_delivery", "possible cause: node 2 crashed at 500 ms; ");
 }
+
+#define LOCK_CLIENTS                                                                               \
+    "links = { latency = '2ms', fifo = true }, settle = '1s', "                                    \
+    "workload = lock_clients { think = exponential('30ms'), hold = '3ms', entries = 8 }, "
+#define REPEATING_LOCK                                                                             \
+    "nodes = 3, run = mutex.coordinator { request_timeout = '20ms' }, " LOCK_CLIENTS
+#define PROLONGED "; also possible: a crash, pause or cut prolonged an earlier one at 10.0 ms; "
+
+Test (possible_causes, include_a_fault_that_only_prolongs_another_one) {
+    expect_cause(REPEATING_LOCK
+                 "faults = { at('5ms', cut(2, 0, { lasts = '15ms' })), at('10ms', cut(2, 0)) }",
+                 "every_request_granted",
+                 "possible cause: the link from node 2 to node 0 was cut at 5.00 ms" PROLONGED);
+    expect_cause(REPEATING_LOCK
+                 "faults = { at('5ms', crash(0, { lasts = '7ms' })), at('10ms', crash(0)) }",
+                 "every_request_granted", "possible cause: node 0 crashed at 5.00 ms" PROLONGED);
+    expect_cause(REPEATING_LOCK
+                 "faults = { at('5ms', pause(0, { lasts = '7ms' })), at('10ms', pause(0)) }",
+                 "every_request_granted", "possible cause: node 0 was paused at 5.00 ms" PROLONGED);
+}
+
+Test (possible_causes, do_not_begin_with_a_cut_that_had_ended_before_the_loss) {
+    expect_cause(REPEATING_LOCK "faults = { at('5ms', cut(2, 0)), "
+                                "at('6ms', cut(2, all(), { lasts = '1ms' })) }",
+                 "every_request_granted",
+                 "possible cause: the link from node 2 to node 0 was cut at 5.00 ms; ");
+}
+
+Test (possible_causes, include_a_fault_that_would_have_lost_the_same_message) {
+    expect_cause(REPEATING_LOCK
+                 "faults = { at('5ms', partition({ 2 })), at('10ms', partition({ 2 })) }",
+                 "every_request_granted",
+                 "possible cause: the network was split at 10.0 ms; also possible: the network was "
+                 "split at 5.00 ms; ");
+    expect_cause(REPEATING_LOCK "faults = { at('5ms', cut(2, 0)), at('10ms', partition({ 2 })) }",
+                 "every_request_granted",
+                 "possible cause: the network was split at 10.0 ms; also possible: the link from "
+                 "node 2 to node 0 was cut at 5.00 ms; ");
+}
+
+Test (possible_causes, count_a_cut_in_both_directions_as_one_fault) {
+    expect_cause("nodes = 3, run = mutex.ricart_agrawala {}, " LOCK_CLIENTS
+                 "faults = { at('10ms', cut(0, 1, { both = true })) }",
+                 "every_request_granted", "the link between nodes 0 and 1 was cut at 10.0 ms; ");
+}
+
+Test (possible_causes, are_certain_if_the_only_fault_is_a_node_that_has_not_joined) {
+    expect_cause(LOCK_CLIENTS "nodes = 3, run = mutex.ricart_agrawala {}, late = { 0 }",
+                 "every_request_granted",
+                 "node 0 had not joined and missed a message at 20.8 ms; ");
+}
+
+Test (possible_causes, are_not_the_last_repetition_of_a_message_whose_content_changes) {
+    cr_expect_eq(expect_cause("nodes = 2, run = mutex.coordinator { request_timeout = '20ms' }, "
+                              "workload = lock_clients { think = '10ms', entries = 1, clients = "
+                              "{ 1 } }, settle = '1s', "
+                              "faults = { drop('REQUEST', nth(1)), drop('GRANT', each()) }",
+                              "every_request_granted",
+                              "possible cause: the GRANT from node 0 to node 1 was lost at 31.0"),
+                 31);
+}
+
+/* Long delays let the other nodes change their leader again and again. */
+Test (possible_causes, of_an_election_are_not_dated_by_nodes_that_name_the_right_leader) {
+    outcome o = perform("return scenario { nodes = 4, run = election.bully { timeout = '20ms', "
+                        "failure_detector = failure_detector.heartbeat { interval = '50ms', "
+                        "timeout = '65ms' } }, links = { latency = exponential('10ms') }, "
+                        "duration = '1s', settle = '2s', "
+                        "faults = { at(0, elect(any())), at('100ms', partition({ 0 })) } }",
+                        7, NULL);
+    const finding *found = &verdict_of(&o, "agreement_on_leader")->finding;
+    cr_expect_eq(found->verdict, VERDICT_VIOLATED);
+    cr_expect_eq(found->at / 1000000, 136, "%s", found->reason);
+    outcome_clear(&o);
+}
