@@ -6,10 +6,10 @@
  * before it misses something that it has forgotten. So every crash, pause that does not end, lost
  * message and overdue message is a possible cause, and the records only give them an order, see
  * `closeness`. A reason names the first three, and says if there are more. All messages that one
- * crash, partition or cut has lost are one fault, and so are the repetitions of a message. If there is such a
- * cause, and the wait is no election, the cuts and partitions that have lost nothing follow it, and
- * a fault that has only prolonged another one. So a cause is certain only if no other one can
- * replace it.
+ * crash, partition or cut has lost are one fault, and so are the repetitions of a message. If there
+ * is such a cause, and the wait is no election, the cuts and partitions that have lost nothing
+ * follow it, and a fault that has only prolonged another one. So a cause is certain only if no
+ * other one can replace it.
  *
  * A reason names the fault itself, and a lost message only if the fault has lost no other one. A
  * crash also loses state, so it is named with this message. If no record shows the fault, as with

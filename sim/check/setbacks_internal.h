@@ -43,7 +43,7 @@ struct setbacks {
     int64_t prolonged_at; /* the same; see run_end */
 };
 
-/* Faults that no record of the run describes. Setbacks describe them with records of these kinds. */
+/* Some faults have no record in the run. A record of one of these kinds stands for them. */
 enum {
     FAULT_NOT_JOINED = RECORD_BOOT, /* number, at: of the first message that the node has missed */
     FAULT_PROLONGING = RECORD_NOTE  /* only `at` */
