@@ -9,7 +9,7 @@ LUA_SOURCE ?= $(LIVE_DIR)/lua
 LIVE_SOURCES := $(sort $(wildcard $(foreach folder,base text kernel observe drive check sandbox \
                     script run live live/glib,sim/$(folder)/*.c))) \
                 $(patsubst %,sim/plugin/%.c,assumptions services vet) \
-                $(patsubst %,sim/export/%.c,html_about html_run latencies names)
+                $(patsubst %,sim/export/%.c,html_about html_run latencies names remarks)
 LIVE_SOURCES := $(filter-out sim/run/calls.c sim/run/crashes.c sim/run/module_watch.c \
                     sim/run/verify.c sim/script/disk.c,$(LIVE_SOURCES))
 LIVE_LUA := lapi lauxlib lbaselib lcode lcorolib lctype ldebug ldo ldump lfunc lgc llex lmathlib \
