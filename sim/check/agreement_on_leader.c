@@ -24,6 +24,7 @@ typedef struct relapse {
 } relapse;
 
 typedef struct leader_agreement {
+    uint32_t component;
     leadership *history; /* NULL: there is no election in the stack */
     setbacks *setbacks;
     moment_of_run last; /* a node changed its leader, started or crashed */
@@ -36,18 +37,13 @@ typedef struct leader_agreement {
 
 static void *make(const property *p, const world *w)
 {
-    (void)p;
     leader_agreement *self = g_new0(leader_agreement, 1);
-    self->history = leadership_new(w);
-    self->setbacks = setbacks_new(w, DASIM_ELECTION);
+    self->component = property_component(world_config_of(w), p);
+    self->history = leadership_new_for(w, self->component);
+    self->setbacks = setbacks_new(w, p);
     self->changed = g_new0(uint64_t, world_nodes(w));
     self->relapses = g_array_new(FALSE, FALSE, sizeof(relapse));
     return self;
-}
-
-static bool is_election(const world *w, uint32_t component)
-{
-    return service_is(world_config_of(w)->stack[component].algorithm->provides, DASIM_ELECTION);
 }
 
 #define DISTURBANCES                                                                               \
@@ -66,9 +62,9 @@ static void on_record(void *state, const world *w, const record *r)
     uint32_t agreed = leadership_agreed(self->history);
     leader_step step = leadership_record(self->history, r, &named);
     bool is_call =
-        r->kind == RECORD_REQUEST && r->type == DASIM_ELECT && is_election(w, r->component);
+        r->kind == RECORD_REQUEST && r->type == DASIM_ELECT && r->component == self->component;
     if (is_call || step == LEADER_NAMED ||
-        (r->kind == RECORD_SEND && is_election(w, r->component))) {
+        (r->kind == RECORD_SEND && r->component == self->component)) {
         self->active = r->number;
         self->unnoticed.number = 0;
     } else if (step != LEADER_OTHER) {
@@ -139,7 +135,8 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest, 
     return text;
 }
 
-/* Faults stop at the end of the workload. If it has never ended, the second half of the run counts. */
+/* Faults stop at the end of the workload. If it has never ended, the second half of the run
+ * counts. */
 static int64_t calm_since(const world *w)
 {
     return world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
@@ -223,7 +220,7 @@ static void append_missing_call(GString *reason, const leader_agreement *self, c
                                 uint32_t wrong)
 {
     const record *r = &self->unnoticed;
-    bool is_top = is_election(w, world_config_of(w)->stack_size - 1); /* elect() needs this */
+    bool is_top = world_is_heard(w, self->component); /* elect() needs this */
     if (self->active == 0) {
         g_string_append(reason, is_top ? "; nobody has called an election, for example with "
                                          "at(\"1ms\", elect(0)) in `faults`"
@@ -301,14 +298,9 @@ static void destroy(void *state)
 
 /* If an algorithm names its leader, but mainly provides something else, such as a replicated log,
  * any node can lead. */
-static bool applies(const world_config *config)
+static bool fits(const dasim_algorithm *a)
 {
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        if (service_is(config->stack[i].algorithm->provides, DASIM_ELECTION)) {
-            return true;
-        }
-    }
-    return false;
+    return service_is(a->provides, DASIM_ELECTION);
 }
 
 const property agreement_on_leader = {
@@ -319,7 +311,7 @@ const property agreement_on_leader = {
                  "Transactions on Computers C-31(1), 1982",
     .liveness = true,
     .service = DASIM_ELECTION,
-    .applies = applies,
+    .fits = fits,
     .make = make,
     .on_record = on_record,
     .records = SETBACK_RECORDS | LEADER_RECORDS | DISTURBANCES | RECORDS(RECORD_REQUEST),

@@ -57,7 +57,7 @@ static size_t arrays(const world *w)
 static void start(void *state, const world *w)
 {
     bypassing *self = state;
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = property_component(world_config_of(w), &bounded_bypass);
     self->resources = world_config_of(w)->resources;
     self->nodes = world_nodes(w);
     waiting_clients_init(&self->clients);

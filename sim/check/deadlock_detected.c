@@ -28,8 +28,8 @@ static void *make(const property *p, const world *w)
 {
     (void)p;
     detection *self = g_new0(detection, 1);
-    self->graph = wait_graph_new(w);
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = property_component(world_config_of(w), &deadlock_detected);
+    self->graph = wait_graph_new(w, self->component);
     self->resources = world_config_of(w)->resources;
     self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->requested_at = g_new0(int64_t, world_nodes(w));
@@ -248,6 +248,11 @@ static void destroy(void *state)
     g_free(self);
 }
 
+static bool applies(const world_config *config)
+{
+    return deadlock_detector(config, property_component(config, &deadlock_detected));
+}
+
 const property deadlock_detected = {
     .name = "deadlock_detected",
     .subject = "lasting deadlock",
@@ -256,7 +261,7 @@ const property deadlock_detected = {
                  "1(2), 1983",
     .liveness = true,
     .service = DASIM_MUTEX,
-    .applies = deadlock_detector,
+    .applies = applies,
     .make = make,
     .on_record = on_record,
     .records = WAIT_RECORDS | MESSAGE_RECORDS,

@@ -34,9 +34,9 @@ static void *make(const property *p, const world *w)
 {
     (void)p;
     completion *self = g_new0(completion, 1);
-    self->component = world_component(w, DASIM_MEMORY);
+    self->component = property_component(world_config_of(w), &every_access_completed);
     self->pending = g_array_new(FALSE, FALSE, sizeof(pending_access));
-    self->setbacks = setbacks_new(w, DASIM_MEMORY);
+    self->setbacks = setbacks_new(w, &every_access_completed);
     waiting_requests_init(&self->deferred, self->component);
     return self;
 }

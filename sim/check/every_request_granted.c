@@ -45,15 +45,15 @@ static void *make(const property *p, const world *w)
 {
     (void)p;
     granting *self = g_new0(granting, 1);
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = property_component(world_config_of(w), &every_request_granted);
     self->resources = world_config_of(w)->resources;
     map_init(&self->pending, sizeof(request));
     map_init(&self->waiting, sizeof(request));
     map_init(&self->paused, sizeof(moment_of_run));
     map_init(&self->ended, sizeof(moment_of_run));
-    self->setbacks = setbacks_new(w, DASIM_MUTEX);
+    self->setbacks = setbacks_new(w, &every_request_granted);
     waiting_requests_init(&self->deferred, self->component);
-    self->graph = wait_graph_new(w);
+    self->graph = wait_graph_new(w, self->component);
     self->erased = g_new0(uint64_t, world_nodes(w));
     return self;
 }

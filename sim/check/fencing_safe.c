@@ -53,7 +53,7 @@ static size_t arrays(const world *w)
 static void start(void *state, const world *w)
 {
     fencing *self = state;
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = property_component(world_config_of(w), &fencing_safe);
     self->resources = world_config_of(w)->resources;
     self->nodes = world_nodes(w);
     self->left = departures_new(self->nodes, self->resources);

@@ -45,8 +45,8 @@ typedef struct node_state {
     uint64_t read_since, last_read;    /* records: of READ without an answer, of the last READ_OK */
     int64_t read_since_at, last_read_at;
     /* `read_since` of the open reads and of the last READ_OK, but 0 if one of these reads was not
-     * after all earlier acknowledgements. `last_began` is 0 after a further request, too: the client
-     * had not finished. */
+     * after all earlier acknowledgements. `last_began` is 0 after a further request, too: the
+     * client had not finished. */
     uint64_t began, last_began;
     int64_t last_began_at;
     GArray *values; /* int64_t: of the last READ_OK */

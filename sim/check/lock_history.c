@@ -49,21 +49,17 @@ lock_step waiting_clients_change(waiting_clients *self, uint32_t resources, cons
                                      : LOCK_OTHER;
 }
 
-bool deadlock_detector(const world_config *config)
+bool deadlock_detector(const world_config *config, uint32_t lock)
 {
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        /* A lock can also detect deadlocks without another one. */
-        if (algorithm_provides(a, DASIM_MUTEX) && a->promises &&
-            (g_strv_contains(a->promises, "deadlock_detected") ||
-             g_strv_contains(a->promises, "no_phantom_deadlock"))) {
-            return true;
-        }
-        for (const dasim_use *use = a->uses; use && use->service; use++) {
-            if (algorithm_provides(a, DASIM_MUTEX) && service_is(use->service, DASIM_MUTEX)) {
-                return true;
-            }
-        }
+    if (lock == STACK_MAX) {
+        return false;
     }
-    return false;
+    const dasim_algorithm *a = config->stack[lock].algorithm;
+    /* A lock can also detect deadlocks without another one. */
+    bool detects = a->promises && (g_strv_contains(a->promises, "deadlock_detected") ||
+                                   g_strv_contains(a->promises, "no_phantom_deadlock"));
+    for (const dasim_use *use = a->uses; use && use->service; use++) {
+        detects |= service_is(use->service, DASIM_MUTEX);
+    }
+    return detects;
 }

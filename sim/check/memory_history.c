@@ -6,9 +6,8 @@
 
 void *memory_history_make(const property *p, const world *w)
 {
-    (void)p;
     memory_history *h = g_new0(memory_history, 1);
-    h->component = world_component(w, DASIM_MEMORY);
+    h->component = property_component(world_config_of(w), p);
     h->objects = world_config_of(w)->resources;
     h->accesses = g_array_new(FALSE, FALSE, sizeof(memory_access));
     h->clients = g_array_new(FALSE, TRUE, sizeof(memory_client));

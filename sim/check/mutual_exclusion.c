@@ -48,7 +48,7 @@ static reader *reader_at(exclusion *self, uint32_t node, uint32_t resource)
 static void start(void *state, const world *w)
 {
     exclusion *self = state;
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = property_component(world_config_of(w), &mutual_exclusion);
     self->resources = world_config_of(w)->resources;
     self->nodes = world_nodes(w);
     self->left = departures_new(self->nodes, self->resources);

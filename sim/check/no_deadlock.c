@@ -45,8 +45,8 @@ typedef struct deadlocks {
 static void start(void *state, const world *w)
 {
     deadlocks *self = state;
-    self->graph = wait_graph_new(w);
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = property_component(world_config_of(w), &no_deadlock);
+    self->graph = wait_graph_new(w, self->component);
     self->resources = world_config_of(w)->resources;
     self->suspects = g_array_new(FALSE, FALSE, sizeof(suspect));
     self->candidates = g_array_new(FALSE, FALSE, sizeof(candidate));

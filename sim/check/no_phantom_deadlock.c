@@ -32,8 +32,8 @@ typedef struct reports {
 static void start(void *state, const world *w)
 {
     reports *self = state;
-    self->graph = wait_graph_new(w);
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = property_component(world_config_of(w), &no_phantom_deadlock);
+    self->graph = wait_graph_new(w, self->component);
     self->resources = world_config_of(w)->resources;
     self->nodes = world_nodes(w);
     self->ended_at = -1;
@@ -236,6 +236,11 @@ static const safety_rule rule = {
     .clear = clear,
 };
 
+static bool applies(const world_config *config)
+{
+    return deadlock_detector(config, property_component(config, &no_phantom_deadlock));
+}
+
 const property no_phantom_deadlock = {
     .name = "no_phantom_deadlock",
     .subject = "report of a deadlock",
@@ -243,7 +248,7 @@ const property no_phantom_deadlock = {
     .reference = "K. M. Chandy, J. Misra, L. M. Haas, \"Distributed Deadlock Detection\", ACM TOCS "
                  "1(2), 1983",
     .service = DASIM_MUTEX,
-    .applies = deadlock_detector,
+    .applies = applies,
     .rule = &rule,
     .deciding = WAIT_RECORDS,
     .observe_messages = observe_messages,

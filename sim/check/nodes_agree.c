@@ -1,7 +1,7 @@
 /*
  * Nodes agree: what dasim_agree() says about a subject is the same on all nodes, crashed ones
  * included, and at all times. Any algorithm can use it for what its nodes must have in common: the
- * entries of a log, a configuration, a hash of all data.
+ * entries of a log, a configuration, a hash of all data. Each component has its own subjects.
  *
  * The state is not flat: there can be any number of subjects.
  */
@@ -19,7 +19,7 @@ typedef struct statement {
 } statement;
 
 typedef struct agreements {
-    GHashTable *first; /* subject -> the first statement about it; NULL: there is none */
+    GHashTable *first; /* "COMPONENT SUBJECT" -> the first statement; NULL: there is none */
 } agreements;
 
 static void free_statement(void *data)
@@ -63,7 +63,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         self->first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_statement);
     }
     char *text = g_strndup(r->body ? r->body : "", r->body ? r->size : 0); /* any bytes */
-    char *subject = g_strndup(text, (gsize)(end_of_subject(text) - text));
+    char *subject = g_strdup_printf("%u %.*s", (unsigned)r->component,
+                                    (int)(end_of_subject(text) - text), text);
     const statement *first = g_hash_table_lookup(self->first, subject);
     if (first == NULL) {
         statement *new = g_new(statement, 1);

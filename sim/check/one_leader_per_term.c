@@ -33,7 +33,8 @@ typedef struct leaders {
 static void start(void *state, const world *w)
 {
     leaders *self = state;
-    self->history = leadership_new(w);
+    self->history =
+        leadership_new_for(w, property_component(world_config_of(w), &one_leader_per_term));
     map_init(&self->terms, sizeof(declaration));
     self->nodes = world_nodes(w);
     self->leads = g_new0(bool, self->nodes);

@@ -163,32 +163,16 @@ bool operations_find_in(const world_config *config, uint32_t component,
            !is_ambiguous(a, names);
 }
 
-static bool has_operations(const dasim_algorithm *a, const operation_names *names)
+bool operations_are_in(const dasim_algorithm *a, const operation_names *names)
 {
     uint32_t unused;
     return find_one(a, true, names->requests, &unused) &&
            find_one(a, false, names->indications, &unused);
 }
 
-uint32_t operations_component(const world_config *config, const property *p)
-{
-    uint32_t found = STACK_MAX;
-    for (uint32_t i = config->stack_size; i-- > 0;) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        bool promises = property_is_promised_by(p, a);
-        if (promises && config->stack[i].offered) {
-            return i;
-        }
-        if (found == STACK_MAX && (promises || has_operations(a, p->operations))) {
-            found = i;
-        }
-    }
-    return found;
-}
-
 bool operations_find(const world_config *config, const property *p, operation_reader *r)
 {
-    uint32_t component = operations_component(config, p);
+    uint32_t component = property_component(config, p);
     *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
     return component < STACK_MAX && operations_find_in(config, component, p->operations, r);
 }
@@ -230,7 +214,7 @@ char *operations_missing(const world_config *config, const property *p)
     append_names(text, names->requests);
     g_string_append(text, " and the indication ");
     append_names(text, names->indications);
-    if (config->stack_size > 1 && operations_component(config, p) < STACK_MAX) {
+    if (config->stack_size > 1 && property_component(config, p) < STACK_MAX) {
         g_string_append_printf(text, "; %s promises it, but does not have both",
                                config->stack[r.component].algorithm->name);
     }

@@ -64,10 +64,9 @@ typedef struct shown_value {
 /* Returns false if it is not clear what the value of this operation is. */
 bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
-/* The component that a generic property judges: the highest one that clients use and that promises
- * it; otherwise the highest one that promises it or has its operations. STACK_MAX: none. */
-uint32_t operations_component(const world_config *config, const property *p);
-/* Finds the operations of the property in that component. Returns false if it cannot read them. */
+/* Has the algorithm one of the requests and one of the indications? */
+bool operations_are_in(const dasim_algorithm *a, const operation_names *names);
+/* Finds the operations of the property in property_component(). False: it cannot read them. */
 bool operations_find(const world_config *config, const property *p, operation_reader *r);
 /* The same for any operations and any component. */
 bool operations_find_in(const world_config *config, uint32_t component,

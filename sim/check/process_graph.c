@@ -23,7 +23,7 @@ process_graph *process_graph_new(const world *w)
     g->ended = g_array_new(FALSE, TRUE, sizeof(process));
     g_array_set_clear_func(g->ended, clear_process);
     g->order = g_array_new(FALSE, FALSE, sizeof(process *));
-    g->locks = wait_graph_new(w);
+    g->locks = wait_graph_new(w, world_component(w, DASIM_MUTEX));
     g->setbacks = setbacks_new(w, NULL);
     map_init(&g->ended_by_number, sizeof(uint64_t));
     map_init(&g->by_number, sizeof(uint64_t));

@@ -89,6 +89,8 @@ struct property {
      * check/operations.h. It is judged only where a component promises it or the scenario expects
      * it, and a scenario can define another property with its name. NULL: it is not generic. */
     const operation_names *operations;
+    /* Has the algorithm what the property reads? NULL: it has if it provides the service. */
+    bool (*fits)(const dasim_algorithm *a);
     bool (*applies)(const world_config *config); /* further condition; NULL: there is none */
     /* What an algorithm would have to declare, if it provides the service but the property does not
      * apply. NULL: nothing helps. */
@@ -166,5 +168,16 @@ const property *property_find(const char *name); /* NULL: there is none */
 /* Is it a property of a scenario with the name of one in the table? */
 bool property_replaces(const property *p);
 bool property_is_promised_by(const property *p, const dasim_algorithm *a);
+/* Has the algorithm the operations of the property, or its service, or what fits() needs? */
+bool property_fits(const property *p, const dasim_algorithm *a);
+
+/* One bit for each component that has the best claim to be judged: the highest ones that promise
+ * the property or fit it, and among these the ones that promise it. The components that clients use
+ * are equally high; any other one is one level below its lowest user. The index in the stack does
+ * not count, because it depends on the order of lists in the scenario. */
+uint32_t property_candidates(const world_config *config, const property *p);
+/* The component that a property with a service or with operations judges: its only candidate.
+ * STACK_MAX: it has none, or several. */
+uint32_t property_component(const world_config *config, const property *p);
 
 #endif

@@ -53,16 +53,18 @@ typedef struct racing {
     bool is_full, has_access;
 } racing;
 
-/* Its component. A process offers a call to one channel after the other until one knows it, so the
- * records do not show it before the first answer. */
+/* A process offers a call to one channel after the other until one knows it, so the records do not
+ * show the memory before the first answer. */
+static bool fits(const dasim_algorithm *a)
+{
+    return strcmp(a->name, "shared_memory") == 0;
+}
+
+/* STACK_MAX: there is none. */
 static uint32_t find_memory(const world_config *config)
 {
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        if (strcmp(config->stack[i].algorithm->name, "shared_memory") == 0) {
-            return i;
-        }
-    }
-    return STACK_MAX;
+    uint32_t memory = property_component(config, &race_free);
+    return memory < STACK_MAX && fits(config->stack[memory].algorithm) ? memory : STACK_MAX;
 }
 
 static bool has_spurious_wakeups(const component_config *memory)
@@ -323,6 +325,7 @@ const property race_free = {
     .reference = "L. Lamport, CACM 21(7), 1978; C. Flanagan, S. Freund, \"FastTrack: Efficient and "
                  "Precise Dynamic Race Detection\", PLDI 2009",
     .service = DASIM_CHANNEL,
+    .fits = fits,
     .applies = applies,
     .missing = missing,
     .rule = &rule,

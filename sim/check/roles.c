@@ -4,26 +4,26 @@
 
 #include <string.h>
 
-static role_field find_in(const world_config *config, uint32_t component, const char *role)
+const dasim_field *role_declared(const dasim_algorithm *a, const char *role)
 {
-    const dasim_field *fields = config->stack[component].algorithm->state;
-    for (uint32_t i = 0; fields && fields[i].name; i++) {
-        if (fields[i].role && strcmp(fields[i].role, role) == 0) {
-            return (role_field){&fields[i], component,
-                                field_offset(fields, i, config->nodes, config->resources),
-                                field_count(&fields[i], config->nodes, config->resources)};
-        }
+    const dasim_field *f = a->state;
+    while (f && f->name && g_strcmp0(f->role, role) != 0) {
+        f++;
     }
-    return (role_field){0};
+    return f && f->name ? f : NULL;
 }
 
-role_field role_find(const world_config *config, const char *role)
+role_field role_find(const world_config *config, const property *p, const char *role)
 {
-    role_field found = {0};
-    for (uint32_t i = config->stack_size; i-- > 0 && found.field == NULL;) {
-        found = find_in(config, i, role);
+    uint32_t component = property_component(config, p);
+    const dasim_algorithm *a = component < STACK_MAX ? config->stack[component].algorithm : NULL;
+    const dasim_field *f = a ? role_declared(a, role) : NULL;
+    if (f == NULL) {
+        return (role_field){0};
     }
-    return found;
+    uint32_t offset =
+        field_offset(a->state, (uint32_t)(f - a->state), config->nodes, config->resources);
+    return (role_field){f, component, offset, field_count(f, config->nodes, config->resources)};
 }
 
 bool role_sends_token(const dasim_algorithm *a)
@@ -33,17 +33,6 @@ bool role_sends_token(const dasim_algorithm *a)
         m++;
     }
     return m && m->name;
-}
-
-role_field role_token_holder(const world_config *config)
-{
-    role_field found = {0};
-    for (uint32_t i = config->stack_size; i-- > 0 && found.field == NULL;) {
-        if (role_sends_token(config->stack[i].algorithm)) {
-            found = find_in(config, i, "token_holder");
-        }
-    }
-    return found;
 }
 
 bool role_is_set(const world *w, const role_field *f, uint32_t node, uint32_t index)

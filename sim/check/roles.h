@@ -5,20 +5,20 @@
 #ifndef DASIM_CHECK_ROLES_H
 #define DASIM_CHECK_ROLES_H
 
-#include "kernel/world.h"
+#include "check/property.h"
 
 typedef struct role_field {
-    const dasim_field *field; /* NULL: no algorithm declares the role */
+    const dasim_field *field; /* NULL: the algorithm does not declare the role */
     uint32_t component, offset;
     uint32_t values; /* one for each resource or page */
 } role_field;
 
-/* Of the highest component that declares it. */
-role_field role_find(const world_config *config, const char *role);
+/* The field of the state that has this role; NULL: there is none. */
+const dasim_field *role_declared(const dasim_algorithm *a, const char *role);
+/* That field in the component that the property judges. */
+role_field role_find(const world_config *config, const property *p, const char *role);
 /* Has the algorithm messages that carry a token? */
 bool role_sends_token(const dasim_algorithm *a);
-/* "token_holder" of the highest component that has messages with a token, too. */
-role_field role_token_holder(const world_config *config);
 bool role_is_set(const world *w, const role_field *f, uint32_t node, uint32_t index);
 /* The first index from `from` on for which role_is_set() differs from known[index]; `end` if there
  * is none before it. No record says which values a handler has written, so all must be compared. */

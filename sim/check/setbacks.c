@@ -11,16 +11,16 @@ uint32_t setbacks_components(const world *w, uint32_t top)
     return top < world_config_of(w)->stack_size ? world_below(w, top) : UINT32_MAX;
 }
 
-setbacks *setbacks_new(const world *w, const char *service)
+setbacks *setbacks_new(const world *w, const property *p)
 {
     const world_config *config = world_config_of(w);
     setbacks *s = g_new0(setbacks, 1);
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        bool counts = !service || algorithm_provides(config->stack[i].algorithm, service);
+        bool counts = !p || algorithm_provides(config->stack[i].algorithm, p->service);
         s->components |= (uint32_t)counts << i;
     }
     /* raft provides an election, too, but perhaps not the one that is judged */
-    s->below = service ? setbacks_components(w, world_component(w, service)) : UINT32_MAX;
+    s->below = p ? setbacks_components(w, property_component(config, p)) : UINT32_MAX;
     s->components &= s->below;
     s->is_paused = g_new0(bool, world_nodes(w));
     s->missed = g_new0(uint64_t, world_nodes(w));

@@ -62,8 +62,9 @@ typedef enum closeness {
  * such component. */
 uint32_t setbacks_components(const world *w, uint32_t top);
 
-/* The messages that count are those of components that provide the service; NULL: of all. */
-setbacks *setbacks_new(const world *w, const char *service);
+/* The messages that count are those of the component that the property judges, and of those below
+ * it that provide its service, too. NULL: those of all components. */
+setbacks *setbacks_new(const world *w, const property *p);
 void setbacks_free(setbacks *s);
 void setbacks_record(setbacks *s, const record *r);
 /* Lets the world show it all MESSAGE_RECORDS. This is faster than setbacks_record(). */

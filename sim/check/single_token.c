@@ -66,20 +66,23 @@ typedef struct tokens {
     bool has_counted; /* any token */
 } tokens;
 
+static role_field find_holder(const world_config *config)
+{
+    return role_find(config, &single_token, "token_holder");
+}
+
 static bool applies(const world_config *config)
 {
-    role_field holder = role_token_holder(config);
+    role_field holder = find_holder(config);
     return holder.field && holder.values >= config->resources;
 }
 
 static const char *missing(const world_config *config)
 {
-    bool has_tokens = false;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        has_tokens |= role_sends_token(config->stack[i].algorithm);
-    }
+    uint32_t component = property_component(config, &single_token);
+    bool has_tokens = component < STACK_MAX && role_sends_token(config->stack[component].algorithm);
     return !has_tokens ? "no message is declared as a token; in Lua: tokens = { \"TOKEN\" }"
-           : role_token_holder(config).field
+           : find_holder(config).field
                ? "the field token_holder needs a value for each resource"
                : "no field of `state` says which node has the token; in Lua: token_holder = false";
 }
@@ -88,7 +91,7 @@ static void start(void *state, const world *w)
 {
     const world_config *config = world_config_of(w);
     tokens *self = state;
-    self->holder = role_token_holder(config);
+    self->holder = find_holder(config);
     self->resources = config->resources;
     self->has = g_new0(bool, (gsize)world_nodes(w) * config->resources);
     self->by_resource = g_new0(resource_tokens, config->resources);
@@ -353,6 +356,7 @@ const property single_token = {
                  "1977",
     .reads_state = true,
     .service = DASIM_MUTEX,
+    .fits = role_sends_token,
     .applies = applies,
     .missing = missing,
     .rule = &rule,

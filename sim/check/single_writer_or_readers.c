@@ -31,14 +31,19 @@ typedef struct sharing {
     page_users users[]; /* by page; then the values of known_values() */
 } sharing;
 
-static bool applies(const world_config *config)
+static bool fits(const dasim_algorithm *a)
 {
-    return role_find(config, "reader").field && role_find(config, "writer").field;
+    return role_declared(a, "reader") && role_declared(a, "writer");
+}
+
+static role_field find_role(const world_config *config, const char *role)
+{
+    return role_find(config, &single_writer_or_readers, role);
 }
 
 static uint32_t pages_of(const world_config *config)
 {
-    return MIN(role_find(config, "reader").values, role_find(config, "writer").values);
+    return MIN(find_role(config, "reader").values, find_role(config, "writer").values);
 }
 
 static size_t arrays(const world *w)
@@ -56,8 +61,8 @@ static const char *missing(const world_config *config)
 static void start(void *state, const world *w)
 {
     sharing *self = state;
-    self->reader = role_find(world_config_of(w), "reader");
-    self->writer = role_find(world_config_of(w), "writer");
+    self->reader = find_role(world_config_of(w), "reader");
+    self->writer = find_role(world_config_of(w), "writer");
     self->nodes = world_nodes(w);
     self->pages = pages_of(world_config_of(w));
     self->last.node = NOBODY;
@@ -222,7 +227,7 @@ const property single_writer_or_readers = {
                  "7(4), 1989",
     .reads_state = true,
     .service = DASIM_MEMORY,
-    .applies = applies,
+    .fits = fits,
     .missing = missing,
     .rule = &rule,
     SAFETY_FUNCTIONS,

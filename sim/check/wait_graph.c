@@ -7,10 +7,10 @@ static void add_client(wait_graph *self, uint32_t node)
     g_array_append_val(self->clients, new);
 }
 
-wait_graph *wait_graph_new(const world *w)
+wait_graph *wait_graph_new(const world *w, uint32_t component)
 {
     wait_graph *self = g_new0(wait_graph, 1);
-    self->component = world_component(w, DASIM_MUTEX);
+    self->component = component;
     self->resources = world_config_of(w)->resources;
     self->nodes = world_nodes(w);
     self->clients = g_array_new(FALSE, FALSE, sizeof(client));

@@ -22,8 +22,8 @@ typedef struct wait_edge {
     bool is_behind_writer; /* both only read, and a writer has requested the resource */
 } wait_edge;
 
-wait_graph *wait_graph_new(const world *w); /* for the lock whose clients are checked */
-void wait_graph_free(wait_graph *g);        /* NULL is allowed */
+wait_graph *wait_graph_new(const world *w, uint32_t component); /* for this lock */
+void wait_graph_free(wait_graph *g);                            /* NULL is allowed */
 
 /* The kinds of records that change an edge. */
 #define WAIT_RECORDS (LOCK_RECORDS | RECORDS(RECORD_CLIENT))

@@ -223,10 +223,9 @@ void judge_begin(property_judge *j, const world *w)
     for (guint i = 0; i < j->all->len; i++) {
         judged *each = at(j, i);
         const property *p = each->property;
-        each->component = p->service ? world_component(w, p->service) : STACK_MAX;
+        each->component = property_component(world_config_of(w), p);
         if (p->operations) {
             operations_find(world_config_of(w), p, &each->operations);
-            each->component = each->operations.component;
         }
     }
     j->operations = scenario_operations_read(j->scenario);

@@ -21,8 +21,9 @@ void request_order_learn(request_order *o, const uint16_t *seen)
 
 mark_fields mark_fields_of(const world_config *config, uint32_t wanted)
 {
-    mark_fields f = {wanted, role_find(config, "reader"), role_find(config, "writer"),
-                     role_token_holder(config)};
+    mark_fields f = {wanted, role_find(config, &single_writer_or_readers, "reader"),
+                     role_find(config, &single_writer_or_readers, "writer"),
+                     role_find(config, &single_token, "token_holder")};
     bool has_pages =
         f.reader.field && f.writer.field && f.reader.values <= BITS && f.writer.values <= BITS;
     f.followed &= has_pages ? UINT32_MAX : ~(uint32_t)FOLLOW_PAGES;

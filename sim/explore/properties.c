@@ -19,7 +19,10 @@ static bool is_expected(const exploration *x, const property *p)
 bool properties_concern_clients(const exploration *x, const property *p)
 {
     uint32_t component = p->service ? world_component(x->world, p->service) : STACK_MAX;
-    return p->service == NULL || (component < STACK_MAX && world_is_heard(x->world, component));
+    /* A search sees the state of every component, but only the operations of the clients. */
+    return p->service == NULL ||
+           (component < STACK_MAX && world_is_heard(x->world, component) &&
+            (p->reads_state || property_component(world_config_of(x->world), p) == component));
 }
 
 static bool has_endless_client(const exploration *x)
@@ -60,12 +63,18 @@ static bool has_callers(const exploration *x)
     return has;
 }
 
+static bool is_expected_by_clients(const exploration *x, const property *p)
+{
+    return is_expected(x, p) && properties_concern_clients(x, p);
+}
+
 static void set_election(exploration *x)
 {
     x->options.election = world_component(x->world, DASIM_ELECTION);
-    if (x->client_kind == CLIENTS_NONE && properties_concern_clients(x, &agreement_on_leader)) {
-        x->options.elects = (is_expected(x, &one_leader_per_term) ? ONE_LEADER_PER_TERM : 0) |
-                            (is_expected(x, &agreement_on_leader) ? AGREEMENT_ON_LEADER : 0);
+    if (x->client_kind == CLIENTS_NONE) {
+        x->options.elects =
+            (is_expected_by_clients(x, &one_leader_per_term) ? ONE_LEADER_PER_TERM : 0) |
+            (is_expected_by_clients(x, &agreement_on_leader) ? AGREEMENT_ON_LEADER : 0);
         x->options.calls_elections = (x->options.elects & AGREEMENT_ON_LEADER) && !has_callers(x);
     }
 }
@@ -78,8 +87,8 @@ void properties_find(exploration *x)
     x->expected = verdicts_expected(x->world, all, named, s->expectations->len, true);
     x->inapplicable = verdicts_expected(x->world, all, named, s->expectations->len, false);
     set_election(x);
-    if ((x->options.promises & EVERY_PROCESS_ENDS) && is_expected(x, &every_request_granted) &&
-        properties_concern_clients(x, &every_request_granted)) {
+    if ((x->options.promises & EVERY_PROCESS_ENDS) &&
+        is_expected_by_clients(x, &every_request_granted)) {
         x->options.promises |= EVERY_REQUEST_GRANTED;
     }
     x->options.judge = judge_new(x->scenario, x->expected);

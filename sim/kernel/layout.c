@@ -178,15 +178,37 @@ static void add_user(component_info *lower, uint32_t component, uint32_t use, co
     lower->upper[lower->upper_count++] = user;
 }
 
-/* Connects a component with the nearest one below it that provides service number `use`. */
+/* The nearest component below this one that provides the service; STACK_MAX: there is none. */
+static uint32_t find_provider(const world_config *config, uint32_t component, const char *service)
+{
+    while (component-- > 0) {
+        if (algorithm_provides(config->stack[component].algorithm, service)) {
+            return component;
+        }
+    }
+    return STACK_MAX;
+}
+
+uint32_t stack_used_by(const world_config *config, uint32_t component)
+{
+    const component_config *c = &config->stack[component];
+    const dasim_use *uses = c->algorithm->uses;
+    uint32_t used = 0;
+    for (uint32_t i = 0; uses && i < USES_MAX && uses[i].service; i++) {
+        uint32_t below = find_provider(config, component, uses[i].service);
+        if (below < STACK_MAX && (!uses[i].optional || (c->given >> i & 1))) {
+            used |= 1u << below;
+        }
+    }
+    return used;
+}
+
+/* Connects a component with the provider of its service number `use`. */
 static const char *connect_below(world *w, uint32_t index, uint32_t use)
 {
     const char *service = w->stack[index].algorithm->uses[use].service;
-    uint32_t below = index;
-    while (below > 0 && !algorithm_provides(w->stack[below - 1].algorithm, service)) {
-        below--;
-    }
-    if (below-- == 0) {
+    uint32_t below = find_provider(&w->config, index, service);
+    if (below == STACK_MAX) {
         return "an algorithm uses a service, but no component below it provides this service";
     }
     component_info *l = &w->stack[index], *lower = &w->stack[below];

@@ -21,8 +21,12 @@ struct leadership {
 
 leadership *leadership_new(const world *w)
 {
+    return leadership_new_for(w, world_component(w, DASIM_ELECTION));
+}
+
+leadership *leadership_new_for(const world *w, uint32_t component)
+{
     const world_config *config = world_config_of(w);
-    uint32_t component = world_component(w, DASIM_ELECTION);
     if (component == STACK_MAX) {
         return NULL;
     }

@@ -23,6 +23,8 @@ typedef struct leadership leadership;
 
 /* Returns NULL if no component of the stack provides an election. */
 leadership *leadership_new(const world *w);
+/* The same for the election of this component. Returns NULL for STACK_MAX. */
+leadership *leadership_new_for(const world *w, uint32_t component);
 void leadership_free(leadership *l); /* NULL is allowed */
 
 /* The kinds of records that change something. */

@@ -1,23 +1,44 @@
 #include "observe/stack_name.h"
 
+typedef struct naming {
+    const world *world;
+    bool with_services;
+    GString *text;
+    uint32_t named; /* one bit for each component */
+} naming;
+
+static void append_component(naming *n, uint32_t component)
+{
+    const world_config *config = world_config_of(n->world);
+    const dasim_algorithm *a = config->stack[component].algorithm;
+    g_string_append_printf(n->text, "%s%s%s", n->with_services ? a->provides : "",
+                           n->with_services ? "." : "", a->name);
+    n->named |= 1u << component;
+    uint32_t next = stack_used_by(config, component) & ~n->named;
+    for (uint32_t i = component; i-- > 0;) {
+        if (next >> i & 1) { /* the components below it follow its name */
+            next &= ~world_below(n->world, i) | 1u << i;
+        }
+    }
+    bool are_several = (next & (next - 1)) != 0;
+    const char *separator = are_several ? " on (" : " on ";
+    for (uint32_t i = component; i-- > 0;) {
+        if (next >> i & 1) {
+            g_string_append(n->text, separator);
+            append_component(n, i);
+            separator = " and ";
+        }
+    }
+    g_string_append(n->text, are_several ? ")" : "");
+}
+
 void stack_append_name(const world *w, bool with_services, GString *text)
 {
-    const world_config *config = world_config_of(w);
-    uint32_t named = 0;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        if (!world_is_heard(w, i) || named >> i & 1) {
-            continue;
+    naming n = {w, with_services, text};
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
+        if (world_is_heard(w, i) && !(n.named >> i & 1)) {
+            g_string_append(text, n.named ? " and " : "");
+            append_component(&n, i);
         }
-        uint32_t below = world_below(w, i) & ~named;
-        g_string_append(text, named ? " and " : "");
-        for (uint32_t k = i + 1; k-- > 0;) {
-            if (below >> k & 1) {
-                const dasim_algorithm *a = config->stack[k].algorithm;
-                g_string_append_printf(text, "%s%s%s%s", k < i ? " on " : "",
-                                       with_services ? a->provides : "", with_services ? "." : "",
-                                       a->name);
-            }
-        }
-        named |= below;
     }
 }

@@ -7,7 +7,8 @@
 #include <glib.h>
 
 /* "mutex.coordinator on election.bully and memory.write_update": each component that clients use,
- * followed by the components that it uses and that are not yet named. `with_services`: false leaves
+ * followed by the components that it uses and that are not yet named. If it uses several, they are
+ * in parentheses: "top on (first and second on third)". `with_services`: false leaves
  * out "mutex." and the like. */
 void stack_append_name(const world *w, bool with_services, GString *text);
 

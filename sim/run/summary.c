@@ -458,7 +458,7 @@ static bool is_unchecked(const scenario *s, const run_result *r, uint32_t compon
         has_verdict |= g_array_index(r->verdicts, run_verdict, i).property == promise;
     }
     return promise && promise->operations && !world_is_heard(r->world, component) &&
-           !(has_verdict && operations_component(&s->world, promise) == component);
+           !(has_verdict && property_component(&s->world, promise) == component);
 }
 
 /* Without these lines, the verdicts would seem to cover every component of a stack. */

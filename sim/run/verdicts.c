@@ -53,48 +53,52 @@ static bool promises_to_clients(const world *w, uint32_t component, const proper
            property_is_promised_by(p, world_config_of(w)->stack[component].algorithm);
 }
 
-/* An algorithm that promises the property to clients, although the verdict would be about another
- * component. NULL: there is none. */
-static const dasim_algorithm *unjudged_promiser(const world *w, const property *p)
+/* The algorithm that the property judges. NULL: there is none, or the choice is ambiguous. */
+static const dasim_algorithm *judged_algorithm(const world_config *config, const property *p)
 {
-    const world_config *config = world_config_of(w);
-    for (uint32_t i = 0; config->stack_size > 1 && i < config->stack_size; i++) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        if (promises_to_clients(w, i, p) &&
-            (p->operations ? operations_component(config, p) != i
-                           : p->service && !algorithm_provides(a, p->service))) {
-            return a;
-        }
-    }
-    return NULL;
+    uint32_t component = property_component(config, p);
+    return component < STACK_MAX ? config->stack[component].algorithm : NULL;
 }
 
 static bool applies(const world *w, const property *p)
 {
     const world_config *config = world_config_of(w);
-    return is_provided(config, p) && (p->applies == NULL || p->applies(config)) &&
-           unjudged_promiser(w, p) == NULL;
+    const dasim_algorithm *a = judged_algorithm(config, p);
+    return is_provided(config, p) && (p->service == NULL || (a && property_fits(p, a))) &&
+           (p->applies == NULL || p->applies(config));
+}
+
+/* `candidates` has at least two bits. */
+static char *explain_tie(const world_config *config, const property *p, uint32_t candidates)
+{
+    const dasim_algorithm *first = config->stack[__builtin_ctz(candidates)].algorithm;
+    const dasim_algorithm *second =
+        config->stack[__builtin_ctz(candidates & (candidates - 1))].algorithm;
+    return g_strdup_printf("%s and %s both %s, but it can judge only one component; "
+                           "test each in a scenario of its own",
+                           first->name, second->name,
+                           property_is_promised_by(p, first) ? "promise it"
+                                                             : "have what it checks");
 }
 
 char *verdicts_missing_part(const world *w, const property *p)
 {
     const world_config *config = world_config_of(w);
-    if (!is_provided(config, p)) {
-        return p->service
-                   ? g_strdup_printf("the property needs an algorithm that provides %s", p->service)
-                   : operations_missing(config, p);
+    const dasim_algorithm *a = judged_algorithm(config, p);
+    uint32_t candidates = property_candidates(config, p);
+    if (p->service && !is_provided(config, p)) {
+        return g_strdup_printf("the property needs an algorithm that provides %s", p->service);
     }
-    const dasim_algorithm *a = unjudged_promiser(w, p);
-    if (a && p->service) {
+    if (a == NULL && candidates != 0) {
+        return explain_tie(config, p, candidates);
+    }
+    if (!is_provided(config, p)) {
+        return operations_missing(config, p);
+    }
+    if (a && p->service && !property_fits(p, a) && !algorithm_provides(a, p->service)) {
         return g_strdup_printf("%s promises it, but does not provide %s; to check another "
                                "component, name the property in `expect` instead",
                                a->name, p->service);
-    }
-    if (a) {
-        return g_strdup_printf("%s and %s both promise it, but it can judge only one component; "
-                               "test each in a scenario of its own",
-                               a->name,
-                               config->stack[operations_component(config, p)].algorithm->name);
     }
     return g_strdup(p->missing ? p->missing(config)
                                : "the property does not apply to the algorithms of this run");

@@ -453,9 +453,10 @@ static void lay_out(lua_State *L, component *c, scenario *out)
         }
         if (wanted && nearest != wanted->layer) {
             fail_at(L, c->line,
-                    "two components that provide %s are used; let both users share one: "
-                    "local e = %s.NAME { ... }",
-                    service, service);
+                    "two components that provide %s are used, and %s would get it from %s; let "
+                    "both users share one: local e = %s.NAME { ... }, or try %s last in `uses`",
+                    service, c->algorithm->name, out->stack[nearest - 1].algorithm->name, service,
+                    service);
         }
     }
 }

@@ -210,8 +210,10 @@ Test (memory_history, only_the_answer_to_its_request_ends_an_access) {
 }
 
 Test (memory_history, the_highest_memory_of_the_stack_counts) {
-    memory_player p = {.h = records_of_stack(2, 3, &stub_memory, &stub_memory)};
-    p.h.self = memory_history_make(NULL, p.h.world);
+    dasim_algorithm top = stub_memory;
+    top.uses = (const dasim_use[]){{DASIM_MEMORY}, {0}};
+    memory_player p = {.h = records_of_stack(2, 3, &stub_memory, &top)};
+    p.h.self = memory_history_make(&linearizable, p.h.world);
     p.h.watch = memory_history_record;
     uint32_t count;
     memory_play(&p, "0x=1 1x?1");

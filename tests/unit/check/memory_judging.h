@@ -117,7 +117,7 @@ static inline void memory_play(memory_player *p, const char *text)
 static inline memory_player memory_player_new(void)
 {
     memory_player p = {.h = records_of_stack(10, 3, NULL, &stub_memory)};
-    p.h.self = memory_history_make(NULL, p.h.world);
+    p.h.self = memory_history_make(&linearizable, p.h.world);
     p.h.watch = memory_history_record;
     return p;
 }

@@ -164,7 +164,7 @@ static void simulate(simulated *s, const kind_of_memory *kind, uint32_t accesses
 {
     uint32_t requested = 0, busy = 0;
     s->h = records_of_stack(NODES_MAX, OBJECTS, NULL, &stub_memory);
-    s->h.self = memory_history_make(NULL, s->h.world);
+    s->h.self = memory_history_make(&linearizable, s->h.world);
     s->h.watch = memory_history_record;
     s->log = g_array_new(FALSE, FALSE, sizeof(write_of));
     while (requested < accesses || busy > 0) {

@@ -203,7 +203,7 @@ Test (single_writer_or_readers, it_applies_if_a_component_declares_the_rights) {
                            .resources = 1,
                            .stack = {{.algorithm = &stub_pages}},
                            .stack_size = 1};
-    cr_expect(single_writer_or_readers.applies(&config));
+    cr_expect_eq(property_component(&config, &single_writer_or_readers), 0);
     config.stack[0].algorithm = &silent;
-    cr_expect_not(single_writer_or_readers.applies(&config));
+    cr_expect_eq(property_component(&config, &single_writer_or_readers), STACK_MAX);
 }

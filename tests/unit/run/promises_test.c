@@ -1,6 +1,8 @@
 /* A promise is judged on the component that makes it, or not at all. */
 #include "test_run.h"
 
+#include "observe/stack_name.h"
+
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -50,4 +52,119 @@ Test (promises, are_not_judged_on_a_lower_component) {
                    "top promises it, but does not have both");
     expect_promise("top('mutual_exclusion', 'mutex', 'GRANTED', mutex.coordinator {})",
                    "mutual_exclusion", VERDICT_INCONCLUSIVE, "does not provide mutex");
+}
+
+/* ------------------------------------------------------------------- the choice of a component */
+
+/* `user` puts an algorithm on top of another one. `greedy` has a token on every node. */
+static const char *const parts =
+    "local function decider(name, factor) return algorithm { name = name, provides = name,\n"
+    "  requests = { [factor == 0 and 'PROPOSE' or 'BEGIN'] = {} },\n"
+    "  indications = { DECIDE = { value = 0 } },\n"
+    "  on_boot = function(me) me:indicate('DECIDE', { value = me.id * factor }) end,\n"
+    "  on_request = { [factor == 0 and 'PROPOSE' or 'BEGIN'] = function() end } } {} end\n"
+    "local function nothing() end\n"
+    "local function user(name, service, indication, lower) return algorithm { name = name,\n"
+    "  provides = name, uses = { service }, on_indication = { [indication] = nothing } }\n"
+    "  { [service] = lower } end\n"
+    "local function greedy(state, lower) return algorithm { name = 'greedy', provides = 'mutex',\n"
+    "  uses = { { 'mutex', optional = true } }, promises = { 'single_token' }, state = state,\n"
+    "  messages = { TOKEN = 't' }, tokens = { 'TOKEN' }, on_message = { TOKEN = nothing },\n"
+    "  on_request = { ACQUIRE = nothing, RELEASE = nothing },\n"
+    "  on_indication = { GRANTED = nothing } } { mutex = lower } end\n"
+    "local function says(name, value) return algorithm { name = name, provides = name,\n"
+    "  on_boot = function(me) me:agree(value, 'entry') end } {} end\n"
+    "local raft = memory.replicated { log = log.raft {} }\n";
+
+static outcome perform_stack(const char *run, const char *more)
+{
+    char *text = g_strdup_printf("%s return scenario { nodes = 3, duration = '1s', run = %s, %s }",
+                                 parts, run, more);
+    outcome o = perform(text, 1, NULL);
+    g_free(text);
+    return o;
+}
+
+/* `run` has these two components, in both orders. */
+static void expect_choice(const char *a, const char *b, const char *more, const char *name,
+                          verdict expected, const char *words)
+{
+    for (int swaps = 0; swaps < 2; swaps++) {
+        char *run = g_strdup_printf("{ %s, %s }", swaps ? b : a, swaps ? a : b);
+        char *keys = g_strdup_printf("expect = { %s = 'holds' }, %s", name, more);
+        outcome o = perform_stack(run, keys);
+        const finding *f = &verdict_of(&o, name)->finding;
+        cr_expect_eq(f->verdict, expected, "%s: %s", run, f->reason);
+        cr_expect(words == NULL || (f->reason && strstr(f->reason, words)), "%s", f->reason);
+        outcome_clear(&o);
+        g_free(keys);
+        g_free(run);
+    }
+}
+
+Test (choice, the_highest_component_is_judged_in_any_order) {
+    expect_choice("decider('bad', 1)", "user('app', 'good', 'DECIDE', decider('good', 0))", "",
+                  "agreement", VERDICT_VIOLATED, NULL);
+}
+
+Test (choice, a_deep_promise_does_not_hide_a_higher_component) {
+    expect_choice("decider('bad', 1)", "raft", "", "uniform_agreement", VERDICT_VIOLATED, NULL);
+}
+
+Test (choice, a_tie_is_inconclusive) {
+    expect_choice("decider('bad', 1)", "decider('good', 0)", "", "agreement", VERDICT_INCONCLUSIVE,
+                  "both have what it checks");
+}
+
+Test (choice, the_tokens_of_another_lock_are_not_counted) {
+    expect_choice("greedy { token_holder = true }",
+                  "user('app', 'mutex', 'GRANTED', mutex.raymond {})", "", "single_token",
+                  VERDICT_VIOLATED, NULL);
+}
+
+Test (choice, the_tokens_of_a_lower_lock_do_not_keep_a_promise) {
+    expect_choice("greedy(nil, mutex.raymond {})", "says('other', 1)", "", "single_token",
+                  VERDICT_INCONCLUSIVE, "no field of `state`");
+}
+
+Test (choice, the_rights_of_another_memory_are_not_read) {
+    expect_choice("memory.improved_manager {}",
+                  "algorithm { name = 'app', provides = 'app', uses = { 'memory' },\n"
+                  "  on_boot = function(me) me:request('memory', 'WRITE', { object = 0 }) end,\n"
+                  "  on_indication = { WRITE_DONE = nothing, READ_DONE = nothing,\n"
+                  "    WRITE_UNCERTAIN = nothing } }\n"
+                  "  { memory = memory.write_invalidate { acknowledge = false } }",
+                  "", "single_writer_or_readers", VERDICT_HOLDS, NULL);
+}
+
+Test (choice, the_leader_of_a_log_need_not_be_the_highest_node) {
+    expect_choice("mutex.coordinator { request_timeout = '20ms', election = election.bully {} }",
+                  "raft", "workload = lock_clients { entries = 1 }", "agreement_on_leader",
+                  VERDICT_HOLDS, NULL);
+}
+
+Test (choice, components_need_not_agree_with_each_other) {
+    expect_choice("says('one', 1)", "says('two', 2)", "", "nodes_agree", VERDICT_HOLDS, NULL);
+}
+
+Test (choice, the_order_of_grants_names_the_messages_that_do_not_count) {
+    expect_choice("algorithm { name = 'lock', provides = 'mutex', uses = { 'net' },\n"
+                  "  on_request = { ACQUIRE = function(me) me:indicate('GRANTED') end,\n"
+                  "  RELEASE = nothing }, on_indication = { DECIDE = nothing } }\n"
+                  "  { net = decider('net', 0) }",
+                  "says('other', 1)", "workload = lock_clients { clients = { 0 }, entries = 1 }",
+                  "granted_in_order", VERDICT_HOLDS, "not those of net");
+}
+
+Test (choice, the_name_of_a_stack_shows_what_uses_what) {
+    outcome o = perform_stack("algorithm { name = 'top', uses = { 'one', 'app' },\n"
+                              "  on_indication = { DECIDE = nothing } }\n"
+                              "  { one = decider('one', 0),\n"
+                              "    app = user('app', 'two', 'DECIDE', decider('two', 0)) }",
+                              "");
+    GString *text = g_string_new(NULL);
+    stack_append_name(o.result->world, false, text);
+    cr_expect_str_eq(text->str, "top on (one and app on two)");
+    g_string_free(text, TRUE);
+    outcome_clear(&o);
 }
