@@ -130,11 +130,15 @@ Test (choice, the_tokens_of_a_lower_lock_do_not_keep_a_promise) {
 Test (choice, the_rights_of_another_memory_are_not_read) {
     expect_choice("memory.improved_manager {}",
                   "algorithm { name = 'app', provides = 'app', uses = { 'memory' },\n"
-                  "  on_boot = function(me) me:request('memory', 'WRITE', { object = 0 }) end,\n"
+                  "  requests = { PUT = {}, GET = {} }, on_request = {\n"
+                  "    PUT = function(me) me:request('memory', 'WRITE', { object = 0 }) end,\n"
+                  "    GET = function(me) me:request('memory', 'READ', { object = 0 }) end },\n"
                   "  on_indication = { WRITE_DONE = nothing, READ_DONE = nothing,\n"
                   "    WRITE_UNCERTAIN = nothing } }\n"
                   "  { memory = memory.write_invalidate { acknowledge = false } }",
-                  "", "single_writer_or_readers", VERDICT_HOLDS, NULL);
+                  "faults = { at('1ms', request(2, 'GET')), at('20ms', request(1, 'PUT')),\n"
+                  "  delay('INVALIDATE', nth(1), '100ms') }",
+                  "single_writer_or_readers", VERDICT_HOLDS, NULL);
 }
 
 Test (choice, the_leader_of_a_log_need_not_be_the_highest_node) {
