@@ -117,8 +117,9 @@ static record trace_to_fault(const setbacks *s, const endless_wait *wait, suspec
     bool is_only = first && !first->has_more;
     const record *crash = setbacks_crash(s, loss->fault);
     const record *fault = crash ? crash : map_find(&s->faults, loss->fault);
-    bool says_more = crash && (crash->number > wait->since.record ||
-                               crash->number == wait->holder_crash || crash->type == STABLE_LOST);
+    bool says_more = crash && loss->record.reason != REASON_RELAY_DOWN &&
+                     (crash->number > wait->since.record || crash->number == wait->holder_crash ||
+                      crash->type == STABLE_LOST);
     bool is_indirect = wait->is_election && !crash && loss->closeness < FAULT_DIRECT;
     if (fault && (!is_only || says_more || is_indirect)) {
         loss->record = *fault;

@@ -349,9 +349,9 @@ bool services_take_answer(dasim_node *self, char *line, size_t size)
         return false;
     }
     for (transfer *t; (t = next_request(now)) != NULL;) {
-        char *answer = carry_out(self, t);
+        char *reply = carry_out(self, t);
         g_free(t->line);
-        t->line = answer;
+        t->line = reply;
         t->is_answer = true;
     }
     g_strlcpy(line, transfer_at(next)->line, size);
