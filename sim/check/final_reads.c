@@ -537,6 +537,7 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
         self->names_values = false;
         judge_counters(self, w, end, result);
         if (result->verdict == VERDICT_HOLDS) {
+            finding_clear(result);
             *result =
                 (finding){VERDICT_INCONCLUSIVE, named.record, named.at,
                           g_strconcat("if each acknowledgement repeats the value of its addition: ",

@@ -574,11 +574,12 @@ Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
                    VERDICT_HOLDS, "serving");
 }
 
-#define WORKER SERVES("p:wait(jobs)")
+#define JOB_WORKER SERVES("p:wait(jobs)")
 
 Test (servers, a_loop_that_never_posts_signals_or_writes_is_no_help) {
     static const char *const lists[] =
-        {WORKER SERVES("p:sleep('1ms')"), WORKER SERVES("p:wait(x) p:post(x) p:sleep('1ms')"),
+        {JOB_WORKER SERVES("p:sleep('1ms')"),
+         JOB_WORKER SERVES("p:wait(x) p:post(x) p:sleep('1ms')"),
          ON(0, MONITOR "p:serve() p:wait(d, 'c')")
              ON(0, "p:serve() local d = p:monitor('d') while true do "
                    "p:enter(d) p:signal(d, 'other') p:leave(d) p:sleep('1ms') end"),
@@ -592,10 +593,10 @@ Test (servers, a_loop_that_never_posts_signals_or_writes_is_no_help) {
 
 Test (servers, a_loop_is_a_help_if_it_posts_or_a_request_can_reach_it) {
     static const char *const lists[] =
-        {WORKER SERVES("if p:receive({ timeout = '1ms' }) then p:post(jobs) end"),
-         WORKER ON(0, OPENS "p:serve() local own = p:semaphore('own', 0) "
-                            "while not p:try_wait(own)" PAUSES " p:post(jobs)"),
-         WORKER ON(0, OPENS WORDS "p:serve() while p:read(l, 0) == 0" PAUSES " p:post(jobs)")
+        {JOB_WORKER SERVES("if p:receive({ timeout = '1ms' }) then p:post(jobs) end"),
+         JOB_WORKER ON(0, OPENS "p:serve() local own = p:semaphore('own', 0) "
+                                "while not p:try_wait(own)" PAUSES " p:post(jobs)"),
+         JOB_WORKER ON(0, OPENS WORDS "p:serve() while p:read(l, 0) == 0" PAUSES " p:post(jobs)")
              ON(0, WORDS "p:serve() p:receive() p:write(l, 0, 1)"),
          /* Each worker waits for longer than half of the run. */
          ON(0, OPENS "p:serve() for _ = 1, 200 do "
