@@ -231,31 +231,6 @@ static void add_uses(const descriptors *d, const caller *c, const open_end *end,
                                         out->processes->len > 1, user_posts);
 }
 
-bool blockers_looks_for_requests(const descriptors *d, uint32_t node, uint32_t index, int64_t since)
-{
-    bool looks = false;
-    for (uint32_t component = 0; component < STACK_MAX && !looks; component++) {
-        const caller *c = find_caller(d, node, component, index);
-        if (c == NULL || c->listened_at <= since) {
-            continue;
-        }
-        bool has_object = false;
-        for (guint i = 0; i < c->ends->len && !looks; i++) {
-            const open_end *end = &g_array_index(c->ends, open_end, i);
-            if (end->kind == DASIM_ATTACH_SEMAPHORE || map_find(&d->monitors, end->object)) {
-                blocked_call wait = {.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
-                add_users(d, c, end->object, 0, 0, &wait);
-                add_uses(d, c, end, &wait);
-                has_object = true;
-                looks = !wait.is_internal;
-                blocked_call_clear(&wait);
-            }
-        }
-        looks |= !has_object;
-    }
-    return looks;
-}
-
 /* Adds the processes that have ever opened the named pipe. One that has ended was a client. */
 static void add_openers(const descriptors *d, const caller *c, blocked_call *out)
 {

@@ -56,10 +56,6 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint
 /* Many of the last calls of the process have only read words. Returns the object of the last one,
  * "segment flags", for g_free(), and the processes that have it open. NULL: it has done more. */
 char *blockers_of_polling(const descriptors *d, uint32_t node, uint32_t index, blocked_call *out);
-/* Has the process made a call after this time by which a request can arrive? A wait for a semaphore
- * or a condition is one only if the process has such an object open that is for requests. */
-bool blockers_looks_for_requests(const descriptors *d, uint32_t node, uint32_t index,
-                                 int64_t since);
 void blocked_call_clear(blocked_call *call);
 
 #endif

@@ -65,36 +65,13 @@ static guint mark_locked_out_servers(process_graph *g)
     return count;
 }
 
-static bool has_only_servers(const process_graph *g)
-{
-    bool all = true;
-    for (guint i = 0; i < g->processes->len; i++) {
-        all &= process_at(g, i)->body.serves != 0;
-    }
-    return all;
-}
-
-/* Returns the number of servers that have waited long for processes which only repeat steps. */
 static guint mark_servers_behind_loops(process_graph *g)
 {
     guint count = 0;
-    bool all_repeat = all_repeat_or_need_room(g), some_wait = false;
+    bool all_repeat = all_repeat_or_need_room(g);
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
         p->is_stuck = waits_for_loops(g, p, all_repeat);
-        count += p->is_stuck;
-        some_wait |= waits_long_for_servers(g, p);
-    }
-    if (count > 0 || !some_wait || !has_only_servers(g)) {
-        return count;
-    }
-    g->only_users = g->only_posters = g->loops_wait = true;
-    process_graph_reduce(g, true);
-    g->only_users = g->only_posters = g->loops_wait = false;
-    for (guint i = 0; i < g->processes->len; i++) {
-        process *p = process_at(g, i);
-        p->is_stuck = waits_long_for_servers(g, p) && !p->continues;
-        p->continues |= p->is_closed_loop; /* the reason does not list it as waiting */
         count += p->is_stuck;
     }
     return count;
@@ -104,8 +81,10 @@ static guint mark_servers_behind_loops(process_graph *g)
  * reduction without requests. */
 static guint mark_unreachable_servers(process_graph *g)
 {
-    if (!has_only_servers(g)) {
-        return 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        if (!process_at(g, i)->body.serves) {
+            return 0;
+        }
     }
     for (guint i = 0; i < g->processes->len; i++) {
         process_at(g, i)->needs_request = !process_at(g, i)->continues;

@@ -374,19 +374,13 @@ bool all_repeat_or_need_room(const process_graph *g)
     return all;
 }
 
-/* It has waited during the second half of the run. */
-static bool waits_long(const process_graph *g, const process *p)
-{
-    return p->step == PROCESS_WAITS && p->body.since <= g->reported_at / 2;
-}
-
 bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
 {
     bool nobody_reads = all_repeat && !(p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
     if (p->body.awaits == AWAITS_ROOM) {
         return nobody_reads;
     }
-    if (!p->body.serves || !waits_long(g, p)) {
+    if (!p->body.serves || p->step != PROCESS_WAITS || p->body.since > g->reported_at / 2) {
         return false;
     }
     process *blocker = holder_for(g, p);
@@ -430,10 +424,9 @@ static bool has_user(const process_graph *g, const process *p)
            some_continue(g, p, &p->blocked);
 }
 
-/* Side 0: the whole object. */
-static uint64_t side_key(const open_end *end, uint32_t side)
+static uint64_t side_key(const open_end *stream, uint32_t side)
 {
-    return end->object << 2 | side;
+    return stream->object << 2 | side;
 }
 
 static void note_sides(process_graph *g, const process *p)
@@ -444,8 +437,6 @@ static void note_sides(process_graph *g, const process *p)
             const open_end *end = &g_array_index(c->ends, open_end, i);
             if (end->kind == KIND_STREAM && end->side != 0) {
                 *(uint64_t *)map_at(&g->sides, side_key(end, end->side)) |= p->continues;
-            } else if (end->kind != KIND_STREAM && g->loops_wait) {
-                *(uint64_t *)map_at(&g->sides, side_key(end, 0)) |= p->continues;
             }
         }
     }
@@ -468,27 +459,6 @@ static bool waits_for_waiting_peers(const process_graph *g, const process *p)
         all = continues && !*continues;
     }
     return all;
-}
-
-bool waits_long_for_servers(const process_graph *g, const process *p)
-{
-    return p->body.serves && waits_long(g, p) &&
-           (p->blocked.is_internal || (p->blocked.streams && p->blocked.streams->len > 0));
-}
-
-/* With `loops_wait`: can a process that continues change what this one finds in its loop? */
-static bool shares_with_continuing(const process_graph *g, const process *p)
-{
-    bool shares = false;
-    for (uint32_t component = 0; component < STACK_MAX; component++) {
-        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
-        for (guint i = 0; c && i < c->ends->len && !shares; i++) {
-            const uint64_t *continues =
-                map_find(&g->sides, side_key(&g_array_index(c->ends, open_end, i), 0));
-            shares = continues && *continues;
-        }
-    }
-    return shares;
 }
 
 /* Another process of its node cannot open another named pipe. Each may be about to open the pipe
@@ -596,9 +566,6 @@ static bool can_continue(const process_graph *g, const process *p)
     bool needs_all = p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_OWNERS;
     bool all = !p->blocked.is_abandoned, some = false;
     process *blocker = NULL;
-    if (p->is_closed_loop) {
-        return shares_with_continuing(g, p);
-    }
     if (g->keeps_trying && tries_again(p)) {
         return attempt_can_succeed(g, p);
     }
@@ -672,12 +639,6 @@ static bool allows_pass(const process_graph *g)
     return world_allows_check(g->world, (uint64_t)g->processes->len + g->ended->len + g->nodes);
 }
 
-static bool is_closed_loop(const process_graph *g, const process *p)
-{
-    return p->body.cycles && !waits_long(g, p) && allows_pass(g) &&
-           !blockers_looks_for_requests(g->descriptors, p->node, p->body.index, g->reported_at / 2);
-}
-
 void process_graph_reduce(process_graph *g, bool requests_come)
 {
     memset(g->continuing, 0, (g->nodes + 1u) * sizeof *g->continuing);
@@ -696,8 +657,6 @@ void process_graph_reduce(process_graph *g, bool requests_come)
         is_request &= !(g->only_users && p->blocked.is_internal) && !waits_for_waiting_peers(g, p);
         bool can = p->step == PROCESS_CONTINUES || (requests_come && p->body.serves && is_request);
         can &= !(g->keeps_trying && tries_again(p));
-        p->is_closed_loop = g->loops_wait && is_closed_loop(g, p);
-        can = g->loops_wait && !waits_long(g, p) ? !p->is_closed_loop : can;
         if ((can && !is_frozen(g, p)) || (p->body.future & FUTURE_END)) {
             mark(g, p);
         }

@@ -34,7 +34,6 @@ typedef struct process {
     bool continues;         /* it can; in the last reduction */
     bool needs_request;     /* it cannot continue without one; valid with `only_posters` */
     bool could_share;       /* it wants to read a resource, and its holder only reads, too */
-    bool is_closed_loop;    /* with `loops_wait`: it repeats its steps, and looks for no request */
     bool is_stuck, is_listed;
 } process;
 
@@ -56,9 +55,8 @@ typedef struct process_graph {
                            * open any semaphore or monitor, and change any variable, later */
     bool only_users;       /* nevertheless, only those that have opened it already can signal it */
     bool only_posters;     /* ... and of these, only those whose earlier calls suggest it */
-    bool loops_wait;       /* ... and a closed loop waits for those that share an object with it */
-    map sides;             /* with `only_posters`: each object, or side of streams, that a process
-                            * has open -> one of these processes continues */
+    map sides;             /* with `only_posters`: each side of streams that a process has open
+                            * -> one of these processes continues */
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_final;         /* a node that is paused now is never resumed */
@@ -123,9 +121,6 @@ bool waits_for_idle_holder(const process_graph *g, const process *p);
  * second function, for a wait that any process could end. */
 bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat);
 bool all_repeat_or_need_room(const process_graph *g);
-/* It is a server that has waited during the second half of the run, and not for a request: at a
- * semaphore, a condition, a pipe or a connection that only processes of the scenario use. */
-bool waits_long_for_servers(const process_graph *g, const process *p);
 /* The first holder of this lock; NULL: it has ended, or the process waits for something else. */
 process *holder_for(const process_graph *g, const process *p);
 

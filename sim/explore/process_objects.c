@@ -180,13 +180,12 @@ bool process_steps_waits_for_lock(const process_steps *p, uint32_t number)
                                               !(c->call.flags & DASIM_WAIT_TRY)));
 }
 
-bool process_steps_needs_signal(const process_steps *p, uint32_t number)
+bool process_steps_waits_for_signal(const process_steps *p, uint32_t number)
 {
     uint32_t size;
     const process_view *v = process_steps_view(p, number);
-    const process_call *c = process_steps_call(p, v->call, &size);
-    return c->kind == PROCESS_MAKES_CALL && c->op == DASIM_WAIT &&
-           (v->awaits || c->improvised != 0);
+    return process_steps_waits_in(p, number, PROCESS_MAKES_CALL) &&
+           (v->awaits || process_steps_call(p, v->call, &size)->improvised != 0);
 }
 
 bool process_steps_tries_lock(const process_steps *p, uint32_t number)

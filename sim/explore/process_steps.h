@@ -122,8 +122,8 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t answer);
 /* How long it then sleeps before its next call, in ns. With `number` 0: before its first call. */
 int64_t process_steps_slept(process_steps *p, uint32_t process, uint32_t number, uint32_t answer);
 
-/* Is its call, next or in progress, a wait for a semaphore or for a condition of a monitor? */
-bool process_steps_needs_signal(const process_steps *p, uint32_t number);
+/* Does the process wait for a semaphore, or for a condition of a monitor? */
+bool process_steps_waits_for_signal(const process_steps *p, uint32_t number);
 /* Did the search know of a server when it began? Only then do nodes have a node_doubts. */
 bool process_steps_have_servers(const process_steps *p);
 

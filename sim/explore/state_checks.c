@@ -204,57 +204,39 @@ static uint32_t likely_posters(object_roles roles, uint32_t users, uint32_t wait
     return roles.have_taken & users ? roles.have_taken & users : users;
 }
 
-/* Can a request reach the process by its call, which is next or in progress? Otherwise, `helpers`
- * are the processes that could pass one on to it. Any other process can be the peer of a
- * connection, and none that of a pipe without a name. Other rules judge waits for locks or room. */
-static bool is_open_to_requests(const process_steps *p, const uint32_t *numbers, uint32_t process,
-                                uint32_t *helpers)
-{
-    uint32_t number = numbers[process], waiting = 0, alive = 0;
-    const process_view *v = process_steps_view(p, number);
-    for (uint32_t i = 0; i < process_steps_count(p); i++) {
-        alive |= (uint32_t)(numbers[i] != 0) << i;
-        waiting |= (uint32_t)process_waits(numbers[i]) << i;
-    }
-    if (process_steps_needs_signal(p, number)) {
-        const object_roles roles = process_steps_roles(p, number);
-        uint32_t users = users_of(p, numbers, process);
-        *helpers |= likely_posters(roles, users, waiting);
-        return is_for_requests((roles.posters & ~roles.takers & ~users) != 0,
-                               (users & ~(1u << process)) != 0,
-                               roles.takers != 0 && (roles.posters & users));
-    }
-    if (!process_waits(number)) {
-        *helpers |= users_of(p, numbers, process);
-        return v->listens;
-    }
-    *helpers |= v->source == SOURCE_PEER ? alive : 0;
-    return v->source == SOURCE_ANY;
-}
-
-/* A bit for each process that waits, and that no request can reach, not even through others. A
- * process that goes on does not count as a request: if this stays so, it is in a loop that never
- * ends the wait. */
+/* A bit for each process that waits for a semaphore or a condition which is not for requests, while
+ * all that would post it wait in the same way. A known holder of a semaphore would post it, too.
+ * Any other process can be the peer of a connection, and none that of a pipe without a name. */
 static uint32_t unreachable_waiters(const process_steps *p, const uint32_t *numbers,
                                     const uint32_t *holders)
 {
-    uint32_t helpers[SEARCH_PROCESSES_MAX], count = process_steps_count(p);
-    uint32_t waiting = 0, reached = 0, before;
+    uint32_t helpers[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p);
+    uint32_t waiting = 0, alive = 0, out = 0, before;
     for (uint32_t i = 0; i < count; i++) {
+        alive |= (uint32_t)(numbers[i] != 0) << i;
         waiting |= (uint32_t)process_waits(numbers[i]) << i;
     }
-    for (uint32_t i = 0; waiting != 0 && i < count; i++) {
-        helpers[i] = holders[i];
-        reached |= (uint32_t)(numbers[i] != 0 && is_open_to_requests(p, numbers, i, &helpers[i]))
+    for (uint32_t i = 0; i < count; i++) {
+        if (numbers[i] != 0 && process_steps_waits_for_signal(p, numbers[i])) {
+            const object_roles roles = process_steps_roles(p, numbers[i]);
+            uint32_t users = users_of(p, numbers, i);
+            uint32_t posters = roles.takers != 0 ? roles.posters & users : 0;
+            bool has_client = (roles.posters & ~roles.takers & ~users) != 0;
+            out |= (uint32_t)!is_for_requests(has_client, (users & ~(1u << i)) != 0, posters != 0)
                    << i;
+            helpers[i] = likely_posters(roles, users, waiting) | holders[i];
+        } else if ((waiting >> i & 1) && process_steps_view(p, numbers[i])->source != SOURCE_ANY) {
+            helpers[i] = process_steps_view(p, numbers[i])->source == SOURCE_PEER ? alive : 0;
+            out |= 1u << i;
+        }
     }
     do {
-        before = reached;
-        for (uint32_t i = 0; (waiting & ~reached) && i < count; i++) {
-            reached |= (uint32_t)((helpers[i] & reached) != 0) << i;
+        before = out;
+        for (uint32_t i = 0; i < count; i++) {
+            out &= ~((uint32_t)((helpers[i] & ~out) != 0) << i);
         }
-    } while (reached != before);
-    return waiting & ~reached;
+    } while (out != before);
+    return out;
 }
 
 /* A bit for each process that waits to open a named pipe which only such processes open, while one

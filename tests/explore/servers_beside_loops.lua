@@ -1,9 +1,8 @@
--- A server that has a semaphore or a monitor open is no help if it never posts or signals.
+-- A server that has a semaphore open is no help if it leaves its use to others.
 -- explore --set case=bystander | 3 | servers can end up in a deadlock
 -- explore --set case=idle_bystander | 3 | servers can end up in a deadlock
--- explore --set case=monitor | 3 | servers can end up in a deadlock
 -- explore --set case=bystander --set right=true | 0 | every_process_ends +holds in all runs
--- explore --set case=monitor --set right=true | 0 | every_process_ends +holds in all runs
+-- explore --set case=monitor | 0 | every_process_ends +holds in all runs
 -- explore --set case=pool | 0 | every_process_ends +holds in all runs
 -- explore --set case=polling_pool | 0 | every_process_ends +holds in all runs
 local right = param("right", false)
@@ -31,7 +30,7 @@ local sleeper = server(function(p, s)
 end)
 local waker = server(function(p, s)
   p:enter(s.monitor)
-  p:signal(s.monitor, right and "a" or "b")
+  p:signal(s.monitor, "a")
   p:leave(s.monitor)
 end)
 

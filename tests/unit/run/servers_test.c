@@ -576,21 +576,6 @@ Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
 
 #define JOB_WORKER SERVES("p:wait(jobs)")
 
-Test (servers, a_loop_that_never_posts_signals_or_writes_is_no_help) {
-    static const char *const lists[] =
-        {JOB_WORKER SERVES("p:sleep('1ms')"),
-         JOB_WORKER SERVES("p:wait(x) p:post(x) p:sleep('1ms')"),
-         ON(0, MONITOR "p:serve() p:wait(d, 'c')")
-             ON(0, "p:serve() local d = p:monitor('d') while true do "
-                   "p:enter(d) p:signal(d, 'other') p:leave(d) p:sleep('1ms') end"),
-         ON(0, "p:serve() local r, w = p:pipe() p:fork(function(c) c:serve() c:read(r) end) "
-               "while true" PAUSES)};
-    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE,
-                       "only repeat the same steps, so it is probably endless");
-    }
-}
-
 Test (servers, a_loop_is_a_help_if_it_posts_or_a_request_can_reach_it) {
     static const char *const lists[] =
         {JOB_WORKER SERVES("if p:receive({ timeout = '1ms' }) then p:post(jobs) end"),
@@ -598,6 +583,9 @@ Test (servers, a_loop_is_a_help_if_it_posts_or_a_request_can_reach_it) {
                                 "while not p:try_wait(own)" PAUSES " p:post(jobs)"),
          JOB_WORKER ON(0, OPENS WORDS "p:serve() while p:read(l, 0) == 0" PAUSES " p:post(jobs)")
              ON(0, WORDS "p:serve() p:receive() p:write(l, 0, 1)"),
+         /* A logger keeps the run alive after the producer was stopped. */
+         JOB_WORKER SERVES("p:post(jobs) p:sleep('20ms')")
+             ON(1, "p:serve() while true do p:sleep('100ms') p:note('alive') end"),
          /* Each worker waits for longer than half of the run. */
          ON(0, OPENS "p:serve() for _ = 1, 200 do "
                      "p:fork(function(c) c:serve() while c:wait(jobs) do end end) end "
