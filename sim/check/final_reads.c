@@ -305,7 +305,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                                      reads ? n->read_since_at : c->at, text);
             return;
         }
-        bool is_final = n->last_began > self->last_done && !world_is_paused(self->world, node);
+        bool is_final = n->last_began > self->last_done;
         bool can_lag = false;
         GString *text = is_final ? judge(self, node, &can_lag) : NULL;
         has_read |= is_final;
@@ -335,7 +335,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
             self->stragglers, self->world, end,
             self->any_began > self->last_done
                 ? "each node that has read after the last change " NOT_FINAL_WORDS
-                : "no node has read after the last change");
+                : "no node has completed a read after the last change");
     }
     result->is_empty = !has_read;
     /* A change without an acknowledgement may count or not, so a remark is enough. */

@@ -569,8 +569,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = since == 0};
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         moment_of_run answer = self->last[node].empty_answer;
-        bool is_final =
-            answer.record > 0 && self->last[node].poll_began > since && !world_is_paused(w, node);
+        bool is_final = answer.record > 0 && self->last[node].poll_began > since;
         bool looks = is_final && world_allows_check(w, self->messages->len);
         GString *text = looks ? find_unpolled(self, node) : NULL;
         has_final_poll |= is_final;

@@ -149,8 +149,10 @@ static bool append_straggler(const stragglers *s, const world *w, uint32_t reade
 finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
                          moment_of_run read, moment_of_run answer, GString *reason)
 {
-    if (!append_straggler(s, w, reader, read, "was not delivered yet: read later (`final_read`)",
-                          reason)) {
+    if (world_is_paused(w, reader)) {
+        g_string_append(reason, "; but the node is paused at the end, so it cannot read again");
+    } else if (!append_straggler(s, w, reader, read,
+                                 "was not delivered yet: read later (`final_read`)", reason)) {
         return finding_at_end(end, answer.record, answer.at, reason);
     }
     return (finding){VERDICT_INCONCLUSIVE, answer.record, answer.at, g_string_free(reason, FALSE)};

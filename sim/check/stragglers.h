@@ -34,7 +34,8 @@ void stragglers_acknowledge(stragglers *s, const record *r);
 
 /* The finding about a final read that misses a change, as finding_at_end() makes it. But if the
  * read has a straggler, it is inconclusive and names the oldest one, if possible of those to the
- * node `reader`. Frees `reason`. */
+ * node `reader`. So it is if this node is paused: its client may not have finished.
+ * Frees `reason`. */
 finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
                          moment_of_run read, moment_of_run answer, GString *reason);
 
@@ -46,15 +47,16 @@ finding stragglers_without_read(const stragglers *s, const world *w, run_end end
                                 const char *reason);
 
 /* Why a read is not final, although it began after the last acknowledgement. */
-#define NOT_FINAL_WORDS "has then crashed, stayed paused, or received another request"
+#define NOT_FINAL_WORDS "has then crashed or received another request"
 
 /* For `dasim doc`. */
 #define FINAL_WORDS(read)                                                                          \
     "A " read                                                                                      \
-    " is final if it begins after the last acknowledgement, and its node does not crash\n"         \
-    "afterwards, does not stay paused, and receives no further " read " or change.\n"
+    " is final if it begins after the last acknowledgement, and afterwards its node does\n"        \
+    "not crash, and receives no further " read " or change. Changes without a final " read "\n"    \
+    "make the verdict inconclusive.\n"
 #define STRAGGLER_WORDS                                                                            \
     "If a node misses a change while an old message is still in flight, or waits at a busy\n"      \
-    "node, the verdict is inconclusive."
+    "node, the verdict is inconclusive. So it is if this node is paused at the end."
 
 #endif

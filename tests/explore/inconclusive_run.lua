@@ -1,6 +1,6 @@
 -- A property does not hold in all runs if a run is inconclusive.
--- explore | 3 | exact_sum +not checked: in some runs, no node has read after
--- explore --set beats=true | 3 | exact_sum +not checked: in some runs, no node has read after
+-- explore | 3 | exact_sum +not checked: in some runs, no node has completed a
+-- explore --set beats=true | 3 | exact_sum +not checked: in some runs, no node has completed a
 -- explore --set read=3ms | 0 | exact_sum +holds in all runs
 -- explore --set read=3ms --set beats=true | 0 | exact_sum +holds in all runs
 local beats = param("beats", false)

@@ -244,7 +244,7 @@ Test (final_reads, take_place_although_a_client_is_blocked_while_timers_repeat) 
 }
 
 /* Node 0 adds 1 and then reads 0. It answers no request after that. */
-static void expect_early_read(const char *then, verdict expected)
+static void expect_early_read(const char *then, verdict expected, const char *words)
 {
     char *text = g_strdup_printf(
         "local function answer(me, name)\n"
@@ -261,18 +261,16 @@ static void expect_early_read(const char *then, verdict expected)
     outcome o = perform(text, 1, NULL);
     const finding *f = &verdict_of(&o, "exact_sum")->finding;
     cr_expect_eq(f->verdict, expected, "%s: %s", then, f->reason);
-    cr_expect(expected == VERDICT_VIOLATED ||
-                  g_str_has_prefix(f->reason, "each node that has read"),
-              "%s", f->reason);
+    cr_expect(strstr(f->reason, words), "%s", f->reason);
     outcome_clear(&o);
     g_free(text);
 }
 
 Test (final_reads, are_not_those_after_which_a_node_stops_or_gets_another_request) {
-    expect_early_read("crash(1)", VERDICT_VIOLATED);
-    expect_early_read("pause(0, { lasts = '1ms' })", VERDICT_VIOLATED);
-    expect_early_read("crash(0)", VERDICT_INCONCLUSIVE);
-    expect_early_read("pause(0)", VERDICT_INCONCLUSIVE);
-    expect_early_read("request(0, 'ADD')", VERDICT_INCONCLUSIVE);
-    expect_early_read("request(0, 'READ')", VERDICT_INCONCLUSIVE);
+    expect_early_read("crash(1)", VERDICT_VIOLATED, "reads 0");
+    expect_early_read("pause(0, { lasts = '1ms' })", VERDICT_VIOLATED, "reads 0");
+    expect_early_read("crash(0)", VERDICT_INCONCLUSIVE, "each node that has read");
+    expect_early_read("pause(0)", VERDICT_INCONCLUSIVE, "is paused at the end");
+    expect_early_read("request(0, 'ADD')", VERDICT_INCONCLUSIVE, "each node that has read");
+    expect_early_read("request(0, 'READ')", VERDICT_INCONCLUSIVE, "each node that has read");
 }
