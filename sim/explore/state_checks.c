@@ -322,9 +322,8 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
         }
         if (holders[i] != 0 || users[i] != 0) {
             blocked |= 1u << i;
-        } else if (numbers[i] == 0 || (process_waits(numbers[i]) &&
-                                       (process_steps_needs_signal(p, numbers[i]) ||
-                                        process_steps_view(p, numbers[i])->reads_socket))) {
+        } else if (numbers[i] == 0 || process_steps_waits_for_signal(p, numbers[i]) ||
+                   (process_waits(numbers[i]) && process_steps_view(p, numbers[i])->reads_socket)) {
             idle |= 1u << i;
         }
     }
