@@ -52,7 +52,7 @@ static char *words_of(const world *w, const record *r)
         return g_strdup_printf("node %" PRIu32 " had not joined and missed a message", r->node);
     }
     if (r->kind == FAULT_PROLONGING) {
-        return g_strdup("a crash, pause or cut prolonged an earlier one");
+        return g_strdup("a crash, pause or cut prolonged an earlier one, most recently");
     }
     const char *name = record_type_name(w, r);
     const char *loss = r->type == STABLE_LOST ? " and lost its stable storage" : "";

@@ -162,7 +162,9 @@ static void last_until(faults *f, world *w, const action *a, uint32_t node, bool
     int64_t until = fault_mark_of(f, w, node)->until[kind];
     if (begins || (until > 0 && (a->lasts == 0 || a->lasts > until - world_now(w)))) {
         plan_end(f, w, kind, node, a->lasts);
-        if (!begins) {
+        if (!begins && kind == END_PAUSE && a->lasts > 0) {
+            fault_state_of(f, w)->done++; /* a pause with an end blocks nobody for ever */
+        } else if (!begins) {
             fault_note_prolonging(f, w);
         }
     }

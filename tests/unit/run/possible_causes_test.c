@@ -183,7 +183,8 @@ Test (possible_causes, are_not_certain_if_no_message_follows_a_crash) {
     "workload = lock_clients { think = exponential('30ms'), hold = '3ms', entries = 8 }, "
 #define REPEATING_LOCK                                                                             \
     "nodes = 3, run = mutex.coordinator { request_timeout = '20ms' }, " LOCK_CLIENTS
-#define PROLONGED "; also possible: a crash, pause or cut prolonged an earlier one at 10.0 ms; "
+#define PROLONGED                                                                                  \
+    "; also possible: a crash, pause or cut prolonged an earlier one, most recently at 10.0 ms; "
 
 Test (possible_causes, include_a_fault_that_only_prolongs_another_one) {
     expect_cause(REPEATING_LOCK
@@ -196,6 +197,13 @@ Test (possible_causes, include_a_fault_that_only_prolongs_another_one) {
     expect_cause(REPEATING_LOCK
                  "faults = { at('5ms', pause(0, { lasts = '7ms' })), at('10ms', pause(0)) }",
                  "every_request_granted", "possible cause: node 0 was paused at 5.00 ms" PROLONGED);
+}
+
+Test (possible_causes, leave_out_a_pause_that_prolongs_another_one_but_ends) {
+    expect_cause("nodes = 3, run = mutex.coordinator {}, " LOCK_CLIENTS
+                 "faults = { drop('REQUEST', nth(1)), at('1ms', pause(0, { lasts = '20ms' })), "
+                 "at('10ms', pause(0, { lasts = '20ms' })) }",
+                 "every_request_granted", "the REQUEST from");
 }
 
 Test (possible_causes, do_not_begin_with_a_cut_that_had_ended_before_the_loss) {
