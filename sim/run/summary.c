@@ -451,7 +451,8 @@ static void put_harmless_crashes(page *p, const run_result *r)
     }
 }
 
-/* A generic property judges one component. A promise to clients always has a verdict of its own. */
+/* A property judges one component, and none if two are equally high. A promise to clients always
+ * has a verdict of its own. */
 static bool is_unchecked(const scenario *s, const run_result *r, uint32_t component,
                          const char *name)
 {
@@ -460,7 +461,9 @@ static bool is_unchecked(const scenario *s, const run_result *r, uint32_t compon
     for (guint i = 0; i < r->verdicts->len; i++) {
         has_verdict |= g_array_index(r->verdicts, run_verdict, i).property == promise;
     }
-    return promise && promise->operations && !world_is_heard(r->world, component) &&
+    uint32_t candidates = promise ? property_candidates(&s->world, promise) : 0;
+    bool is_tied = (candidates >> component & 1) && candidates != 1u << component;
+    return promise && (promise->operations || is_tied) && !world_is_heard(r->world, component) &&
            !(has_verdict && property_component(&s->world, promise) == component);
 }
 

@@ -100,6 +100,10 @@ char *verdicts_missing_part(const world *w, const property *p)
                                "component, name the property in `expect` instead",
                                a->name, p->service);
     }
+    if (a && p->service && p->missing == NULL && config->stack_size > 1) {
+        return g_strdup_printf("the property does not apply to %s, the component that it judges",
+                               a->name);
+    }
     return g_strdup(p->missing ? p->missing(config)
                                : "the property does not apply to the algorithms of this run");
 }

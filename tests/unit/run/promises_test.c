@@ -116,6 +116,14 @@ Test (choice, a_tie_is_inconclusive) {
                   "both have what it checks");
 }
 
+Test (choice, a_tie_without_an_expectation_is_a_remark) {
+    outcome o = perform_stack("{ user('a', 'mutex', 'GRANTED', mutex.raymond {}), "
+                              "user('b', 'mutex', 'GRANTED', mutex.lamport {}) }",
+                              "");
+    cr_expect(strstr(o.result->remarks, "mutual_exclusion"), "%s", o.result->remarks);
+    outcome_clear(&o);
+}
+
 Test (choice, the_tokens_of_another_lock_are_not_counted) {
     expect_choice("greedy { token_holder = true }",
                   "user('app', 'mutex', 'GRANTED', mutex.raymond {})", "", "single_token",
