@@ -28,6 +28,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->cuts, sizeof(uint64_t));
     map_init(&s->faults, sizeof(record));
+    map_init(&s->lossy_pairs, sizeof(uint64_t));
     map_init(&s->crashes, sizeof(uint64_t));
     s->stops = g_array_new(FALSE, FALSE, sizeof(record));
     s->followups = followups_new(world_nodes(w), s->components);
@@ -45,6 +46,7 @@ void setbacks_free(setbacks *s)
     map_clear(&s->first_losses);
     map_clear(&s->cuts);
     map_clear(&s->faults);
+    map_clear(&s->lossy_pairs);
     map_clear(&s->crashes);
     g_array_free(s->stops, TRUE);
     g_free(s->is_paused);
@@ -126,6 +128,7 @@ static bool is_repetition(const setback *loss, const setback *before, bool has_o
 static void on_lost(setbacks *s, const record *r)
 {
     uint64_t known = fault_of_loss(s, r), fault = known > 0 ? known : hash_of_loss(s, r);
+    *(uint64_t *)map_at(&s->lossy_pairs, key_of_pair(r->node, r->peer)) = 1;
     setback *first = map_find(&s->first_losses, fault);
     if (first) {
         first->has_more |= first->record.cause != r->cause; /* else it is a copy */

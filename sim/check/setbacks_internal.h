@@ -33,6 +33,7 @@ struct setbacks {
     map lost;            /* way of a message -> losses */
     map cuts;            /* link, whose ends can be NOBODY -> the fault that cuts it now */
     map faults;          /* fault -> record, the first ones of the run; crashes are in `stops` */
+    map lossy_pairs;     /* key_of_pair() -> 1: a message between these nodes was lost */
     map crashes;         /* node -> the record of its last crash */
     GArray *stops;       /* record: crashes, and pauses that have not ended */
     bool *is_paused;     /* by node */
@@ -49,6 +50,11 @@ enum {
     FAULT_PROLONGING = RECORD_NOTE  /* only `at` */
 };
 enum { CUT_BOTH_WAYS = 1 }; /* the `type` of a record in `faults` */
+
+static inline uint64_t key_of_pair(uint32_t a, uint32_t b)
+{
+    return (uint64_t)MIN(a, b) << 32 | MAX(a, b);
+}
 
 /* With more than 2^24 nodes, or if requests are separate, two ways can have the same key; then the
  * answer is less exact. */

@@ -140,19 +140,34 @@ static bool is_unnoticed(const setbacks *s, const endless_wait *wait, const reco
            followups_last_message(s->followups, r->node) < r->number;
 }
 
+/* Is it the cut of one link that works again, and between whose nodes no message was lost? */
+static bool is_harmless_cut(const setbacks *s, const world *w, const record *r)
+{
+    return r->kind == RECORD_LINKS && r->reason != REASON_PARTITION && r->node != NOBODY &&
+           r->peer != NOBODY && world_is_reachable(w, r->node, r->peer) &&
+           !map_find(&s->lossy_pairs, key_of_pair(r->node, r->peer));
+}
+
+typedef struct reserves {
+    ranking *ranking;
+    const world *world;
+} reserves;
+
 static void rank_reserve(void *context, uint64_t fault, int64_t unused)
 {
     (void)unused;
-    ranking *k = context;
-    const record *r = map_find(&k->of->faults, fault);
-    rank(k, &(setback){*r, .fault = fault}, NO_FAULT);
+    const reserves *all = context;
+    const record *r = map_find(&all->ranking->of->faults, fault);
+    if (!is_harmless_cut(all->ranking->of, all->world, r)) {
+        rank(all->ranking, &(setback){*r, .fault = fault}, NO_FAULT);
+    }
 }
 
 /* A cut or partition that has lost nothing can do the same harm if the named fault is removed. And
  * records do not show whether a fault that was prolonged would have ended in time. */
-static void rank_reserves(ranking *k)
+static void rank_reserves(ranking *k, const world *w)
 {
-    map_each(&k->of->faults, rank_reserve, k);
+    map_each(&k->of->faults, rank_reserve, &(reserves){k, w});
     if (k->of->prolonged_at > 0) {
         rank(k, &(setback){.record = {k->of->prolonged_at, .kind = FAULT_PROLONGING}}, NO_FAULT);
     }
@@ -196,7 +211,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         }
     }
     if (found->count > 0 && !wait->is_election) {
-        rank_reserves(&k);
+        rank_reserves(&k, w);
     }
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
     if (best <= FAULT_REMOTE && !wait->is_common && !(wait->ignored >> silence.component & 1)) {
