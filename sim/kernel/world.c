@@ -384,12 +384,24 @@ bool world_is_heard(const world *w, uint32_t component)
     return w->stack[component].is_heard;
 }
 
+/* Both components provide the service. */
+static bool prefers_lower(const world *w, uint32_t lower, uint32_t higher, const char *service)
+{
+    const component_info *low = &w->stack[lower], *high = &w->stack[higher];
+    if (low->is_heard != high->is_heard) {
+        return low->is_heard;
+    }
+    return service_is(low->algorithm->provides, service) &&
+           !service_is(high->algorithm->provides, service) &&
+           !(world_below(w, higher) >> lower & 1);
+}
+
 uint32_t world_component(const world *w, const char *service)
 {
     uint32_t found = STACK_MAX;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        bool heard = found < STACK_MAX && w->stack[found].is_heard && !w->stack[i].is_heard;
-        if (algorithm_provides(w->stack[i].algorithm, service) && !heard) {
+        if (algorithm_provides(w->stack[i].algorithm, service) &&
+            (found == STACK_MAX || !prefers_lower(w, found, i, service))) {
             found = i;
         }
     }

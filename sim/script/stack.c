@@ -381,17 +381,40 @@ bool stack_push_unknown_service(lua_State *L, const char *name)
 
 /* ------------------------------------------------------------------------------------ layout */
 
+/* Does `c`, or a component below it, provide the service in place of `wanted`? */
+static bool hides(const component *c, const component *wanted, const char *service)
+{
+    bool does = c != wanted && algorithm_provides(c->algorithm, service);
+    for (uint32_t use = 0; c != wanted && use < USES_MAX; use++) {
+        does = does || (c->lower[use] && hides(c->lower[use], wanted, service));
+    }
+    return does;
+}
+
+static void lay_out(lua_State *L, component *c, scenario *out);
+
+/* A request goes to the nearest component below that provides the service. So a log that is an
+ * election, too, comes before the election that `c` uses. */
+static void lay_out_used(lua_State *L, component *c, uint32_t use, scenario *out)
+{
+    for (uint32_t other = 0; other < USES_MAX; other++) {
+        if (c->lower[other] &&
+            hides(c->lower[other], c->lower[use], c->algorithm->uses[use].service)) {
+            lay_out(L, c->lower[other], out);
+        }
+    }
+    lay_out(L, c->lower[use], out);
+}
+
 static void lay_out(lua_State *L, component *c, scenario *out)
 {
     if (c->layer > 0) {
         return;
     }
-    /* A request goes to the nearest component below that provides the service. So an election with
-     * a failure detector of its own comes before the detector that this component uses. */
     for (int depth = c->depth; depth > 0; depth--) {
         for (uint32_t use = 0; use < USES_MAX; use++) {
             if (c->lower[use] && c->lower[use]->depth == depth) {
-                lay_out(L, c->lower[use], out);
+                lay_out_used(L, c, use, out);
             }
         }
     }
@@ -454,9 +477,8 @@ static void lay_out(lua_State *L, component *c, scenario *out)
         if (wanted && nearest != wanted->layer) {
             fail_at(L, c->line,
                     "two components that provide %s are used, and %s would get it from %s; let "
-                    "both users share one: local e = %s.NAME { ... }, or try %s last in `uses`",
-                    service, c->algorithm->name, out->stack[nearest - 1].algorithm->name, service,
-                    service);
+                    "both users share one: local e = %s.NAME { ... }",
+                    service, c->algorithm->name, out->stack[nearest - 1].algorithm->name, service);
         }
     }
 }
