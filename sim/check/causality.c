@@ -28,7 +28,7 @@ enum { LOST_KEPT = 4096, ROWS_MIN = 64, WORD = 64 /* bits */, LINE_WORDS = 8 /* 
 
 struct causality {
     bool is_full;
-    uint32_t component; /* whose messages count; NONE if it is full */
+    uint32_t components; /* bits: whose messages count; none if it is full */
     size_t memory;
     uint32_t words;       /* of a row */
     uint64_t *rows;       /* capacity * words */
@@ -65,7 +65,7 @@ static bool fits(causality *c, uint64_t capacity, uint64_t words)
     uint64_t size = (capacity + 2) * words * sizeof *c->rows + capacity * sizeof *c->references;
     if (capacity > NONE / 2 || size + recent_bytes(&c->messages) > c->memory) {
         c->is_full = true;
-        c->component = NONE;
+        c->components = 0;
         forget_all(c);
     }
     return !c->is_full;
@@ -287,10 +287,10 @@ static NOINLINE void on_lost(causality *c, const record *r)
     *oldest = r->cause;
 }
 
-causality *causality_new(uint32_t nodes, uint32_t component, size_t memory)
+causality *causality_new(uint32_t nodes, uint32_t components, size_t memory)
 {
     causality *c = g_new0(causality, 1);
-    c->component = component;
+    c->components = components;
     c->words = 1;
     c->taken = move_rows(c, NULL, 1, 1, 1);
     c->open = move_rows(c, NULL, 1, 1, 1);
@@ -339,7 +339,7 @@ static void prefetch(causality *c, uint64_t send, uint32_t receiver)
 
 static bool counts(const causality *c, const record *r)
 {
-    return r->component == c->component && r->node != r->peer;
+    return (c->components >> r->component & 1) && r->node != r->peer;
 }
 
 void causality_record(causality *c, const record *r)

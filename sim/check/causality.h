@@ -19,8 +19,8 @@
 
 typedef struct causality causality;
 
-/* Only messages of `component` count. memory: approximate limit in bytes. */
-causality *causality_new(uint32_t nodes, uint32_t component, size_t memory);
+/* `components`: a bit for each one whose messages count. memory: approximate limit in bytes. */
+causality *causality_new(uint32_t nodes, uint32_t components, size_t memory);
 void causality_free(causality *c); /* NULL is allowed */
 
 /* Needs every record of the kinds in MESSAGE_RECORDS; ignores others. */

@@ -63,7 +63,7 @@ static void start(void *state, const world *w)
     self->component = property_component(world_config_of(w), &granted_in_order);
     self->resources = world_config_of(w)->resources;
     self->requests = g_new0(request_list, self->resources);
-    self->past = causality_new(world_nodes(w), self->component, memory_max);
+    self->past = causality_new(world_nodes(w), stack_carriers_of(world_config_of(w), self->component), memory_max);
     self->overtakings = g_array_new(FALSE, FALSE, sizeof(overtaking));
     g_array_set_clear_func(self->overtakings, overtaking_clear);
     waiting_clients_init(&self->clients);
@@ -253,24 +253,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     return !causality_is_full(self->past) && on_client(state, r, v);
 }
 
-/* The lock can send its requests through another component. Elections and failure detectors carry
- * none, and a lower lock orders them itself. Returns NULL if the lock uses no other kind. */
-static char *remark_on_carrier(const world_config *config, uint32_t lock)
-{
-    uint32_t used = stack_used_by(config, lock);
-    for (uint32_t i = 0; i < lock; i++) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        if ((used >> i & 1) && !service_is(a->provides, DASIM_ELECTION) &&
-            !service_is(a->provides, DASIM_DETECTOR) && !service_is(a->provides, DASIM_MUTEX)) {
-            return g_strdup_printf("only the messages of %s order the requests, not those of %s",
-                                   config->stack[lock].algorithm->name, a->name);
-        }
-    }
-    return NULL;
-}
-
 static void finish(void *state, const world *w, finding *result)
 {
+    (void)w;
     const ordering *self = state;
     result->is_empty = !self->has_grant;
     if (causality_is_full(self->past)) {
@@ -279,8 +264,6 @@ static void finish(void *state, const world *w, finding *result)
             g_strdup_printf("following happened-before needs more than %zu MiB", memory_max >> 20);
     } else if (self->overtakings->len > 0) {
         report(self, 0, result);
-    } else if (self->has_grant) {
-        result->reason = remark_on_carrier(world_config_of(w), self->component);
     }
 }
 
@@ -299,8 +282,8 @@ const property granted_in_order = {
     .statement = "if one request happened before another, it is granted first; only messages of "
                  "the lock count",
     .detail = "A request is the ACQUIRE of a node. A process that waits after another process of\n"
-              "its node has no such request yet. Messages that the lock sends through another\n"
-              "component do not count.",
+              "its node has no such request yet. Messages of components that the lock uses\n"
+              "count as its own, except those of elections and failure detectors.",
     .reference = "L. Lamport, \"Time, Clocks, and the Ordering of Events in a Distributed "
                  "System\", CACM 21(7), 1978, condition II",
     .service = DASIM_MUTEX,

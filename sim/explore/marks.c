@@ -23,7 +23,8 @@ mark_fields mark_fields_of(const world_config *config, uint32_t wanted)
 {
     mark_fields f = {wanted, role_find(config, &single_writer_or_readers, "reader"),
                      role_find(config, &single_writer_or_readers, "writer"),
-                     role_find(config, &single_token, "token_holder")};
+                     role_find(config, &single_token, "token_holder"),
+                     stack_carriers_of(config, property_component(config, &granted_in_order))};
     bool has_pages =
         f.reader.field && f.writer.field && f.reader.values <= BITS && f.writer.values <= BITS;
     f.followed &= has_pages ? UINT32_MAX : ~(uint32_t)FOLLOW_PAGES;

@@ -37,6 +37,7 @@ typedef struct node_marks {
 typedef struct mark_fields {
     uint32_t followed; /* FOLLOW_... */
     role_field reader, writer, token_holder;
+    uint32_t carriers; /* bits: the components whose messages order the requests */
 } mark_fields;
 
 /* `wanted`: FOLLOW_...; without what this scenario does not have, or has for more than 32 pages or

@@ -37,7 +37,7 @@ void node_steps_take_message(void *self, const sent_message *m)
         return;
     }
     head.from = s->hides_senders ? DASIM_NO_NODE : head.from;
-    if (m->component == s->component) {
+    if (s->mark_fields.carriers >> m->component & 1) {
         memcpy(head.seen, s->client.order.seen, sizeof head.seen);
     }
     uint32_t token = token_of(s, m->component, m->type, m->body);

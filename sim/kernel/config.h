@@ -205,6 +205,9 @@ typedef struct world_config {
 int64_t stack_longest_duration(const world_config *config);
 /* One bit for each component that this one uses directly. */
 uint32_t stack_used_by(const world_config *config, uint32_t component);
+/* One bit for this component, and for each below it whose messages can carry its data: those that
+ * it uses, directly or not, other than as an election or a failure detector. STACK_MAX: none. */
+uint32_t stack_carriers_of(const world_config *config, uint32_t component);
 
 /* Calls `see` at least once for each pair of neighbours. The topology is neither full nor random.
  */

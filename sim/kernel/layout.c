@@ -3,6 +3,7 @@
  *
  * The memory of a node: | core | draw counters | timers | state of component 0 | 1 | ... |
  */
+#include "base/service.h"
 #include "kernel/handler.h"
 
 #include <inttypes.h>
@@ -189,18 +190,37 @@ static uint32_t find_provider(const world_config *config, uint32_t component, co
     return STACK_MAX;
 }
 
-uint32_t stack_used_by(const world_config *config, uint32_t component)
+static uint32_t used_by(const world_config *config, uint32_t component, bool only_carriers)
 {
     const component_config *c = &config->stack[component];
     const dasim_use *uses = c->algorithm->uses;
     uint32_t used = 0;
     for (uint32_t i = 0; uses && i < USES_MAX && uses[i].service; i++) {
-        uint32_t below = find_provider(config, component, uses[i].service);
+        const char *service = uses[i].service;
+        if (only_carriers &&
+            (service_is(service, DASIM_ELECTION) || service_is(service, DASIM_DETECTOR))) {
+            continue;
+        }
+        uint32_t below = find_provider(config, component, service);
         if (below < STACK_MAX && (!uses[i].optional || (c->given >> i & 1))) {
             used |= 1u << below;
         }
     }
     return used;
+}
+
+uint32_t stack_used_by(const world_config *config, uint32_t component)
+{
+    return used_by(config, component, false);
+}
+
+uint32_t stack_carriers_of(const world_config *config, uint32_t component)
+{
+    uint32_t carriers = component < config->stack_size ? 1u << component : 0;
+    for (uint32_t i = config->stack_size; i-- > 0;) {
+        carriers |= carriers >> i & 1 ? used_by(config, i, true) : 0;
+    }
+    return carriers;
 }
 
 /* Connects a component with the provider of its service number `use`. */

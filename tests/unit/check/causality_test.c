@@ -63,7 +63,7 @@ static void transfer(causality *c, reference *plain, uint64_t number, uint32_t s
 }
 
 Test (causality, agrees_with_full_sets_of_events_on_random_histories) {
-    causality *c = causality_new(NODES, 0, (size_t)1 << 20);
+    causality *c = causality_new(NODES, 1, (size_t)1 << 20);
     reference *plain = calloc(1, sizeof *plain);
     uint64_t random = 1;
     for (uint32_t i = 0; i < OPEN_MAX; i++) {
@@ -100,7 +100,7 @@ Test (causality, agrees_with_full_sets_of_events_on_random_histories) {
 }
 
 Test (causality, what_was_kept_stays_as_it_was) {
-    causality *c = causality_new(2, 0, (size_t)1 << 20);
+    causality *c = causality_new(2, 1, (size_t)1 << 20);
     uint32_t first = causality_open(c, 0), before = causality_keep(c, 0);
     uint32_t second = causality_open(c, 0);
     cr_expect(causality_knows(c, before, first));
@@ -111,7 +111,7 @@ Test (causality, what_was_kept_stays_as_it_was) {
 }
 
 Test (causality, stops_at_the_memory_limit) {
-    causality *c = causality_new(1000, 0, (size_t)1 << 16);
+    causality *c = causality_new(1000, 1, (size_t)1 << 16);
     for (uint64_t number = 1; number <= 1000; number++) {
         causality_open(c, number % 1000);
         message(c, RECORD_SEND, number, 0, number % 1000, (number + 1) % 1000);
@@ -125,7 +125,7 @@ Test (causality, stops_at_the_memory_limit) {
 
 /* Messages that never arrive must not fill the memory. */
 Test (causality, forgets_old_losses) {
-    causality *c = causality_new(1000, 0, (size_t)1 << 20);
+    causality *c = causality_new(1000, 1, (size_t)1 << 20);
     for (uint64_t number = 1; number <= 200000; number += 2) {
         uint32_t event = causality_open(c, 0);
         message(c, RECORD_SEND, number, 0, 0, 1);

@@ -159,13 +159,18 @@ Test (choice, components_need_not_agree_with_each_other) {
     expect_choice("says('one', 1)", "says('two', 2)", "", "nodes_agree", VERDICT_HOLDS, NULL);
 }
 
-Test (choice, the_order_of_grants_names_the_messages_that_do_not_count) {
-    expect_choice("algorithm { name = 'lock', provides = 'mutex', uses = { 'net' },\n"
-                  "  on_request = { ACQUIRE = function(me) me:indicate('GRANTED') end,\n"
-                  "  RELEASE = nothing }, on_indication = { DECIDE = nothing } }\n"
-                  "  { net = decider('net', 0) }",
-                  "says('other', 1)", "workload = lock_clients { clients = { 0 }, entries = 1 }",
-                  "granted_in_order", VERDICT_HOLDS, "not those of net");
+Test (choice, an_election_beside_a_log_is_the_same_in_any_order) {
+    static const char *const orders[] = {"'election', 'log'", "'log', 'election'"};
+    for (size_t i = 0; i < G_N_ELEMENTS(orders); i++) {
+        char *run = g_strdup_printf(
+            "algorithm { name = 'top', uses = { %s }, on_indication = { APPLIED = nothing,\n"
+            "  APPENDED = nothing, CONFIRMED = nothing, LEADER = nothing } }\n"
+            "  { log = log.raft {}, election = election.bully {} }", orders[i]);
+        outcome o = perform_stack(run, "");
+        cr_expect_eq(verdict_of(&o, "agreement_on_leader")->finding.verdict, VERDICT_HOLDS);
+        outcome_clear(&o);
+        g_free(run);
+    }
 }
 
 Test (choice, the_name_of_a_stack_shows_what_uses_what) {
