@@ -2,21 +2,18 @@
 
 #include <math.h>
 
-/* Newton's method, because the results of cbrt() differ between C libraries. */
+/* value > 0. Newton's method, because the results of cbrt() differ between C libraries. */
 static double cube_root(double value)
 {
-    double size = value < 0 ? -value : value, root = size > 1 ? size : 1;
-    if (size == 0) {
-        return 0;
-    }
+    double root = value > 1 ? value : 1;
     for (int i = 0; i < 500; i++) {
-        double next = (2 * root + size / (root * root)) / 3;
+        double next = (2 * root + value / (root * root)) / 3;
         if (next >= root) {
             break;
         }
         root = next;
     }
-    return value < 0 ? -root : root;
+    return root;
 }
 
 double skew_of(double count, double squares, double cubes)
@@ -30,12 +27,21 @@ double skew_of(double count, double squares, double cubes)
     return fabs(a) < 0.001 ? 0 : a;
 }
 
+/* Hall's transformation is the cube of 1 + 2 a t. It is flat at 0, so that a small change of the
+ * skewness can double an interval there. Below this point, its tangent takes its place. */
+static const double bend = 0.6, cube_at_bend = 0.6 * 0.6 * 0.6, slope_at_bend = 3 * 0.6 * 0.6;
+
 double skew_apply(double t, double a)
 {
-    return a == 0 ? t : (cube_root(1 + 6 * a * (t - a)) - 1) / (2 * a);
+    double cube = 1 + 6 * a * (t - a);
+    double root =
+        cube >= cube_at_bend ? cube_root(cube) : bend + (cube - cube_at_bend) / slope_at_bend;
+    return a == 0 ? t : (root - 1) / (2 * a);
 }
 
 double skew_remove(double t, double a)
 {
-    return a + t * (1 + 2 * a * t + 4 * a * a * t * t / 3);
+    double root = 1 + 2 * a * t;
+    return root >= bend ? a + t * (1 + 2 * a * t + 4 * a * a * t * t / 3)
+                        : a + (cube_at_bend + slope_at_bend * (root - bend) - 1) / (6 * a);
 }

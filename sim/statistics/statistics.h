@@ -71,6 +71,8 @@ void moments_add(moments *m, observation run);
  * Statistical Society B 54, 1992); Skart uses the same correction (A. Tafazzoli, J. Wilson, IIE
  * Transactions 43, 2011). If e is symmetric, the interval is that of Student's t. Without the
  * correction, 20 exponential values would miss the true mean about 8 times in 100; see README.md.
+ * Unlike these papers, dasim replaces the flat part of the transformation by a tangent (skew.c).
+ * Otherwise the interval of 3 ones among 17 zeros would end at 0.83; the exact one ends at 0.38.
  */
 estimate moments_interval(const moments *m, double confidence); /* 0.5 .. 0.9999 */
 /* The 95 % interval. */

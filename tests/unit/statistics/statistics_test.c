@@ -184,6 +184,20 @@ Test (moments, the_interval_of_skewed_values_is_longer_towards_the_tail) {
     cr_expect_eq(mirrored.high, -e.low);
 }
 
+Test (moments, the_interval_of_a_rare_value_is_close_to_the_exact_one) {
+    observation values[20];
+    double before = 0;
+    for (int ones = 1; ones <= 10; ones++) {
+        for (int i = 0; i < 20; i++) {
+            values[i] = (observation){i < ones, 1};
+        }
+        double high = observations_estimate(values, 20).high;
+        cr_expect_gt(high, before, "%d of 20", ones);
+        expect_near(high, share_estimate((uint64_t)ones, 20).high, 0.11, "upper end");
+        before = high;
+    }
+}
+
 Test (moments, equal_runs_have_an_interval_of_width_0) {
     observation values[20];
     for (int i = 0; i < 20; i++) {
