@@ -198,8 +198,7 @@ const command command_warmup = {
         "dasim averages the waiting times of a lock, the times of accesses to a memory, or the\n"
         "response times of a service with `answers` over the runs, in the order of the requests.\n"
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
-        "`warm_up`. Each request of a node for a resource counts by itself, so the means can\n"
-        "differ from `waiting_ns`, for example if an entry needs several resources.\n"
+        "`warm_up`. As in `waiting_ns`, an entry that needs several resources is one request.\n"
         "\n"
         "Exit status: 0 found; 1 a module or an assertion failed; 3 the runs are too short, or\n"
         "the times do not become stable.",

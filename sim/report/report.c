@@ -162,6 +162,7 @@ static void append_metrics(const analysis *a, const char *const *names, GString 
 
 static void append_commands(const analysis *a, GString *out)
 {
+    bool has_old_modules = false;
     g_string_append(out, "\n## Repeat it\n\n```\n");
     if (report_append_command(a, out)) {
         g_string_append_c(out, '\n');
@@ -176,8 +177,14 @@ static void append_commands(const analysis *a, GString *out)
         uint64_t seed = seeds->len > 0 ? g_array_index(seeds, uint64_t, 0) : 1;
         report_append_run(a, c, seed, out);
         g_string_append_c(out, '\n');
+        has_old_modules |= analysis_parameter(c, ANALYSIS_MODULES) != NULL;
     }
     g_string_append(out, "```\n");
+    if (has_old_modules) {
+        g_string_append(out, "\nThe commands use the modules as they are now. They repeat a cell "
+                             "with `" ANALYSIS_MODULES "=old` only if\nits modules are built as "
+                             "they were then.\n");
+    }
 }
 
 bool report_append(store *s, const analysis *a, const char *compare, const char *const *names,

@@ -25,6 +25,7 @@ static estimate share_of_seeds(uint64_t count, uint64_t runs, uint64_t seeds)
 typedef struct tally {
     uint64_t count, runs; /* `count` of the `runs` have the violation, or reach the case */
     uint64_t undecided;   /* further runs without a verdict */
+    uint64_t failed;      /* those of `undecided` that have no result at all */
     uint64_t untested;    /* those of `runs` that had nothing to check */
 } tally;
 
@@ -58,9 +59,13 @@ static void add_share(text_table *t, tally n, uint64_t seeds, double upper)
     } else {
         g_string_printf(text, "%s %% (%s .. %s %%)", share, low, high);
     }
-    if (n.undecided > 0) {
-        g_string_append_printf(text, ", with %" PRIu64 " inconclusive run%s", n.undecided,
-                               plural_s(n.undecided));
+    if (n.undecided > n.failed) {
+        g_string_append_printf(text, ", with %" PRIu64 " inconclusive run%s",
+                               n.undecided - n.failed, plural_s(n.undecided - n.failed));
+    }
+    if (n.failed > 0) {
+        g_string_append_printf(text, ", with %" PRIu64 " failed run%s", n.failed,
+                               plural_s(n.failed));
     }
     if (n.untested > 0 && n.untested < n.runs) {
         g_string_append_printf(text, ", never tested in %" PRIu64 " run%s", n.untested,
@@ -114,7 +119,11 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
     } else {
         text_table_take(t, g_strdup_printf("%u of %u cells", cells, a->cells->len));
     }
-    tally n = {count_at(row, 1), count_at(row, 2), count_at(row, 5), count_at(row, 7)};
+    tally n = {.count = count_at(row, 1),
+               .runs = count_at(row, 2),
+               .undecided = count_at(row, 5),
+               .failed = count_at(row, 8),
+               .untested = count_at(row, 7)};
     const char *sizes = (const char *)sqlite3_column_text(row, 6);
     uint64_t seeds = 0;
     double upper = weakest_bound(sizes ? sizes : "", n.count, &seeds);
@@ -124,7 +133,10 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
 static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 {
     text_table_add(t, (const char *)sqlite3_column_text(row, 0));
-    tally n = {.count = count_at(row, 1), .runs = count_at(row, 2)};
+    tally n = {.count = count_at(row, 1),
+               .runs = count_at(row, 2),
+               .undecided = count_at(row, 6),
+               .failed = count_at(row, 6)};
     uint64_t seeds = count_at(row, 5);
     add_share(t, n, seeds, upper_end(n, seeds));
     if (sqlite3_column_type(row, 3) == SQLITE_NULL) {
@@ -139,6 +151,9 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 /* SQL: does the scenario of cell c replace property p of dasim? */
 #define IS_REPLACED "instr(' ' || c.replaced, ' ' || p.name || ' ')"
 
+/* SQL: the number of failed runs of cell l. What lets a run fail can be a violation. */
+#define FAILED_RUNS "(SELECT count(*) FROM failures f WHERE f.cell = l.value)"
+
 /* Also properties that can have any verdict: a scenario names them to count violations. A cell
  * without any verdict says nothing. If no cell has a violation, all cells are one row. Its
  * bound is true for each of them. */
@@ -150,17 +165,18 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         "  SELECT p.name || iif(" IS_REPLACED ", ' (of the scenario)', '') AS name, "
         "l.key AS cell, "
         "sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
-        "runs, sum(v.verdict = 2) AS undecided, "
+        "runs, sum(v.verdict = 2) AS inconclusive, " FAILED_RUNS " AS failed, "
         "sum(v.verdict = 0 AND v.reason <> '') AS untested "
         "  FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "
         "       JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
         "  GROUP BY p.name, l.key HAVING sum(v.expected <> 2 OR v.verdict <> 2) > 0), "
         "parts AS ("
-        "  SELECT name, violated, runs, untested, iif(runs > 0, undecided, 0) AS undecided, "
+        "  SELECT name, violated, runs, untested, iif(runs > 0, failed, 0) AS failed, "
+        "         iif(runs > 0, inconclusive + failed, 0) AS undecided, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "
         "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0), sum(undecided), "
         "       group_concat(DISTINCT iif(runs > 0, runs || ' ' || undecided, NULL)), "
-        "       sum(untested) FROM parts "
+        "       sum(untested), sum(failed) FROM parts "
         "GROUP BY name, cell ORDER BY name, cell",
         "llrl",
         {"property", "cell", "violated in runs", "share (95 % interval)", NULL},
@@ -193,10 +209,11 @@ bool report_append_cases(store *s, const analysis *a, text_table_style style, GS
     static const query_table table = {
         "WITH parts AS ("
         "  SELECT k.name, k.reached, k.runs, k.seed, iif(k.reached > 0, l.key, NULL) AS cell, "
-        "         min(k.runs) OVER (PARTITION BY k.name) AS seeds "
+        "         " FAILED_RUNS " AS failed, "
+        "         min(k.runs + " FAILED_RUNS ") OVER (PARTITION BY k.name) AS seeds "
         "  FROM json_each(?1) l JOIN cases k ON k.cell = l.value) "
-        "SELECT name, sum(reached), sum(runs), min(cell), seed, seeds FROM parts GROUP BY name "
-        "ORDER BY name",
+        "SELECT name, sum(reached), sum(runs), min(cell), seed, seeds, sum(failed) FROM parts "
+        "GROUP BY name ORDER BY name",
         "lrll",
         {"case", "reached in runs", "share (95 % interval)", "first run", NULL},
         add_case,

@@ -107,29 +107,40 @@ static void append_imprecise(const sweep *s, const analysis *a, const sweep_opti
     }
 }
 
-/* No interval shows an event that has not happened yet. Names the cell with the fewest runs. */
+/* The highest share of runs with an event that the results of the cell do not show. */
+static double unseen_share(const analysis_cell *c)
+{
+    return share_estimate(c->failed, c->seeds->len + c->failed).high;
+}
+
+/* No interval shows an event that has not happened yet. Names the cell with the least evidence. */
 static void append_early_end(const sweep *s, const analysis *a, const sweep_options *o,
                              GString *text)
 {
-    const analysis_cell *smallest = NULL;
+    const analysis_cell *weakest = NULL;
     for (guint i = 0; o->precision_ppm > 0 && i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
-        if (c->seeds->len + c->failed < o->grid->seed_count &&
-            (smallest == NULL || c->seeds->len < smallest->seeds->len)) {
-            smallest = c;
+        if (c->seeds->len > 0 && c->seeds->len + c->failed < o->grid->seed_count &&
+            (weakest == NULL || unseen_share(c) > unseen_share(weakest))) {
+            weakest = c;
         }
     }
-    if (smallest == NULL || smallest->seeds->len == 0 || was_stopped(s)) {
+    if (weakest == NULL || was_stopped(s)) {
         return;
     }
-    double share = share_estimate(0, smallest->seeds->len).high;
+    uint64_t runs = weakest->seeds->len + weakest->failed;
+    double share = unseen_share(weakest);
     char *percent = number_percent(share, share);
+    g_string_append_printf(text, "\n--precision has ended %s after %" PRIu64 " runs. ",
+                           *weakest->label ? weakest->label : "the sweep", runs);
+    if (weakest->failed > 0) {
+        g_string_append_printf(text, "%" PRIu64 " of them failed, and are not in the means.\n",
+                               weakest->failed);
+    }
     g_string_append_printf(text,
-                           "\n--precision has ended %s after %u runs. They can lack an event that "
-                           "happens in up to\n%s %% of all runs, such as a rare loss. No interval "
-                           "shows how much it would change a mean.\n",
-                           *smallest->label ? smallest->label : "the sweep", smallest->seeds->len,
-                           percent);
+                           "%s can lack an event that happens in up to\n%s %% of all runs, such as "
+                           "a rare loss. No interval shows how much it would change a mean.\n",
+                           weakest->failed > 0 ? "The others" : "They", percent);
     g_free(percent);
 }
 

@@ -83,13 +83,23 @@ static void put_verdict(page *p, const run_verdict *v, size_t width)
     }
 }
 
-/* A violation, but the scenario expects nothing: then the exit status is 0, which surprises. */
-static bool expects_nothing(const GArray *verdicts)
+static bool is_in_expect(const scenario *s, const property *p)
+{
+    bool is_named = false;
+    for (guint i = 0; i < s->expectations->len; i++) {
+        is_named |= g_str_equal(g_array_index(s->expectations, expectation, i).property, p->name);
+    }
+    return is_named;
+}
+
+/* A violation, but the scenario expects nothing: then the exit status is 0, which surprises. It
+ * does not surprise an author who has written "any". */
+static bool expects_nothing(const scenario *s, const GArray *verdicts)
 {
     bool is_violated = false, expects = false;
     for (guint i = 0; i < verdicts->len; i++) {
         const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
-        is_violated |= v->finding.verdict == VERDICT_VIOLATED;
+        is_violated |= v->finding.verdict == VERDICT_VIOLATED && !is_in_expect(s, v->property);
         expects |= v->expected != EXPECT_ANY;
     }
     return is_violated && !expects;
@@ -606,7 +616,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     put_epilogue(p, r);
     put_missed_faults(p, r);
     put_remarks(p, s, r);
-    if (r->exit_status == 0 && expects_nothing(r->verdicts)) {
+    if (r->exit_status == 0 && expects_nothing(s, r->verdicts)) {
         put_label(p, "exit status 0");
         put_wrapped_as(
             p, YELLOW,
