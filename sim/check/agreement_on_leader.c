@@ -14,6 +14,7 @@
 
 #include "base/plural.h"
 #include "observe/leadership.h"
+#include "observe/paused_requests.h"
 
 enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
 
@@ -32,9 +33,10 @@ typedef struct leader_agreement {
     uint32_t component;
     leadership *history; /* NULL: there is no election in the stack */
     setbacks *setbacks;
-    moment_of_run last;    /* a node started, crashed or found a new right leader */
-    node_changes *changed; /* by node */
-    GArray *relapses;      /* relapse, since the last fault or call of an election */
+    waiting_requests deferred; /* calls of an election */
+    moment_of_run last;        /* a node started, crashed or found a new right leader */
+    node_changes *changed;     /* by node */
+    GArray *relapses;          /* relapse, since the last fault or call of an election */
     relapse breach;   /* the last one that has ended an agreement of all nodes; record 0: none */
     uint64_t active;  /* the last record of a call, a message or a result of the election */
     record unnoticed; /* the last start or crash; number 0: the election has been active since */
@@ -46,6 +48,7 @@ static void *make(const property *p, const world *w)
     self->component = property_component(world_config_of(w), p);
     self->history = leadership_new_for(w, self->component);
     self->setbacks = setbacks_new(w, p);
+    waiting_requests_init(&self->deferred, self->component);
     self->changed = g_new0(node_changes, world_nodes(w));
     self->relapses = g_array_new(FALSE, FALSE, sizeof(relapse));
     return self;
@@ -75,6 +78,7 @@ static void on_record(void *state, const world *w, const record *r)
         return;
     }
     setbacks_record(self->setbacks, r);
+    waiting_requests_record(&self->deferred, r);
     uint32_t before = r->node < world_nodes(w) ? leadership_of(self->history, r->node) : NOBODY;
     uint32_t agreed = leadership_agreed(self->history);
     leader_step step = leadership_record(self->history, r, &named);
@@ -310,13 +314,20 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     setbacks_begin_reason(self->setbacks, end);
     moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
     since = closest == FAULT_REMOTE ? wait.since : since;
-    if (since.record == wait.since.record) {
+    waiting_request call;
+    uint64_t note = waiting_requests_oldest(&self->deferred, &call);
+    if (note > 0) {
+        g_string_append_printf(reason,
+                               "; a call of an election has waited at node %" PRId64 " since %s",
+                               call.node, duration_format(call.since).text);
+        take_later(&since, (moment_of_run){note, call.since});
+    } else if (since.record == wait.since.record) {
         g_string_append_printf(reason, "; this has not changed since %s",
                                duration_format(since.at).text);
         append_missing_call(reason, self, w, wrong);
     }
     *result = finding_at_end(end, since.record, since.at, reason);
-    result->lacks_request = lacks_call(self, w, wrong);
+    result->lacks_request = note == 0 && lacks_call(self, w, wrong);
 }
 
 static void destroy(void *state)
@@ -324,6 +335,7 @@ static void destroy(void *state)
     leader_agreement *self = state;
     leadership_free(self->history);
     setbacks_free(self->setbacks);
+    waiting_requests_clear(&self->deferred);
     g_free(self->changed);
     g_array_free(self->relapses, TRUE);
     g_free(self);
@@ -347,7 +359,7 @@ const property agreement_on_leader = {
     .fits = fits,
     .make = make,
     .on_record = on_record,
-    .records = SETBACK_RECORDS | LEADER_RECORDS | DISTURBANCES | RECORDS(RECORD_REQUEST),
+    .records = SETBACK_RECORDS | LEADER_RECORDS | DISTURBANCES | WAITING_REQUEST_RECORDS,
     .judge = judge,
     .destroy = destroy,
 };

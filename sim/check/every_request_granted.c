@@ -260,6 +260,19 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
     g_string_append(why, "; ");
 }
 
+/* A lock can take a resource from its holder. Then a lost message can be the cause instead. */
+static void prepend_losses(const granting *self, const world *w, const request *oldest,
+                           GString *why)
+{
+    const endless_wait wait = {oldest->node,
+                               oldest->resource,
+                               {oldest->record, oldest->since},
+                               wait_graph_last_end(self->graph, oldest->resource).served};
+    if (setbacks_has_lost(self->setbacks, oldest->node, oldest->record)) {
+        setbacks_find(self->setbacks, w, &wait, why);
+    }
+}
+
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
 static void find_beginning(const granting *self, const world *w, request *oldest,
                            reason_notes *notes, GString *text)
@@ -273,6 +286,10 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         append_reason(self, &reason, why);
         reason_notes_add(notes, reason.holder == NOBODY ? PART_CYCLE : PART_UNRELEASED, why,
                          why->len);
+        if (reason.holder != NOBODY &&
+            map_find(&self->paused, wait_graph_node(self->graph, reason.holder))) {
+            prepend_losses(self, w, oldest, why);
+        }
         oldest->record = reason.since.record;
         oldest->since = reason.since.at;
         g_free(reason.text);

@@ -63,7 +63,8 @@ static void start(void *state, const world *w)
     self->component = property_component(world_config_of(w), &granted_in_order);
     self->resources = world_config_of(w)->resources;
     self->requests = g_new0(request_list, self->resources);
-    self->past = causality_new(world_nodes(w), stack_carriers_of(world_config_of(w), self->component), memory_max);
+    self->past = causality_new(world_nodes(w),
+                               stack_carriers_of(world_config_of(w), self->component), memory_max);
     self->overtakings = g_array_new(FALSE, FALSE, sizeof(overtaking));
     g_array_set_clear_func(self->overtakings, overtaking_clear);
     waiting_clients_init(&self->clients);

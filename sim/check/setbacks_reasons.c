@@ -10,13 +10,13 @@ typedef struct search {
     const setbacks *of;
     uint32_t node;    /* that waits */
     uint32_t ignored; /* bits: components whose messages do not count */
-    record first;     /* number 0: none yet */
+    record found;     /* number 0: none yet */
 } search;
 
 static void consider(search *s, const record *r)
 {
-    if (s->first.number == 0 || r->number < s->first.number) {
-        s->first = *r;
+    if (s->found.number == 0 || r->number < s->found.number) {
+        s->found = *r;
     }
 }
 
@@ -285,15 +285,32 @@ static void consider_repeated(void *context, uint64_t way, int64_t unused)
     }
 }
 
+static void consider_last(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    search *s = context;
+    const record *r = &((const losses *)map_find(&s->of->lost, way))->last.record;
+    if ((r->peer == s->node || r->node == s->node) && r->number > s->found.number) {
+        s->found = *r;
+    }
+}
+
+bool setbacks_has_lost(const setbacks *s, uint32_t node, uint64_t since)
+{
+    search result = {.of = s, .node = node};
+    map_each(&s->lost, consider_last, &result);
+    return result.found.number > since;
+}
+
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
                         bool is_repeated, GString *text)
 {
-    search found = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
-    map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &found);
-    if (found.first.number > 0) {
-        prepend_cause(s, w, &found.first, text);
+    search result = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
+    map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &result);
+    if (result.found.number > 0) {
+        prepend_cause(s, w, &result.found, text);
     }
-    return found.first.number > 0;
+    return result.found.number > 0;
 }
 
 const record *setbacks_crash(const setbacks *s, uint64_t number)

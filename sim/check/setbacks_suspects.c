@@ -27,7 +27,7 @@ static closeness closeness_of_stop(const setbacks *s, const world *w, const endl
     bool takes_part = r->node == wait->node || last_message > wait->since.record;
     bool is_deserted = wait->is_election && r->node == wait->leader && r->number < wait->served;
     if (wait->is_common && r->kind == RECORD_PAUSE && (r->node == wait->node || is_deserted)) {
-        return FAULT_DIRECT;
+        return last_message > 0 || is_deserted ? FAULT_DIRECT : FAULT_NEAR;
     }
     if (wait->is_common && last_message > wait->since.record && setback_lasts(w, r)) {
         return FAULT_NEAR;
@@ -173,6 +173,22 @@ static void rank_reserves(ranking *k, const world *w)
     }
 }
 
+/* A pause only keeps a node in its wrong state, which a lost message can have caused before. */
+static void keep_direct(suspects *found)
+{
+    const record *first = &found->closest[0].record;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < found->count; i++) {
+        const record *r = &found->closest[i].record;
+        if (found->closest[i].closeness == FAULT_DIRECT ||
+            (first->kind == RECORD_PAUSE && r->kind == RECORD_LOST && r->number < first->number)) {
+            found->closest[count++] = found->closest[i];
+        }
+    }
+    found->has_more &= count == found->count;
+    found->count = count;
+}
+
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue)
 {
@@ -193,10 +209,8 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         /* Every election calls the crashed leader. lasting_faults.h names it. */
         return (suspects){.since = wait->since};
     }
-    while (wait->is_election && best == FAULT_DIRECT &&
-           found->closest[found->count - 1].closeness < best) {
-        found->count--;
-        found->has_more = false;
+    if (wait->is_election && best == FAULT_DIRECT) {
+        keep_direct(found);
     }
     for (uint32_t i = 0; i < found->count; i++) {
         suspect *each = &found->closest[i];

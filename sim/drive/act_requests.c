@@ -90,6 +90,7 @@ static bool is_timed(const world *w, const client_request *r)
 {
     const dasim_algorithm *asked = world_config_of(w)->stack[r->component].algorithm;
     return has_answer(asked, r->op) || is_access(w, r->component, r->op, r->size) ||
+           (service_is(asked->provides, DASIM_ELECTION) && r->op == DASIM_ELECT) ||
            (algorithm_provides(asked, DASIM_MUTEX) && r->op < DASIM_OWN && r->op != DASIM_RELEASE);
 }
 

@@ -13,6 +13,7 @@
 #include "observe/paused_requests.h"
 
 #include "base/map.h"
+#include "base/service.h"
 #include "plugin/plugin.h"
 
 #include <dasim.h>
@@ -89,6 +90,12 @@ static bool is_deferred_request(const recovery *y, const record *r)
 {
     return r->kind == RECORD_NOTE && r->reason == REASON_WAITS && r->node != NOBODY &&
            r->component == y->component;
+}
+
+/* Then the request that waits is a call of an election, and not one for a log. */
+static bool is_only_election(const recovery *y, const world *w)
+{
+    return service_is(world_config_of(w)->stack[y->component].algorithm->provides, DASIM_ELECTION);
 }
 
 static bool is_needed(const recovery *y)
@@ -319,7 +326,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     bool is_own_request =
         r->kind == RECORD_REQUEST && r->component == y->component && r->type >= DASIM_OWN;
     if (y->service == SERVICE_ELECTION && waiting > 0 &&
-        (is_own_request || is_deferred_request(y, r))) {
+        (is_own_request || (is_deferred_request(y, r) && !is_only_election(y, w)))) {
         begin_log(y);
     }
     if (y->service == SERVICE_ELECTION) {

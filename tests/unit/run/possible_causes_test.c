@@ -260,3 +260,42 @@ Test (possible_causes, of_an_election_are_not_dated_by_nodes_that_name_the_right
     cr_expect_eq(found->at / 1000000, 136, "%s", found->reason);
     outcome_clear(&o);
 }
+
+Test (possible_causes, include_a_cut_that_loses_the_grant_which_replaces_a_paused_holder) {
+    expect_cause(
+        "nodes = 3, run = mutex.coordinator { request_timeout = '10ms', alive_timeout = '5ms' }, "
+        "workload = lock_clients { clients = { 1, 2 }, think = '10ms', hold = '5ms', entries = 1 "
+        "}, "
+        "settle = '1s', faults = { at('13ms', pause(1)), at('14ms', cut(0, 2)) }",
+        "every_request_granted",
+        "possible cause: node 1 was paused at 13.0 ms; also possible: the link from node 0 to node "
+        "2 was cut at 14.0 ms; ");
+}
+
+#define ELECTION "duration = '100ms', nodes = 4, run = election."
+
+Test (possible_causes, of_an_election_do_not_begin_with_a_paused_node_that_has_received_nothing) {
+    expect_cause(ELECTION
+                 "chang_roberts {}, "
+                 "faults = { at('2ms', pause(3)), at('10ms', elect(2)), at('34ms', pause(0)) }",
+                 "agreement_on_leader", "possible cause: node 3 was paused at 2.00 ms; ");
+}
+
+Test (possible_causes, of_an_election_include_what_has_misled_a_node_before_its_pause) {
+    expect_cause(ELECTION
+                 "bully { timeout = '3ms' }, faults = { at('32ms', elect(1)), "
+                 "at('30ms', partition({ 1 }, { lasts = '10ms' })), at('48ms', pause(1)) }",
+                 "agreement_on_leader",
+                 "possible cause: node 1 was paused at 48.0 ms; also possible: the network was "
+                 "split at 30.0 ms");
+}
+
+Test (possible_causes, of_an_election_name_a_call_that_waits_at_a_paused_node) {
+    cr_expect_eq(
+        expect_cause(ELECTION
+                     "chang_roberts {}, faults = { at('5ms', pause(2)), at('10ms', elect(2)) }",
+                     "agreement_on_leader",
+                     "no node names a leader, but the highest live node is 3; a call of an "
+                     "election has waited at node 2 since 10.0 ms"),
+        10);
+}

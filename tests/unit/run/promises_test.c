@@ -165,7 +165,8 @@ Test (choice, an_election_beside_a_log_is_the_same_in_any_order) {
         char *run = g_strdup_printf(
             "algorithm { name = 'top', uses = { %s }, on_indication = { APPLIED = nothing,\n"
             "  APPENDED = nothing, CONFIRMED = nothing, LEADER = nothing } }\n"
-            "  { log = log.raft {}, election = election.bully {} }", orders[i]);
+            "  { log = log.raft {}, election = election.bully {} }",
+            orders[i]);
         outcome o = perform_stack(run, "");
         cr_expect_eq(verdict_of(&o, "agreement_on_leader")->finding.verdict, VERDICT_HOLDS);
         outcome_clear(&o);
