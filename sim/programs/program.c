@@ -241,31 +241,40 @@ static void prepend_remarks(program *p, GString *reply)
     g_string_truncate(p->remarks, 0);
 }
 
-/* Returns false and the reason if the program waits for the answer to a line that it has not
- * ended. */
-static bool take_lines(program *p, bool sleeps, GString *reply)
+/* Moves the complete lines to `reply`. */
+static void take_lines(program *p, GString *reply)
 {
     const char *end = strrchr(p->lines->str, '\n');
     gsize complete = end ? (gsize)(end + 1 - p->lines->str) : 0;
-    if (!sleeps && g_str_has_suffix(p->lines->str, "}")) {
-        g_string_assign(reply, "its program has written a message without a newline at its end");
-        return false;
-    }
     g_string_append_len(reply, p->lines->str, (gssize)complete);
     g_string_erase(p->lines, 0, (gssize)complete);
-    return true;
 }
 
-/* The last lines of a program count, so they stand before the reason for its end. */
-static void take_last_lines(program *p, GString *reply)
+/* Why the program cannot continue; NULL: it can. */
+static const char *find_failure(program *p, threads_end end, const int64_t *wake)
 {
-    if (p->ending == NULL) {
-        describe_end(p, reply);
-        p->ending = g_strdup(reply->str);
-        g_string_truncate(reply, 0);
+    if (end == THREADS_ENDED) {
+        if (p->ending == NULL) {
+            GString *reason = g_string_new(NULL);
+            describe_end(p, reason);
+            p->ending = g_string_free(reason, FALSE);
+        }
+        return p->ending;
     }
-    take_lines(p, true, reply);
-    g_string_append(reply, p->ending);
+    if (end == THREADS_BLOCK) {
+        return "its program has waited for 10 s in a call that dasim does not simulate, such as "
+               "reading a socket or writing to a full pipe; call poll() first";
+    }
+    if (end == THREADS_RUN_ON) {
+        return "its program did not wait for the next line within 10 s";
+    }
+    if (p->input->len > INPUT_MAX) {
+        return "its program has left more than 16 MiB of messages unread";
+    }
+    if (*wake == PROGRAM_NEVER && g_str_has_suffix(p->lines->str, "}")) {
+        return "its program has written a message without a newline at its end";
+    }
+    return NULL;
 }
 
 /* Returns false if there is no input, or no room for it. */
@@ -303,20 +312,10 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     p->clock = MAX(p->clock, now);
     p->looks = is_busy ? p->looks : 0;
     threads_end end = give(p, owner, line, wake);
-    bool good = false, has_room = program_collect(p);
-    if (end == THREADS_ENDED) {
-        take_last_lines(p, reply);
-    } else if (end == THREADS_BLOCK) {
-        g_string_assign(reply,
-                        "its program has waited for 10 s in a call that dasim does not simulate, "
-                        "such as reading a socket or writing to a full pipe; call poll() first");
-    } else if (end == THREADS_RUN_ON) {
-        g_string_assign(reply, "its program did not wait for the next line within 10 s");
-    } else if (p->input->len > INPUT_MAX) {
-        g_string_assign(reply, "its program has left more than 16 MiB of messages unread");
-    } else {
-        good = take_lines(p, *wake != PROGRAM_NEVER, reply);
-    }
+    bool has_room = program_collect(p);
+    const char *failure = find_failure(p, end, wake);
+    take_lines(p, reply); /* the last lines of a program count, so they stand before the reason */
+    g_string_append(reply, failure ? failure : "");
     keep_remarks(p, reply->len > 0);
     prepend_remarks(p, reply);
     if (!has_room || reply->len > OUTPUT_MAX) {
@@ -324,7 +323,7 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
                                "next line; is there an endless loop?");
         return false;
     }
-    return good;
+    return failure == NULL;
 }
 
 void program_end(program *p)

@@ -63,6 +63,13 @@ void external_begin_run(const volatile sig_atomic_t *interrupted)
     services_clear();
 }
 
+/* Ends the run. The answers that the program has written before still count. */
+_Noreturn static void fail(dasim_node *self, const char *reason)
+{
+    module_record_indications(self);
+    dasim_leave(self, reason);
+}
+
 /* The clock of the node without its steps, in ns. */
 static int64_t external_now(dasim_node *self)
 {
@@ -115,17 +122,17 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     external_request request = {kind, self->id, (uint32_t)size, 0, now, dasim_clock(self) - now};
     external_answer a;
     if (external_launcher < 0) {
-        dasim_leave(self, "only dasim with --programs can start its program");
+        fail(self, "only dasim with --programs can start its program");
     }
     bool is_sent = (!is_answer_left || receive_answer(&a, lines)) &&
                    transfer_send(external_launcher, &request, sizeof request) &&
                    transfer_send(external_launcher, text, size);
     is_answer_left = is_sent && !await_answer();
     if (is_answer_left) {
-        dasim_leave(self, "its program was still running; is there an endless loop?");
+        fail(self, "its program was still running; is there an endless loop?");
     }
     if (!is_sent || !receive_answer(&a, lines)) {
-        dasim_leave(self, "the process that starts programs has ended");
+        fail(self, "the process that starts programs has ended");
     }
     lines[a.size] = '\0';
     *has_failed = a.failed;
@@ -148,7 +155,7 @@ static void complain_about(dasim_node *self, uint32_t writer, const char *what, 
         snprintf(program, sizeof program, "the program of node %" PRIu32, writer);
     }
     snprintf(text, sizeof text, "%s wrote %s: %s", program, what, quote(line, strlen(line), shown));
-    dasim_leave(self, text);
+    fail(self, text);
 }
 
 /* A long line is cut, so it is shown from the place of the mistake on. */
@@ -322,7 +329,7 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
     my->requests_at_once = now == my->last ? my->requests_at_once : 0;
     my->last = now;
     if (my->at_once > AT_ONCE_MAX) {
-        dasim_leave(self, "its program works without end, although no time passes");
+        fail(self, "its program works without end, although no time passes");
     }
     bool has_failed;
     char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line), &has_failed));
@@ -331,8 +338,7 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
         carry_out(self, next);
     }
     if (has_failed) {
-        module_record_indications(self); /* its last answers count */
-        dasim_leave(self, next);
+        fail(self, next);
     }
 }
 
@@ -422,7 +428,7 @@ static void on_boot(dasim_node *self, bool recovering)
     const char *reason =
         ask_launcher(self, EXTERNAL_START, text, (size_t)size + a->start_size, &has_failed);
     if (has_failed) {
-        dasim_leave(self, reason);
+        fail(self, reason);
     }
     send_init(self);
     state *my = self->state;
@@ -437,11 +443,11 @@ static void check_answers(dasim_node *self)
 {
     const state *my = self->state;
     if (!my->written && !my->sleeps && my->has_remarks) {
-        dasim_leave(self, "its program has not answered init; does it write each line at once, as "
+        fail(self, "its program has not answered init; does it write each line at once, as "
                           "with flush=True or fflush(stdout)? It has written to its standard "
                           "error: `--trace -` shows that");
     } else if (!my->written && !my->sleeps) {
-        dasim_leave(self, "its program has not answered init; does it write each line at once, as "
+        fail(self, "its program has not answered init; does it write each line at once, as "
                           "with flush=True or fflush(stdout)?");
     }
 }
@@ -458,7 +464,7 @@ static open_request *find_room(dasim_node *self)
         }
     }
     if (room == NULL) {
-        dasim_leave(self, "its program has left 64 requests without an answer");
+        fail(self, "its program has left 64 requests without an answer");
     }
     return room;
 }
@@ -470,7 +476,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     request_of_client(module_context_of(self).algorithm->provides, op, arg, size, &r);
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
-        dasim_leave(self, "its client has sent 100,000 requests, although no time passes; set "
+        fail(self, "its client has sent 100,000 requests, although no time passes; set "
                           "`think` in the workload");
     }
     open_request *open = find_room(self);
