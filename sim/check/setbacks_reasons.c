@@ -20,7 +20,7 @@ static void consider(search *s, const record *r)
     }
 }
 
-/* For a message or a timer. A program can have written to its client or to a service. */
+/* For a message or a timer. A program can have written to its client. */
 static char *words_of_silence(const world *w, const record *r)
 {
     const char *name = record_type_name(w, r);
@@ -28,10 +28,10 @@ static char *words_of_silence(const world *w, const record *r)
     GString *text = g_string_new(NULL);
     g_string_printf(text, "node %" PRIu32 " sent nothing%s when ", r->node,
                     is_program ? " to other nodes" : "");
-    if (r->kind != RECORD_TIMER) {
-        g_string_append_printf(text, "it received the %s from node %" PRIu32, name, r->peer);
-    } else if (is_program && strcmp(name, PROGRAMS_SERVICE_TIMER) == 0) {
+    if (record_passes_service(w, r)) {
         g_string_append(text, "it received the answer of a service");
+    } else if (r->kind != RECORD_TIMER) {
+        g_string_append_printf(text, "it received the %s from node %" PRIu32, name, r->peer);
     } else {
         g_string_append_printf(text, "its timer %s expired", name);
     }
@@ -54,6 +54,12 @@ static char *words_of(const world *w, const record *r)
     if (r->kind == FAULT_PROLONGING) {
         return g_strdup("a crash, pause or cut prolonged an earlier one, most recently");
     }
+    if (r->kind != RECORD_RECEIVE && record_passes_service(w, r)) {
+        return g_strdup_printf(r->kind == RECORD_LOST
+                                   ? "the answer of a service to node %" PRIu32 " was lost"
+                                   : "node %" PRIu32 " sent a request to a service",
+                               r->node);
+    }
     const char *name = record_type_name(w, r);
     const char *loss = r->type == STABLE_LOST ? " and lost its stable storage" : "";
     return r->kind == RECORD_CRASH   ? g_strdup_printf("node %" PRIu32 " crashed%s", r->node, loss)
@@ -65,8 +71,11 @@ static char *words_of(const world *w, const record *r)
 }
 
 /* The reason of a loss, unless that is chance or a rule; or what became of a message. */
-static const char *fault_of(const record *r)
+static const char *fault_of(const world *w, const record *r)
 {
+    if (r->kind == RECORD_SEND && record_passes_service(w, r)) {
+        return " and has no answer yet";
+    }
     return r->kind == RECORD_SEND           ? " and is not delivered yet"
            : r->kind != RECORD_LOST         ? ""
            : r->reason == REASON_CUT        ? ", because the link was cut"
@@ -100,8 +109,8 @@ static void prepend_with(const setbacks *s, const world *w, const record *r, con
     if (record_has_hop(r)) {
         g_snprintf(hop, sizeof hop, " on the link from node %u to node %u", r->hop.from, r->hop.to);
     }
-    char *begin =
-        g_strdup_printf("%s at %s%s%s%s", what, duration_format(r->at).text, hop, fault_of(r), end);
+    char *begin = g_strdup_printf("%s at %s%s%s%s", what, duration_format(r->at).text, hop,
+                                  fault_of(w, r), end);
     g_string_prepend(text, begin);
     g_free(begin);
     g_free(what);

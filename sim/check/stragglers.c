@@ -138,10 +138,16 @@ static bool append_straggler(const stragglers *s, const world *w, uint32_t reade
     const chained_message *m = found.best;
     if (m) {
         const record send = {.kind = RECORD_SEND, .type = m->type, .component = m->component};
-        g_string_append_printf(reason,
-                               "; the %s that node %" PRIu32 " sent to node %" PRIu32 " at %s %s",
-                               record_type_name(w, &send), m->from, m->to,
-                               duration_format(m->sent.at).text, end);
+        if (record_passes_service(w, &send)) {
+            g_string_append_printf(reason,
+                                   "; the answer to the request that node %" PRIu32
+                                   " sent to a service",
+                                   m->from);
+        } else {
+            g_string_append_printf(reason, "; the %s that node %" PRIu32 " sent to node %" PRIu32,
+                                   record_type_name(w, &send), m->from, m->to);
+        }
+        g_string_append_printf(reason, " at %s %s", duration_format(m->sent.at).text, end);
     }
     return m != NULL;
 }

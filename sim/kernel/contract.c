@@ -666,8 +666,19 @@ module_context module_context_of(const dasim_node *self)
     return (module_context){.world = h->world,
                             .algorithm = h->world->stack[h->component].algorithm,
                             .stable_is_new = h->stable_is_new,
-                            .crashing_send = crashing_send(h),
-                            .has_crashed = h->crashes};
+                            .crashing_send = crashing_send(h)};
+}
+
+void module_send_to_service(dasim_node *self, uint32_t type, service_ticket ticket, uint32_t size,
+                            service_function serve)
+{
+    handler *h = enter(self);
+    h->in_module = false;
+    h->world->serve = serve;
+    if (may_send(h) && !h->world->halted) {
+        link_send_to_service(h->world, type, &ticket, size);
+    }
+    handler_continue(h);
 }
 
 void module_sets_first_values(const dasim_node *self)

@@ -100,7 +100,8 @@ typedef enum event_kind {
     EVENT_SYNC,     /* the node's clock is synchronised */
     EVENT_DOWNLINK, /* the message reaches the downlink of node `position` */
     EVENT_RELAY,    /* node `position` must forward the message. If it is the sender, the message
-                    * has passed an uplink and reaches a full queue */
+                    * has passed an uplink and reaches a full queue. A message of a node to itself
+                    * reaches its service (service_ticket) */
     EVENT_DEPARTURE /* the message has waited for the disk of its sender and enters its link */
 } event_kind;
 
@@ -117,6 +118,7 @@ typedef struct event {
     union {
         uint32_t generation;
         uint32_t position;     /* EVENT_DOWNLINK, EVENT_RELAY */
+        uint32_t answer_size;  /* EVENT_DOWNLINK from a service */
         uint32_t last_refused; /* a message that waits: see waiting.c */
     };
     uint16_t type;
@@ -386,6 +388,7 @@ struct world {
     rng_key keys[PURPOSE_DRIVER];
     chooser choose;
     void *choose_context;
+    service_function serve; /* NULL: no node has used a service yet */
     const volatile sig_atomic_t *interrupt;
     uint64_t late_effort;                      /* since the interrupt: see world_allows_effort() */
     uint64_t late_check;                       /* the same for world_allows_check() */

@@ -204,6 +204,8 @@ void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); 
 void handler_needs_link(world *w, uint32_t to);
 /* Estimates when the message of a pending EVENT_DEPARTURE arrives. */
 int64_t link_usual_arrival(const world *w, const event *head, int64_t departure);
+/* Emits the SEND of the running handler; see module_send_to_service(). */
+void link_send_to_service(world *w, uint32_t type, const service_ticket *ticket, uint32_t size);
 /* Handles EVENT_DEPARTURE, EVENT_DOWNLINK and EVENT_RELAY: a message continues on its way. */
 void link_continue(world *w, const event *head, const void *body);
 /* Gives a message of `size` bytes to a transmitter at time `at`. Returns the time at which its last

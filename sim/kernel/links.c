@@ -587,8 +587,75 @@ static void relay(world *w, const event *head, const void *body)
     pass_link(&t, &next, body, &none);
 }
 
+/* Each node has a link of its own to each service, and one back. They have the quality of the links
+ * between this node and the next one, but no faults and no limit of the queue. The service has no
+ * uplink and no downlink. EVENT_RELAY is the arrival at the service. */
+static void pass_service_link(world *w, event head, const service_ticket *ticket, uint32_t size)
+{
+    const uint32_t node = head.node, next = (node + 1) % w->node_count;
+    const uint32_t service = w->node_count + ticket->service;
+    const bool is_request = head.kind == EVENT_RELAY;
+    const uint64_t n = (uint64_t)(2 + is_request) << 60 | ticket->number; /* unlike any other n */
+    quality_rule rule = *(is_request ? rule_of(w, node, next) : rule_of(w, next, node));
+    rule.quality.queue_limit = 0;
+    rule.quality.reorder.probability = 0;
+    rule.features &= is_request ? UINT32_MAX : ~LINK_BIT(LINK_UPLINK);
+    /* The link has its own queue and order, and the delays of its model. */
+    transmission own = {w, &rule, NULL, is_request ? node : service, is_request ? service : node,
+                        n};
+    transmission model = {w, &rule, NULL, is_request ? node : next, is_request ? next : node, n};
+    int64_t leaves;
+    leave(&own, size, &leaves); /* no queue is full */
+    int64_t at = arrival_time(&model, leaves);
+    if (has(&own, LINK_FIFO)) {
+        pair_state *pair = map_at(&w->pairs, pair_key(own.from, own.to));
+        event_new_in_order(w, at, &head, ticket, n, &pair->last_arrival, &pair->arrival_tie);
+    } else {
+        event_new(w, at, &head, ticket, n);
+    }
+}
+
+void link_send_to_service(world *w, uint32_t type, const service_ticket *ticket, uint32_t size)
+{
+    const handler *h = &w->handler;
+    uint64_t send = emit(w, RECORD_SEND, h->component, h->node, h->node, type, w->cause, ticket,
+                         sizeof *ticket, REASON_NONE);
+    event head = message_head(h, send, h->node, type, sizeof *ticket);
+    head.kind = EVENT_RELAY;
+    pass_service_link(w, head, ticket, size);
+}
+
+/* A request reaches its service, or the answer reaches the downlink of the node. */
+static void continue_with_service(world *w, event head, const service_ticket *ticket)
+{
+    if (head.kind == EVENT_RELAY) {
+        head.kind = EVENT_DOWNLINK;
+        head.answer_size = w->serve(head.node, *ticket);
+        pass_service_link(w, head, ticket, head.answer_size);
+        return;
+    }
+    link_quality quality = *world_quality(w, (head.node + 1) % w->node_count, head.node);
+    quality.queue_limit = 0;
+    int64_t at = w->g.now;
+    if (quality.downlink > 0) {
+        at = transmit(w, pair_key(NOBODY, head.node), quality.downlink, &quality, at,
+                      head.answer_size);
+    }
+    head.kind = EVENT_MESSAGE;
+    if (quality.fifo) {
+        pair_state *pair = map_at(&w->pairs, pair_key(w->node_count + ticket->service, head.node));
+        event_new_in_order(w, at, &head, ticket, 0, &pair->last_passed, &pair->passed_tie);
+    } else {
+        event_new(w, at, &head, ticket, 0);
+    }
+}
+
 void link_continue(world *w, const event *head, const void *body)
 {
+    if (head->node == head->peer) { /* no other message of a node to itself has a way */
+        continue_with_service(w, *head, body);
+        return;
+    }
     if ((head->kind & ~EVENT_FLAGS) == EVENT_DEPARTURE) {
         depart(w, *head, body);
         return;

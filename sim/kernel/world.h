@@ -190,7 +190,6 @@ typedef struct module_context {
                          * time or has lost it */
     /* The node crashes at this send of the handler, counted from 1; 0: at none. */
     uint32_t crashing_send;
-    bool has_crashed; /* at an earlier send: the rest of the handler has no effect */
 } module_context;
 module_context module_context_of(const dasim_node *self);
 /* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
@@ -199,6 +198,18 @@ void module_sets_first_values(const dasim_node *self);
 /* Only immediately before dasim_leave(), which drops all pending indications: makes the records of
  * those that the running component has sent. */
 void module_record_indications(const dasim_node *self);
+
+/* A service such as lin-kv is no node, and never fails. A request and its answer are one message of
+ * the node to itself, which passes the service on its way. This is its body. */
+typedef struct service_ticket {
+    uint32_t service; /* index */
+    uint32_t number;  /* of earlier requests of the node */
+} service_ticket;
+/* The request reaches the service. Returns the size of the answer. No handler is running. */
+typedef uint32_t (*service_function)(uint32_t node, service_ticket ticket);
+/* As dasim_send(). `size`: of the request. A world has only one `serve`. */
+void module_send_to_service(dasim_node *self, uint32_t type, service_ticket ticket, uint32_t size,
+                            service_function serve);
 
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
  * has called, then returns true. `step` changes only when the kernel calls the next handler. */

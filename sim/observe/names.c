@@ -393,6 +393,13 @@ const char *record_component_name(const world *w, const record *r)
     return algorithm ? algorithm->name : NULL;
 }
 
+bool record_passes_service(const world *w, const record *r)
+{
+    const char *algorithm = record_component_name(w, r);
+    return algorithm && strcmp(algorithm, PROGRAMS_ALGORITHM) == 0 &&
+           strcmp(record_type_name(w, r), PROGRAMS_SERVICE_MESSAGE) == 0;
+}
+
 const dasim_field *record_fields(const world *w, const record *r)
 {
     const dasim_algorithm *algorithm = algorithm_of(w, r);

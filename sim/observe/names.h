@@ -6,10 +6,13 @@
 
 #include <glib.h>
 
-/* The algorithm whose nodes are programs, and its timer at which the answer of a service such as
- * lin-kv arrives. Lines to services and to the own client are notes, not messages. */
+/* The algorithm whose nodes are programs, and its message that passes a service such as lin-kv (see
+ * service_ticket). Lines to the own client are notes, not messages. */
 #define PROGRAMS_ALGORITHM "external"
-#define PROGRAMS_SERVICE_TIMER "SERVICE"
+#define PROGRAMS_SERVICE_MESSAGE "SERVICE"
+
+/* Is it the SEND, RECEIVE or LOST of such a message? */
+bool record_passes_service(const world *w, const record *r);
 
 /* The type of a record: the name of a message ("REQUEST"), a request ("ACQUIRE"), an indication
  * ("GRANTED") or a timer; "RECOVERING" for the boot of a node that has crashed; "STABLE_LOST" for a

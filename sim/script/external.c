@@ -19,9 +19,9 @@
 enum { OPEN_MAX = 64, STRAY_MAX = 16, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
-    TIMER_WAKE,   /* the program has slept */
-    TIMER_SERVICE /* the answer of a service arrives */
+    TIMER_WAKE    /* the program has slept */
 };
+enum { MESSAGE_LINE, MESSAGE_SERVICE };
 
 static const int64_t repeat_after = 10000000; /* ns */
 
@@ -278,14 +278,6 @@ static bool read_place(dasim_node *self, const char *line, bool *is_client, uint
     return good && (place[0] == 'n' || place[0] == 'c');
 }
 
-static void wait_for_services(dasim_node *self)
-{
-    int64_t delay = services_delay(self);
-    if (delay < INT64_MAX) {
-        dasim_arm(self, TIMER_SERVICE, delay);
-    }
-}
-
 static void carry_out(dasim_node *self, const char *line)
 {
     uint32_t node;
@@ -300,9 +292,7 @@ static void carry_out(dasim_node *self, const char *line)
     json_string(json_member(line, "dest"), service, sizeof service);
     if (services_know(service) && has_body) {
         dasim_note(self, "%s", line);
-        if (services_send(self, service, line)) { /* an earlier answer keeps its turn */
-            wait_for_services(self);
-        }
+        services_send(self, MESSAGE_SERVICE, service, line);
         return;
     }
     if (!read_place(self, line, &is_client, &node) || !has_body) {
@@ -316,7 +306,7 @@ static void carry_out(dasim_node *self, const char *line)
         dasim_note(self, "%s", line);
         answer_client(self, self->id, body);
     } else {
-        dasim_send(self, node, 0, line, strlen(line) + 1);
+        dasim_send(self, node, MESSAGE_LINE, line, strlen(line) + 1);
     }
 }
 
@@ -444,11 +434,11 @@ static void check_answers(dasim_node *self)
     const state *my = self->state;
     if (!my->written && !my->sleeps && my->has_remarks) {
         fail(self, "its program has not answered init; does it write each line at once, as "
-                          "with flush=True or fflush(stdout)? It has written to its standard "
-                          "error: `--trace -` shows that");
+                   "with flush=True or fflush(stdout)? It has written to its standard "
+                   "error: `--trace -` shows that");
     } else if (!my->written && !my->sleeps) {
         fail(self, "its program has not answered init; does it write each line at once, as "
-                          "with flush=True or fflush(stdout)?");
+                   "with flush=True or fflush(stdout)?");
     }
 }
 
@@ -477,7 +467,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
         fail(self, "its client has sent 100,000 requests, although no time passes; set "
-                          "`think` in the workload");
+                   "`think` in the workload");
     }
     open_request *open = find_room(self);
     *open = r;
@@ -498,15 +488,6 @@ static void on_timer(dasim_node *self, uint32_t timer)
         let_work(self, EXTERNAL_WAKE, "");
         return;
     }
-    if (timer == TIMER_SERVICE) {
-        bool is_answered = services_take_answer(self, next_line, sizeof next_line);
-        wait_for_services(self);
-        if (is_answered) {
-            dasim_note(self, "%s", next_line);
-            tell(self, next_line);
-        }
-        return;
-    }
     if (my->needs_topology) {
         send_topology(self);
     }
@@ -517,12 +498,24 @@ static void on_timer(dasim_node *self, uint32_t timer)
     }
 }
 
+static void on_service_answer(dasim_node *self, const service_ticket *ticket)
+{
+    if (services_take_answer(self, *ticket, next_line, sizeof next_line)) {
+        dasim_note(self, "%s", next_line);
+        tell(self, next_line);
+    } else {
+        dasim_note(self, "the answer is dropped: the node has crashed since its request");
+    }
+}
+
 static void on_message(dasim_node *self, const dasim_envelope *message)
 {
     const char *line = message->body;
     uint32_t node;
     bool is_client;
-    if (read_place(self, line, &is_client, &node) && is_client) {
+    if (message->type == MESSAGE_SERVICE) {
+        on_service_answer(self, message->body);
+    } else if (read_place(self, line, &is_client, &node) && is_client) {
         answer_client(self, message->from, json_member(line, "body"));
     } else {
         tell(self, line);
@@ -545,6 +538,19 @@ static size_t stable_size(const dasim_config *config)
 
 const char external_any_service[] = "SERVICE"; /* as error messages show it */
 
+static const dasim_field ticket_fields[] = {
+    {"service", DASIM_U32, offsetof(service_ticket, service),
+     .help = "lin-kv, seq-kv, lww-kv or lin-tso, from 0"},
+    {"number", DASIM_U32, offsetof(service_ticket, number), .help = "of earlier requests"},
+    {0},
+};
+
+static const dasim_message messages[] = {
+    [MESSAGE_LINE] = {"LINE", LINE_MAX_SIZE},
+    [MESSAGE_SERVICE] = {PROGRAMS_SERVICE_MESSAGE, sizeof(service_ticket), ticket_fields},
+    {0},
+};
+
 const dasim_algorithm external_template = {
     .magic = DASIM_MAGIC,
     .abi = DASIM_ABI,
@@ -552,11 +558,8 @@ const dasim_algorithm external_template = {
     .name = PROGRAMS_ALGORITHM,
     .provides = external_any_service,
     .title = "programs that read and write lines of JSON",
-    .messages = (const dasim_message[]){{"LINE", LINE_MAX_SIZE}, {0}},
-    .timers = (const char *const[]){[TIMER_REPEAT] = "REPEAT",
-                                    [TIMER_WAKE] = "WAKE",
-                                    [TIMER_SERVICE] = PROGRAMS_SERVICE_TIMER,
-                                    NULL},
+    .messages = messages,
+    .timers = (const char *const[]){[TIMER_REPEAT] = "REPEAT", [TIMER_WAKE] = "WAKE", NULL},
     .nodes_max = EXTERNAL_NODES_MAX,
     .state_size = state_size,
     .stable_size = stable_size,

@@ -1,9 +1,8 @@
 /*
  * The data are no part of the world: programs cannot be saved and restored either.
  *
- * A service has no events. The only event of a request is a timer of its sender, at the time at
- * which the answer arrives. Before a node takes an answer, it carries out the requests of all nodes
- * that have arrived, in their order and with its own random draws. No node can see the difference.
+ * The kernel carries only a ticket to the service and back (see service_ticket). The line of the
+ * request, and then that of the answer, stays here.
  *
  * seq-kv keeps the values that each key had in the last STATES_MAX states. A request that changes
  * nothing can see any of them, but none before the last one that its node has seen. Other requests
@@ -11,8 +10,7 @@
  */
 #include "script/external_services.h"
 
-#include "base/duration.h"
-#include "kernel/world.h"
+#include "base/rng.h"
 #include "script/external.h"
 #include "text/json.h"
 
@@ -31,12 +29,8 @@ typedef struct version {
 
 /* A request to a service, until its node has the answer. */
 typedef struct transfer {
-    uint32_t node;
-    bool is_answer;    /* the request has taken effect, and `line` is the answer */
-    bool is_forgotten; /* the node has crashed */
-    int64_t at, back;  /* simulated times: the request arrives; the answer arrives */
-    char *line;
-    const struct service *service;
+    rng_key draws; /* of the service for this request */
+    char line[];   /* the request; after it has taken effect, the answer */
 } transfer;
 
 typedef struct store {
@@ -48,7 +42,9 @@ static struct {
     store linearizable, sequential, copies[COPIES];
     uint64_t seen[EXTERNAL_NODES_MAX]; /* by node: a state of `sequential` */
     uint64_t timestamps;
-    GArray *transfers; /* transfer; NULL: none yet */
+    /* By node: transfer *, by the number of the ticket. The array is NULL until it is needed. */
+    GPtrArray *transfers[EXTERNAL_NODES_MAX];
+    uint32_t forgotten[EXTERNAL_NODES_MAX]; /* by node: its requests before the last crash */
 } all;
 
 /* ----------------------------------------------------------------------------------- versions */
@@ -162,13 +158,13 @@ static void apply_newest(store *s, const char *key, const char *body, GString *r
     }
 }
 
-static void apply_sequential(dasim_node *self, uint32_t sender, const char *key, const char *body,
+static void apply_sequential(rng_key draws, uint32_t sender, const char *key, const char *body,
                              GString *reply)
 {
     store *s = &all.sequential;
     uint64_t *seen = &all.seen[sender];
     uint64_t oldest = MAX(*seen, s->state > STATES_MAX ? s->state - STATES_MAX : 0);
-    uint64_t state = oldest + dasim_random(self, s->state - oldest + 1);
+    uint64_t state = oldest + rng_below(rng_draw(draws, 0), s->state - oldest + 1);
     char *value = apply(s, state, key, body, reply);
     const version *old = find(s, key, state);
     if (value && !(old && are_equal(old->value, value))) { /* it changes something */
@@ -199,25 +195,26 @@ static void merge(store *to, const store *from)
     to->state = MAX(to->state, from->state);
 }
 
-static void apply_copies(dasim_node *self, uint32_t sender, const char *key, const char *body,
+static void apply_copies(rng_key draws, uint32_t sender, const char *key, const char *body,
                          GString *reply)
 {
     (void)sender;
-    uint64_t from = dasim_random(self, COPIES), to = dasim_random(self, COPIES);
+    uint64_t from = rng_below(rng_draw(draws, 0), COPIES),
+             to = rng_below(rng_draw(draws, 1), COPIES);
     merge(&all.copies[to], &all.copies[from]);
-    apply_newest(&all.copies[dasim_random(self, COPIES)], key, body, reply);
+    apply_newest(&all.copies[rng_below(rng_draw(draws, 2), COPIES)], key, body, reply);
 }
 
-static void apply_linearizable(dasim_node *self, uint32_t sender, const char *key, const char *body,
+static void apply_linearizable(rng_key draws, uint32_t sender, const char *key, const char *body,
                                GString *reply)
 {
-    (void)self, (void)sender;
+    (void)draws, (void)sender;
     apply_newest(&all.linearizable, key, body, reply);
 }
 
 static const struct service {
     const char *name;
-    void (*apply)(dasim_node *self, uint32_t sender, const char *key, const char *body,
+    void (*apply)(rng_key draws, uint32_t sender, const char *key, const char *body,
                   GString *reply);
 } services[] = {{"lin-kv", apply_linearizable},
                 {"seq-kv", apply_sequential},
@@ -239,22 +236,22 @@ bool services_know(const char *name)
 }
 
 /* The request takes effect. Returns the line with which the service answers. */
-static char *carry_out(dasim_node *self, const transfer *t)
+static char *carry_out(uint32_t node, const struct service *service, const transfer *t)
 {
     GString *text = g_string_new(NULL);
     const char *body = json_member(t->line, "body");
     char *key = json_normal(json_member(body, "key")),
          *number = text_of(json_member(body, "msg_id"));
-    if (t->service->apply == NULL) {
+    if (service->apply == NULL) {
         g_string_printf(text, "\"type\": \"ts_ok\", \"ts\": %" PRIu64, all.timestamps++);
     } else if (key == NULL) {
         refuse(text, MALFORMED, "the request has no key");
     } else {
-        t->service->apply(self, t->node, key, body, text);
+        service->apply(t->draws, node, key, body, text);
     }
     char *line = g_strdup_printf("{\"src\": \"%s\", \"dest\": \"n%" PRIu32
                                  "\", \"body\": {%s, \"in_reply_to\": %s}}",
-                                 t->service->name, t->node, text->str, number ? number : "null");
+                                 service->name, node, text->str, number ? number : "null");
     g_free(key);
     g_free(number);
     g_string_free(text, TRUE);
@@ -263,111 +260,54 @@ static char *carry_out(dasim_node *self, const transfer *t)
 
 /* ------------------------------------------------------------------------------------ the way */
 
-static void clear_transfer(void *t)
+static transfer *transfer_new(rng_key draws, const char *line)
 {
-    g_free(((transfer *)t)->line);
+    transfer *t = g_malloc(sizeof *t + strlen(line) + 1);
+    t->draws = draws;
+    strcpy(t->line, line);
+    return t;
 }
 
-/* As long as a message from this node to the next one. `base` counts with its median. */
-static int64_t draw_delay(dasim_node *self)
+/* On a link, a line needs as many bytes as one between two nodes. */
+static uint32_t size_of(const transfer *t)
 {
-    const world *w = module_context_of(self).world;
-    const uint32_t next = (self->id + 1) % self->nodes;
-    const distribution *delay = &world_quality(w, self->id, next)->delay;
-    int64_t constant =
-        world_usual_latency(w, self->id, next) - distribution_sample(delay, UINT64_MAX / 2);
-    return duration_after(constant, distribution_sample(delay, dasim_random(self, UINT64_MAX)));
+    return (uint32_t)strlen(t->line) + 1;
 }
 
-static transfer *transfer_at(guint index)
+static uint32_t serve(uint32_t node, service_ticket ticket)
 {
-    return &g_array_index(all.transfers, transfer, index);
+    void **slot = &all.transfers[node]->pdata[ticket.number];
+    transfer *request = *slot;
+    char *line = carry_out(node, &services[ticket.service], request);
+    *slot = transfer_new(request->draws, line);
+    g_free(line);
+    g_free(request);
+    return size_of(*slot);
 }
 
-/* The index of the first answer for this node. UINT32_MAX: there is none. */
-static guint next_answer(uint32_t node)
+void services_send(dasim_node *self, uint32_t type, const char *name, const char *line)
 {
-    guint next = UINT32_MAX;
-    for (guint i = 0; all.transfers && i < all.transfers->len; i++) {
-        const transfer *t = transfer_at(i);
-        if (t->node == node && !t->is_forgotten &&
-            (next == UINT32_MAX || t->back < transfer_at(next)->back)) {
-            next = i;
-        }
+    GPtrArray **transfers = &all.transfers[self->id];
+    if (*transfers == NULL) {
+        *transfers = g_ptr_array_new_with_free_func(g_free);
     }
-    return next;
+    const service_ticket ticket = {(uint32_t)(find_service(name) - services), (*transfers)->len};
+    transfer *t = transfer_new(rng_key_of(dasim_random(self, UINT64_MAX), 0, 0), line);
+    g_ptr_array_add(*transfers, t);
+    module_send_to_service(self, type, ticket, size_of(t), serve);
 }
 
-/* The first request that has arrived until `now`, but has not taken effect. NULL: there is none. */
-static transfer *next_request(int64_t now)
+bool services_take_answer(const dasim_node *self, service_ticket ticket, char *line, size_t size)
 {
-    transfer *next = NULL;
-    for (guint i = 0; i < all.transfers->len; i++) {
-        transfer *t = transfer_at(i);
-        if (!t->is_answer && t->at <= now && (next == NULL || t->at < next->at)) {
-            next = t;
-        }
-    }
-    return next;
-}
-
-bool services_send(dasim_node *self, const char *name, const char *line)
-{
-    module_context context = module_context_of(self);
-    if (context.has_crashed) {
-        return false;
-    }
-    if (all.transfers == NULL) {
-        all.transfers = g_array_new(FALSE, FALSE, sizeof(transfer));
-        g_array_set_clear_func(all.transfers, clear_transfer);
-    }
-    transfer t = {.node = self->id, .line = g_strdup(line), .service = find_service(name)};
-    t.at = duration_after(world_now(context.world), draw_delay(self));
-    t.back = duration_after(t.at, draw_delay(self));
-    g_array_append_val(all.transfers, t);
-    return next_answer(self->id) == all.transfers->len - 1;
-}
-
-int64_t services_delay(const dasim_node *self)
-{
-    enum { BILLION = 1000000000 };
-    const world *w = module_context_of(self).world;
-    guint next = next_answer(self->id);
-    if (next == UINT32_MAX) {
-        return INT64_MAX;
-    }
-    __int128 delay = MAX(transfer_at(next)->back - world_now(w), 0);
-    delay = (delay * (BILLION + world_clock_drift(w, self->id)) + BILLION - 1) / BILLION;
-    return (int64_t)MIN(delay, INT64_MAX);
-}
-
-bool services_take_answer(dasim_node *self, char *line, size_t size)
-{
-    const int64_t now = world_now(module_context_of(self).world);
-    guint next = next_answer(self->id);
-    if (next == UINT32_MAX || transfer_at(next)->back > now) {
-        return false;
-    }
-    for (transfer *t; (t = next_request(now)) != NULL;) {
-        char *reply = carry_out(self, t);
-        g_free(t->line);
-        t->line = reply;
-        t->is_answer = true;
-    }
-    g_strlcpy(line, transfer_at(next)->line, size);
-    for (guint i = all.transfers->len; i-- > 0;) {
-        if (i == next || (transfer_at(i)->is_answer && transfer_at(i)->is_forgotten)) {
-            g_array_remove_index(all.transfers, i);
-        }
-    }
-    return true;
+    void **slot = &all.transfers[self->id]->pdata[ticket.number];
+    g_strlcpy(line, ((const transfer *)*slot)->line, size);
+    g_clear_pointer(slot, g_free);
+    return ticket.number >= all.forgotten[self->id];
 }
 
 void services_forget(const dasim_node *self)
 {
-    for (guint i = 0; all.transfers && i < all.transfers->len; i++) {
-        transfer_at(i)->is_forgotten |= transfer_at(i)->node == self->id;
-    }
+    all.forgotten[self->id] = all.transfers[self->id] ? all.transfers[self->id]->len : 0;
 }
 
 void services_clear(void)
@@ -377,8 +317,10 @@ void services_clear(void)
         store *s = i < G_N_ELEMENTS(stores) ? stores[i] : &all.copies[i - G_N_ELEMENTS(stores)];
         g_clear_pointer(&s->keys, g_hash_table_destroy);
     }
-    if (all.transfers) {
-        g_array_free(all.transfers, TRUE);
+    for (size_t node = 0; node < EXTERNAL_NODES_MAX; node++) {
+        if (all.transfers[node]) {
+            g_ptr_array_free(all.transfers[node], TRUE);
+        }
     }
     memset(&all, 0, sizeof all);
 }

@@ -10,6 +10,8 @@
 #ifndef DASIM_SCRIPT_EXTERNAL_SERVICES_H
 #define DASIM_SCRIPT_EXTERNAL_SERVICES_H
 
+#include "kernel/world.h"
+
 #include <dasim.h>
 #include <stdbool.h>
 
@@ -18,14 +20,11 @@ void services_clear(void);
 /* Is there a service with this name? */
 bool services_know(const char *name);
 
-/* A request of the node is on its way to the service. `line`: as the program has written it.
- * Returns true if its answer will be the next one at this node. */
-bool services_send(dasim_node *self, const char *name, const char *line);
-/* Copies the next answer that has arrived at this node; false: there is none. Requests that have
- * arrived at a service until now take effect. */
-bool services_take_answer(dasim_node *self, char *line, size_t size);
-/* After this time on the clock of the node, the next answer arrives; INT64_MAX: never. */
-int64_t services_delay(const dasim_node *self);
+/* Sends a request to the service. `line`: as the program has written it. The answer arrives as a
+ * message of this type, whose body is a service_ticket. */
+void services_send(dasim_node *self, uint32_t type, const char *name, const char *line);
+/* Copies the answer that has arrived; false: the node has crashed since the request. */
+bool services_take_answer(const dasim_node *self, service_ticket ticket, char *line, size_t size);
 /* The node has crashed: what it has sent before takes effect, but it gets no answer. */
 void services_forget(const dasim_node *self);
 
