@@ -19,9 +19,9 @@
 enum { OPEN_MAX = 64, STRAY_MAX = 16, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
-    TIMER_WAKE,   /* the program has slept */
-    TIMER_SERVICE /* the answer of a service arrives */
+    TIMER_WAKE    /* the program has slept */
 };
+enum { MESSAGE_LINE, MESSAGE_SERVICE };
 
 static const int64_t repeat_after = 10000000; /* ns */
 
@@ -61,6 +61,13 @@ void external_begin_run(const volatile sig_atomic_t *interrupted)
 {
     run_interrupted = interrupted;
     services_clear();
+}
+
+/* Ends the run. The answers that the program has written before still count. */
+_Noreturn static void fail(dasim_node *self, const char *reason)
+{
+    module_record_indications(self);
+    dasim_leave(self, reason);
 }
 
 /* The clock of the node without its steps, in ns. */
@@ -115,17 +122,17 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     external_request request = {kind, self->id, (uint32_t)size, 0, now, dasim_clock(self) - now};
     external_answer a;
     if (external_launcher < 0) {
-        dasim_leave(self, "only dasim with --programs can start its program");
+        fail(self, "only dasim with --programs can start its program");
     }
     bool is_sent = (!is_answer_left || receive_answer(&a, lines)) &&
                    transfer_send(external_launcher, &request, sizeof request) &&
                    transfer_send(external_launcher, text, size);
     is_answer_left = is_sent && !await_answer();
     if (is_answer_left) {
-        dasim_leave(self, "its program was still running; is there an endless loop?");
+        fail(self, "its program was still running; is there an endless loop?");
     }
     if (!is_sent || !receive_answer(&a, lines)) {
-        dasim_leave(self, "the process that starts programs has ended");
+        fail(self, "the process that starts programs has ended");
     }
     lines[a.size] = '\0';
     *has_failed = a.failed;
@@ -148,7 +155,7 @@ static void complain_about(dasim_node *self, uint32_t writer, const char *what, 
         snprintf(program, sizeof program, "the program of node %" PRIu32, writer);
     }
     snprintf(text, sizeof text, "%s wrote %s: %s", program, what, quote(line, strlen(line), shown));
-    dasim_leave(self, text);
+    fail(self, text);
 }
 
 /* A long line is cut, so it is shown from the place of the mistake on. */
@@ -271,14 +278,6 @@ static bool read_place(dasim_node *self, const char *line, bool *is_client, uint
     return good && (place[0] == 'n' || place[0] == 'c');
 }
 
-static void wait_for_services(dasim_node *self)
-{
-    int64_t delay = services_delay(self);
-    if (delay < INT64_MAX) {
-        dasim_arm(self, TIMER_SERVICE, delay);
-    }
-}
-
 static void carry_out(dasim_node *self, const char *line)
 {
     uint32_t node;
@@ -293,9 +292,7 @@ static void carry_out(dasim_node *self, const char *line)
     json_string(json_member(line, "dest"), service, sizeof service);
     if (services_know(service) && has_body) {
         dasim_note(self, "%s", line);
-        if (services_send(self, service, line)) { /* an earlier answer keeps its turn */
-            wait_for_services(self);
-        }
+        services_send(self, MESSAGE_SERVICE, service, line);
         return;
     }
     if (!read_place(self, line, &is_client, &node) || !has_body) {
@@ -309,7 +306,7 @@ static void carry_out(dasim_node *self, const char *line)
         dasim_note(self, "%s", line);
         answer_client(self, self->id, body);
     } else {
-        dasim_send(self, node, 0, line, strlen(line) + 1);
+        dasim_send(self, node, MESSAGE_LINE, line, strlen(line) + 1);
     }
 }
 
@@ -322,7 +319,7 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
     my->requests_at_once = now == my->last ? my->requests_at_once : 0;
     my->last = now;
     if (my->at_once > AT_ONCE_MAX) {
-        dasim_leave(self, "its program works without end, although no time passes");
+        fail(self, "its program works without end, although no time passes");
     }
     bool has_failed;
     char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line), &has_failed));
@@ -331,8 +328,7 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
         carry_out(self, next);
     }
     if (has_failed) {
-        module_record_indications(self); /* its last answers count */
-        dasim_leave(self, next);
+        fail(self, next);
     }
 }
 
@@ -422,7 +418,7 @@ static void on_boot(dasim_node *self, bool recovering)
     const char *reason =
         ask_launcher(self, EXTERNAL_START, text, (size_t)size + a->start_size, &has_failed);
     if (has_failed) {
-        dasim_leave(self, reason);
+        fail(self, reason);
     }
     send_init(self);
     state *my = self->state;
@@ -437,12 +433,12 @@ static void check_answers(dasim_node *self)
 {
     const state *my = self->state;
     if (!my->written && !my->sleeps && my->has_remarks) {
-        dasim_leave(self, "its program has not answered init; does it write each line at once, as "
-                          "with flush=True or fflush(stdout)? It has written to its standard "
-                          "error: `--trace -` shows that");
+        fail(self, "its program has not answered init; does it write each line at once, as "
+                   "with flush=True or fflush(stdout)? It has written to its standard "
+                   "error: `--trace -` shows that");
     } else if (!my->written && !my->sleeps) {
-        dasim_leave(self, "its program has not answered init; does it write each line at once, as "
-                          "with flush=True or fflush(stdout)?");
+        fail(self, "its program has not answered init; does it write each line at once, as "
+                   "with flush=True or fflush(stdout)?");
     }
 }
 
@@ -458,7 +454,7 @@ static open_request *find_room(dasim_node *self)
         }
     }
     if (room == NULL) {
-        dasim_leave(self, "its program has left 64 requests without an answer");
+        fail(self, "its program has left 64 requests without an answer");
     }
     return room;
 }
@@ -470,8 +466,8 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     request_of_client(module_context_of(self).algorithm->provides, op, arg, size, &r);
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
-        dasim_leave(self, "its client has sent 100,000 requests, although no time passes; set "
-                          "`think` in the workload");
+        fail(self, "its client has sent 100,000 requests, although no time passes; set "
+                   "`think` in the workload");
     }
     open_request *open = find_room(self);
     *open = r;
@@ -492,15 +488,6 @@ static void on_timer(dasim_node *self, uint32_t timer)
         let_work(self, EXTERNAL_WAKE, "");
         return;
     }
-    if (timer == TIMER_SERVICE) {
-        bool is_answered = services_take_answer(self, next_line, sizeof next_line);
-        wait_for_services(self);
-        if (is_answered) {
-            dasim_note(self, "%s", next_line);
-            tell(self, next_line);
-        }
-        return;
-    }
     if (my->needs_topology) {
         send_topology(self);
     }
@@ -511,12 +498,24 @@ static void on_timer(dasim_node *self, uint32_t timer)
     }
 }
 
+static void on_service_answer(dasim_node *self, const service_ticket *ticket)
+{
+    if (services_take_answer(self, *ticket, next_line, sizeof next_line)) {
+        dasim_note(self, "%s", next_line);
+        tell(self, next_line);
+    } else {
+        dasim_note(self, "the answer is dropped: the node has crashed since its request");
+    }
+}
+
 static void on_message(dasim_node *self, const dasim_envelope *message)
 {
     const char *line = message->body;
     uint32_t node;
     bool is_client;
-    if (read_place(self, line, &is_client, &node) && is_client) {
+    if (message->type == MESSAGE_SERVICE) {
+        on_service_answer(self, message->body);
+    } else if (read_place(self, line, &is_client, &node) && is_client) {
         answer_client(self, message->from, json_member(line, "body"));
     } else {
         tell(self, line);
@@ -539,6 +538,19 @@ static size_t stable_size(const dasim_config *config)
 
 const char external_any_service[] = "SERVICE"; /* as error messages show it */
 
+static const dasim_field ticket_fields[] = {
+    {"service", DASIM_U32, offsetof(service_ticket, service),
+     .help = "lin-kv, seq-kv, lww-kv or lin-tso, from 0"},
+    {"number", DASIM_U32, offsetof(service_ticket, number), .help = "of earlier requests"},
+    {0},
+};
+
+static const dasim_message messages[] = {
+    [MESSAGE_LINE] = {"LINE", LINE_MAX_SIZE},
+    [MESSAGE_SERVICE] = {PROGRAMS_SERVICE_MESSAGE, sizeof(service_ticket), ticket_fields},
+    {0},
+};
+
 const dasim_algorithm external_template = {
     .magic = DASIM_MAGIC,
     .abi = DASIM_ABI,
@@ -546,11 +558,8 @@ const dasim_algorithm external_template = {
     .name = PROGRAMS_ALGORITHM,
     .provides = external_any_service,
     .title = "programs that read and write lines of JSON",
-    .messages = (const dasim_message[]){{"LINE", LINE_MAX_SIZE}, {0}},
-    .timers = (const char *const[]){[TIMER_REPEAT] = "REPEAT",
-                                    [TIMER_WAKE] = "WAKE",
-                                    [TIMER_SERVICE] = PROGRAMS_SERVICE_TIMER,
-                                    NULL},
+    .messages = messages,
+    .timers = (const char *const[]){[TIMER_REPEAT] = "REPEAT", [TIMER_WAKE] = "WAKE", NULL},
     .nodes_max = EXTERNAL_NODES_MAX,
     .state_size = state_size,
     .stable_size = stable_size,
