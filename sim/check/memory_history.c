@@ -1,5 +1,6 @@
 #include "check/memory_history.h"
 
+#include "base/access_tags.h"
 #include "base/map.h"
 
 /* ------------------------------------------------------------------------------- collecting */
@@ -42,16 +43,31 @@ static uint32_t add_client(memory_history *h)
     return h->clients->len - 1;
 }
 
+static uint64_t key_of(uint32_t node, uint32_t tag)
+{
+    return (uint64_t)node << 32 | tag;
+}
+
 /* The first client with this tag. */
 static uint32_t client_of(memory_history *h, uint32_t node, uint32_t tag)
 {
-    uint64_t key = (uint64_t)node << 32 | tag;
+    uint64_t key = key_of(node, tag);
     int64_t client;
     if (!map_get(h->by_tag, key, &client)) {
         client = add_client(h);
         map_put(h->by_tag, key, client);
     }
     return (uint32_t)client;
+}
+
+/* The first request() of a node has the usual tag, so this tag is known before any overlap. */
+static uint32_t group_of(memory_history *h, uint32_t node, uint32_t tag)
+{
+    int64_t client;
+    if (tag > REQUEST_TAG) {
+        tag = map_get(h->by_tag, key_of(node, REQUEST_TAG), &client) ? REQUEST_TAG : 0;
+    }
+    return client_of(h, node, tag);
 }
 
 /* The first client from this one on whose last access has ended before the call. */
@@ -76,7 +92,9 @@ static void on_request(memory_history *h, const record *r, const dasim_access *a
     }
     const instant_view call = instant_call(h->instant, r);
     uint32_t first = client_of(h, r->node, access->tag);
+    uint32_t group = group_of(h, r->node, access->tag);
     memory_access a = {.client = find_caller(h, first, call.event.record),
+                       .group = group,
                        .node = r->node,
                        .object = access->object,
                        .is_write = r->type == DASIM_WRITE,
@@ -86,6 +104,7 @@ static void on_request(memory_history *h, const record *r, const dasim_access *a
                        .asked_at = call.event.at,
                        .done = MEMORY_NEVER,
                        .past = call.past};
+    client_at(h, group)->has_others |= a.client != group;
     h->pasts += instant_past_size(a.past);
     map_put(h->open, first, h->accesses->len);
     g_array_append_val(h->accesses, a);

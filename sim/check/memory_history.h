@@ -9,6 +9,10 @@
  * An access begins with the call of its client, see instant.h. Calls that wait at a paused or busy
  * node can overlap although they get the same tag. Then they belong to different clients.
  *
+ * Such clients form a group, and so do all request()s of a node, whose tags differ only because
+ * they overlap (base/access_tags.h). Within a group, an access that has ended before the call of
+ * another one comes first.
+ *
  * An access is given up if its node crashes or if its client requests another access with the same
  * tag. If an access was given up or never completed, it may have taken effect at any time after its
  * request, or never: such a write is used if it helps to explain a read, and such a read means
@@ -26,6 +30,7 @@
 
 typedef struct memory_access {
     uint32_t client; /* ID, in the order of the first accesses */
+    uint32_t group;  /* ID of the first client of its group */
     uint32_t node, object;
     bool is_write;
     uint64_t value;       /* written, or read if the access completed */
@@ -46,8 +51,9 @@ typedef enum memory_model {
 enum { MEMORY_ACCESSES_MAX = 1 << 22, MEMORY_PASTS_MAX = 1 << 24 /* 256 MiB */ };
 
 typedef struct memory_client {
-    uint64_t done; /* record: the end of its last access; 0: none */
-    uint32_t next; /* ID of another client with the same node and tag; 0: none */
+    uint64_t done;   /* record: the end of its last access; 0: none */
+    uint32_t next;   /* ID of another client with the same node and tag; 0: none */
+    bool has_others; /* it is the first client of a group that has more clients */
 } memory_client;
 
 typedef struct memory_history {

@@ -263,15 +263,17 @@ static void linearize(judgement *j, part *p)
 }
 
 /* Without real time, a read that repeats the previous access of its client can follow that one
- * immediately. So it needs no explanation, and a loop that polls an object costs no effort.
+ * immediately. So it needs no explanation, and a loop that polls an object costs no effort. In a
+ * group of several clients, another access may have to come between them.
  * `last`: by client; all NULL, also afterwards. */
-static void omit_repeated_reads(part *p, const memory_access **last)
+static void omit_repeated_reads(const memory_history *h, part *p, const memory_access **last)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < p->count; i++) {
         const memory_access *a = p->accesses[i], *before = last[a->client];
         if (before == NULL || !is_completed_read(a) || !is_completed_read(before) ||
-            a->object != before->object || a->value != before->value) {
+            a->object != before->object || a->value != before->value ||
+            g_array_index(h->clients, memory_client, a->group).has_others) {
             p->accesses[kept++] = last[a->client] = a;
         }
     }
@@ -313,7 +315,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                   .world = j->world,
                   .late_effort = &j->late_effort};
         if (slack == MEMORY_NEVER) {
-            omit_repeated_reads(&p, last);
+            omit_repeated_reads(j->h, &p, last);
         }
         for (uint32_t k = 0; k < p.count; k++) {
             if (is_completed_read(p.accesses[k])) {

@@ -176,8 +176,12 @@ static void set_direct(memory_order *o, layout *l, uint32_t index, uint32_t earl
     if (map_get(l->chains, s->access->client, &chain)) {
         row[chain] = earlier;
     }
-    for (uint32_t c = 0; s->access->asked > slack && c < l->clients; c++) {
-        row[c] = MAX(row[c], done_before(o, c, s->access, slack, ties));
+    for (uint32_t c = 0; c < l->clients; c++) {
+        if (slack > 0 && c != s->chain && o->steps[o->first[c]].access->group == s->access->group) {
+            row[c] = MAX(row[c], done_before(o, c, s->access, 0, TIES_BY_RECORD));
+        } else if (s->access->asked > slack) {
+            row[c] = MAX(row[c], done_before(o, c, s->access, slack, ties));
+        }
     }
 }
 

@@ -77,7 +77,8 @@ typedef enum memory_ties {
 
 /* `accesses` are in the order of their requests. Reads that end after record `until` are omitted.
  * An access that ended more than `slack` records before the request of another one precedes it: 0
- * for real time, MEMORY_NEVER for no such condition. `ties` counts only for real time. The order
+ * for real time, MEMORY_NEVER for no such condition. Within a group of clients, real time always
+ * counts. `ties` counts only if `slack` is 0. The order
  * is too large if `effort` is clearly not enough to derive it. */
 memory_order *memory_order_new(const memory_access *const *accesses, uint32_t count, uint64_t until,
                                uint64_t slack, memory_ties ties, uint64_t effort);

@@ -5,13 +5,9 @@
 
 #include <string.h>
 
-/* An answer names its access by the tag, so no two pending accesses of a node may have the same. */
-static uint32_t free_tag(const faults *f, node_mark *mark)
+static uint32_t usual_tag(const faults *f)
 {
-    if (mark->accesses++ > 0) {
-        return FAULT_TAGS + ++mark->overlaps;
-    }
-    return f->config.has_clients ? FAULT_TAGS : 0;
+    return f->config.has_clients ? REQUEST_TAG : 0;
 }
 
 static bool is_access(const world *w, uint32_t component, uint32_t op, size_t size)
@@ -25,9 +21,8 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
 {
     const faults *f = self;
     node_mark *mark = fault_mark_of(f, w, node);
-    if (mark->accesses > 0 && is_access(w, component, op, size)) {
-        uint32_t tag = ((const dasim_access *)arg)->tag;
-        mark->accesses -= tag >= FAULT_TAGS || (tag == 0 && !f->config.has_clients);
+    if (mark->tags.pending > 0 && is_access(w, component, op, size)) {
+        access_tags_answer(&mark->tags, usual_tag(f), ((const dasim_access *)arg)->tag);
     }
 }
 
@@ -43,7 +38,9 @@ void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index
     const void *argument = r->argument;
     if (is_access(w, r->component, r->op, r->size)) {
         argument = memcpy(&access, r->argument, sizeof access);
-        access.tag = access.tag != 0 ? access.tag : free_tag(f, fault_mark_of(f, w, node));
+        if (access.tag == 0) {
+            access.tag = access_tags_take(&fault_mark_of(f, w, node)->tags, usual_tag(f));
+        }
     }
     world_planned_request(w, node, r->component, r->op, argument, r->size);
 }

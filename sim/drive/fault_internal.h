@@ -4,6 +4,8 @@
 
 #include "drive/fault.h"
 
+#include "base/access_tags.h"
+
 #include <glib.h>
 
 /* For world_choose(); README.md says which numbers are in use. */
@@ -66,12 +68,9 @@ typedef struct node_mark {
     uint64_t term;               /* of its last indication LEADER */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
     uint32_t requests;     /* of ACTION_REQUEST, whose alarms are pending */
-    uint32_t accesses;     /* of these, accesses to a memory that have no answer yet */
-    uint32_t overlaps;     /* such accesses so far that began before another one had ended */
+    access_tags tags;      /* of such requests to a memory */
     uint32_t leads;        /* see faults_follow_election() */
 } node_mark;
-
-enum { FAULT_TAGS = 1000000 }; /* the first tag of such accesses: no other client has it */
 
 typedef struct fault_state {
     uint64_t done;
