@@ -31,6 +31,13 @@ static inline const void *client_action_argument(const client_action *a)
     return a->given ? a->given : a->argument;
 }
 
+/* Is it a request() to the memory, which is this component, without a `tag` of its own? */
+static inline bool client_action_takes_tag(const client_action *a, uint32_t memory)
+{
+    return a->given && a->component == memory && a->op < DASIM_OWN &&
+           a->size == sizeof(dasim_access) && ((const dasim_access *)a->given)->tag == 0;
+}
+
 static inline bool client_action_is_immediate(const client_action *a)
 {
     return a->time.max == 0 && a->gap.max == 0;

@@ -45,6 +45,7 @@ void client_stop(client *c, const client_program *p, bool restarts)
 {
     const client before = *c;
     *c = (client){.id = c->id, .wait = any_time, .led = c->led, .order = c->order};
+    c->tags.overlaps = restarts ? before.tags.overlaps : 0;
     c->reads = restarts && p && p->remembers_reads ? before.reads : 0;
     if (restarts && p && p->returns != RETURN_NEVER) {
         c->rounds = before.rounds;

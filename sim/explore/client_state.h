@@ -5,6 +5,7 @@
 #ifndef DASIM_EXPLORE_CLIENT_STATE_H
 #define DASIM_EXPLORE_CLIENT_STATE_H
 
+#include "base/access_tags.h"
 #include "explore/led_terms.h"
 #include "explore/client_program.h"
 #include "explore/marks.h"
@@ -32,6 +33,7 @@ typedef struct client {
     uint32_t takes_own; /* see node_view */
     uint32_t own;       /* such messages, as a number of node_steps.c; 0: none */
     request_order order;
+    access_tags tags; /* of its actions, see client_action_takes_tag() */
 } client;
 
 /* An indication that reaches the client. */

@@ -43,6 +43,10 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
     if (component == s->election && op == DASIM_LEADER) {
         hear_leader(s, arg);
     }
+    if (s->client.tags.pending > 0 && component == world_component(w, DASIM_MEMORY) &&
+        op < DASIM_OWN && size == sizeof(dasim_access)) {
+        access_tags_answer(&s->client.tags, 0, ((const dasim_access *)arg)->tag);
+    }
     if (component == s->component && size >= sizeof *lock) {
         uint32_t held = s->client.held;
         client_hear_lock(&s->client, node_steps_program(s), op, lock->resource);
@@ -308,9 +312,16 @@ static bool step_client(node_steps *s, uint32_t index)
     if (a.acquires && (s->mark_fields.followed & FOLLOW_REQUESTS)) {
         request_order_add(&s->client.order, s->client.id, a.resource);
     }
+    const void *argument = client_action_argument(&a);
+    dasim_access access;
+    if (client_action_takes_tag(&a, world_component(s->world, DASIM_MEMORY)) &&
+        world_is_up(s->world, s->client.id)) {
+        argument = memcpy(&access, argument, sizeof access);
+        access.tag = access_tags_take(&s->client.tags, 0);
+    }
     return !client_act(&s->client, node_steps_program(s), index) ||
-           steps_request(s->world, s->client.id, a.component, a.op, client_action_argument(&a),
-                         a.size, node_steps_take_message, s);
+           steps_request(s->world, s->client.id, a.component, a.op, argument, a.size,
+                         node_steps_take_message, s);
 }
 
 /* The clients and processes of a node end when it crashes. */

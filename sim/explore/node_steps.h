@@ -48,6 +48,7 @@ typedef struct node_view {
     uint32_t action;  /* node_input: what the client does next; 0: nothing, or it waits */
     uint32_t actions; /* it does one of so many inputs, from `action` on */
     uint32_t current; /* index in its program: what it does next, or for which answer it waits */
+    uint32_t tag;     /* that its next request() to a memory would get */
     bool waits;       /* for an answer */
     bool is_granted_twice; /* it was granted a resource that it already had */
     bool is_up, is_paused;

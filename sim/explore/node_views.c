@@ -49,6 +49,7 @@ static void view_client(const node_steps *s, node_view *view)
         view->actions = c->waits ? 0 : after - c->next;
     }
     view->held = view->is_up ? c->held : 0;
+    view->tag = access_tags_next(&c->tags, 0);
     view->reads = c->reads;
     view->stray = c->stray;
     view->writes = (view->held & ~c->reads) | (c->stray & ~c->stray_reads);

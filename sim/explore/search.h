@@ -149,6 +149,7 @@ typedef struct search_step {
     uint32_t stray;        /* a bit for each resource that it is granted without a request */
     bool is_granted_twice; /* it is granted a resource that it already has */
     bool is_answered;      /* it receives the answer to a request */
+    uint32_t tag;          /* of the action, see client_action_takes_tag() */
     uint32_t action;       /* index in its program: what it does, or which answer it receives */
     /* Of a process; see process_steps.h. */
     bool is_call;     /* it makes a call, or ends */

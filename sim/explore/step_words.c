@@ -41,21 +41,28 @@ static void append_resource(const exploration *x, uint32_t resource, GString *te
     }
 }
 
-static void append_action(const exploration *x, const client_action *a, uint32_t node,
-                          GString *text)
+static void append_action(const exploration *x, const search_step *step, GString *text)
 {
-    g_string_append_printf(text, "the client of node %" PRIu32 " %s ", node,
+    const client_action *a = action_of(x, step);
+    g_string_append_printf(text, "the client of node %" PRIu32 " %s ", step->node,
                            a->releases ? "releases" : "requests");
     if (a->acquires || a->releases) {
         append_resource(x, a->resource, text);
         g_string_append(text, client_action_reads(a) ? " as a reader" : "");
         return;
     }
+    const void *argument = client_action_argument(a);
+    dasim_access access;
+    if (client_action_takes_tag(a, world_component(x->world, DASIM_MEMORY))) {
+        access = *(const dasim_access *)argument;
+        access.tag = step->tag;
+        argument = &access;
+    }
     const record r = {.kind = RECORD_REQUEST,
                       .component = (uint8_t)a->component,
                       .type = a->op,
                       .size = a->size,
-                      .body = client_action_argument(a)};
+                      .body = argument};
     g_string_append(text, record_type_name(x->world, &r));
     if (a->size > 0) {
         g_string_append_c(text, ' ');
@@ -130,7 +137,7 @@ static void append_step(const exploration *x, const search_step *step, bool has_
     } else if (step->is_message) {
         append_message(x, step, text);
     } else if (is_action) {
-        append_action(x, action_of(x, step), step->node, text);
+        append_action(x, step, text);
         g_string_append(text, step->is_ignored ? ", but the node is down" : "");
     } else if (step->input == INPUT_CRASH) {
         g_string_append_printf(text, "node %" PRIu32 " crashes", step->node);

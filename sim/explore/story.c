@@ -227,6 +227,7 @@ static void tell_step(story *s, const origin *o)
     const bool was_granted_twice = before->is_granted_twice;
     const bool waited = before->waits || input_action(o->input) != UINT32_MAX;
     step.action = input_action(o->input) != UINT32_MAX ? input_action(o->input) : before->current;
+    step.tag = before->tag;
     if (step.is_message) {
         step.input = find_message(s, o);
         step.is_duplicated = o->fate == FATE_DUPLICATE;
