@@ -518,6 +518,16 @@ static bool is_too_late(exploration *x, catalogue *modules)
     return is;
 }
 
+/* Does the run have a step that a search with --own-first leaves out? */
+static bool lets_own_messages_wait(const exploration *x)
+{
+    bool lets = false;
+    for (guint i = 0; i < x->result.repeats; i++) {
+        lets |= step_at(x, i)->is_first;
+    }
+    return lets && !x->options.own_first;
+}
+
 static const char *why_not_repeated(const exploration *x)
 {
     return is_interrupted(x) ? "dasim was interrupted while it tried to repeat this run"
@@ -529,6 +539,10 @@ static const char *why_not_repeated(const exploration *x)
            : x->options.times.tick == 0 && x->result.timers->len > 0
                ? "in a run, timers keep their durations, and no run that was tried has this order "
                  "then; --timed searches only the orders that these durations allow"
+           : lets_own_messages_wait(x)
+               ? "it needs a certain order of steps at the same instant, and no run that was tried "
+                 "has this order; with --own-first, no node lets its messages to itself wait, and "
+                 "the search can find another run"
            : schedule_has_ties(x) && !x->scenario->world.shuffle_ties
                ? "it needs a certain order of steps at the same instant, and no run that "
                  "was tried has this order; `shuffle_ties = true` allows more orders"
