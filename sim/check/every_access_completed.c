@@ -164,6 +164,7 @@ const property every_access_completed = {
     .make = make,
     .on_record = on_record,
     .records = SETBACK_RECORDS | WAITING_REQUEST_RECORDS | RECORDS(RECORD_INDICATION),
+    .deciding = MEMORY_RECORDS,
     .judge = judge,
     .destroy = destroy,
 };

@@ -5,6 +5,7 @@
 #include "base/duration.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
+#include "explore/properties.h"
 #include "plugin/plugin.h"
 #include "run/verdicts.h"
 #include "text/escape.h"
@@ -162,14 +163,26 @@ static void append_verdicts(const exploration *x, GString *text)
 static void append_unchecked(const exploration *x, GString *text)
 {
     const char *separator = "  not checked             ";
+    bool is_below = false, has_no_client = false;
     for (guint i = 0; i < x->expected->len; i++) {
         const property *p = x->expected->pdata[i];
         if (!explore_decides(x, p)) {
             g_string_append_printf(text, "%s%s", separator, p->name);
             separator = ", ";
+            is_below |= !properties_concern_clients(x, p);
+            has_no_client |= properties_concern_clients(x, p) && x->client_kind == CLIENTS_NONE &&
+                             g_strcmp0(p->service, DASIM_MUTEX) == 0;
         }
     }
     g_string_append(text, *separator == ',' ? "\n" : "");
+    if (is_below) {
+        g_string_append(text, "      a search does not follow the calls of a component to the one "
+                              "below it\n");
+    }
+    if (has_no_client) {
+        g_string_append(text, "      a search checks a lock only for `lock_clients` or processes, "
+                              "not for request()\n");
+    }
     for (guint i = 0; i < x->inapplicable->len; i++) {
         const property *p = x->inapplicable->pdata[i];
         char *reason = verdicts_missing_part(x->world, p);

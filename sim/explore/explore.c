@@ -642,7 +642,7 @@ explore_verdict explore_verdict_of(const exploration *x)
         is_cut |= x->of_lock[i].extent.end != SEARCH_COMPLETE;
     }
     return x->doubt[0] != '\0' || is_cut || explore_limit(x) ||
-                   (is_complete && (x->result.may_repeat || properties_are_left_out(x)))
+                   (is_complete && properties_are_left_out(x))
                ? EXPLORE_UNKNOWN
            : is_complete ? EXPLORE_HOLDS
                          : EXPLORE_VIOLATED;

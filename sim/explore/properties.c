@@ -79,6 +79,19 @@ static void set_election(exploration *x)
     }
 }
 
+/* If clients wait for their answers, the search sees in each state whether an access is pending.
+ * For request(), only the past shows this. */
+static property_judge *new_judge(const exploration *x)
+{
+    GPtrArray *properties = g_ptr_array_copy(x->expected, NULL, NULL);
+    if (x->client_kind != CLIENTS_NONE || !properties_concern_clients(x, &every_access_completed)) {
+        g_ptr_array_remove(properties, (gpointer)(uintptr_t)&every_access_completed);
+    }
+    property_judge *judge = judge_new(x->scenario, properties);
+    g_ptr_array_free(properties, TRUE);
+    return judge;
+}
+
 void properties_find(exploration *x)
 {
     const scenario *s = x->scenario;
@@ -91,7 +104,7 @@ void properties_find(exploration *x)
         is_expected_by_clients(x, &every_request_granted)) {
         x->options.promises |= EVERY_REQUEST_GRANTED;
     }
-    x->options.judge = judge_new(x->scenario, x->expected);
+    x->options.judge = new_judge(x);
     x->options.may_overlap = explore_allows_violation(s, "mutual_exclusion");
     x->options.may_wait = x->client_kind == CLIENTS_OF_LOCK
                               ? explore_allows_violation(s, "every_request_granted")
@@ -173,13 +186,36 @@ bool explore_decides(const exploration *x, const property *p)
             !(x->client_kind == CLIENTS_OF_LOCK && x->options.may_wait));
 }
 
+/* Does the property say what must happen in the end? */
+static bool is_final(const exploration *x, const property *p)
+{
+    const property_judge *j = x->options.judge;
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        const char *reason;
+        if (judge_property(j, i, &reason) == p) {
+            return judge_is_final(j, i);
+        }
+    }
+    return p->liveness;
+}
+
+/* Does the verdict depend on runs that never end, which its search has not judged? */
+static bool lacks_endless_runs(const exploration *x, const property *p)
+{
+    const search_extent *extent = explore_extent(x, p);
+    return (extent ? extent : &x->first)->may_repeat && is_final(x, p);
+}
+
 bool properties_are_left_out(const exploration *x)
 {
     bool leaves = x->inapplicable && x->inapplicable->len > 0;
+    for (const char *const *name = checked_properties(x->client_kind, &x->options); *name; name++) {
+        const property *p = property_find(*name);
+        leaves |= !explore_allows_violation(x->scenario, *name) && lacks_endless_runs(x, p);
+    }
     for (guint i = 0; x->expected && i < x->expected->len; i++) {
         const property *p = x->expected->pdata[i];
-        const search_extent *extent = explore_extent(x, p);
-        leaves |= !explore_decides(x, p) || (p->liveness && extent && extent->may_repeat);
+        leaves |= !explore_decides(x, p) || lacks_endless_runs(x, p);
     }
     for (uint32_t i = 0; i < judge_count(x->options.judge); i++) {
         const char *reason;

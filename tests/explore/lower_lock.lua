@@ -1,5 +1,6 @@
 -- The processes end and hold no lock. This says nothing about a lock that only a component uses.
 -- explore | 3 | not checked +every_request_granted, mutual_exclusion
+-- explore | 3 | does not follow the calls of a component
 local greedy = algorithm {
   name = "greedy", provides = "mutex",
   on_request = {
