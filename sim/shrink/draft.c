@@ -104,8 +104,11 @@ bool draft_has_several(const char *text)
 {
     source s = source_of(text);
     size_t first = source_table(&s, 1, "scenario");
-    return first != SOURCE_NOWHERE &&
-           source_table(&s, source_line(&s, first) + 1, "scenario") != SOURCE_NOWHERE;
+    if (first == SOURCE_NOWHERE) {
+        return false;
+    }
+    source rest = source_of(text + first);
+    return source_table(&rest, 1, "scenario") != SOURCE_NOWHERE;
 }
 
 char *draft_choose(const char *text, int line)
