@@ -97,8 +97,8 @@ bool explore_faults(exploration *x, const char *text, GError **error)
             error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
             "'%s' is no list of faults such as \"loss 2, duplicate 1, crash 1, pause 1\" or "
             "\"crash 1 of 1 2\", in which only nodes 1 and 2 can crash, or \"restart 1\"; name "
-            "each kind once",
-            text);
+            "each kind once, with a number from 1 to %d (crashes and restarts count together)",
+            text, FAULTS_MAX);
     }
     return fine;
 }
@@ -124,6 +124,13 @@ static void append_crashes(const exploration *x, GString *text)
         return;
     }
     append_nodes(x, o->restart_nodes, text);
+    const uint32_t stay = o->crashes - o->restarts;
+    if (stay == 0) {
+        g_string_append(text, "; no crashed node stays down");
+    } else {
+        g_string_append_printf(text, "; at most %" PRIu32 " crashed %s down", stay,
+                               stay == 1 ? "node stays" : "nodes stay");
+    }
     if (o->crashes > o->restarts && o->crash_nodes != o->restart_nodes) {
         g_string_append(text, "; crashes without a restart are");
         g_string_append(text, o->crash_nodes == 0 ? " among all nodes" : "");
