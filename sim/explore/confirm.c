@@ -59,8 +59,8 @@ static bool is_interrupted(const exploration *x)
     return x->options.interrupted && *x->options.interrupted;
 }
 
-/* The first seed is tried even after `--time`: the search can have used all of it. */
-static bool may_try_more_seeds(const exploration *x)
+/* The first attempt is made even after `--time`: the search can have used all of it. */
+static bool may_try_more(const exploration *x)
 {
     return !is_interrupted(x) &&
            (x->options.end_at == 0 || g_get_monotonic_time() <= x->options.end_at);
@@ -176,7 +176,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
     trial_begin(&t);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
     bool same = text && trial_fails(&t, text, NULL);
-    while (text && !same && t.seed < seeds && may_try_more_seeds(x)) {
+    while (text && !same && t.seed < seeds && may_try_more(x)) {
         g_free(text);
         text = counterexample_text(x, x->scenario, attempt, ++t.seed);
         same = text && trial_fails(&t, text, NULL);
@@ -521,9 +521,13 @@ static bool is_too_late(exploration *x, catalogue *modules)
 static const char *why_not_repeated(const exploration *x)
 {
     return is_interrupted(x) ? "dasim was interrupted while it tried to repeat this run"
-           : has_random_steps(x) && !may_try_more_seeds(x)
+           : x->result.postpones_timer
+               ? "these steps arm a timer anew before it expires, and no run that was tried "
+                 "repeats the violation; --timed searches only what the times of the scenario allow"
+           : has_random_steps(x) && !may_try_more(x)
                ? "it needs certain random numbers, and `--time` ended the search for a seed that "
                  "draws them"
+           : !may_try_more(x) ? "`--time` ended the attempts to repeat this run"
            : has_random_steps(x)
                ? "it needs certain random numbers, and no seed that was tried draws them"
            : x->options.times.tick == 0 && x->result.timers->len > 0
@@ -541,16 +545,21 @@ static char *repeat_violation(exploration *x, catalogue *modules)
     const char *violated = explore_violated(x);
     char *text = NULL, *error = NULL, *reason = NULL;
     for (uint32_t i = 0; !text && !x->doubt[0] && i < COUNTEREXAMPLES; i++) {
-        text = that_fails(x, modules, i, &error);
+        text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &error) : NULL;
     }
-    if (text == NULL && x->result.repeats == x->result.steps->len) { /* the run has an end */
+    if (text == NULL) {
+        /* A run that never ends counts without a repetition, unless it depends on durations. */
+        const bool ends = x->result.repeats == x->result.steps->len;
+        const bool needs_run = ends || x->result.postpones_timer;
         char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);
-        keep_reason(x, reason);
+        if (ends) {
+            keep_reason(x, reason);
+        }
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
-        if (words || !x->doubt[0]) {
+        if (words || (needs_run && !x->doubt[0])) {
             doubt(x, words ? "" : why_not_repeated(x));
         }
-        if (error && !words) {
+        if (error && !words && needs_run) {
             g_snprintf(x->doubt, sizeof x->doubt,
                        "a function of the scenario fails in this run: %s", error);
         }

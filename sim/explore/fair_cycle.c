@@ -3,7 +3,9 @@
  * component of them: a largest set of states that all lead to each other. The states that an
  * endless run visits again and again are part of one region. If the run is fair, so is a run
  * through the whole region: it takes more actions, and fewer actions are possible in all of its
- * states. So it is enough to examine whole regions.
+ * states. So it is enough to examine whole regions. But if a message can be delivered in some
+ * states of a region, and no step within the region delivers it, a fair run must avoid these
+ * states. Then the search begins again without them.
  *
  * The regions are found with one depth-first search, after: D. J. Pearce, "A space-efficient
  * algorithm for finding strongly connected components", Information Processing Letters 116(1),
@@ -12,12 +14,17 @@
  */
 #include "explore/fair_cycle.h"
 
+#include "base/map.h"
+
+#include <string.h>
+
 /* Marks of states. All other marks are smaller than INSIDE. */
 #define UNSEEN UINT32_C(0)
 #define INSIDE (UINT32_MAX - 1) /* in the region that is being examined */
 #define OUTSIDE UINT32_MAX      /* the client does not wait, or the region is complete */
 
 #define LEADS_BACK (UINT32_C(1) << 31) /* a state on the path leads to an older one */
+#define DELIVERY (UINT32_C(1) << 31)   /* + message: in `neglected`, any action that delivers it */
 
 enum { EFFORT_MAX = 1000000 }; /* after so many visits to states, no shorter cycle is looked for */
 
@@ -42,15 +49,25 @@ typedef struct cycle_search {
     uint32_t start;  /* where the cycle begins and ends */
     uint64_t effort; /* states that were visited to make cycles */
     bool *recurs;    /* not NULL: gets the states of all fair regions, and none is the best */
+    bool *avoided;   /* by state: no fair run in which the client waits comes back to it for ever */
+    bool avoids_more; /* since the search for regions began */
 } cycle_search;
 
 /* --------------------------------------------------------------------------------- fair regions */
 
+static bool takes_or_postpones(const state_graph *g, uint64_t edge, uint32_t action)
+{
+    return g->edges[edge].action == action ||
+           (g->postpones && g->postpones(g->context, edge, action));
+}
+
+/* `inside`: the step stays in the region, and may also postpone the action. */
 static bool has_step(const cycle_search *x, uint32_t state, uint32_t action, bool inside)
 {
     const state_graph *g = x->graph;
     for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
-        if (g->edges[e].action == action && (!inside || x->marks[g->edges[e].to] == INSIDE)) {
+        if (inside ? x->marks[g->edges[e].to] == INSIDE && takes_or_postpones(g, e, action)
+                   : g->edges[e].action == action) {
             return true;
         }
     }
@@ -83,6 +100,45 @@ static void neglect_all(cycle_search *x, uint32_t state)
     }
 }
 
+static uint32_t message_of(const state_graph *g, uint64_t edge)
+{
+    const uint32_t action = g->edges[edge].action;
+    return g->messages && action != ACTION_ALONE ? g->messages[action] : 0;
+}
+
+/* Returns a message that can be delivered in the state, and is not among those; 0: none. */
+static uint32_t other_message(const state_graph *g, uint32_t state, const map *those)
+{
+    for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
+        if (message_of(g, e) != 0 && !map_find(those, message_of(g, e))) {
+            return message_of(g, e);
+        }
+    }
+    return 0;
+}
+
+/* Returns true if the region has states that a fair run must avoid, and marks them. */
+static bool leaves_message_waiting(cycle_search *x, const uint32_t *states, uint32_t size)
+{
+    const state_graph *g = x->graph;
+    map *delivered = map_new();
+    bool leaves = false;
+    for (uint32_t i = 0; i < size; i++) {
+        for (uint64_t e = g->first[states[i]]; e < g->first[states[i] + 1]; e++) {
+            if (message_of(g, e) != 0 && x->marks[g->edges[e].to] == INSIDE) {
+                map_put(delivered, message_of(g, e), true);
+            }
+        }
+    }
+    for (uint32_t i = 0; i < size; i++) {
+        x->avoided[states[i]] = other_message(g, states[i], delivered) != 0;
+        leaves |= x->avoided[states[i]];
+    }
+    map_free(delivered);
+    x->avoids_more |= leaves;
+    return leaves;
+}
+
 static bool is_fair(cycle_search *x, const uint32_t *states, uint32_t size)
 {
     neglect_all(x, states[0]);
@@ -94,7 +150,8 @@ static bool is_fair(cycle_search *x, const uint32_t *states, uint32_t size)
             }
         }
     }
-    return x->neglected->len == 0;
+    return x->neglected->len == 0 &&
+           !(x->graph->messages && leaves_message_waiting(x, states, size));
 }
 
 static bool has_loop(const state_graph *g, uint32_t state)
@@ -196,25 +253,33 @@ static void begin(cycle_search *x, uint32_t node)
     x->node = node;
     x->seen = 0;
     for (uint32_t s = 1; s <= x->graph->states; s++) {
-        x->marks[s] = x->recurs || (x->graph->waiting[s] >> node & 1) ? UNSEEN : OUTSIDE;
+        const bool waits = x->recurs || (x->graph->waiting[s] >> node & 1);
+        x->marks[s] = waits && !x->avoided[s] ? UNSEEN : OUTSIDE;
     }
 }
 
 static void search_regions(cycle_search *x, uint32_t node)
 {
-    begin(x, node);
-    for (uint32_t s = 1; s <= x->graph->states; s++) {
-        if (x->marks[s] == UNSEEN) {
-            search_from(x, s);
+    memset(x->avoided, 0, ((gsize)x->graph->states + 1) * sizeof *x->avoided);
+    do {
+        begin(x, node);
+        x->avoids_more = false;
+        for (uint32_t s = 1; s <= x->graph->states; s++) {
+            if (x->marks[s] == UNSEEN) {
+                search_from(x, s);
+            }
         }
-    }
+    } while (x->avoids_more);
 }
 
 /* -------------------------------------------------------------------------------- a short cycle */
 
 static bool ends_neglect(const cycle_search *x, const graph_edge *edge, uint32_t action)
 {
-    return edge->action == action || prevents(x, edge->to, action);
+    const uint64_t e = (uint64_t)(edge - x->graph->edges);
+    return action & DELIVERY
+               ? DELIVERY + message_of(x->graph, e) == action
+               : takes_or_postpones(x->graph, e, action) || prevents(x, edge->to, action);
 }
 
 /* A cycle needs steps that end the neglect of each action, and then one that closes it. */
@@ -293,6 +358,30 @@ static uint32_t go_on(cycle_search *x, uint32_t from, GArray *edges)
     return edge->to;
 }
 
+static uint32_t state_after(const cycle_search *x, const GArray *edges, guint step)
+{
+    return x->graph->edges[g_array_index(edges, uint64_t, step)].to;
+}
+
+/* Does the cycle leave a message waiting? Then its delivery is neglected. */
+static bool neglects_message(cycle_search *x, const GArray *edges)
+{
+    map *delivered = map_new();
+    uint32_t message = 0;
+    for (guint i = 0; i < edges->len; i++) {
+        const uint32_t taken = message_of(x->graph, g_array_index(edges, uint64_t, i));
+        if (taken != 0) {
+            map_put(delivered, taken, true);
+        }
+    }
+    for (guint i = 0; i < edges->len && message == 0; i++) {
+        message = other_message(x->graph, state_after(x, edges, i), delivered);
+    }
+    map_free(delivered);
+    g_array_append_vals(x->neglected, &(uint32_t){DELIVERY + message}, message != 0);
+    return message != 0;
+}
+
 static GArray *cycle_from(cycle_search *x, uint32_t start)
 {
     GArray *edges = g_array_new(FALSE, FALSE, sizeof(uint64_t));
@@ -301,13 +390,8 @@ static GArray *cycle_from(cycle_search *x, uint32_t start)
     neglect_all(x, start);
     do {
         state = go_on(x, state, edges);
-    } while (x->neglected->len > 0 || state != start);
+    } while (x->neglected->len > 0 || state != start || neglects_message(x, edges));
     return edges;
-}
-
-static uint32_t state_after(const cycle_search *x, const GArray *edges, guint step)
-{
-    return x->graph->edges[g_array_index(edges, uint64_t, step)].to;
 }
 
 /* A cycle that always goes to the nearest useful step is short, but a shorter one can begin in
@@ -328,6 +412,10 @@ static GArray *short_cycle(cycle_search *x)
 static fair_cycle *make_cycle(cycle_search *x)
 {
     fair_cycle *cycle = g_new(fair_cycle, 1);
+    if (x->graph->messages) { /* once more, for the states that this client's runs avoid */
+        x->best.size = UINT32_MAX;
+        search_regions(x, x->best.node);
+    }
     begin(x, x->best.node);
     search_from(x, x->best.state); /* its region is the last one, and is still in the stack */
     for (uint32_t i = 0; i < x->best.size; i++) {
@@ -354,6 +442,7 @@ static cycle_search new_search(const state_graph *graph)
     cycle_search x = {.graph = graph,
                       .marks = g_new(uint32_t, (gsize)graph->states + 1),
                       .stack = g_new(uint32_t, graph->states),
+                      .avoided = g_new(bool, (gsize)graph->states + 1),
                       .path = graph->states,
                       .neglected = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                       .best = {.size = UINT32_MAX}};
@@ -366,6 +455,7 @@ static void clear_search(cycle_search *x)
 {
     g_free(x->marks);
     g_free(x->stack);
+    g_free(x->avoided);
     g_array_unref(x->neglected);
 }
 

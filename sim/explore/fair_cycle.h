@@ -3,7 +3,8 @@
  *
  * A run that never ends visits some states again and again. It starves a client if the client waits
  * in all of them. It is fair (weakly fair) if it neglects no action: an action that is possible in
- * all these states is also taken.
+ * all these states is also taken, or postponed. And it leaves no message waiting: a message that
+ * can be delivered in one of these states is also delivered (strong fairness).
  */
 #ifndef DASIM_EXPLORE_FAIR_CYCLE_H
 #define DASIM_EXPLORE_FAIR_CYCLE_H
@@ -30,6 +31,12 @@ typedef struct state_graph {
     const uint64_t *first;   /* first[s] ... first[s + 1] - 1: the edges of state s */
     const graph_edge *edges; /* all steps that are possible in the state */
     const uint16_t *waiting; /* by state: bit n is set if the client of node n waits */
+    /* By action: the message that it delivers, as a number from 1 to 2^31 - 2; 0: none. NULL if
+     * only its delivery ends the possibility to deliver a message: then weak fairness is enough. */
+    const uint32_t *messages;
+    /* Does the step of this edge postpone the action, as by arming its timer anew? NULL: never. */
+    bool (*postpones)(const void *context, uint64_t edge, uint32_t action);
+    const void *context;
 } state_graph;
 
 typedef struct fair_cycle {
@@ -38,7 +45,7 @@ typedef struct fair_cycle {
     GArray *edges;  /* uint64_t: indexes in `edges` of the graph, in the order of the steps */
 } fair_cycle;
 
-enum { FAIR_CYCLE_BYTES = 8 }; /* that it needs for each state */
+enum { FAIR_CYCLE_BYTES = 9 }; /* that it needs for each state */
 
 /* Returns NULL if there is none: then no fair run lets a client wait for ever, unless it ends. Of
  * several cycles, it returns a short one. */

@@ -77,7 +77,7 @@ static void take_step(found_states *f, const step_block *b, const found_step *st
         keep(f, b, step, changes);
     }
     if (f->starvation) {
-        starvation_note_step(f->starvation, &step->origin, to,
+        starvation_note_step(f->starvation, &step->origin, b->durations[step - b->steps], to,
                              b->is_alone[step->origin.state - f->first - b->first]);
     }
 }

@@ -447,6 +447,49 @@ static void explore_all(search *x)
     }
 }
 
+static bool is_unexplored(search_end end)
+{
+    return end == SEARCH_PROBLEM || end == SEARCH_AGAIN || end == SEARCH_FLOOD ||
+           end == SEARCH_COUNTS;
+}
+
+/* The search has ended within a step. A state of the present depth needs one step less, so a
+ * violation there is preferred. After the failure of a module, no further handler can run. */
+static void prefer_shorter_run(search *x)
+{
+    found_states *f = &x->found;
+    const property *violated = x->steps.violated;
+    step_block *b = g_new0(step_block, 1);
+    uint32_t state = f->violating;
+    while (state >= f->deeper) {
+        state = g_array_index(f->origins, origin, state).state;
+    }
+    x->steps.block = b;
+    x->steps.position = 0;
+    x->steps.skips_moments = true;
+    node_steps_limit(x->steps.nodes, must_stop, x);
+    for (; state < f->deeper && b->end == SEARCH_COMPLETE && !must_stop(x); state++) {
+        step_block_begin(b, state - f->first, 1);
+        row_load(&x->steps.row, found_states_row(f, state - f->first));
+        x->steps.violated = NULL;
+        explore_state(x, state,
+                      state_waiting(x->options, x->steps.nodes, x->steps.row.numbers, x->n));
+        if (b->end == SEARCH_RACES || (b->is_within && b->end != SEARCH_PROBLEM)) {
+            b->end = SEARCH_COMPLETE; /* such a run has further steps, too */
+        }
+    }
+    node_steps_limit(x->steps.nodes, NULL, NULL);
+    if (b->end != SEARCH_COMPLETE && !is_unexplored(b->end) && x->cut == SEARCH_COMPLETE) {
+        f->end = b->end;
+        f->violating = b->violating;
+    } else {
+        x->steps.violated = violated;
+        x->stops_clients = false;
+    }
+    step_block_clear(b);
+    g_free(b);
+}
+
 /* A step has led to a state that is not deeper. Often that is only a longer way to this state. */
 static bool may_repeat(const search *x)
 {
@@ -461,7 +504,7 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
 {
     found_states *f = &x->found;
     if (f->starvation == NULL && found_states_can_keep_steps(f)) {
-        f->starvation = starvation_new(x->options->clients);
+        f->starvation = starvation_new(x->options->clients, x->steps.nodes);
         x->judges_endless = true;
         explore_all(x);
     }
@@ -469,6 +512,7 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
         const property *p = NULL;
         select_doubts(x, 0);
         f->violating = find_cycle(x, &result->starved, cycle, &p);
+        result->postpones_timer = starvation_postpones_timer(f->starvation);
         if (f->violating == 0 && x->doubts->len > 0) {
             find_lasting_doubt(x);
         }
@@ -540,7 +584,7 @@ static void prepare(search *x, uint32_t component)
     x->found.memory_max = o->memory ? o->memory : UINT64_MAX;
     x->relay = step_relay_new(&x->found, o->jobs > 1);
     if (o->times.tick > 0) { /* some run nearly always returns to an earlier state */
-        x->found.starvation = starvation_new(o->clients);
+        x->found.starvation = starvation_new(o->clients, s->nodes);
         x->judges_endless = true;
     }
     g_array_set_size(x->cases, o->cases);
@@ -609,8 +653,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
                   : f->end == SEARCH_PROBLEM && result->problem == STEP_FAILED ? SEARCH_FAILED
                   : f->end != SEARCH_COMPLETE                                  ? f->end
                                                                                : x->stopped;
-    if (f->violating && result->end != SEARCH_PROBLEM && result->end != SEARCH_AGAIN &&
-        result->end != SEARCH_FLOOD && result->end != SEARCH_COUNTS) {
+    if (f->violating && !is_unexplored(result->end)) {
         story_tell(&(story_source){nodes, x->n, x->first, f->origins, x->options}, f->violating,
                    cycle, result);
     }
@@ -642,6 +685,10 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
     prepare(x, component);
     explore_all(x);
     count(x, result);
+    if ((x->found.end == SEARCH_JUDGED || x->found.end == SEARCH_TWO_LEADERS) &&
+        x->found.violating >= x->found.deeper && x->started == x->n) {
+        prefer_shorter_run(x);
+    }
     result->may_repeat = result->may_repeat && (!may_go_on(x) || may_repeat(x));
     if (may_go_on(x) && result->may_repeat) {
         judge_endless_runs(x, result, cycle);

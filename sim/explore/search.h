@@ -173,6 +173,7 @@ typedef struct search_result {
     bool is_partial;       /* so were values of random numbers: see node_steps_are_partial() */
     bool has_extra_grants; /* see node_steps_have_extra_grants() */
     bool stops_clients;    /* the run that violates the property ends although they have requests */
+    bool postpones_timer;  /* its steps that repeat do: see starvation_postpones_timer() */
     uint64_t states, transitions; /* since all nodes have started */
     uint64_t starts;              /* those of the states in which they have just started */
     uint64_t depth;               /* states in the shortest run to the last state, with both ends */

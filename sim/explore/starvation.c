@@ -7,25 +7,38 @@
 /* Numbers of actions, see fair_cycle.h. That time passes is one action, however much it is. */
 enum { ACTION_TIME = ACTION_OPTIONAL + 1, ACTION_FIRST };
 
+typedef struct noted_step {
+    origin origin;      /* without its state */
+    uint32_t durations; /* see node_result */
+} noted_step;
+
 struct starvation {
     const client_program *clients;
-    GArray *first;   /* uint64_t, by state: see state_graph */
-    GArray *waiting; /* uint16_t, by state */
-    GArray *edges;   /* graph_edge */
-    GArray *taken;   /* uint32_t: the step of each edge, as an index in `steps` */
-    GArray *steps;   /* origin, without their states */
-    map numbers;     /* step -> its index in `steps` + 1 */
+    const node_steps *nodes; /* only used after the search: another thread changes it */
+    GArray *first;           /* uint64_t, by state: see state_graph */
+    GArray *waiting;         /* uint16_t, by state */
+    GArray *edges;           /* graph_edge */
+    GArray *taken;           /* uint32_t: the step of each edge, as an index in `steps` */
+    GArray *steps; /* noted_step; the action of a step is that of the first one with its origin */
+    map numbers;   /* origin -> this first index + 1 */
+    map arming;    /* this index and durations -> index in `steps` + 1 */
+    GArray *messages;     /* uint32_t, by action: see state_graph */
+    bool arms_timers;     /* some step has durations */
+    bool postpones_timer; /* the last cycle does */
 };
 
-starvation *starvation_new(const client_program *clients)
+starvation *starvation_new(const client_program *clients, const node_steps *nodes)
 {
     starvation *s = g_new0(starvation, 1);
     *s = (starvation){.clients = clients,
+                      .nodes = nodes,
+                      .messages = g_array_new(FALSE, TRUE, sizeof(uint32_t)),
                       .first = g_array_new(FALSE, FALSE, sizeof(uint64_t)),
                       .waiting = g_array_new(FALSE, FALSE, sizeof(uint16_t)),
                       .edges = g_array_new(FALSE, FALSE, sizeof(graph_edge)),
                       .taken = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
-                      .steps = g_array_new(FALSE, FALSE, sizeof(origin))};
+                      .steps = g_array_new(FALSE, FALSE, sizeof(noted_step))};
+    map_init(&s->arming, sizeof(uint64_t));
     map_init(&s->numbers, sizeof(uint64_t));
     starvation_make_room(s, 1, 0);
     starvation_begin_state(s, 0); /* there is no state 0 */
@@ -40,7 +53,9 @@ void starvation_free(starvation *s)
         g_array_free(s->edges, TRUE);
         g_array_free(s->taken, TRUE);
         g_array_free(s->steps, TRUE);
+        g_array_free(s->messages, TRUE);
         map_clear(&s->numbers);
+        map_clear(&s->arming);
         g_free(s);
     }
 }
@@ -65,27 +80,43 @@ void starvation_set_property(starvation *s, uint32_t state, bool is_false)
     *waiting = (uint16_t)((*waiting & ~(1 << WAITING_PROPERTY)) | is_false << WAITING_PROPERTY);
 }
 
-static uint32_t number_step(starvation *s, const origin *step)
+static uint64_t key_of(const origin *step, uint32_t choice)
 {
-    const uint64_t key = (uint64_t)step->choice << 48 | (uint64_t)step->fate << 40 |
-                         (uint64_t)step->from << 36 | (uint64_t)step->node << 32 | step->input;
-    uint64_t *number = map_at(&s->numbers, key);
+    return (uint64_t)choice << 48 | (uint64_t)step->fate << 40 | (uint64_t)step->from << 36 |
+           (uint64_t)step->node << 32 | step->input;
+}
+
+static const noted_step *noted(const starvation *s, uint32_t index)
+{
+    return &g_array_index(s->steps, noted_step, index);
+}
+
+/* `number`: the entry of a map for this step. */
+static uint32_t number_step(starvation *s, uint64_t *number, const origin *step, uint32_t durations)
+{
     if (*number == 0) {
-        g_array_append_vals(s->steps, step, 1);
+        const noted_step new = {*step, durations};
+        g_array_append_val(s->steps, new);
         *number = s->steps->len;
     }
     return (uint32_t)*number - 1;
 }
 
-void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool is_alone)
+void starvation_note_step(starvation *s, const origin *step, uint32_t durations, uint32_t to,
+                          bool is_alone)
 {
     if (g_array_index(s->waiting, uint16_t, s->waiting->len - 1) != 0) {
-        uint32_t number = number_step(s, step);
+        uint32_t number = number_step(s, map_at(&s->numbers, key_of(step, step->choice)), step, 0);
         bool is_optional = step->is_optional && !origin_can_stop(step, s->clients);
         graph_edge e = {to, is_optional                  ? ACTION_OPTIONAL
                             : is_alone                   ? ACTION_ALONE
                             : input_is_time(step->input) ? ACTION_TIME
                                                          : ACTION_FIRST + number};
+        if (durations != 0) {
+            number = number_step(s, map_at(&s->arming, (uint64_t)number << 32 | durations), step,
+                                 durations);
+            s->arms_timers = true;
+        }
         ARRAY_NEXT(s->edges, graph_edge) = e;
         ARRAY_NEXT(s->taken, uint32_t) = number;
     }
@@ -93,9 +124,7 @@ void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool i
 
 static bool is_request(const starvation *s, guint edge)
 {
-    return origin_can_stop(&g_array_index(s->steps, origin,
-                                          g_array_index(s->taken, uint32_t, edge)),
-                           s->clients);
+    return origin_can_stop(&noted(s, g_array_index(s->taken, uint32_t, edge))->origin, s->clients);
 }
 
 static bool remove_requests(starvation *s)
@@ -127,6 +156,34 @@ uint64_t starvation_memory(const starvation *s, uint64_t states, uint64_t steps)
            steps * (sizeof(graph_edge) + sizeof(uint32_t));
 }
 
+static bool arms_anew(const void *context, uint64_t edge, uint32_t action)
+{
+    const starvation *s = context;
+    const noted_step *step = noted(s, g_array_index(s->taken, uint32_t, edge));
+    if (step->durations == 0 || action < ACTION_FIRST) {
+        return false;
+    }
+    const origin *expiry = &noted(s, action - ACTION_FIRST)->origin;
+    const node_result result = {.durations = step->durations};
+    return expiry->node == step->origin.node && input_is_timer(expiry->input) &&
+           node_steps_duration(s->nodes, &result, expiry->input - INPUT_TIMER) > 0;
+}
+
+/* A message that a node does not accept waits there, and is offered again after each handler. So it
+ * cannot miss all moments at which the node accepts it. */
+static const uint32_t *messages_of_actions(starvation *s)
+{
+    g_array_set_size(s->messages, ACTION_FIRST + s->steps->len);
+    for (guint i = 0; i < s->steps->len; i++) {
+        const origin *step = &noted(s, i)->origin;
+        if (step->input < INPUT_BOOT && step->fate == FATE_ARRIVES) {
+            const uint64_t *first = map_find(&s->numbers, key_of(step, 0));
+            g_array_index(s->messages, uint32_t, ACTION_FIRST + i) = (uint32_t)*first;
+        }
+    }
+    return (const uint32_t *)(const void *)s->messages->data;
+}
+
 static state_graph graph_of(starvation *s)
 {
     uint64_t end = s->edges->len;
@@ -134,7 +191,11 @@ static state_graph graph_of(starvation *s)
     return (state_graph){.states = s->waiting->len - 1,
                          .first = (const uint64_t *)(const void *)s->first->data,
                          .edges = (const graph_edge *)(const void *)s->edges->data,
-                         .waiting = (const uint16_t *)(const void *)s->waiting->data};
+                         .waiting = (const uint16_t *)(const void *)s->waiting->data,
+                         .messages =
+                             node_steps_are_selective(s->nodes) ? messages_of_actions(s) : NULL,
+                         .postpones = s->arms_timers ? arms_anew : NULL,
+                         .context = s};
 }
 
 /* Returns for each state whether a fair run can be there at any late time: it comes back for ever,
@@ -205,14 +266,22 @@ bool *starvation_final_states(starvation *s)
 uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)
 {
     const state_graph graph = graph_of(s);
-    fair_cycle *found = fair_cycle_find(&graph);
+    state_graph all_expire = graph;
+    all_expire.postpones = NULL;
+    fair_cycle *found = fair_cycle_find(&all_expire);
+    s->postpones_timer = !found && graph.postpones && (found = fair_cycle_find(&graph));
     uint32_t state = found ? found->state : 0;
     for (guint i = 0; found && i < found->edges->len; i++) {
         uint64_t edge = g_array_index(found->edges, uint64_t, i);
         uint32_t step = g_array_index(s->taken, uint32_t, edge);
-        g_array_append_vals(cycle, &g_array_index(s->steps, origin, step), 1);
+        g_array_append_vals(cycle, &noted(s, step)->origin, 1);
     }
     *node = found ? found->node : 0;
     fair_cycle_free(found);
     return state;
+}
+
+bool starvation_postpones_timer(const starvation *s)
+{
+    return s->postpones_timer;
 }

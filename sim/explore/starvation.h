@@ -9,7 +9,7 @@
 
 typedef struct starvation starvation;
 
-starvation *starvation_new(const client_program *clients);
+starvation *starvation_new(const client_program *clients, const node_steps *nodes);
 void starvation_free(starvation *s);
 
 /* Must be called before so many states and steps are noted. */
@@ -23,8 +23,9 @@ enum { WAITING_PROPERTY = 15 };
 void starvation_begin_state(starvation *s, uint16_t waiting);
 /* Changes the bit WAITING_PROPERTY. It may be set only if the state began with it. */
 void starvation_set_property(starvation *s, uint32_t state, bool is_false);
-/* `is_alone`: see ACTION_ALONE in fair_cycle.h. */
-void starvation_note_step(starvation *s, const origin *step, uint32_t to, bool is_alone);
+/* `durations`: see node_result. `is_alone`: see ACTION_ALONE in fair_cycle.h. */
+void starvation_note_step(starvation *s, const origin *step, uint32_t durations, uint32_t to,
+                          bool is_alone);
 
 /* Bytes that it needs after so many more steps from so many more states, also to find the answer.
  * `s` can be NULL. */
@@ -33,6 +34,9 @@ uint64_t starvation_memory(const starvation *s, uint64_t states, uint64_t steps)
 /* Returns 0, or a state from which one of them can wait for ever; then *node is its bit, and
  * `cycle` (of origin) gets the steps that can repeat for ever from there. */
 uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle);
+/* Is this cycle fair only because it arms a timer anew before it expires? Without times, a search
+ * does not know whether the steps are fast enough for that. So it prefers other cycles. */
+bool starvation_postpones_timer(const starvation *s);
 
 /* From now on, only clients that wait count, in runs whose requests have stopped. Returns false if
  * there are no such requests, see origin_can_stop(). */

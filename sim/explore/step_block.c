@@ -3,6 +3,7 @@
 void step_block_clear(step_block *b)
 {
     g_free(b->steps);
+    g_free(b->durations);
     g_free(b->changes);
 }
 
@@ -21,5 +22,6 @@ void step_block_grow(step_block *b)
     b->steps_max = b->steps_max * 2 + BLOCK_STATES;
     b->changes_max = b->changes_max * 2 + ROW_CHANGES_MAX;
     b->steps = g_renew(found_step, b->steps, b->steps_max);
+    b->durations = g_renew(uint32_t, b->durations, b->steps_max);
     b->changes = g_renew(row_value, b->changes, b->changes_max);
 }

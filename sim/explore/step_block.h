@@ -24,6 +24,7 @@ typedef struct row_value {
 typedef struct step_block {
     uint32_t first, count; /* the states: indexes in their depth */
     found_step *steps;
+    uint32_t *durations; /* by step: see node_result */
     row_value *changes;
     uint32_t step_count, steps_max, change_count, changes_max;
     uint16_t waiting[BLOCK_STATES];  /* by state: see starvation_begin_state() */
@@ -45,7 +46,8 @@ void step_block_begin(step_block *b, uint32_t first, uint32_t count);
 void step_block_grow(step_block *b); /* only for step_block_add() */
 
 /* A step leads to the state in the row. */
-static inline void step_block_add(step_block *b, origin o, const state_row *row, bool is_left_out)
+static inline void step_block_add(step_block *b, origin o, uint32_t durations, const state_row *row,
+                                  bool is_left_out)
 {
     if (b->step_count == b->steps_max || b->change_count + row->change_count > b->changes_max) {
         step_block_grow(b);
@@ -55,6 +57,7 @@ static inline void step_block_add(step_block *b, origin o, const state_row *row,
         b->changes[b->change_count++] = (row_value){place, row->numbers[place]};
     }
     uint64_t fingerprint = row->fingerprint ? row->fingerprint : 1;
+    b->durations[b->step_count] = durations;
     b->steps[b->step_count++] = (found_step){is_left_out ? 0 : fingerprint, o, b->change_count};
 }
 

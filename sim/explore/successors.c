@@ -51,6 +51,8 @@ static origin origin_of(const successors *s, uint32_t input, fate f, uint32_t ch
 static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
 {
     const origin o = origin_of(s, input, f, choice);
+    const uint32_t durations = s->durations;
+    s->durations = 0;
     if (s->tried > 0) {
         instant_try(s, &o);
         row_undo(&s->row);
@@ -60,7 +62,7 @@ static void finish_step(successors *s, uint32_t input, fate f, uint32_t choice)
     if (s->recent && !is_left_out && recent_steps_contain(s->recent, s->row.fingerprint)) {
         s->block->repeated[s->position]++;
     } else {
-        step_block_add(s->block, o, &s->row, is_left_out);
+        step_block_add(s->block, o, durations, &s->row, is_left_out);
     }
     s->events += !o.is_optional;
     s->can_request |= o.is_optional && f == FATE_ARRIVES && input_action(input) != UINT32_MAX;
@@ -102,6 +104,7 @@ static void apply(successors *s, const node_result *r)
     transit t = {0, {0, INTERVAL_ENDLESS}};
     bool is_flooded = r->count >= CHANNEL_MAX;
     row_set(&s->row, s->node, r->node);
+    s->durations = r->durations;
     apply_answers(s, r);
     for (uint32_t i = 0; i < r->facts; i++) {
         uint32_t fact = node_steps_fact(s->nodes, r->first_fact + i);
@@ -144,7 +147,7 @@ static void judge_with_all_nodes(successors *s, const step_moment *m, uint32_t n
 static bool violates_during(successors *s, const node_result *r)
 {
     uint32_t now = s->row.numbers[row_past(&s->row)], facts = 0, nodes[SEARCH_NODES_MAX];
-    for (uint32_t i = 0; i < r->moments && !s->violated; i++) {
+    for (uint32_t i = 0; i < r->moments && !s->violated && !s->skips_moments; i++) {
         const step_moment m = *node_steps_moment(s->nodes, r->first_moment + i);
         for (; facts < m.facts; facts++) {
             uint32_t fact = node_steps_fact(s->nodes, r->first_fact + facts);

@@ -31,11 +31,13 @@ typedef struct successors {
     GArray *shown;      /* uint32_t: what it is after the first one, if others can see that */
     GArray *after_two;  /* uint64_t: fingerprints of the states after two steps */
     uint32_t events;    /* steps of this state that are not optional */
+    bool skips_moments; /* no property is checked within a step */
     bool can_stay_down; /* in this state, no node must restart */
     bool has_requests;  /* this state has steps for which origin_can_stop() is true */
     bool can_request;   /* it has requests that a client can delay until the end of the run */
     /* The step that is being taken: from this state, by this node, with a message of that one. */
     uint32_t state, node, from;
+    uint32_t durations;              /* of its result, see node_result */
     const struct property *violated; /* SEARCH_JUDGED: this one */
 } successors;
 

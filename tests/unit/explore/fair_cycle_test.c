@@ -17,7 +17,10 @@ typedef struct small_graph {
 
 static void finish(small_graph *g, uint32_t states)
 {
-    g->view = (state_graph){states, g->first, g->edges, g->waiting};
+    g->view = (state_graph){.states = states,
+                            .first = g->first,
+                            .edges = g->edges,
+                            .waiting = g->waiting};
 }
 
 /* ------------------------------------------------------------------------------- graphs by hand */
@@ -71,17 +74,24 @@ static char *text_of(const small_graph *g, const fair_cycle *cycle)
 /* `steps`, such as "1a2 2-1": action a leads from state 1 to state 2, and an optional one back; in
  * the order of the first states. `waiting`, such as "12 2": the client of node 0 waits in states 1
  * and 2, that of node 1 in state 2. `expected`: the node and the steps; "": there is no cycle. */
-static void expect_cycle(const char *steps, const char *waiting, const char *expected)
+static void expect_cycle_of(const char *steps, const char *waiting, const uint32_t *messages,
+                            const char *expected)
 {
     small_graph g = {0};
     read_steps(&g, steps);
     read_waiting(&g, waiting);
     finish(&g, STATES_MAX);
+    g.view.messages = messages;
     fair_cycle *found = fair_cycle_find(&g.view);
     char *text = found ? text_of(&g, found) : g_strdup("");
     cr_expect_str_eq(text, expected);
     g_free(text);
     fair_cycle_free(found);
+}
+
+static void expect_cycle(const char *steps, const char *waiting, const char *expected)
+{
+    expect_cycle_of(steps, waiting, NULL, expected);
 }
 
 Test (fair_cycle, is_found_if_each_action_is_taken_or_not_always_possible) {
@@ -124,6 +134,19 @@ Test (fair_cycle, ends_if_the_client_no_longer_waits) {
     expect_cycle("1a2 2b3 3c1", "12", "");
     expect_cycle("1a2 2b1", "1 2", ""); /* a client always waits, but not the same one */
     expect_cycle("1a2 2b1", "1 12", "1: 1a2 2b1");
+}
+
+/* Action m delivers a message. */
+static void expect_cycle_with_message(const char *steps, const char *waiting, const char *expected)
+{
+    static const uint32_t messages['z' - 'a' + 2] = {['m' - 'a' + 1] = 1};
+    expect_cycle_of(steps, waiting, messages, expected);
+}
+
+Test (fair_cycle, delivers_a_message_that_it_can_deliver_in_one_of_its_states) {
+    expect_cycle_with_message("1a2 1m3 2b1", "12", "");
+    expect_cycle_with_message("1a2 1m4 2b1 2b3 3c2", "123", "0: 2b3 3c2");
+    expect_cycle_with_message("1a2 1m3 2b1 3c1", "123", "0: 1m3 3c1");
 }
 
 Test (fair_cycle, is_not_a_run_that_ends) {
@@ -283,7 +306,8 @@ Test (fair_cycle, can_have_a_million_steps) {
         waiting[s] = 1 << 15;
     }
     first[states + 1] = states;
-    fair_cycle *found = fair_cycle_find(&(state_graph){states, first, edges, waiting});
+    fair_cycle *found = fair_cycle_find(
+        &(state_graph){.states = states, .first = first, .edges = edges, .waiting = waiting});
     cr_assert_not_null(found);
     cr_expect_eq(found->node, 15);
     cr_expect_eq(found->state, 1);
