@@ -205,6 +205,8 @@ typedef struct world_config {
 int64_t stack_longest_duration(const world_config *config);
 /* One bit for each component that this one uses directly. */
 uint32_t stack_used_by(const world_config *config, uint32_t component);
+/* Do clients receive the indications of this component? */
+bool stack_is_heard(const world_config *config, uint32_t component);
 
 /* Calls `see` at least once for each pair of neighbours. The topology is neither full nor random.
  */

@@ -203,6 +203,15 @@ uint32_t stack_used_by(const world_config *config, uint32_t component)
     return used;
 }
 
+bool stack_is_heard(const world_config *config, uint32_t component)
+{
+    uint32_t used = 0;
+    for (uint32_t i = component + 1; i < config->stack_size; i++) {
+        used |= stack_used_by(config, i);
+    }
+    return !(used >> component & 1) || config->stack[component].offered;
+}
+
 /* Connects a component with the provider of its service number `use`. */
 static const char *connect_below(world *w, uint32_t index, uint32_t use)
 {
@@ -295,7 +304,7 @@ static const char *compute_layout(world *w)
         w->timer_count += w->stack[i].timer_count;
     }
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        w->stack[i].is_heard = w->stack[i].upper_count == 0 || w->config.stack[i].offered;
+        w->stack[i].is_heard = stack_is_heard(&w->config, i);
         describe_self(w, &w->stack[i]);
         w->is_selective |= !w->replays && w->stack[i].algorithm->accepts != NULL;
     }

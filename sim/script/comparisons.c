@@ -483,6 +483,24 @@ static bool is_operation(lua_State *L, const char *name)
     return g_strcmp0(operation_like(L, name), name) == 0;
 }
 
+/* The algorithm that has this operation, if clients use no component that has it; or NULL. */
+static const dasim_algorithm *hidden_owner(const world_config *config, const char *name)
+{
+    const dasim_algorithm *owner = NULL;
+    for (uint32_t i = 0; i < 2 * config->stack_size; i++) {
+        for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
+            const dasim_message *o = operation_of(config->stack[i / 2].algorithm, i % 2, op);
+            if (o && strcmp(o->name, name) == 0) {
+                if (stack_is_heard(config, i / 2)) {
+                    return NULL;
+                }
+                owner = config->stack[i / 2].algorithm;
+            }
+        }
+    }
+    return owner;
+}
+
 static bool is_message(const script *of, const char *name)
 {
     bool is = false;
@@ -502,6 +520,13 @@ static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
     const script *of = script_of(L);
     const char *similar = operation_like(L, f->text);
     if (g_strcmp0(similar, f->text) == 0) {
+        const dasim_algorithm *owner = is_of_run ? hidden_owner(&of->out->world, f->text) : NULL;
+        if (owner) {
+            fail_at(L, f->line,
+                    "%s is an operation of %s, but `run` contains only those of the components "
+                    "that clients use; let the component above pass it on, or read run.nodes",
+                    f->text, name_as_written(L, owner->name));
+        }
         return;
     }
     bool has_same_letters = similar && strcasecmp(similar, f->text) == 0;

@@ -226,6 +226,27 @@ Test (comparisons, the_name_of_an_operation_must_be_spelt_right) {
     check("", "print(run.history[1].name == 'GRANTED', OUTER.name == 'DONNE')", NULL);
 }
 
+Test (comparisons, the_history_has_no_operation_of_a_component_that_clients_do_not_use) {
+    static const char *const names[] = {"LOW", "BOTH", "HIGH"};
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        char *text = g_strdup_printf(
+            "local low = algorithm { name = 'low', provides = 'low',\n"
+            "  indications = { LOW = {}, BOTH = {} } }\n"
+            "local high = algorithm { name = 'high', provides = 'high', uses = { 'low' },\n"
+            "  indications = { HIGH = {}, BOTH = {} },\n"
+            "  on_indication = { LOW = function() end, BOTH = function() end } }\n"
+            "property('p', 'it holds', function(run) print(run.history[1].name == '%s') end)\n"
+            "return scenario { nodes = 3, run = high { low = low {} }, duration = '1s' }",
+            names[i]);
+        scenario *s = load_text(text);
+        cr_expect(i == 0 ? s == NULL && strstr(load_message, "LOW is an operation of low, but")
+                         : s != NULL,
+                  "%s: %s", names[i], s ? "accepted" : load_message);
+        scenario_free(s);
+        g_free(text);
+    }
+}
+
 Test (comparisons, an_assertion_must_be_able_to_fail) {
     static const char *const bodies[] = {
         "assert('text', m.ok)", "assert('n is ' .. m.n, m.ok)", "assert(0)",
