@@ -56,6 +56,11 @@ typedef struct metrics {
     uint64_t waits_given_up;                        /* by processes, after a timeout */
     histogram *waiting, *synchronisation, *holding; /* of completed entries */
 
+    /* The first GRANTED without a request, or LOST without a holder; clients ignore both. It has
+     * no body. Number 0: there was none. */
+    record ignored;
+    uint32_t ignored_resource;
+
     accesses *accesses; /* of the memory that clients use; NULL: none */
     costs memory_costs; /* per access */
 

@@ -125,10 +125,20 @@ static void count_handover(metrics *m)
     m->handed_over_from = -1;
 }
 
+static void note_ignored(metrics *m, const record *r, uint32_t resource)
+{
+    if (m->ignored.number == 0) {
+        m->ignored = *r;
+        m->ignored.body = NULL;
+        m->ignored_resource = resource;
+    }
+}
+
 static void on_granted(metrics *m, const record *r, uint32_t resource)
 {
     lock_use *use = map_find(&m->uses, client_of(m, r->node, resource));
     if (use == NULL || use->granted_at >= 0) {
+        note_ignored(m, r, resource);
         return; /* a grant without a request is no entry */
     }
     use->granted_at = r->at;
@@ -188,6 +198,17 @@ static void on_entry_lost(metrics *m, uint32_t node, uint32_t resource)
     }
     count_waiting(m, node, use);
     cancel(m, node, resource);
+}
+
+/* A client that waits goes on waiting. */
+static void on_lost(metrics *m, const record *r, uint32_t resource)
+{
+    const lock_use *use = map_find(&m->uses, client_of(m, r->node, resource));
+    if (use == NULL || use->granted_at < 0) {
+        note_ignored(m, r, resource);
+    } else {
+        on_entry_lost(m, r->node, resource);
+    }
 }
 
 static void on_release(metrics *m, const record *r, uint32_t resource)
@@ -293,7 +314,7 @@ static void on_lock(metrics *m, const record *r, int64_t made_at)
         if (r->type == DASIM_GRANTED) {
             on_granted(m, r, resource);
         } else if (r->type == DASIM_LOST) {
-            on_entry_lost(m, r->node, resource);
+            on_lost(m, r, resource);
         }
     } else if (request_acquires(r->type)) {
         m->is_of_timer = false;

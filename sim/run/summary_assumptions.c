@@ -199,6 +199,23 @@ static void put_stray_answer(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* All properties can hold, although the lock now waits for a RELEASE that never comes. */
+static void put_ignored_indication(page *p, const scenario *s, const run_result *r)
+{
+    const record *ignored = r->metrics ? &r->metrics->ignored : NULL;
+    if (ignored && ignored->number > 0) {
+        put_remark(p, "ignored_answer", "ignored",
+                   g_strdup_printf("%s indicated %s for resource %" PRIu32 " on node %" PRIu32
+                                   " (record %" PRIu64 "), but the client %s",
+                                   s->world.stack[ignored->component].algorithm->name,
+                                   record_type_name(r->world, ignored),
+                                   r->metrics->ignored_resource, ignored->node, ignored->number,
+                                   ignored->type == DASIM_GRANTED
+                                       ? "had no pending request for it"
+                                       : "did not hold it; LOST does not end a request"));
+    }
+}
+
 /* A lock trusts its requests, so its verdicts say little after a wrong one. */
 static void put_wrong_request(page *p, const scenario *s, const run_result *r)
 {
@@ -313,6 +330,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_missing_requests(p, s, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);
+    put_ignored_indication(p, s, r);
     put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;

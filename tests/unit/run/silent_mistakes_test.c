@@ -1,0 +1,35 @@
+/* Mistakes in algorithms and properties that no verdict shows: dasim names them. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* `expected` is a part of the remarks of a lock with these handlers; NULL: it has none. */
+static void remarks_of_lock(const char *on_acquire, const char *on_release, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 1, workload = lock_clients { entries = 1, hold = '1ms' },\n"
+        "run = algorithm { name = 'a', provides = 'mutex', state = { n = 0 }, on_request = {\n"
+        "ACQUIRE = function(me) %s end, RELEASE = function(me) %s end } } {} }",
+        on_acquire, on_release);
+    outcome o = perform(text, 1, NULL);
+    const char *found = o.result->remarks;
+    cr_expect(expected ? strstr(found, expected) != NULL : strcmp(found, "[]") == 0, "%s", found);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (silent_mistakes, a_grant_without_a_request_is_a_remark_even_if_no_client_waits) {
+    remarks_of_lock("me:indicate('GRANTED')", "", NULL);
+    remarks_of_lock("me:indicate('GRANTED')", "me:indicate('GRANTED')",
+                    "a indicated GRANTED for resource 0 on node 0 (record 5), but the client had "
+                    "no pending request for it");
+}
+
+Test (silent_mistakes, a_loss_without_a_holder_is_a_remark) {
+    remarks_of_lock("me:indicate('LOST')", "",
+                    "a indicated LOST for resource 0 on node 0 (record 3), but the client did not");
+    remarks_of_lock("me:indicate('GRANTED') me.n = me.n + 1 "
+                    "if me.n == 1 then me:indicate('LOST') end",
+                    "", NULL);
+}
