@@ -123,6 +123,39 @@ const dasim_field *field_cut(const dasim_field *fields, uint64_t size, uint32_t 
     return NULL;
 }
 
+/* `upper` begins `distance` bytes after `lower`. Does its first value share a byte with one of the
+ * values of `lower`? The values of two fields can alternate, as in an array of structures. */
+static bool begins_within(const dasim_field *lower, const dasim_field *upper, uint64_t distance,
+                          uint32_t nodes, uint32_t resources)
+{
+    if (distance >= end_of(lower, 0, nodes, resources)) {
+        return false;
+    }
+    uint64_t part = distance % field_stride(lower);
+    return part < field_type_size(lower->type) ||
+           part + field_type_size(upper->type) > field_stride(lower);
+}
+
+const dasim_field *fields_overlap(const dasim_field *fields, uint32_t nodes, uint32_t resources,
+                                  const dasim_field **other)
+{
+    uint64_t end = 0, extent = 0;
+    for (const dasim_field *f = fields; f && f->name; f++) {
+        uint64_t start = start_of(f, end), other_end = 0;
+        for (*other = fields; start < extent && *other < f; ++*other) {
+            uint64_t at = start_of(*other, other_end);
+            if (at <= start ? begins_within(*other, f, start - at, nodes, resources)
+                            : begins_within(f, *other, at - start, nodes, resources)) {
+                return f;
+            }
+            other_end = end_of(*other, at, nodes, resources);
+        }
+        end = end_of(f, start, nodes, resources);
+        extent = end > extent ? end : extent;
+    }
+    return NULL;
+}
+
 uint32_t fields_longest(const dasim_field *fields, uint32_t nodes, uint32_t resources)
 {
     uint32_t longest = 0;

@@ -442,6 +442,10 @@ uint32_t field_offset(const dasim_field *fields, uint32_t index, uint32_t nodes,
  * *from: where this value begins. */
 const dasim_field *field_cut(const dasim_field *fields, uint64_t size, uint32_t nodes,
                              uint32_t resources, uint32_t *from);
+/* The first field that shares bytes with an earlier one, which is *other; NULL: none. It compares
+ * the first value of each field with all values of the others. */
+const dasim_field *fields_overlap(const dasim_field *fields, uint32_t nodes, uint32_t resources,
+                                  const dasim_field **other);
 /* The index of the field with the most values. The others say how many there are, for example. */
 uint32_t fields_longest(const dasim_field *fields, uint32_t nodes, uint32_t resources);
 /* The number of bytes that a block needs to contain all fields. */

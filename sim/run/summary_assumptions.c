@@ -310,6 +310,32 @@ static void put_unused_key(page *p, const scenario *s)
     }
 }
 
+/* Traces and properties then read wrong values. It is no error, because a union is allowed. */
+static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, const char *owner,
+                        const dasim_field *fields)
+{
+    const dasim_field *first;
+    const dasim_field *second = fields_overlap(fields, s->world.nodes, s->world.resources, &first);
+    if (second) {
+        put_remark(p, "overlapping_fields", "overlapping fields",
+                   g_strdup_printf("%s and %s in %s of %s share bytes; unless they are in a union, "
+                                   "an offsetof() is missing or wrong, or a type is too large",
+                                   first->name, second->name, owner, a->name));
+    }
+}
+
+static void put_overlaps(page *p, const scenario *s, const dasim_algorithm *a)
+{
+    const dasim_message *const lists[] = {a->messages, a->requests, a->indications};
+    put_overlap(p, s, a, ".state", a->state);
+    put_overlap(p, s, a, ".stable", a->stable);
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        for (const dasim_message *m = lists[i]; m && m->name; m++) {
+            put_overlap(p, s, a, m->name, m->fields);
+        }
+    }
+}
+
 /* Without this line, such a verdict would look like one of dasim. */
 static void put_replaced_properties(page *p, const run_result *r)
 {
@@ -334,6 +360,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
+        put_overlaps(p, s, a);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {

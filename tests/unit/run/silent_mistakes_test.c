@@ -33,3 +33,23 @@ Test (silent_mistakes, a_loss_without_a_holder_is_a_remark) {
                     "if me.n == 1 then me:indicate('LOST') end",
                     "", NULL);
 }
+
+Test (silent_mistakes, fields_overlap_only_if_values_share_bytes) {
+    static const struct {
+        dasim_field fields[3];
+        bool overlap;
+    } cases[] = {
+        {{{"a", DASIM_U32}, {"b", DASIM_BOOL}}, true},
+        {{{"a", DASIM_U32, 4}, {"b", DASIM_U64, 0}}, true},
+        {{{"a", DASIM_U8, 0, DASIM_PER_NODE}, {"b", DASIM_U8, 2}}, true},
+        {{{"a", DASIM_U32, 0, 2, 8}, {"b", DASIM_U64, 4, 2, 8}}, true},
+        {{{"a", DASIM_U32, 0, 2, 8}, {"b", DASIM_U32, 4, 2, 8}}, false},
+        {{{"a", DASIM_U32, 4}, {"b", DASIM_U32, 0}}, false},
+        {{{"a", DASIM_U8, 0, DASIM_PER_NODE}, {"b", DASIM_U8, DASIM_AFTER}}, false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        const dasim_field *other;
+        cr_expect_eq(fields_overlap(cases[i].fields, 3, 1, &other) != NULL, cases[i].overlap,
+                     "case %zu", i);
+    }
+}
