@@ -1,6 +1,7 @@
 /* Implements include/dasim.h: the functions that a handler can call. */
 #include "kernel/send.h"
 
+#include "base/fill_pattern.h"
 #include "base/service.h"
 
 #include <inttypes.h>
@@ -43,22 +44,6 @@ __attribute__((format(printf, 2, 3), cold)) static bool misuse(dasim_node *self,
     va_end(arguments);
     module_fail(handler_of(self)->world, MODULE_MISUSE, text, 0, NOBODY);
     return false;
-}
-
-/* Why a number is wrong, if it is a pattern with which memory is filled: by malloc() and free() of
- * foreign modules, and by gcc and clang. */
-__attribute__((cold)) static const char *pattern_reason(uint32_t number)
-{
-    switch (number) {
-    case 0xDEDEDEDE:
-        return "; it read this value after free()";
-    case 0xA5A5A5A5:
-    case 0xFEFEFEFE:
-    case 0xAAAAAAAA:
-        return "; it read this value before it wrote one";
-    default:
-        return "";
-    }
 }
 
 /* `what`: "it used timer"; `list`: ".timers", which has `count` entries at `entries`. A list whose

@@ -2,6 +2,7 @@
  * arguments that they carry. */
 #include "plugin/plugin.h"
 
+#include "base/fill_pattern.h"
 #include "base/service.h"
 #include "base/plural.h"
 
@@ -310,23 +311,35 @@ bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim
     return false;
 }
 
-/* If `reserved` is not 0, the member after it has a wrong value: the module has
- * written {node, term}, or has not set all members. */
-static bool has_clear_reserved(const operation *o, const void *arg, char *error, size_t error_size)
+/* If `reserved` is not 0, the member after it has a wrong value: the module has written
+ * {node, term}, or has not set all members. An unset member contains a pattern. */
+static bool has_all_members(const operation *o, const void *arg, char *error, size_t error_size)
 {
-    _Static_assert(offsetof(dasim_lock, reserved) == offsetof(dasim_leader, reserved), "one place");
+    _Static_assert(offsetof(dasim_lock, reserved) == offsetof(dasim_leader, reserved) &&
+                       offsetof(dasim_lock, fencing) == offsetof(dasim_leader, term) &&
+                       sizeof(dasim_lock) == sizeof(dasim_leader),
+                   "one layout");
     const dasim_field *fields = o->message.fields;
-    uint32_t reserved = 0;
+    dasim_lock lock = {0};
     if (fields == lock_fields || fields == grant_fields || fields == leader_fields) {
-        memcpy(&reserved, (const char *)arg + offsetof(dasim_lock, reserved), sizeof reserved);
+        memcpy(&lock, arg, sizeof lock);
     }
-    if (reserved != 0) {
+    if (lock.reserved != 0) {
         snprintf(error, error_size,
                  "it sent %s with reserved = %" PRIu32 ", but this member must be 0; write %s x = "
                  "{.%s = ...}",
-                 o->message.name, reserved, o->type, fields[0].name);
+                 o->message.name, lock.reserved, o->type, fields[0].name);
+        return false;
     }
-    return reserved == 0;
+    uint32_t half = (uint32_t)(lock.fencing >> 32);
+    if (half != 0 && half == (uint32_t)lock.fencing && *pattern_reason(half)) {
+        snprintf(error, error_size,
+                 "it sent %s, but has not set the member %s; write %s x = {.%s = ...}",
+                 o->message.name, fields == leader_fields ? "term" : "fencing", o->type,
+                 fields[0].name);
+        return false;
+    }
+    return true;
 }
 
 /* The receiver of a dasim_call relies on its `size`, and on the node that a transport names. */
@@ -381,7 +394,7 @@ static bool is_known_call_valid(const dasim_algorithm *a, const operation *o, co
     }
     return o->type == NULL ||
            (operation_has_valid_id(&o->message, arg, config, "it sent", error, error_size) &&
-            has_clear_reserved(o, arg, error, error_size));
+            has_all_members(o, arg, error, error_size));
 }
 
 bool operation_check(const dasim_algorithm *a, bool is_request, uint32_t op, const void *arg,

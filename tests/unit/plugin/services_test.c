@@ -126,6 +126,23 @@ Test (services, nobody_is_not_shown_as_a_number) {
     cr_expect_str_eq(error, "it sent LEADER for nobody, but the nodes are 0 to 1");
 }
 
+Test (services, an_unset_fencing_token_or_term_is_named) {
+    const dasim_config config = {.nodes = 2, .resources = 1};
+    const dasim_lock unset = {.fencing = 0xFEFEFEFEFEFEFEFE}, set = {.fencing = 0xFEFEFEFE};
+    const dasim_leader leader = {.term = 0xAAAAAAAAAAAAAAAA};
+    char error[200];
+    cr_expect(operation_check(&lock, false, DASIM_GRANTED, &set, sizeof set, &config, error,
+                              sizeof error));
+    cr_expect_not(operation_check(&lock, false, DASIM_GRANTED, &unset, sizeof unset, &config, error,
+                                  sizeof error));
+    cr_expect_str_eq(error, "it sent GRANTED, but has not set the member fencing; write dasim_lock "
+                            "x = {.resource = ...}");
+    cr_expect_not(operation_check(&election, false, DASIM_LEADER, &leader, sizeof leader, &config,
+                                  error, sizeof error));
+    cr_expect_str_eq(error, "it sent LEADER, but has not set the member term; write dasim_leader "
+                            "x = {.leader = ...}");
+}
+
 Test (services, arguments_of_declared_operations_fit_their_size) {
     const dasim_config config = {.nodes = 3, .resources = 1};
     char error[200];
