@@ -15,12 +15,15 @@ typedef struct lua_value {
         double number;
         lua_Integer integer;
         void *pointer;
+        lua_CFunction function;
     } as;
     unsigned char type;
 } lua_value;
 
 #define TYPE_INTEGER LUA_TNUMBER
 #define TYPE_FLOAT (LUA_TNUMBER | 1 << 4)
+#define TYPE_C_FUNCTION (LUA_TFUNCTION | 1 << 4) /* without upvalues */
+#define TYPE_TABLE (LUA_TTABLE | 1 << 6)
 #define TYPE_USERDATA (LUA_TUSERDATA | 1 << 6)
 #define EVENT_MODE 3  /* TM_MODE in ltm.h */
 #define EVENT_EQUAL 5 /* TM_EQ */
@@ -40,7 +43,8 @@ typedef struct lua_table {
     unsigned char type, marked, flags, log_size;
     unsigned limit;
     void *sequence;
-    table_node *nodes;
+    table_node *nodes, *last_free;
+    struct lua_table *metatable;
 } lua_table;
 
 /* Udata */

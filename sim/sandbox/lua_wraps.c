@@ -212,12 +212,27 @@ static bool is_userdata_with_equal(const lua_value *value)
     return events && luaT_gettm(events, EVENT_EQUAL, sandbox_running->equal_name);
 }
 
-/* A table finds a userdata only by its address, so it would not find one that is equal by __eq. */
-static void check_key(lua_State *lua, const struct lua_value *key)
+void sandbox_refuse_keys(sandbox *s, lua_CFunction equal)
 {
-    if (is_userdata_with_equal(key))
-        luaG_runerror(lua, "a value with a unit, a target, or a list or record of an algorithm "
-                           "cannot be the key of a table; use a string, as in t[tostring(5 * ms)]");
+    s->equal_of_no_key = equal;
+}
+
+static bool is_refused_table(const lua_value *value)
+{
+    if (value->type != TYPE_TABLE || !sandbox_running)
+        return false;
+    struct lua_table *events = ((const lua_table *)value->as.pointer)->metatable;
+    const lua_value *equal =
+        events ? luaT_gettm(events, EVENT_EQUAL, sandbox_running->equal_name) : NULL;
+    return equal && equal->type == TYPE_C_FUNCTION &&
+           equal->as.function == sandbox_running->equal_of_no_key;
+}
+
+/* A table finds such a key only by its address, so it would not find one that is equal by __eq. */
+static void refuse_key(lua_State *lua)
+{
+    luaG_runerror(lua, "a value with a unit, a target, or a list or record of an algorithm "
+                       "cannot be the key of a table; use a string, as in t[tostring(5 * ms)]");
 }
 
 /* t[key] = value for a new key, and rawset(t, key, value). */
@@ -225,7 +240,8 @@ void __wrap_luaH_finishset(lua_State *lua, struct lua_table *table, const struct
                            const struct lua_value *slot, struct lua_value *value)
 {
     const table_node *before = table->nodes;
-    check_key(lua, key);
+    if (is_userdata_with_equal(key) || is_refused_table(key))
+        refuse_key(lua);
     luaH_finishset(lua, table, key, slot, value);
     count_colliding_keys(table, before, key);
 }
@@ -234,7 +250,8 @@ void __wrap_luaH_set(lua_State *lua, struct lua_table *table, const struct lua_v
                      struct lua_value *value)
 {
     const table_node *before = table->nodes;
-    check_key(lua, key);
+    if (is_userdata_with_equal(key)) /* the searches of dasim use any table as a key */
+        refuse_key(lua);
     luaH_set(lua, table, key, value);
     count_colliding_keys(table, before, key);
 }

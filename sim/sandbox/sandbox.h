@@ -81,6 +81,9 @@ void sandbox_check_string_order(sandbox *s, sandbox_order_check check);
  * Before such a comparison of a userdata that has __eq, `check` is called with the userdata and the
  * other value. It may raise an error. */
 void sandbox_check_equality(sandbox *s, lua_CFunction check);
+/* A userdata with __eq cannot be a key. Nor can a table whose __eq is this function, in an
+ * assignment of the script. */
+void sandbox_refuse_keys(sandbox *s, lua_CFunction equal);
 
 /* Compiles Lua source and pushes the function. On an error it pushes nothing. The source may begin
  * with a byte order mark or with a line that starts with #, and may have CRLF line ends. Messages

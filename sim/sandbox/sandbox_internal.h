@@ -32,6 +32,7 @@ struct sandbox {
     void (*on_catch)(void *host);    /* NULL: none */
     sandbox_order_check check_order; /* NULL: none */
     lua_CFunction check_equality;    /* NULL: none */
+    lua_CFunction equal_of_no_key;   /* see sandbox_refuse_keys(); NULL: none */
     struct lua_string *equal_name;   /* "__eq", which Lua never frees */
     lua_CFunction assertion;         /* assert(), whatever name the script gives to it */
     bool has_asserted;               /* it has raised the error of the last sandbox_call() */

@@ -2,6 +2,7 @@
  * knows. If several keys are wrong, the first one in the file is reported. */
 #include "sandbox/sandbox.h"
 #include "script/script.h"
+#include "script/view.h"
 
 #include <lauxlib.h>
 #include <stdio.h>
@@ -136,6 +137,9 @@ bool table_inherits_values(lua_State *L, int index, const char *const *keys)
     luaL_checkstack(L, CLASSES_MAX + 8, "classes");
     lua_pushvalue(L, index);
     for (int n = 1; !inherits && luaL_getmetafield(L, -1, "__index") != LUA_TNIL; n++) {
+        if (lua_tocfunction(L, -1) == value_get_missing_of_list) {
+            break;
+        }
         sandbox_open_constant(L, -1);
         inherits = n == CLASSES_MAX || !lua_istable(L, -1) || !has_only_methods(L, keys);
     }

@@ -41,6 +41,8 @@ int value_refuse_as_list(lua_State *L);
 void value_mark_from_zero(lua_State *L, bool has_nodes);
 /* The same for a list. */
 void value_mark_list(lua_State *L);
+/* __index of such a list. It gives only methods. */
+int value_get_missing_of_list(lua_State *L);
 /* False if the value is no view, or refers to a field that was replaced. */
 bool view_is_valid(lua_State *L, int index);
 /* Writes the value at `index`. `name`: for messages. Missing fields get their defaults. */

@@ -65,6 +65,12 @@ static int are_equal(lua_State *L)
     return 1;
 }
 
+/* __eq of records. They can be keys: a script can keep a set of the messages that it has seen. */
+static int are_records_equal(lua_State *L)
+{
+    return are_equal(L);
+}
+
 int value_as_text(lua_State *L)
 {
     enum { VALUE = 1, KEYS };
@@ -93,10 +99,11 @@ int value_as_text(lua_State *L)
     return 1;
 }
 
-static void new_metatable(lua_State *L)
+static void new_metatable(lua_State *L, lua_CFunction equal)
 {
+    sandbox_refuse_keys(sandbox_of(L), are_equal);
     lua_newtable(L);
-    lua_pushcfunction(L, are_equal);
+    lua_pushcfunction(L, equal);
     lua_setfield(L, -2, "__eq");
     lua_pushcfunction(L, value_as_text);
     lua_setfield(L, -2, "__tostring");
@@ -117,7 +124,7 @@ static void push_metatable(lua_State *L, const shape *s)
         return;
     }
     lua_pop(L, 1);
-    new_metatable(L);
+    new_metatable(L, are_records_equal);
     lua_pushlightuserdata(L, (void *)(uintptr_t)s);
     lua_pushcclosure(L, refuse_field, 1);
     lua_setfield(L, -2, "__index");
@@ -247,7 +254,7 @@ void value_mark_from_zero(lua_State *L, bool has_nodes)
     luaL_checkstack(L, 3, "value");
     if (lua_rawgetp(L, LUA_REGISTRYINDEX, &keys[has_nodes]) != LUA_TTABLE) {
         lua_pop(L, 1);
-        new_metatable(L);
+        new_metatable(L, are_equal);
         luaL_setfuncs(L, functions, 0);
         lua_pushboolean(L, has_nodes);
         lua_pushcclosure(L, count_values, 1);
@@ -298,24 +305,30 @@ static int copy_entries(lua_State *L)
     return 1;
 }
 
-static int refuse_method(lua_State *L)
+/* Otherwise node.log.length would be nil, and a property that compares it would hold. */
+int value_get_missing_of_list(lua_State *L)
 {
-    fail_at(L, line_of_caller(L),
-            "a copy of a list has only the methods find() and sub(); use #, table.insert() or "
-            "table.remove()");
+    if (lua_type(L, 2) != LUA_TSTRING) {
+        return 0;
+    }
+    const char *name = lua_tostring(L, 2);
+    if (strcmp(name, "find") != 0 && strcmp(name, "sub") != 0) {
+        fail_at(L, line_of_caller(L),
+                "a copy of a list has only the methods find() and sub(); use #, table.insert() or "
+                "table.remove()");
+    }
+    lua_pushcfunction(L, strcmp(name, "find") == 0 ? find_entry : copy_entries);
+    return 1;
 }
 
 void value_mark_list(lua_State *L)
 {
-    static const luaL_Reg methods[] = {{"find", find_entry},     {"sub", copy_entries},
-                                       {"add", refuse_method},   {"remove", refuse_method},
-                                       {"count", refuse_method}, {NULL, NULL}};
     static char key;
     luaL_checkstack(L, 3, "value");
     if (lua_rawgetp(L, LUA_REGISTRYINDEX, &key) != LUA_TTABLE) {
         lua_pop(L, 1);
-        new_metatable(L);
-        luaL_newlib(L, methods);
+        new_metatable(L, are_equal);
+        lua_pushcfunction(L, value_get_missing_of_list);
         lua_setfield(L, -2, "__index");
         lua_pushvalue(L, -1);
         lua_rawsetp(L, LUA_REGISTRYINDEX, &key);

@@ -168,7 +168,7 @@ Test (lua_fields, a_change_of_a_field_lasts_for_one_call_of_a_property) {
           NULL);
     watch(1, "table.sort(run.OUT[1].l) assert(run.history[1].l[1] == 1 and run.OUT[2].l[1] == 2)",
           NULL);
-    watch(1, "local s = { [a.log] = true } assert(s[a.log] and not s[b.log])", NULL);
+    watch(1, "assert(rawequal(a.log, a.log) and not rawequal(a.log, b.log))", NULL);
 }
 
 Test (lua_fields, copies_that_are_too_many_to_keep_can_be_read_but_not_changed) {

@@ -53,3 +53,31 @@ Test (silent_mistakes, fields_overlap_only_if_values_share_bytes) {
                      "case %zu", i);
     }
 }
+
+/* `expected` is a part of the error that ends the run; NULL: there is none. */
+static void error_of(const char *handlers, const char *in_property, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "property('p', 'it holds', function(run) local node = run.nodes[0] %s end)\n"
+        "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a',\n"
+        "provides = 'own', indications = { DONE = {} },\n"
+        "state = { log = list(4, 0), votes = per_node(false) }, %s } {} }",
+        in_property, handlers);
+    outcome o = perform(text, 1, NULL);
+    const char *found = o.result->explanation;
+    cr_expect(expected ? found && strstr(found, expected) : found == NULL, "%s%s: %s", handlers,
+              in_property, found ? found : "no error");
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (silent_mistakes, a_list_in_a_property_is_no_key_and_has_no_length_field) {
+    error_of("", "local seen = {} seen[node.log] = true", "cannot be the key");
+    error_of("", "local seen = { [node.votes] = true }", "cannot be the key");
+    error_of("", "print(node.log.length == 1)", "has only the methods find() and sub(); use #");
+    error_of("",
+             "local own = setmetatable({}, { __eq = rawequal }) "
+             "local seen = { [tostring(node.log)] = 1, [own] = 2 } "
+             "assert(node.log[1] == nil and node.log:find(1) == nil and #node.log:sub(1) == 0)",
+             NULL);
+}
