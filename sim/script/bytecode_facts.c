@@ -95,7 +95,7 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     if (f.kind == FACT_COMPARES && is_test &&
         (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
         f.purpose = flow_purpose(b, n);
-        f.is_up = flow_follows_up(b, n, from);
+        f.is_up = flow_needs_up(b, n, from);
     }
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
 }

@@ -256,22 +256,63 @@ bool flow_is_computed(const body *b, size_t n, uint32_t value)
     return is_computed;
 }
 
-bool flow_follows_up(const body *b, size_t n, origin read)
+/* Do the two instructions have the same index: one local variable that keeps its value? */
+static bool have_same_index(const body *b, size_t first, size_t second)
+{
+    const uint32_t index = decode(b, first).c;
+    const local *held = flow_local(b, index, first);
+    return held && held == flow_local(b, decode(b, second).c, second) &&
+           keeps_value(b, held, index);
+}
+
+/* Two reads of run.nodes[i] give the same value. */
+static bool is_same_value(origin first, origin second)
+{
+    const body *b = first.in;
+    while (b && first.in == b && second.in == b && first.at != second.at) {
+        const decoded i = origin_instruction(first), other = origin_instruction(second);
+        if (i.operation < OP_GETTABLE || i.operation > OP_GETFIELD ||
+            i.operation != other.operation || i.c != other.c ||
+            (i.operation == OP_GETTABLE && !have_same_index(b, first.at, second.at))) {
+            return false;
+        }
+        first = flow_origin(b, first.at, i.b);
+        second = flow_origin(b, second.at, other.b);
+    }
+    return first.in && first.in == second.in && first.at == second.at &&
+           first.parameter == second.parameter;
+}
+
+/* The test of `up` at instruction `up` comes after the test n. Are they the operands of
+ * `node.x == nil and node.up`? */
+static bool is_next_operand(const body *b, size_t n, size_t up)
+{
+    const decoded test = decode(b, n);
+    size_t at = n + 2;
+    while (decode(b, at).operation >= OP_GETTABLE && decode(b, at).operation <= OP_GETFIELD) {
+        at++;
+    }
+    return at == up && test.k == (test.operation == OP_TEST) &&
+           jump_target(b, n + 1) == jump_target(b, up + 1);
+}
+
+bool flow_needs_up(const body *b, size_t n, origin read)
 {
     if (read.in != b || origin_instruction(read).operation != OP_GETFIELD) {
         return false;
     }
     const origin table = flow_origin(b, read.at, origin_instruction(read).b);
-    charge(b, n);
-    for (size_t at = 0; table.in && at + 2 < n; at++) {
+    const size_t end = MIN(n + 2 + PATH_STEPS_MAX, b->count);
+    charge(b, end);
+    for (size_t at = 0; table.in && at < end; at++) {
         const decoded get = decode(b, at), test = decode(b, at + 1);
         if (get.operation != OP_GETFIELD || !text_is(b->constants[get.c], "up") ||
-            test.operation != OP_TEST || test.a != get.a || test.k || jump_target(b, at + 2) <= n) {
+            test.operation != OP_TEST || test.a != get.a || test.k) {
             continue;
         }
-        const origin tested = flow_origin(b, at, get.b);
-        if (tested.in == table.in && tested.at == table.at && tested.parameter == table.parameter &&
-            !jumps_into(b, at, at + 1, n)) {
+        bool is_joined = at + 2 < n ? jump_target(b, at + 2) > n && !jumps_into(b, at, at + 1, n)
+                                    : is_next_operand(b, n, at + 1);
+        if (is_joined && is_same_value(flow_origin(b, at, get.b), table)) {
             return true;
         }
     }

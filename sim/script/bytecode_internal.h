@@ -88,8 +88,9 @@ text flow_callee(origin call);
 void flow_path(origin of, value_path *path);
 /* Instruction `test` is OP_TEST. Is its value the `x` of `condition and x or y`? */
 bool flow_chooses_value(const body *b, size_t test);
-/* Instruction n uses a field, which `read` has read. Is `up` of the same table true there? */
-bool flow_follows_up(const body *b, size_t n, origin read);
+/* Instruction n tests a field, which `read` has read. Does its absence matter only if `up` of the
+ * same table is true? */
+bool flow_needs_up(const body *b, size_t n, origin read);
 /* Is the value always the result of an operator such as + or #, or a counter that begins with a
  * constant? */
 bool flow_is_computed(const body *b, size_t n, uint32_t value);

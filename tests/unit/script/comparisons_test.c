@@ -279,6 +279,30 @@ Test (comparisons, only_a_node_can_be_nobody) {
           "print(run.nodes[0].who == nobody, run.nodes[0].queue[1] == nobody)", NULL);
 }
 
+Test (comparisons, up_counts_as_either_operand_and_through_an_index) {
+#define LOOP(condition) \
+    "for i, node in pairs(run.nodes) do for k = 0, 2 do if " condition " then return 'no' end end end"
+    check("", LOOP("node.who == nil and node.up"), "never nil");
+    check("", LOOP("not node.who and node.up"), "counts as true");
+    check("", LOOP("run.nodes[k].up and not run.nodes[k].who"), "counts as true");
+    check("", LOOP("run.nodes[1].who == nil and run.nodes[1].up"), "never nil");
+    static const char *const bodies[] = {
+        LOOP("node.who == nil or node.up"),
+        LOOP("node.who == nil and not node.up"),
+        LOOP("node.who ~= nil and node.up"),
+        LOOP("not node.ok and node.up"),
+        LOOP("node.who == nil and (node.up or k == 1)"),
+        LOOP("node.who == nil and run.nodes[k].up"),
+        LOOP("run.nodes[i].up and not run.nodes[k].who"),
+        LOOP("run.nodes[0].up and not run.nodes[1].who"),
+        LOOP("run.nodes[k].up and not run.nodes[(k + 1) % 3].who"),
+        "local i = 0 if run.nodes[i].up then i = 1 if not run.nodes[i].who then return 'no' end end",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check("", bodies[i], NULL);
+    }
+}
+
 Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil) {
 #define EACH(body) "for _, node in pairs(run.nodes) do " body " end"
     check("", EACH("if node.up and node.who == nil then return 'no' end"), "never nil");
