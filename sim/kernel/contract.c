@@ -660,3 +660,12 @@ void module_sets_first_values(const dasim_node *self)
     const handler *h = handler_of(self);
     disk_renew_copy(h->world, h->node, h->component);
 }
+
+void module_fails_in_any(const dasim_node *self, const char *condition, uint32_t line)
+{
+    handler *h = handler_of(self);
+    const module_function function = h->function;
+    h->function = ON_ANY;
+    module_fail(h->world, MODULE_CHECK, condition, line, NOBODY);
+    h->function = function;
+}

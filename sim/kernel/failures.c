@@ -40,6 +40,7 @@ const char *module_function_name(module_function f)
         [STATE_SIZE] = "state_size",
         [STABLE_SIZE] = "stable_size",
         [TIMER_COUNT] = "timer_count",
+        [ON_ANY] = "on_any",
     };
     return names[f];
 }

@@ -153,6 +153,7 @@ typedef enum module_function {
     STATE_SIZE,
     STABLE_SIZE,
     TIMER_COUNT,
+    ON_ANY, /* only in failures: an algorithm in Lua calls it at the end of each handler */
     MODULE_FUNCTIONS
 } module_function;
 
@@ -196,6 +197,8 @@ module_context module_context_of(const dasim_node *self);
 /* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
  * crash does not lose them. */
 void module_sets_first_values(const dasim_node *self);
+/* A failed assertion, as self->api->fail() reports it, but in on_any. */
+void module_fails_in_any(const dasim_node *self, const char *condition, uint32_t line);
 /* Only immediately before dasim_leave(), which drops all pending indications: makes the records of
  * those that the running component has sent. */
 void module_record_indications(const dasim_node *self);

@@ -16,6 +16,7 @@ typedef struct call {
     lua_handler handler;
     bool is_boot, recovering;
     bool is_in_any; /* the handler has returned, and on_any runs */
+    guint first_of_any; /* if so: the index of its first effect */
     bool *accepts;  /* not NULL: the handler only says whether it accepts the message */
 } call;
 
@@ -43,6 +44,7 @@ static int run_functions(lua_State *L)
         return 0;
     }
     what->is_in_any = true;
+    what->first_of_any = c->effects->len;
     for (int i = 0; i < AGAIN_MAX; i++) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, c->any.function);
         lua_rawgeti(L, LUA_REGISTRYINDEX, c->me);
@@ -75,7 +77,16 @@ static int run_and_check(lua_State *L)
     return 0;
 }
 
-static void carry_out_one(lua_component *c, dasim_node *self, const effect *e)
+static void fail_assertion(dasim_node *self, bool is_in_any, const char *condition, uint32_t line)
+{
+    if (is_in_any) {
+        module_fails_in_any(self, condition, line);
+    } else {
+        self->api->fail(self, condition, line);
+    }
+}
+
+static void carry_out_one(lua_component *c, dasim_node *self, const effect *e, bool is_in_any)
 {
     const void *body = c->bytes->data + e->first;
     switch (e->kind) {
@@ -104,15 +115,16 @@ static void carry_out_one(lua_component *c, dasim_node *self, const effect *e)
         dasim_agree(self, (uint64_t)e->after, "%s", (const char *)body);
         break;
     case EFFECT_FAIL:
-        self->api->fail(self, body, e->to);
+        fail_assertion(self, is_in_any, body, e->to);
         break;
     }
 }
 
 /* If the node can crash between two sends, its stable storage is at each of them as it was when the
  * function sent the message. */
-static void carry_out(lua_component *c, dasim_node *self)
+static void carry_out(const call *what, dasim_node *self)
 {
+    lua_component *c = what->component;
     unsigned char *end = NULL;
     if (c->keeps_stable) {
         end = g_memdup2(self->stable, c->stable_size);
@@ -122,7 +134,7 @@ static void carry_out(lua_component *c, dasim_node *self)
         if (e->stable >= 0) {
             memcpy(self->stable, c->bytes->data + e->stable, c->stable_size);
         }
-        carry_out_one(c, self, e);
+        carry_out_one(c, self, e, what->is_in_any && i >= what->first_of_any);
     }
     if (end) {
         memcpy(self->stable, end, c->stable_size);
@@ -139,11 +151,11 @@ static void fail(const call *what, dasim_node *self, world *w, const GError *err
     uint32_t line;
     const char *assertion = sandbox_failed_assertion(s->box, error, &line);
     if (assertion) {
-        self->api->fail(self, assertion, line);
+        fail_assertion(self, what->is_in_any, assertion, line);
         return;
     }
     if (steps_have_begun(w)) {
-        self->api->fail(self, error->message, 0);
+        fail_assertion(self, what->is_in_any, error->message, 0);
     } else if (s->failure == NULL) {
         char where[192];
         module_failure running;
@@ -151,7 +163,7 @@ static void fail(const call *what, dasim_node *self, world *w, const GError *err
         g_snprintf(where, sizeof where,
                    " (%s in %s on node %" PRIu32 " at %s, after record %" PRIu64 ")",
                    c->algorithm.name,
-                   what->is_in_any ? "on_any" : module_function_name(running.function), self->id,
+                   module_function_name(what->is_in_any ? ON_ANY : running.function), self->id,
                    duration_format(world_now(w)).text, world_records(w));
         script_fail(s, error, where);
     }
@@ -193,7 +205,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     script_stop_at_limit(context.world);
     c->self = NULL;
     memset(c->current.of, 0, sizeof c->current.of);
-    carry_out(c, self); /* also what the function did before an error: it helps to find the cause */
+    carry_out(&what, self); /* also the effects before an error: they help to find its cause */
     if (!fine) {
         fail(&what, self, context.world, error);
         g_error_free(error);

@@ -81,3 +81,10 @@ Test (silent_mistakes, a_list_in_a_property_is_no_key_and_has_no_length_field) {
              "assert(node.log[1] == nil and node.log:find(1) == nil and #node.log:sub(1) == 0)",
              NULL);
 }
+
+Test (silent_mistakes, an_assertion_in_on_any_is_not_blamed_on_the_handler_before_it) {
+    error_of("on_any = function(me) me:check(#me.log > 0, 'x') end", "", "node 0 in on_any at");
+    error_of("on_any = function(me) assert(#me.log > 0, 'x') end", "", "node 0 in on_any at");
+    error_of("on_boot = function(me) me:check(#me.log > 0, 'x') end, on_any = function() end", "",
+             "node 0 in on_boot at");
+}
