@@ -61,6 +61,10 @@ const char *did_you_mean(const char *found, const char *const *names, char buffe
     sandbox_charge_later(
         MIN(MIN(strlen(found), QUOTE_MAX) * letters / 4, SANDBOX_CALLBACK_INSTRUCTIONS / 2));
     const char *near = count > 0 ? nearest_name(found, names, count) : NULL;
+    static const char *const times[] = {"time", "timestamp", "when", NULL};
+    if (count > 0 && g_strv_contains(times, found) && g_strv_contains(names, "at")) {
+        near = "at"; /* the same meaning counts more than similar letters */
+    }
     buffer[0] = '\0';
     if (near) {
         snprintf(buffer, 96, "; did you mean '%.60s'?", near);

@@ -88,3 +88,8 @@ Test (silent_mistakes, an_assertion_in_on_any_is_not_blamed_on_the_handler_befor
     error_of("on_boot = function(me) me:check(#me.log > 0, 'x') end, on_any = function() end", "",
              "node 0 in on_boot at");
 }
+
+Test (silent_mistakes, the_hint_for_the_time_of_an_operation_is_at) {
+    error_of("on_boot = function(me) me:indicate('DONE') end", "print(run.DONE[1].time)",
+             "no operation has a field \"time\"; did you mean 'at'?");
+}
