@@ -15,9 +15,9 @@ typedef struct call {
     lua_component *component;
     lua_handler handler;
     bool is_boot, recovering;
-    bool is_in_any; /* the handler has returned, and on_any runs */
+    bool is_in_any;     /* the handler has returned, and on_any runs */
     guint first_of_any; /* if so: the index of its first effect */
-    bool *accepts;  /* not NULL: the handler only says whether it accepts the message */
+    bool *accepts;      /* not NULL: the handler only says whether it accepts the message */
 } call;
 
 /* Runs in the protected call. Calls the handler, and then on_any until it does not return true. */

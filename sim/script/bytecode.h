@@ -76,7 +76,7 @@ typedef struct fact {
     const char *name, *text; /* valid during the call */
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
     test_purpose purpose;
-    bool is_up;             /* the test matters only if `up` is true in the table that has the field */
+    bool is_up; /* the test matters only if `up` is true in the table that has the field */
     const value_path *path; /* FACT_COMPARES */
     const value_path *outer_path;
     /* The local variable or parameter that has the method; NULL: another. */

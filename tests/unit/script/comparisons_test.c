@@ -280,8 +280,9 @@ Test (comparisons, only_a_node_can_be_nobody) {
 }
 
 Test (comparisons, up_counts_as_either_operand_and_through_an_index) {
-#define LOOP(condition) \
-    "for i, node in pairs(run.nodes) do for k = 0, 2 do if " condition " then return 'no' end end end"
+#define LOOP(condition)                                                                            \
+    "for i, node in pairs(run.nodes) do for k = 0, 2 do if " condition                             \
+    " then return 'no' end end end"
     check("", LOOP("node.who == nil and node.up"), "never nil");
     check("", LOOP("not node.who and node.up"), "counts as true");
     check("", LOOP("run.nodes[k].up and not run.nodes[k].who"), "counts as true");
@@ -296,7 +297,8 @@ Test (comparisons, up_counts_as_either_operand_and_through_an_index) {
         LOOP("run.nodes[i].up and not run.nodes[k].who"),
         LOOP("run.nodes[0].up and not run.nodes[1].who"),
         LOOP("run.nodes[k].up and not run.nodes[(k + 1) % 3].who"),
-        "local i = 0 if run.nodes[i].up then i = 1 if not run.nodes[i].who then return 'no' end end",
+        "local i = 0 if run.nodes[i].up then i = 1 if not run.nodes[i].who then return 'no' end "
+        "end",
     };
     for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
         check("", bodies[i], NULL);
