@@ -223,6 +223,15 @@ uint32_t stack_carriers_of(const world_config *config, uint32_t component)
     return carriers;
 }
 
+bool stack_is_heard(const world_config *config, uint32_t component)
+{
+    uint32_t used = 0;
+    for (uint32_t i = component + 1; i < config->stack_size; i++) {
+        used |= stack_used_by(config, i);
+    }
+    return !(used >> component & 1) || config->stack[component].offered;
+}
+
 /* Connects a component with the provider of its service number `use`. */
 static const char *connect_below(world *w, uint32_t index, uint32_t use)
 {
@@ -315,7 +324,7 @@ static const char *compute_layout(world *w)
         w->timer_count += w->stack[i].timer_count;
     }
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        w->stack[i].is_heard = w->stack[i].upper_count == 0 || w->config.stack[i].offered;
+        w->stack[i].is_heard = stack_is_heard(&w->config, i);
         describe_self(w, &w->stack[i]);
         w->is_selective |= !w->replays && w->stack[i].algorithm->accepts != NULL;
     }

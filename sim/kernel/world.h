@@ -153,6 +153,7 @@ typedef enum module_function {
     STATE_SIZE,
     STABLE_SIZE,
     TIMER_COUNT,
+    ON_ANY, /* only in failures: an algorithm in Lua calls it at the end of each handler */
     MODULE_FUNCTIONS
 } module_function;
 
@@ -195,6 +196,8 @@ module_context module_context_of(const dasim_node *self);
 /* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
  * crash does not lose them. */
 void module_sets_first_values(const dasim_node *self);
+/* A failed assertion, as self->api->fail() reports it, but in on_any. */
+void module_fails_in_any(const dasim_node *self, const char *condition, uint32_t line);
 /* Only immediately before dasim_leave(), which drops all pending indications: makes the records of
  * those that the running component has sent. */
 void module_record_indications(const dasim_node *self);
@@ -454,6 +457,10 @@ uint32_t field_offset(const dasim_field *fields, uint32_t index, uint32_t nodes,
  * *from: where this value begins. */
 const dasim_field *field_cut(const dasim_field *fields, uint64_t size, uint32_t nodes,
                              uint32_t resources, uint32_t *from);
+/* The first field that shares bytes with an earlier one, which is *other; NULL: none. It compares
+ * the first value of each field with all values of the others. */
+const dasim_field *fields_overlap(const dasim_field *fields, uint32_t nodes, uint32_t resources,
+                                  const dasim_field **other);
 /* The index of the field with the most values. The others say how many there are, for example. */
 uint32_t fields_longest(const dasim_field *fields, uint32_t nodes, uint32_t resources);
 /* The number of bytes that a block needs to contain all fields. */

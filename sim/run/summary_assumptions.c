@@ -199,6 +199,23 @@ static void put_stray_answer(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* All properties can hold, although the lock now waits for a RELEASE that never comes. */
+static void put_ignored_indication(page *p, const scenario *s, const run_result *r)
+{
+    const record *ignored = r->metrics ? &r->metrics->ignored : NULL;
+    if (ignored && ignored->number > 0) {
+        put_remark(p, "ignored_answer", "ignored",
+                   g_strdup_printf("%s indicated %s for resource %" PRIu32 " on node %" PRIu32
+                                   " (record %" PRIu64 "), but the client %s",
+                                   s->world.stack[ignored->component].algorithm->name,
+                                   record_type_name(r->world, ignored),
+                                   r->metrics->ignored_resource, ignored->node, ignored->number,
+                                   ignored->type == DASIM_GRANTED
+                                       ? "had no pending request for it"
+                                       : "did not hold it; LOST does not end a request"));
+    }
+}
+
 /* A lock trusts its requests, so its verdicts say little after a wrong one. */
 static void put_wrong_request(page *p, const scenario *s, const run_result *r)
 {
@@ -293,6 +310,32 @@ static void put_unused_key(page *p, const scenario *s)
     }
 }
 
+/* Traces and properties then read wrong values. It is no error, because a union is allowed. */
+static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, const char *owner,
+                        const dasim_field *fields)
+{
+    const dasim_field *first;
+    const dasim_field *second = fields_overlap(fields, s->world.nodes, s->world.resources, &first);
+    if (second) {
+        put_remark(p, "overlapping_fields", "overlapping fields",
+                   g_strdup_printf("%s and %s in %s of %s share bytes; unless they are in a union, "
+                                   "an offsetof() is missing or wrong, or a type is too large",
+                                   first->name, second->name, owner, a->name));
+    }
+}
+
+static void put_overlaps(page *p, const scenario *s, const dasim_algorithm *a)
+{
+    const dasim_message *const lists[] = {a->messages, a->requests, a->indications};
+    put_overlap(p, s, a, ".state", a->state);
+    put_overlap(p, s, a, ".stable", a->stable);
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        for (const dasim_message *m = lists[i]; m && m->name; m++) {
+            put_overlap(p, s, a, m->name, m->fields);
+        }
+    }
+}
+
 /* Without this line, such a verdict would look like one of dasim. */
 static void put_replaced_properties(page *p, const run_result *r)
 {
@@ -313,9 +356,11 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_missing_requests(p, s, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);
+    put_ignored_indication(p, s, r);
     put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
+        put_overlaps(p, s, a);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {

@@ -226,6 +226,27 @@ Test (comparisons, the_name_of_an_operation_must_be_spelt_right) {
     check("", "print(run.history[1].name == 'GRANTED', OUTER.name == 'DONNE')", NULL);
 }
 
+Test (comparisons, the_history_has_no_operation_of_a_component_that_clients_do_not_use) {
+    static const char *const names[] = {"LOW", "BOTH", "HIGH"};
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        char *text = g_strdup_printf(
+            "local low = algorithm { name = 'low', provides = 'low',\n"
+            "  indications = { LOW = {}, BOTH = {} } }\n"
+            "local high = algorithm { name = 'high', provides = 'high', uses = { 'low' },\n"
+            "  indications = { HIGH = {}, BOTH = {} },\n"
+            "  on_indication = { LOW = function() end, BOTH = function() end } }\n"
+            "property('p', 'it holds', function(run) print(run.history[1].name == '%s') end)\n"
+            "return scenario { nodes = 3, run = high { low = low {} }, duration = '1s' }",
+            names[i]);
+        scenario *s = load_text(text);
+        cr_expect(i == 0 ? s == NULL && strstr(load_message, "LOW is an operation of low, but")
+                         : s != NULL,
+                  "%s: %s", names[i], s ? "accepted" : load_message);
+        scenario_free(s);
+        g_free(text);
+    }
+}
+
 Test (comparisons, an_assertion_must_be_able_to_fail) {
     static const char *const bodies[] = {
         "assert('text', m.ok)", "assert('n is ' .. m.n, m.ok)", "assert(0)",
@@ -256,6 +277,32 @@ Test (comparisons, only_a_node_can_be_nobody) {
     check("", "print(run.DONE[1].value == nobody)", "never nobody");
     check("print(me.queue[1] == nobody, m.who == nobody) local nobody = 0 print(me.n == nobody)",
           "print(run.nodes[0].who == nobody, run.nodes[0].queue[1] == nobody)", NULL);
+}
+
+Test (comparisons, up_counts_as_either_operand_and_through_an_index) {
+#define LOOP(condition)                                                                            \
+    "for i, node in pairs(run.nodes) do for k = 0, 2 do if " condition                             \
+    " then return 'no' end end end"
+    check("", LOOP("node.who == nil and node.up"), "never nil");
+    check("", LOOP("not node.who and node.up"), "counts as true");
+    check("", LOOP("run.nodes[k].up and not run.nodes[k].who"), "counts as true");
+    check("", LOOP("run.nodes[1].who == nil and run.nodes[1].up"), "never nil");
+    static const char *const bodies[] = {
+        LOOP("node.who == nil or node.up"),
+        LOOP("node.who == nil and not node.up"),
+        LOOP("node.who ~= nil and node.up"),
+        LOOP("not node.ok and node.up"),
+        LOOP("node.who == nil and (node.up or k == 1)"),
+        LOOP("node.who == nil and run.nodes[k].up"),
+        LOOP("run.nodes[i].up and not run.nodes[k].who"),
+        LOOP("run.nodes[0].up and not run.nodes[1].who"),
+        LOOP("run.nodes[k].up and not run.nodes[(k + 1) % 3].who"),
+        "local i = 0 if run.nodes[i].up then i = 1 if not run.nodes[i].who then return 'no' end "
+        "end",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check("", bodies[i], NULL);
+    }
 }
 
 Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil) {

@@ -1,0 +1,95 @@
+/* Mistakes in algorithms and properties that no verdict shows: dasim names them. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* `expected` is a part of the remarks of a lock with these handlers; NULL: it has none. */
+static void remarks_of_lock(const char *on_acquire, const char *on_release, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 1, workload = lock_clients { entries = 1, hold = '1ms' },\n"
+        "run = algorithm { name = 'a', provides = 'mutex', state = { n = 0 }, on_request = {\n"
+        "ACQUIRE = function(me) %s end, RELEASE = function(me) %s end } } {} }",
+        on_acquire, on_release);
+    outcome o = perform(text, 1, NULL);
+    const char *found = o.result->remarks;
+    cr_expect(expected ? strstr(found, expected) != NULL : strcmp(found, "[]") == 0, "%s", found);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (silent_mistakes, a_grant_without_a_request_is_a_remark_even_if_no_client_waits) {
+    remarks_of_lock("me:indicate('GRANTED')", "", NULL);
+    remarks_of_lock("me:indicate('GRANTED')", "me:indicate('GRANTED')",
+                    "a indicated GRANTED for resource 0 on node 0 (record 5), but the client had "
+                    "no pending request for it");
+}
+
+Test (silent_mistakes, a_loss_without_a_holder_is_a_remark) {
+    remarks_of_lock("me:indicate('LOST')", "",
+                    "a indicated LOST for resource 0 on node 0 (record 3), but the client did not");
+    remarks_of_lock("me:indicate('GRANTED') me.n = me.n + 1 "
+                    "if me.n == 1 then me:indicate('LOST') end",
+                    "", NULL);
+}
+
+Test (silent_mistakes, fields_overlap_only_if_values_share_bytes) {
+    static const struct {
+        dasim_field fields[3];
+        bool overlap;
+    } cases[] = {
+        {{{"a", DASIM_U32}, {"b", DASIM_BOOL}}, true},
+        {{{"a", DASIM_U32, 4}, {"b", DASIM_U64, 0}}, true},
+        {{{"a", DASIM_U8, 0, DASIM_PER_NODE}, {"b", DASIM_U8, 2}}, true},
+        {{{"a", DASIM_U32, 0, 2, 8}, {"b", DASIM_U64, 4, 2, 8}}, true},
+        {{{"a", DASIM_U32, 0, 2, 8}, {"b", DASIM_U32, 4, 2, 8}}, false},
+        {{{"a", DASIM_U32, 4}, {"b", DASIM_U32, 0}}, false},
+        {{{"a", DASIM_U8, 0, DASIM_PER_NODE}, {"b", DASIM_U8, DASIM_AFTER}}, false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        const dasim_field *other;
+        cr_expect_eq(fields_overlap(cases[i].fields, 3, 1, &other) != NULL, cases[i].overlap,
+                     "case %zu", i);
+    }
+}
+
+/* `expected` is a part of the error that ends the run; NULL: there is none. */
+static void error_of(const char *handlers, const char *in_property, const char *expected)
+{
+    char *text = g_strdup_printf(
+        "property('p', 'it holds', function(run) local node = run.nodes[0] %s end)\n"
+        "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a',\n"
+        "provides = 'own', indications = { DONE = {} },\n"
+        "state = { log = list(4, 0), votes = per_node(false) }, %s } {} }",
+        in_property, handlers);
+    outcome o = perform(text, 1, NULL);
+    const char *found = o.result->explanation;
+    cr_expect(expected ? found && strstr(found, expected) : found == NULL, "%s%s: %s", handlers,
+              in_property, found ? found : "no error");
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (silent_mistakes, a_list_in_a_property_is_no_key_and_has_no_length_field) {
+    error_of("", "local seen = {} seen[node.log] = true", "cannot be the key");
+    error_of("", "local seen = { [node.votes] = true }", "cannot be the key");
+    error_of("", "print(node.log.length == 1)", "has only the methods find() and sub(); use #");
+    error_of("",
+             "local own = setmetatable({}, { __eq = rawequal }) "
+             "local seen = { [tostring(node.log)] = 1, [own] = 2 } "
+             "assert(node.log[1] == nil and node.log:find(1) == nil and #node.log:sub(1) == 0)",
+             NULL);
+}
+
+Test (silent_mistakes, an_assertion_in_on_any_is_not_blamed_on_the_handler_before_it) {
+    error_of("on_any = function(me) me:check(#me.log > 0, 'x') end", "", "node 0 in on_any at");
+    error_of("on_any = function(me) assert(#me.log > 0, 'x') end", "", "node 0 in on_any at");
+    error_of("on_boot = function(me) me:check(#me.log > 0, 'x') end, on_any = function() end", "",
+             "node 0 in on_boot at");
+}
+
+Test (silent_mistakes, the_hint_for_the_time_of_an_operation_is_at) {
+    error_of("on_boot = function(me) me:indicate('DONE') end", "print(run.DONE[1].time)",
+             "no operation has a field \"time\"; did you mean 'at'?");
+}
