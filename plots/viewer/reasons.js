@@ -24,7 +24,9 @@
  */
 
 /* How much each kind of reason explains: the highest one is named. */
-const WEIGHTS = { named: 200, suspicion: 110, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, inFlight: 40 };
+const WEIGHTS = { named: 200, suspicion: 110, changed: 95, twice: 95, clock: 94, late: 90, overtaken: 90, violation: 88, dropped: 85, pause: 80, partition: 72, cut: 70, crash: 60, usualDrift: 50, inFlight: 40 };
+const SAME_RATE = 0.1; /* rates of a clock that differ by at most this share are one drift */
+const USUAL_DRIFT = 1e6; /* ppb; a real clock has less, also while it is synchronised */
 
 const FORGOTTEN = -50; /* what befell a message before a crash then comes after the crash, and an old message after a later fault */
 const LATE = 1.5; /* a message is late if it takes at least so many times the usual latency */
@@ -352,49 +354,73 @@ function isNamedAsLasting(violation, { what, node, lasts }) {
     return lasts && violation.lasting?.includes(words);
 }
 
-/* The record that gives the clock another rate than it has after this one; -1: there is none. */
-function endOfDrift(run, index) {
-    const node = run.node[index], later = run.events.subarray(run.eventStart[node] + run.ordinal[index], run.eventStart[node + 1]);
-    return later.find((i) => run.kind[i] === KIND.CLOCK && fieldOf(run, i, 'rate') !== fieldOf(run, index, 'rate')) ?? -1;
+/* The periods in which the clock of the node has about the same rate, so that `wander` and `sync` do not cut a drift into pieces.
+ * Each is { rate, at, records, end }; `end` is the first record of the next period, or -1. A drift from the start has no
+ * record, but the local times show it. */
+function driftsOf(run, node) {
+    const events = run.events.subarray(run.eventStart[node], run.eventStart[node + 1]), [first] = events, drifts = [];
+    for (const i of events.filter((event) => run.kind[event] === KIND.CLOCK)) {
+        if (drifts.length === 0 && run.skew && run.at[i] > run.at[first]) {
+            const gain = run.skew[i] - run.skew[first] - Number(fieldOf(run, i, 'step'));
+            drifts.push({ rate: 1e9 * gain / (run.at[i] - run.at[first]), at: run.at[first], records: [], end: -1 });
+        }
+        const rate = Number(fieldOf(run, i, 'rate')), last = drifts.at(-1);
+        if (last && Math.abs(rate - last.rate) <= SAME_RATE * Math.abs(last.rate)) {
+            last.records.push(i);
+            continue;
+        }
+        if (last) {
+            last.end = i;
+        }
+        drifts.push({ rate, at: run.at[i], records: [i], end: -1 });
+    }
+    return drifts;
 }
 
-/* Has this change of a clock made the lease of a holder longer? The holder need not have had an event since. */
-function prolongsLease(run, scene, i) {
+/* What the clock gains by this drift between two times, in ns. */
+const gainOf = (run, { rate, at, end }, from, to) => rate / 1e9 * Math.max(0, Math.min(to, end < 0 ? to : run.at[end]) - Math.max(from, at));
+
+/* The record at which the node has received a lease that is part of the violation; undefined: it has none. */
+function leaseGrant(run, scene, node) {
     const hasLease = run.about.stack.some(({ params }) => params?.some(({ name, value }) => name === 'lease' && value > 0));
-    const grant = scene.anchors.find((anchor) => run.node[anchor] === run.node[i]);
-    if (!hasLease || !scene.hasHolders || grant === undefined) {
-        return false;
-    }
-    const step = Number(fieldOf(run, i, 'step')), end = endOfDrift(run, i);
-    const held = run.at[end >= 0 ? Math.min(end, scene.index) : scene.index] - run.at[Math.max(i, grant)];
-    const before = run.events.subarray(run.eventStart[run.node[i]] + run.ordinal[i], run.eventStart[run.node[i]] + run.ordinal[grant]);
-    if (i < grant && (step !== 0 || before.some((event) => run.kind[event] === KIND.CLOCK))) {
-        return false; /* it has no effect after the grant */
-    }
-    const gain = step || Number(fieldOf(run, i, 'rate')) / 1e9 * held;
-    return -gain >= run.usualLatency;
+    return hasLease && scene.hasHolders ? scene.anchors.find((anchor) => run.node[anchor] === node) : undefined;
 }
 
-/* Can this change of a clock have influenced the violation? Processes see steps, but a monotonic clock does not. */
-function clockMatters(run, scene, i) {
-    const node = run.node[i], last = scene.reach[node], change = clockChange(run, i);
+/* Can this step of a clock have influenced the violation? Processes see steps, but a monotonic clock does not. */
+function stepMatters(run, scene, i) {
+    const node = run.node[i], last = scene.reach[node], step = Number(fieldOf(run, i, 'step'));
     const seesSteps = run.processNames.size > 0 || !run.about.stack.every(({ monotonic }) => monotonic);
-    if (change !== 'drift' && !(change === 'step' && seesSteps)) {
+    if (!seesSteps || step === 0 || Math.abs(step) < run.usualLatency) {
         return false;
     }
     const next = run.events[run.eventStart[node] + run.ordinal[i]];
-    const endsTimeout = change === 'step' && i < last && run.kind[next] === KIND.TIMER && run.at[next] === run.at[i] && Number(fieldOf(run, i, 'step')) >= run.usualLatency;
-    return (i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency) || endsTimeout || prolongsLease(run, scene, i);
+    const endsTimeout = step > 0 && i < last && run.kind[next] === KIND.TIMER && run.at[next] === run.at[i];
+    const prolongsLease = step < 0 && i >= leaseGrant(run, scene, node);
+    return (i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency) || endsTimeout || prolongsLease;
+}
+
+/* The steps and drifts of a clock that can have influenced the violation. Each counts only by what the clock gains or loses
+ * through it, not by an offset. A holder need not have had an event since its lease became longer. */
+function oddClock(run, scene, node) {
+    const last = scene.reach[node], grant = leaseGrant(run, scene, node), isLarge = (gain) => gain > 0 && gain >= run.usualLatency;
+    return driftsOf(run, node).flatMap((drift) => {
+        const records = drift.records.filter((i) => i <= scene.index), index = records.find((i) => clockChange(run, i) === 'drift');
+        const steps = records.filter((i) => stepMatters(run, scene, i)).map((i) => ({ kind: 'clock', index: i, weight: WEIGHTS.clock, at: run.at[i] }));
+        const prolongsLease = grant !== undefined && isLarge(-gainOf(run, drift, run.at[grant], run.at[scene.index]));
+        if (index === undefined || !(prolongsLease || (last >= 0 && isLarge(Math.abs(gainOf(run, drift, 0, run.at[last])))))) {
+            return steps;
+        }
+        const weight = prolongsLease || Math.abs(drift.rate) >= USUAL_DRIFT ? WEIGHTS.clock : WEIGHTS.usualDrift;
+        return [...steps, { kind: 'clock', index, weight, at: drift.at, drift }];
+    });
 }
 
 function oddFaults(run, violation, scene) {
     const { index } = scene, kinds = { down: 'crash', paused: 'pause' };
     const found = run.faults.filter((fault) => (fault.from <= index && matters(run, scene, fault)) || isNamedAsLasting(violation, fault))
         .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, scene, fault), at: fault.fromAt }));
-    for (let i = 0; i <= index; i++) {
-        if (run.kind[i] === KIND.CLOCK && clockMatters(run, scene, i)) {
-            found.push({ kind: 'clock', index: i, weight: WEIGHTS.clock, at: run.at[i] });
-        }
+    for (let node = 0; node < run.nodes; node++) {
+        oddClock(run, scene, node).forEach((reason) => found.push(reason));
     }
     const before = run.violations.find((v) => v.index < index && v.property === 'one_leader_per_term');
     if (before && !scene.isElection) {
@@ -514,10 +540,15 @@ function periodInWords(violation, [past, lasting], from, end) {
     return end.at === from ? `${past} ${timeInWords(from)}` : `${past} from ${start} to ${formatDuration(end.at)}`;
 }
 
-function clockReason(run, { index, at }, violation) {
-    const words = clockInWords(run, index), end = endOfDrift(run, index);
-    return `the clock of node ${run.node[index]} ${words.startsWith('jumps') ? `${words.replace('jumps', 'jumped')} ${timeInWords(at)}`
-        : periodInWords(violation, ['ran', 'has run'].map((verb) => words.replace('runs', verb)), at, end < 0 ? null : { index: end, at: run.at[end] })}`;
+function clockReason(run, { index, at, drift }, violation) {
+    const subject = `the clock of node ${run.node[index]}`;
+    if (!drift) {
+        return `${subject} ${clockInWords(run, index).replace('jumps', 'jumped')} ${timeInWords(at)}`;
+    }
+    const { rate, records, end } = drift, words = driftInWords(rate);
+    const varies = records.some((i) => i <= violation.index && driftInWords(Number(fieldOf(run, i, 'rate'))) !== words);
+    const verbs = ['ran', 'has run'].map((verb) => `${verb} ${varies ? 'about ' : ''}${words}`);
+    return `${subject} ${periodInWords(violation, verbs, at, end < 0 ? null : { index: end, at: run.at[end] })}`;
 }
 
 /* An earlier violation of one_leader_per_term. It ends when the first of the leaders stops leading. */

@@ -251,6 +251,26 @@ function endedStatesHaveTheirEnd() {
     claim(leaders.includes('nodes 1 and 2 were both leaders from 135 ms to 139 ms'), 'two leaders do not last after one has given up', leaders);
 }
 
+function driftsCountByTheirOwnEffect() {
+    const lease = (clocks, faults) => reasonsOf(runOfText('own_effect', `return scenario { nodes = 3, clocks = { ${clocks} },
+        run = mutex.coordinator { request_timeout = "20ms", lease = "1s" },
+        workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "1090ms", entries = 1 },
+        faults = { when("GRANT", nth(1), cut(1, 0, { both = true, lasts = "2s" })), ${faults} } }`)).filter((text) => text.startsWith('the clock'));
+    const slow = 'at(0, set_drift(1, "-10%"))', named = ['the clock of node 1 has run 10 % too slow since the start'];
+    equal(lease('offset = "20ms"', `${slow}, at("500ms", set_drift(2, "1ppm"))`), named, 'an offset does not make a tiny drift a reason');
+    equal(lease('offset = "20ms", monotonic = false', `${slow}, at("500ms", step_clock(2, "1us"))`), named, 'nor a tiny step');
+    equal(lease('wander = { every = "100ms", by = uniform("-10ppm", "10ppm") }', slow), named, 'a drift that wanders keeps its start');
+    equal(lease('wander = { every = "100ms", by = "50ppm" }', slow), [named[0].replace('10 %', 'about 10 %')], 'a rate that changes visibly is not told as exact');
+    const drawn = reasonsOf(runOfText('first_drift', `return scenario { nodes = 3, run = election.bully { timeout = "2100us" }, duration = "90ms",
+        links = { latency = "1ms" }, clocks = { drift = "20%", wander = { every = "20ms", by = "1ppm" } }, faults = { at("50ms", elect(0)) } }`));
+    claim(drawn.includes('the clock of node 0 has run 20 % too fast since the start'), 'a drift of `clocks` does not begin at its first change', drawn);
+    const paused = (at) => reasonsOf(runOfText('usual_drift', `return scenario { nodes = 3, run = mutex.coordinator { request_timeout = "20ms", lease = "1s" },
+        clocks = { offset = "20ms", drift = "70ppm", wander = { every = "1s", by = "1ppb" } },
+        workload = lock_clients { clients = { 1, 2 }, start = "${at}s", think = "10ms", hold = "100ms", entries = 1 },
+        faults = { at("${at}.05s", pause(1, { lasts = "3s" })) } }`))[0];
+    equal([1, 30].map((at) => /^node 1 was paused/.test(paused(at))), [true, true], 'the drift of a real clock does not come before a pause');
+}
+
 function thirdCopyIsNotTheSecond() {
     const copies = reasonsOf(runOfText('three_copies', `return scenario { nodes = 4, run = mutex.coordinator {},
         workload = lock_clients { clients = { 1, 2, 3 }, think = "10ms", hold = "5ms", entries = 2 },
@@ -295,7 +315,7 @@ function crossStandsOnItsLink() {
     claim(x > 100 && x < 200, 'so has the stage', x);
 }
 
-module.exports = { endedStatesHaveTheirEnd, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
+module.exports = { endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
