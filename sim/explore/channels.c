@@ -14,11 +14,12 @@ struct channels {
     map longer, shorter; /* channel and item -> channel; channel and position -> channel */
     GArray *transits;    /* transit, by number; the first is unused */
     map transit_numbers; /* transit -> number */
+    map gap_numbers;     /* number of a transit without its gap, and the gap -> number */
     map later;           /* channel and ticks -> channel */
     GArray *waits;       /* interval, by channel */
 };
 
-static const interval any_time = {0, INTERVAL_ENDLESS}, unknown = {1, 0};
+static const interval any_time = {0, INTERVAL_ENDLESS}, unknown = {1, 0}, no_gap = {0, 0};
 static const interval never = {INTERVAL_ENDLESS, INTERVAL_ENDLESS};
 
 channels *channels_new(node_steps *nodes, bool is_fifo, bool is_set, bool is_timed)
@@ -34,6 +35,7 @@ channels *channels_new(node_steps *nodes, bool is_fifo, bool is_set, bool is_tim
     map_init(&c->longer, sizeof(uint64_t));
     map_init(&c->shorter, sizeof(uint64_t));
     map_init(&c->transit_numbers, sizeof(uint64_t));
+    map_init(&c->gap_numbers, sizeof(uint64_t));
     map_init(&c->later, sizeof(uint64_t));
     g_array_set_size(c->transits, 1);
     return c;
@@ -46,6 +48,7 @@ void channels_free(channels *c)
         map_clear(&c->longer);
         map_clear(&c->shorter);
         map_clear(&c->transit_numbers);
+        map_clear(&c->gap_numbers);
         map_clear(&c->later);
         g_array_free(c->transits, TRUE);
         g_array_free(c->waits, TRUE);
@@ -57,7 +60,7 @@ uint64_t channels_memory(const channels *c)
 {
     return numbers_memory(c->lists) + c->transits->len * sizeof(transit) +
            c->waits->len * sizeof(interval) + map_bytes(&c->longer) + map_bytes(&c->shorter) +
-           map_bytes(&c->transit_numbers) + map_bytes(&c->later);
+           map_bytes(&c->transit_numbers) + map_bytes(&c->gap_numbers) + map_bytes(&c->later);
 }
 
 bool channels_overflow(const channels *c)
@@ -67,23 +70,32 @@ bool channels_overflow(const channels *c)
 
 /* -------------------------------------------------------------------------------------- items */
 
+/* The number that `known` has for `first` and `second`. If they are new, it becomes that of `t`. */
+static uint32_t number_in(channels *c, map *known, uint32_t first, interval second, transit t)
+{
+    const uint64_t key = (uint64_t)first << 32 | (uint32_t)second.min << 16 | second.max;
+    uint64_t *number = map_at(known, key);
+    if (*number == 0) {
+        *number = c->transits->len;
+        g_array_append_vals(c->transits, &t, 1);
+    }
+    return (uint32_t)*number;
+}
+
 static uint32_t item_of(channels *c, const transit *t)
 {
     if (!c->is_timed) {
         return t->message;
     }
-    const uint64_t key = (uint64_t)t->message << 32 | (uint32_t)t->wait.min << 16 | t->wait.max;
-    uint64_t *number = map_at(&c->transit_numbers, key);
-    if (*number == 0) {
-        *number = c->transits->len;
-        g_array_append_vals(c->transits, t, 1);
-    }
-    return (uint32_t)*number;
+    const transit plain = {t->message, t->wait, no_gap};
+    const uint32_t item = number_in(c, &c->transit_numbers, t->message, t->wait, plain);
+    return t->gap.max > 0 ? number_in(c, &c->gap_numbers, item, t->gap, *t) : item;
 }
 
 static transit transit_of(const channels *c, uint32_t item)
 {
-    return c->is_timed ? g_array_index(c->transits, transit, item) : (transit){item, any_time};
+    return c->is_timed ? g_array_index(c->transits, transit, item)
+                       : (transit){item, any_time, no_gap};
 }
 
 /* -------------------------------------------------------------------------------------- lists */
@@ -151,7 +163,7 @@ uint32_t channels_stay(channels *c, uint32_t channel, uint32_t position)
     if (!c->is_timed) {
         return channel;
     }
-    const transit t = {channels_message(c, channel, position).message, any_time};
+    const transit t = {channels_message(c, channel, position).message, any_time, no_gap};
     return channels_add(c, channels_remove(c, channel, position), &t);
 }
 
@@ -175,7 +187,15 @@ uint32_t channels_count(const channels *c, uint32_t channel)
     return size / (uint32_t)sizeof(uint32_t);
 }
 
-uint32_t channels_pass(channels *c, uint32_t channel, uint32_t ticks)
+/* Can the message have arrived, although its receiver does not handle it? */
+static bool can_wait(channels *c, uint32_t message, uint32_t position, uint32_t receiver)
+{
+    const node_view *v = node_steps_view(c->nodes, receiver);
+    return (c->is_fifo && position > 0) || v->is_paused ||
+           (v->is_up && !node_steps_accepts(c->nodes, receiver, message));
+}
+
+uint32_t channels_pass(channels *c, uint32_t channel, uint32_t ticks, uint32_t receiver)
 {
     const uint64_t key = (uint64_t)channel << 32 | ticks;
     const uint64_t *known = map_find(&c->later, key);
@@ -184,14 +204,24 @@ uint32_t channels_pass(channels *c, uint32_t channel, uint32_t ticks)
     }
     uint32_t size, all[CHANNEL_MAX], result = 0;
     const uint32_t *before = numbers_bytes(c->lists, channel, &size);
+    bool depends_on_receiver = false;
     memcpy(all, before, size);
     for (uint32_t i = 0; i < size / sizeof *all; i++) {
         transit t = transit_of(c, all[i]);
+        const bool enters_gap = t.gap.max > 0 && ticks > t.gap.min;
+        if (enters_gap && !can_wait(c, t.message, i, receiver)) { /* it is held back */
+            t.wait.min = t.gap.max;
+            t.gap = no_gap;
+        }
+        depends_on_receiver |= enters_gap;
+        t.gap = interval_after(t.gap, ticks);
         t.message = node_steps_pass_message(c->nodes, t.message, ticks);
         t.wait = interval_after(t.wait, ticks);
         result = channels_add(c, result, &t);
     }
-    *(uint64_t *)map_at(&c->later, key) = result;
+    if (!depends_on_receiver) {
+        *(uint64_t *)map_at(&c->later, key) = result;
+    }
     return result;
 }
 

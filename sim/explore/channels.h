@@ -12,6 +12,7 @@
 typedef struct transit {
     uint32_t message; /* its number, see node_steps.h */
     interval wait;    /* until it arrives */
+    interval gap;     /* it does not arrive strictly between these two times; both 0: no gap */
 } transit;
 
 enum { CHANNEL_MAX = 1024 }; /* messages */
@@ -36,8 +37,8 @@ uint32_t channels_stay(channels *c, uint32_t channel, uint32_t position);
  * only a copy of it. */
 uint32_t channels_hand_on(channels *c, uint32_t channel, uint32_t message);
 uint32_t channels_count(const channels *c, uint32_t channel); /* messages in it */
-/* The channel some ticks later, if nothing arrives. */
-uint32_t channels_pass(channels *c, uint32_t channel, uint32_t ticks);
+/* The channel some ticks later, if its receiver handles nothing. `receiver`: what that node is. */
+uint32_t channels_pass(channels *c, uint32_t channel, uint32_t ticks, uint32_t receiver);
 
 /* Each of the first messages can be the next one to arrive. Returns how many these are. */
 uint32_t channels_next(const channels *c, uint32_t channel);

@@ -526,6 +526,9 @@ static const char *why_not_repeated(const exploration *x)
                  "draws them"
            : has_random_steps(x)
                ? "it needs certain random numbers, and no seed that was tried draws them"
+           : explore_lacks_ages(x)
+               ? "the search does not know the age of all stored times in this run, and no run "
+                 "that was tried with the latencies of the scenario repeats this violation"
            : x->options.times.tick == 0 && x->result.timers->len > 0
                ? "in a run, timers keep their durations, and no run that was tried has this order "
                  "then; --timed searches only the orders that these durations allow"

@@ -131,12 +131,19 @@ static char *clients_of(const exploration *x, const schedule *t)
 
 /* --------------------------------------------------------------------------------- the messages */
 
+/* The latency of a link, without the delays of single messages. If the search lacks ages, the run
+ * can have other messages than it has found, and these need a latency of the scenario, too. */
+static int64_t latency_of(const exploration *x, const schedule *t, uint32_t from, uint32_t to)
+{
+    return t->is_strict ? times_shortest_latency(&x->times, from * x->config.nodes + to) : t->gap;
+}
+
 /* Messages that do not arrive in this run do it directly after its last step. */
 static int64_t delay_of(const exploration *x, const schedule *t, const search_message *m)
 {
     int64_t after = t->at[x->result.steps->len - 1] + t->gap;
-    int64_t delay =
-        (m->arrived ? t->at[m->arrived] : after) - schedule_handled_at(x, t, m->sent) - t->gap;
+    int64_t delay = (m->arrived ? t->at[m->arrived] : after) - schedule_handled_at(x, t, m->sent) -
+                    latency_of(x, t, m->from, m->to);
     return MAX(delay, 0);
 }
 
@@ -359,9 +366,18 @@ static bool is_selective(const exploration *x)
 static char *links_of(const exploration *x, const schedule *t)
 {
     GString *out = g_string_new("{ latency = ");
-    write_quantity(out, DIMENSION_DURATION, t->gap);
+    const uint32_t n = x->config.nodes;
+    const int64_t usual = latency_of(x, t, 0, 0);
+    write_quantity(out, DIMENSION_DURATION, usual);
     g_string_append(out,
                     x->options.fifo && (t->gap == 0 || is_selective(x)) ? ", fifo = true" : "");
+    for (uint32_t i = 0; i < n * n; i++) {
+        if (i / n != i % n && latency_of(x, t, i / n, i % n) != usual) {
+            g_string_append_printf(out, ", link(%u, %u, { latency = ", i / n, i % n);
+            write_quantity(out, DIMENSION_DURATION, latency_of(x, t, i / n, i % n));
+            g_string_append(out, " })");
+        }
+    }
     for (guint i = 0; i < x->lost_links->len; i++) {
         const link_rule *lost = &g_array_index(x->lost_links, link_rule, i);
         g_string_append_printf(out, ", link(%u, %u, { loss = \"100%%\" })", lost->from, lost->to);

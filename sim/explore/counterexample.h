@@ -12,7 +12,7 @@
 enum { COUNTEREXAMPLE_EXACT = 6, COUNTEREXAMPLES = 39 };
 
 /* The text of the scenario, for g_free(). NULL: the run never ends, or no run has its steps in this
- * order.
+ * order. If the search lacks ages, also if the scenario does not allow the times of this attempt.
  *
  * Steps at the same tick happen a little later, one after the other. That can change what an
  * algorithm does that compares times. And the search can have an order that no run has, although it

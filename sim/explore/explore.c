@@ -279,17 +279,28 @@ static bool begin_times(exploration *x, GError **error)
     return reason == NULL || refuse(x->scenario, error, key, reason);
 }
 
-/* Returns false and an error if the times have too many ticks. */
+/* Returns false and an error if the times have too many ticks. If a handler uses half of a measured
+ * time, each tick asks for a shorter one, and the last value is none of the scenario. */
 static bool apply_times(exploration *x, GError **error)
 {
-    char text[240];
-    if (!times_apply(&x->times, x->clients, &x->options, x->latency)) {
-        g_snprintf(text, sizeof text,
-                   "its times differ too much: %s is not a multiple of a longer step than %s",
-                   x->times.reason, duration_format(x->times.tick).text);
-        return refuse_at(x->scenario, error, 0, text); /* the text names the value */
+    if (times_apply(&x->times, x->clients, &x->options, x->latency)) {
+        return true;
     }
-    return true;
+    static const char fraction[] = "; no step is short enough for a fraction of a measured time, "
+                                   "so use dasim sweep if a handler calculates one";
+    const step_problem problem = x->result.problem;
+    char text[360];
+    if (problem == STEP_COMPARES) {
+        g_snprintf(text, sizeof text,
+                   "a handler compares durations whose difference needs too short steps of time%s",
+                   fraction);
+    } else {
+        g_snprintf(text, sizeof text,
+                   "its times differ too much: %s is not a multiple of a longer step than %s%s",
+                   x->times.reason, duration_format(x->times.tick).text,
+                   problem == STEP_NEEDS_TICK || problem == STEP_DIVIDES_AGE ? fraction : "");
+    }
+    return refuse_at(x->scenario, error, 0, text);
 }
 
 static bool has_foreign_module(const exploration *x)
@@ -440,11 +451,41 @@ static bool remember_readers(exploration *x)
     return begins;
 }
 
+/* The tick of the last step of the run that was found. */
+static int64_t length_of_run(const exploration *x)
+{
+    const GArray *steps = x->result.steps;
+    return g_array_index(steps, search_step, steps->len - 1).at;
+}
+
+bool explore_lacks_ages(const exploration *x)
+{
+    const step_times *t = &x->options.times;
+    const bool can_err =
+        (x->result.omissions & OMITS_AGES) || (x->result.readers_in_c != 0 && t->tick > 0);
+    return can_err && x->result.steps && !t->is_free && !x->options.processes &&
+           length_of_run(x) * t->tick >= t->memory;
+}
+
+/* If the run that was found is short, a search that remembers all its ages costs little. Returns
+ * true if the result now asks for such a search. */
+static bool ask_for_ages(exploration *x)
+{
+    enum { SHORT_RUN = 32 }; /* ticks */
+    const bool asks =
+        (x->result.omissions & OMITS_AGES) && explore_lacks_ages(x) && length_of_run(x) < SHORT_RUN;
+    if (asks) {
+        x->result.end = SEARCH_PROBLEM;
+        x->result.problem = x->options.times.tick > 0 ? STEP_NEEDS_MEMORY : STEP_NEEDS_TIME;
+    }
+    return asks;
+}
+
 /* Searches with other times until they fit the scenario. */
 static bool finish_search(exploration *x, GError **error)
 {
     while (x->result.end == SEARCH_PROBLEM || x->result.end == SEARCH_AGAIN || must_see_nodes(x) ||
-           remember_readers(x)) {
+           remember_readers(x) || ask_for_ages(x)) {
         x->options.sees_nodes |= must_see_nodes(x);
         if (x->result.end == SEARCH_PROBLEM && !adapt_times(x, error)) {
             return false;

@@ -49,7 +49,7 @@ typedef struct exploration {
     GArray *bounds;          /* field_bound, of explore_bound() */
     search_options options;  /* with `times.is_free`, times never matter */
     times times;             /* if `options.times.tick` is not 0 */
-    interval latency[SEARCH_NODES_MAX * SEARCH_NODES_MAX];
+    latency_range latency[SEARCH_NODES_MAX * SEARCH_NODES_MAX];
     bool leaves_out_faults;   /* of the scenario: they have a time */
     bool leaves_out_requests; /* among them */
     GPtrArray *expected;      /* const property *: they should hold */
@@ -98,6 +98,10 @@ explore_verdict explore_verdict_of(const exploration *x);
 /* Why a search has ended too early; NULL: it has not. */
 const char *search_limit(search_end end);
 const char *explore_limit(const exploration *x);
+
+/* Can the run that was found rest on a wrong age of a stored time? Then a run with times that
+ * the scenario does not allow can have the violation by chance. */
+bool explore_lacks_ages(const exploration *x);
 
 /* Was the property searched? Then returns how far that search came, else NULL. */
 const search_extent *explore_extent(const exploration *x, const property *p);

@@ -28,6 +28,12 @@ typedef struct interval {
 
 enum { INTERVAL_ENDLESS = UINT16_MAX };
 
+/* The latencies of a link, in ticks. With `reorder`, there can be none strictly between the two
+ * times of `gap`. Both are 0 if there is no such gap. */
+typedef struct latency_range {
+    interval all, gap;
+} latency_range;
+
 /* What remains of the interval after some ticks. */
 static inline interval interval_after(interval i, uint32_t ticks)
 {

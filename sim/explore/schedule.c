@@ -224,6 +224,33 @@ static bool fit_durations(const exploration *x, bool is_loose, schedule *s)
     return fits && !changes;
 }
 
+/* How long after its tick the node handles step i. */
+static int64_t lateness_of(const exploration *x, const schedule *t, guint i)
+{
+    return schedule_handled_at(x, t, i) - step_at(x, i)->at * x->options.times.tick;
+}
+
+/* Does the scenario allow these times? Each message has its latency of the search or another one of
+ * its link, and each request has its time of the search. */
+static bool is_allowed(const exploration *x, const schedule *t)
+{
+    bool is = true;
+    for (guint i = x->config.nodes; i < x->result.repeats && is; i++) {
+        const search_step *s = step_at(x, i);
+        if (s->is_message) {
+            const search_message *m = &g_array_index(x->result.messages, search_message, s->input);
+            is = m->is_lost || s->is_duplicated ||
+                 lateness_of(x, t, i) == lateness_of(x, t, m->sent) ||
+                 times_have_latency(&x->times, m->from * x->config.nodes + m->to,
+                                    schedule_handled_at(x, t, i) -
+                                        schedule_handled_at(x, t, m->sent));
+        } else if (input_action(s->input) != UINT32_MAX) {
+            is = lateness_of(x, t, i) == 0;
+        }
+    }
+    return is;
+}
+
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
 {
     const attempt_kind drawn = {.is_loose = attempt % 2 == 0,
@@ -238,6 +265,9 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
     s->gap = a->is_exact ? 0 : MAX(s->gap, 1);
     s->pauses = a->pauses;
     s->seed = a->seed;
+    /* Trials have found no error of ages in C, so there a step can be late to come after a tie. */
+    s->is_strict = explore_lacks_ages(x) &&
+                   ((x->result.omissions & OMITS_AGES) || attempt >= COUNTEREXAMPLE_EXACT);
     s->at = g_new0(int64_t, count + 1);
     if (tick == 0 && (attempt == 1 || attempt == 2) && x->result.timers->len > 0) {
         s->gap = ms / 1000;
@@ -253,7 +283,7 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
         s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
     }
     s->at[count] = s->at[count - 1] + MAX(tick, ms);
-    return is_possible;
+    return is_possible && (!s->is_strict || is_allowed(x, s));
 }
 
 bool schedule_waits(const exploration *x, const schedule *t, guint i)

@@ -5,10 +5,11 @@
 #include "explore/counterexample.h"
 
 typedef struct schedule {
-    int64_t *at;   /* ns, by index of the step; the last element is the end */
-    int64_t gap;   /* ns between steps at the same tick, and the latency of the links */
-    bool pauses;   /* a node also pauses to let steps come before a timer of 0, or a due one */
-    uint32_t seed; /* not 0: nodes pause in a random order */
+    int64_t *at;    /* ns, by index of the step; the last element is the end */
+    int64_t gap;    /* ns between steps at the same tick; usually the latency of the links, too */
+    bool pauses;    /* a node also pauses to let steps come before a timer of 0, or a due one */
+    uint32_t seed;  /* not 0: nodes pause in a random order */
+    bool is_strict; /* the scenario must allow its times, see explore_lacks_ages() */
 } schedule;
 
 static inline const search_step *step_at(const exploration *x, guint i)

@@ -50,7 +50,7 @@ typedef struct search_options {
     uint32_t elects;                 /* ONE_LEADER_PER_TERM | ...; 0: leaders do not matter */
     bool calls_elections;            /* each node without a leader does; else `clients` say who */
     step_times times;                /* all 0: events happen in any order */
-    const interval *latency;         /* [from * nodes + to]; NULL if times.tick is 0 */
+    const latency_range *latency;    /* [from * nodes + to]; NULL if times.tick is 0 */
     struct property_judge *judge;    /* of properties of the past; NULL: there are none */
     uint32_t follows;                /* FOLLOW_..., see marks.h */
     /* Cases that may be seen in some run. `is_case`: are the nodes of the world now in case i? */

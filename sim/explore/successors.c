@@ -99,7 +99,7 @@ static void apply_answers(successors *s, const node_result *r)
 
 static void apply(successors *s, const node_result *r)
 {
-    transit t = {0, {0, INTERVAL_ENDLESS}};
+    transit t = {.wait = {0, INTERVAL_ENDLESS}};
     bool is_flooded = r->count >= CHANNEL_MAX;
     row_set(&s->row, s->node, r->node);
     apply_answers(s, r);
@@ -112,7 +112,10 @@ static void apply(successors *s, const node_result *r)
         const node_output *out = node_steps_output(s->nodes, r->first + i);
         uint32_t place = row_channel(&s->row, s->options->is_anonymous ? 0 : s->node, out->to);
         t.message = out->message;
-        t.wait = is_timed(s) ? s->options->latency[s->node * s->row.n + out->to] : t.wait;
+        if (is_timed(s)) {
+            t.wait = s->options->latency[s->node * s->row.n + out->to].all;
+            t.gap = s->options->latency[s->node * s->row.n + out->to].gap;
+        }
         row_set(&s->row, place, channels_add(s->channels, s->row.numbers[place], &t));
         is_flooded = channels_overflow(s->channels);
     }
@@ -386,7 +389,8 @@ static void step_message(successors *s, uint32_t place, uint32_t position, uint3
 
 static bool are_equal(const transit *a, const transit *b)
 {
-    return a->message == b->message && a->wait.min == b->wait.min && a->wait.max == b->wait.max;
+    return a->message == b->message && a->wait.min == b->wait.min && a->wait.max == b->wait.max &&
+           a->gap.min == b->gap.min && a->gap.max == b->gap.max;
 }
 
 /* Has another node sent the message at this instant, and not also before? */
@@ -594,12 +598,16 @@ static void step_time(successors *s)
     }
     uint32_t ticks = next.min > 0 ? next.min : 1;
     uint64_t before = s->row.fingerprint;
-    for (uint32_t place = 0; place < row_processes(&s->row); place++) {
+    uint32_t nodes[SEARCH_NODES_MAX];
+    for (uint32_t i = 0; i < s->row.n; i++) {
+        nodes[i] = s->row.numbers[i];
+        row_set(&s->row, i, nodes[i] ? node_steps_pass(s->nodes, nodes[i], ticks) : 0);
+    }
+    for (uint32_t place = s->row.n; place < row_processes(&s->row); place++) {
         uint32_t number = s->row.numbers[place];
         if (number != 0) {
             row_set(&s->row, place,
-                    place < s->row.n ? node_steps_pass(s->nodes, number, ticks)
-                                     : channels_pass(s->channels, number, ticks));
+                    channels_pass(s->channels, number, ticks, nodes[place % s->row.n]));
         }
     }
     if (s->row.fingerprint == before) {

@@ -8,22 +8,27 @@
 #include <inttypes.h>
 #include <string.h>
 
+static const time_bounds no_gap = {0, 0};
+
 static const char *latency_of(const scenario *s, const world *w, uint32_t from, uint32_t to,
-                              time_bounds *latency, time_bounds *base)
+                              time_bounds *latency, time_bounds *unused, time_bounds *base)
 {
     const network_config *network = &s->world.network;
     const link_quality *quality = world_quality(w, from, to);
     *base = bounds_of(&quality->base);
     *latency = bounds_of(&quality->delay);
-    if (quality->reorder.probability > 0) {
-        latency->max = duration_after(latency->max, bounds_of(&quality->reorder.by).max);
-    }
     if (quality->use_matrix && network->matrix) {
         uint32_t places = network->matrix->places;
         uint32_t a = network->places ? network->places[from] : from % places;
         uint32_t b = network->places ? network->places[to] : to % places;
         int64_t delay = network->matrix->delay[(size_t)a * places + b];
         *latency = bounds_sum(*latency, (time_bounds){delay, delay});
+    }
+    if (quality->reorder.probability > 0) {
+        const time_bounds held = bounds_sum(*latency, bounds_of(&quality->reorder.by));
+        const bool is_certain = quality->reorder.probability == UINT64_MAX;
+        *unused = is_certain ? no_gap : (time_bounds){latency->max, held.min};
+        *latency = (time_bounds){is_certain ? held.min : latency->min, held.max};
     }
     return quality->bytes_per_second || quality->uplink || quality->downlink
                ? "its links have a limited bandwidth"
@@ -128,22 +133,35 @@ static int64_t longest_base(const times *t, const time_bounds *base)
                : duration_after(base->min, MIN(t->longest, most / factor) * factor);
 }
 
-static time_bounds latency_in(const times *t, uint32_t link, times_allowed allowed)
+static time_bounds base_in(const times *t, uint32_t link, times_allowed allowed)
 {
     time_bounds base = t->base[link];
     int64_t longest = longest_base(t, &base);
-    base = allowed == ALLOWS_MORE     ? base
+    return allowed == ALLOWS_MORE     ? base
            : allowed == SHORTEST_BASE ? (time_bounds){base.min, base.min}
                                       : (time_bounds){longest, longest};
-    return bounds_sum(t->latency[link], base);
+}
+
+static time_bounds latency_in(const times *t, uint32_t link, times_allowed allowed)
+{
+    return bounds_sum(t->latency[link], base_in(t, link, allowed));
+}
+
+/* The highest latency of a message that is not held back, and the lowest of one that is. */
+static time_bounds gap_in(const times *t, uint32_t link, times_allowed allowed)
+{
+    const time_bounds base = base_in(t, link, allowed);
+    const time_bounds gap = bounds_sum(t->unused[link], (time_bounds){base.max, base.min});
+    return gap.min < gap.max ? gap : no_gap;
 }
 
 static void add_latency(times *t, uint32_t link)
 {
     times_allowed last = t->base[link].max == INT64_MAX ? SHORTEST_BASE : LONGEST_BASE;
     for (times_allowed i = ALLOWS_MORE; i <= last; i++) {
-        const time_bounds latency = latency_in(t, link, i);
+        const time_bounds latency = latency_in(t, link, i), gap = gap_in(t, link, i);
         add_bounds(t, &latency, "latency");
+        add_bounds(t, &gap, "latency");
     }
 }
 
@@ -155,7 +173,8 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
     *t = (times){.nodes = n, .links = n * n};
     t->gap = s->process_count > 0 ? preempt_longest_gap(&s->preempt, INT64_MAX) : 0;
     for (uint32_t i = 0; i < t->links; i++) {
-        const char *reason = latency_of(s, w, i / n, i % n, &t->latency[i], &t->base[i]);
+        const char *reason =
+            latency_of(s, w, i / n, i % n, &t->latency[i], &t->unused[i], &t->base[i]);
         if (reason) {
             *key = "links";
             return reason;
@@ -202,7 +221,7 @@ static bool apply_start(const times *t, client_program *p)
     return p->start.max == 0 || to_ticks(t, &first, &p->first);
 }
 
-bool times_apply(const times *t, client_program *clients, search_options *o, interval *latency)
+bool times_apply(const times *t, client_program *clients, search_options *o, latency_range *latency)
 {
     o->times.tick = t->tick;
     o->latency = latency;
@@ -214,10 +233,21 @@ bool times_apply(const times *t, client_program *clients, search_options *o, int
         }
     }
     for (uint32_t i = 0; i < t->links; i++) {
-        const time_bounds all = latency_in(t, i, t->allowed);
-        fits = fits && to_ticks(t, &all, &latency[i]);
+        const time_bounds all = latency_in(t, i, t->allowed), gap = gap_in(t, i, t->allowed);
+        fits = fits && to_ticks(t, &all, &latency[i].all) && to_ticks(t, &gap, &latency[i].gap);
     }
     return fits;
+}
+
+int64_t times_shortest_latency(const times *t, uint32_t link)
+{
+    return latency_in(t, link, t->allowed).min;
+}
+
+bool times_have_latency(const times *t, uint32_t link, int64_t latency)
+{
+    const time_bounds all = latency_in(t, link, t->allowed), gap = gap_in(t, link, t->allowed);
+    return all.min <= latency && latency <= all.max && (latency <= gap.min || latency >= gap.max);
 }
 
 bool times_have_base(const times *t)

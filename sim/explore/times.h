@@ -1,5 +1,6 @@
 /*
- * The times of a scenario as a search needs them. Of each distribution only the bounds matter. A
+ * The times of a scenario as a search needs them. Of each distribution only the bounds matter,
+ * but `reorder` can leave a gap among the latencies of a link. A
  * tick divides all of them, and all durations among the parameters of the algorithms. So if events
  * happen only at whole ticks, no order of events is left out.
  */
@@ -18,8 +19,9 @@ typedef enum times_allowed {
 } times_allowed;
 
 typedef struct times {
-    uint32_t nodes, links; /* `links`: elements of the next two, [from * nodes + to] */
+    uint32_t nodes, links; /* `links`: elements of the next three, [from * nodes + to] */
     time_bounds latency[SEARCH_NODES_MAX * SEARCH_NODES_MAX]; /* without the `base` */
+    time_bounds unused[SEARCH_NODES_MAX * SEARCH_NODES_MAX];  /* its gap, see latency_range */
     time_bounds base[SEARCH_NODES_MAX * SEARCH_NODES_MAX];
     time_bounds pause; /* how long a node pauses */
     int64_t gap;       /* how long a process waits after a step at the latest */
@@ -38,7 +40,11 @@ void times_add(times *t, int64_t value, const char *name);
 
 /* Sets the times of the options and of the clients, in ticks. `latency` has room for `links`
  * elements. Returns false if the longest time has too many ticks. */
-bool times_apply(const times *t, client_program *clients, search_options *o, interval *latency);
+bool times_apply(const times *t, client_program *clients, search_options *o,
+                 latency_range *latency);
+/* The shortest latency of a link in this search, and whether it has a certain one. */
+int64_t times_shortest_latency(const times *t, uint32_t link);
+bool times_have_latency(const times *t, uint32_t link, int64_t latency);
 /* Do links have a `base` that is not always the same? */
 bool times_have_base(const times *t);
 /* Why ALLOWS_MORE contains runs that the scenario does not have; NULL: it contains none. */

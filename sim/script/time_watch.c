@@ -23,12 +23,15 @@ time_terms time_watch_read(const time_watch *w, int64_t time, bool is_stored)
 
 time_terms time_terms_add(time_terms a, double factor, time_terms b)
 {
+    const double scaled = fabs(factor) * (b.fraction > 0 ? b.fraction : 1);
+    const bool is_whole = scaled > 1e15 || is_zero(scaled - (double)(int64_t)(scaled + 0.5));
     return (time_terms){a.constant + factor * b.constant,
                         a.all + factor * b.all,
                         a.added + fabs(factor) * (factor > 0 ? b.added : b.subtracted),
                         a.subtracted + fabs(factor) * (factor > 0 ? b.subtracted : b.added),
                         a.aged + factor * b.aged,
-                        MAX(a.max_age, b.max_age)};
+                        MAX(a.max_age, b.max_age),
+                        a.fraction > 0 || is_whole ? a.fraction : scaled};
 }
 
 /* Does a comparison get another result if its difference grows, or shrinks, without a limit? */
@@ -86,6 +89,29 @@ static bool compare_with_start(time_watch *w, time_terms terms)
     return time_of_zero(terms) < 1;
 }
 
+static int64_t rounded_size(double value)
+{
+    return (int64_t)(MIN(fabs(value), (double)STEPS_NOW) + 0.5);
+}
+
+static int64_t common_divisor(int64_t a, int64_t b)
+{
+    return b == 0 ? a : common_divisor(b, a % b);
+}
+
+/* The value that the tick must divide. With a factor such as 1/2, the difference can be half a
+ * tick, however short that is. Then the constant counts, with or without this factor: whichever
+ * allows the longer tick. */
+static int64_t value_to_divide(int64_t tick, int64_t difference, time_terms terms)
+{
+    if (terms.fraction <= 0) {
+        return ABS(difference);
+    }
+    const int64_t plain = rounded_size(terms.constant);
+    const int64_t scaled = rounded_size(terms.constant / terms.fraction);
+    return common_divisor(scaled, tick) >= common_divisor(plain, tick) ? scaled : plain;
+}
+
 bool time_watch_compare(time_watch *w, time_relation relation, int64_t difference, time_terms terms)
 {
     const bool grows = terms.subtracted > 0, shrinks = terms.added > 0; /* with the ages */
@@ -100,8 +126,11 @@ bool time_watch_compare(time_watch *w, time_relation relation, int64_t differenc
         const bool is_order = terms.added == 1 && terms.subtracted == 1 && terms.constant == 0;
         w->orders += is_order;
         w->is_lost |= !is_order;
-    } else if (difference % w->tick != 0) {
-        w->uneven = w->uneven > 0 ? MIN(w->uneven, ABS(difference)) : ABS(difference);
+    } else {
+        const int64_t value = value_to_divide(w->tick, difference, terms);
+        if (value % w->tick != 0) {
+            w->uneven = w->uneven > 0 ? MIN(w->uneven, value) : value;
+        }
     }
     return true;
 }

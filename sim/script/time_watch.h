@@ -19,6 +19,7 @@ typedef struct time_terms {
     double added, subtracted; /* the old times with a positive factor, and with a negative one */
     double aged;              /* ns; the same sum of all factors, each times the age of its time */
     double max_age;           /* ns; of these times. No run has an earlier clock */
+    double fraction;          /* the size of a factor that is no integer; 0: there is none */
 } time_terms;
 
 typedef struct time_watch {
@@ -28,7 +29,7 @@ typedef struct time_watch {
     bool ignores_timers; /* they expire at any moment, whatever their durations are */
 
     /* What handlers have done since the search has set the members above: */
-    int64_t uneven;    /* the smallest compared difference that is no multiple of `tick`; 0: none */
+    int64_t uneven;    /* the smallest value of a comparison that is no multiple of `tick`, or 0 */
     int64_t divisor;   /* of an age, if it is no multiple of `tick`; 0: none */
     int64_t fixed;     /* a time since the start with which a time was compared; 0: none */
     bool divides_time; /* the result depends on the start of the run */

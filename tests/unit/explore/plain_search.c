@@ -131,7 +131,7 @@ static void take(void *self, const sent_message *m)
     plain_message new = {m->component, m->type, m->size, {0, NEVER}, 0};
     plain_channel *c = &p->now->channels[p->options->is_anonymous ? 0 : p->node][m->to];
     if (is_timed(p)) {
-        new.arrives = window_of(p, p->options->latency[p->node * p->n + m->to]);
+        new.arrives = window_of(p, p->options->latency[p->node * p->n + m->to].all);
     }
     new.body = m->size > 0 ? numbers_of(p->bodies, m->body, m->size) : 0;
     if (m->to == p->node) {
