@@ -109,13 +109,21 @@ bool world_has_overdue_timer(const world *w, uint32_t node, uint32_t component)
     return false;
 }
 
+bool world_has_armed_timer(const world *w, uint32_t node, uint32_t component)
+{
+    for (uint32_t t = 0; t < w->stack[component].timer_count; t++) {
+        if (slot_of(w, core_of(w, node), component, t)->armed == TIMER_ARMED) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool world_is_involved(const world *w, uint32_t node)
 {
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        for (uint32_t t = 0; t < w->stack[i].timer_count; t++) {
-            if (slot_of(w, core_of(w, node), i, t)->armed == TIMER_ARMED) {
-                return true;
-            }
+        if (world_has_armed_timer(w, node, i)) {
+            return true;
         }
     }
     return core_of(w, node)->sent > 0;

@@ -374,6 +374,7 @@ bool world_is_paused(const world *w, uint32_t node);
 bool world_refuses(const world *w, record *message);
 /* True if a timer expired while the node was paused or busy, and is not handled yet. */
 bool world_has_overdue_timer(const world *w, uint32_t node, uint32_t component);
+bool world_has_armed_timer(const world *w, uint32_t node, uint32_t component); /* not expired */
 /* True if the node has an armed timer, or has ever sent a message to another node. */
 bool world_is_involved(const world *w, uint32_t node);
 /* True if events wait because the node is paused or busy. */

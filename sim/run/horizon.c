@@ -126,6 +126,24 @@ static bool election_matters(const execution *x)
     return clients_use(x->session->world, DASIM_ELECTION) || (e && e->verdict != EXPECT_ANY);
 }
 
+uint32_t execution_node_in_election(const execution *x)
+{
+    const world *w = x->session->world;
+    uint32_t election = property_component(&x->scenario->world, &agreement_on_leader);
+    if (election == STACK_MAX || !election_matters(x) ||
+        !property_fits(&agreement_on_leader, x->scenario->world.stack[election].algorithm)) {
+        return NOBODY;
+    }
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (world_is_up(w, node) && !world_is_paused(w, node) &&
+            (world_has_armed_timer(w, node, election) ||
+             world_has_overdue_timer(w, node, election))) {
+            return node;
+        }
+    }
+    return NOBODY;
+}
+
 static bool slow_messages_matter(const execution *x)
 {
     return !x->scenario->has_settle && (x->horizon >= HORIZON_ROUNDS || election_matters(x));

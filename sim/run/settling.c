@@ -177,8 +177,21 @@ static void stop_faults(execution *x)
     }
 }
 
+/* A timer of an election can end an agreement, or make a second leader. To be freed; NULL: no such
+ * timer is pending. */
+static char *why_election_can_change(const execution *x)
+{
+    uint32_t node = execution_node_in_election(x);
+    return node == NOBODY
+               ? NULL
+               : g_strdup_printf("`settle` = %s is too short for a timer of the election on node "
+                                 "%" PRIu32,
+                                 duration_format(x->scenario->settle).text, node);
+}
+
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers.
- * `since`: the end of the first phase. Returns the words about a slow message, to be freed. */
+ * `since`: the end of the first phase. Returns the words about a slow message or a timer that can
+ * violate a property, to be freed. */
 static char *run_settling(execution *x, int64_t since)
 {
     uint32_t rounds = 0, quiet = 0;
@@ -236,6 +249,7 @@ static char *run_settling(execution *x, int64_t since)
         execution_end_early(x, RUN_SHORT,
                             g_strdup_printf("`settle` = %s is too short for what is still pending",
                                             duration_format(x->scenario->settle).text));
+        slow = slow ? slow : why_election_can_change(x);
     }
     char *at_work = x->result->status == RUN_DONE ? execution_why_still_at_work(x) : NULL;
     if (at_work) {
@@ -296,8 +310,8 @@ static char *why_read_is_missing(const execution *x)
                                  duration_format(x->scenario->settle).text, node);
 }
 
-/* A slow message or a final read that is still to come can violate a property that holds. Takes
- * `slow`. */
+/* A slow message, a timer of an election or a final read that is still to come can violate a
+ * property that holds. Takes `slow`. */
 static void judge_pending(execution *x, char *slow)
 {
     char *why = slow ? slow : why_read_is_missing(x);

@@ -103,8 +103,28 @@ local function leader_election(run)
   return run
 end
 
+-- A fault ends near the end of the `duration`, and the scenario gives a `settle` that is about as
+-- long as the timeouts.
+local function hurried_election()
+  local lasts, node = { lasts = math.random(10, 60) .. "ms" }, math.random(0, last)
+  fault(math.random(30, 99) .. "ms", some {
+    partition({ node }, lasts), partition({ 0, 1 }, lasts), cut(last, 0, lasts),
+    pause(node, lasts), crash(node, lasts),
+  })
+  return scenario {
+    nodes = nodes, faults = faults, duration = "100ms",
+    run = election.bully {
+      timeout = some { "10ms", "30ms", "100ms" },
+      failure_detector = failure_detector.heartbeat { interval = "5ms", timeout = "20ms" },
+    },
+    settle = has_more_time and "1s" or some { "10ms", "50ms", "100ms" },
+  }
+end
+
 local run, workload, message
-if name == "counter" then
+if name == "short_settle" then
+  return hurried_election()
+elseif name == "counter" then
   run, workload, message = counter()
 elseif name == "broadcast" then
   run, workload, message = broadcast()

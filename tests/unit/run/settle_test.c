@@ -615,6 +615,25 @@ Test (settle, timeouts_can_follow_each_other) {
     }
 }
 
+/* The ELECTIONs of nodes 0 and 1 are lost. Node 1 declares itself leader at 161 ms. */
+#define LOST_ELECTIONS(settle)                                                                     \
+    "return scenario { nodes = 5, duration = '100ms', settle = '" settle "', run = "               \
+    "election.bully { failure_detector = failure_detector.heartbeat { "                            \
+    "interval = '5ms', timeout = '20ms' } }, "                                                     \
+    "faults = { at('42ms', partition({ 0, 1 }, { 2, 3, 4 }, { lasts = '48ms' })) } }"
+
+Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pending) {
+    outcome cut = perform(LOST_ELECTIONS("50ms"), 1, NULL);
+    outcome longer = perform(LOST_ELECTIONS("1s"), 1, NULL);
+    cr_expect_eq(agreement_in(&cut), VERDICT_INCONCLUSIVE);
+    cr_expect_eq(verdict_of(&cut, "one_leader_per_term")->finding.verdict, VERDICT_INCONCLUSIVE);
+    cr_expect_str_eq(cut.result->explanation,
+                     "`settle` = 50.0 ms is too short for a timer of the election on node 1");
+    cr_expect_eq(agreement_in(&longer), VERDICT_VIOLATED);
+    outcome_clear(&cut);
+    outcome_clear(&longer);
+}
+
 Test (settle, a_leader_must_last_although_the_workload_never_ends) {
     outcome o = perform(
         "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '100ms', epochs "
