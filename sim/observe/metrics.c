@@ -541,10 +541,10 @@ void metrics_end(metrics *m, int64_t worked_until)
     bool have_ended = worked_until >= 0 && (m->duration < 0 || worked_until < m->duration);
     count_agreement(m, INT64_MAX);
     m->worked_until = worked_until;
-    m->has_ended = true;
-    if (m->has_lock) {
+    if (m->has_lock && !m->has_ended) {
         metrics_lock_end(m);
     }
+    m->has_ended = true;
     for (uint32_t i = 0; have_ended && m->last > worked_until && i < m->message_total; i++) {
         message_count *count = &m->messages[i];
         if (m->completions > 0 && count->completion == m->completions) {

@@ -3,11 +3,11 @@
  *
  * The definitions are those of the literature. A message from a node to itself costs nothing. A
  * message to a crashed node counts as sent. Only completed entries count: granted and released. The
- * waiting time is the time from ACQUIRE to GRANTED; a process also waits for the other processes of
- * its node, whose request comes first. The synchronisation delay is the time from a RELEASE to the
- * next GRANTED of the resource, if clients wait for it all this time; a reader does not wait for a
- * reader, and a grant that the node refuses is none. Messages count until the end of the work, see
- * measured_work.h.
+ * waiting time is the time from ACQUIRE to GRANTED, also of an entry that is not completed; a
+ * process also waits for the other processes of its node, whose request comes first. The
+ * synchronisation delay is the time from a RELEASE to the next GRANTED of the resource, if clients
+ * wait for it all this time; a reader does not wait for a reader, and a grant that the node refuses
+ * is none. Messages count until the end of the work, see measured_work.h.
  *
  * If clients acquire several resources together, these are one entry, which counts if the client
  * held all of them: it waits until it has the last one, and holds them until it releases the first.
@@ -53,8 +53,9 @@ typedef struct metrics {
     uint64_t requests; /* ACQUIRE */
     uint64_t entries;  /* completed ones */
     uint64_t entries_lost;
-    uint64_t waits_given_up;                        /* by processes, after a timeout */
-    histogram *waiting, *synchronisation, *holding; /* of completed entries */
+    uint64_t waits_given_up;              /* by processes, after a timeout */
+    histogram *waiting;                   /* of granted entries, completed or not */
+    histogram *synchronisation, *holding; /* of completed entries */
 
     accesses *accesses; /* of the memory that clients use; NULL: none */
     costs memory_costs; /* per access */

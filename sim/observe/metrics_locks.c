@@ -146,7 +146,7 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     m->freed[resource] = -1;
 }
 
-/* An entry ends, completed or not. Returns the time of its grant; -1: the client does not have all
+/* An entry ends, completed or not, or the run does. Returns the time of its grant; -1: the client does not have all
  * its resources, or the entry belongs to the warm-up. */
 static inline int64_t count_waiting(metrics *m, uint32_t node, const lock_use *use)
 {
@@ -342,9 +342,23 @@ void metrics_lock_begin(metrics *m, const world *w, uint32_t component)
     m->queued = map_new();
 }
 
+/* Several resources that a client acquires together are one entry. */
+static void count_waiting_of_holder(metrics *m, uint32_t node)
+{
+    for (uint32_t r = 0; m->requests_of[node].held > 0 && r < m->resources; r++) {
+        if (count_waiting(m, node, map_find(&m->uses, client_of(m, node, r))) >= 0 &&
+            m->together > 1) {
+            return;
+        }
+    }
+}
+
 void metrics_lock_end(metrics *m)
 {
     count_handover(m);
+    for (uint32_t node = 0; node < m->nodes; node++) {
+        count_waiting_of_holder(m, node);
+    }
 }
 
 void metrics_lock_free(metrics *m)

@@ -145,7 +145,10 @@ typedef struct times {
 
 static const times time_table[] = {
     {"waiting is from ACQUIRE to GRANTED", 0, "5A0 12G0 13R0 20A1 24G1 50R1", WAITING, 2, 4, 7},
-    {"waiting counts completed entries", 0, "5A0 12G0 13R0 20A1 24G1", WAITING, 1, 7, 7},
+    {"waiting counts completed entries", 0, "5A0 12G0 13R0 20A1", WAITING, 1, 7, 7},
+    {"and those that last until the end", 0, "5A0 12G0 13R0 20A1 24G1", WAITING, 2, 4, 7},
+    {"also two of one node", 0, "5A0.0 6A0.1 7G0.1 15G0.0", WAITING, 2, 1, 10},
+    {"but not from the warm-up", 10, "9A0 12G0", WAITING, 0, 0, 0},
     {"and those whose lease expires", 0, "5A0 12G0 13E0 14R0 20A1 24E1", WAITING, 1, 7, 7},
     {"and those that the resource rejects", 0, "0A0 0A1 1G0#1 5G1#2 7R0 8R1", WAITING, 2, 1, 5},
     {"and those whose holder crashes", 0, "5A0 6A1 12G0 13X0 14X1", WAITING, 1, 7, 7},
