@@ -316,7 +316,8 @@ static void follow_recovery(metrics *m, const world *w, const record *r)
                        : m->accesses  ? accesses_open(m->accesses)
                        : m->responses ? responses_open(m->responses)
                                       : 0;
-    m->follows_recovery = recovery_on_record(m->recovery, w, r, waiting, m->work_ends_at);
+    bool is_held = m->has_lock && map_count(&m->uses) > m->all_waiters;
+    m->follows_recovery = recovery_on_record(m->recovery, w, r, waiting, is_held, m->work_ends_at);
     m->service_records = service_records(m);
 }
 

@@ -2,6 +2,7 @@
  * The last fault is latent until a client needs the service; then it is open. All open faults close
  * when the service works again. A closed fault is unconfirmed until as many later requests are
  * answered as there are nodes, or until the next fault. Until then, its time can still grow.
+ * In an election, it is unconfirmed until the next fault or disagreement, which can open it again.
  *
  * The origin of an answer is the record after which it was on its way: the SEND of a message from
  * another node, a timer, or a start. A local answer has no origin: a request of a client on the
@@ -10,6 +11,7 @@
 #include "observe/recovery.h"
 
 #include "observe/leadership.h"
+#include "observe/moment.h"
 #include "observe/paused_requests.h"
 
 #include "base/map.h"
@@ -45,12 +47,13 @@ struct recovery {
     service_kind service;
     uint32_t component, nodes;
     uint64_t waiting;      /* after the last record */
+    bool is_held;          /* the lock, after the last record */
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     int64_t needed_until;  /* the last time at which a client has waited */
     waiting_requests deferred;
     leadership *election;
-    int64_t agreed_at;  /* the last time at which an agreement on a leader closed faults */
-    bool is_unmeasured; /* the disagreement before it began after the measured work */
+    moment_of_run agreed; /* the last agreement on a leader that closed faults */
+    bool is_unmeasured;   /* the disagreement before it began after the measured work */
     /* Of an election: the faults that no disagreement has followed yet. */
     map stopped; /* the nodes that they still keep down or paused */
     bool has_link_fault;
@@ -113,6 +116,8 @@ static void follow_origin(recovery *y, const record *r)
         }
     } else if (r->kind == RECORD_REQUEST && r->component >= y->component) {
         y->origin = ORIGIN_LOCAL;
+    } else if (r->kind == RECORD_TIMER && y->service == SERVICE_ELECTION) {
+        y->origin = r->cause; /* the timer has been pending since then */
     } else if (r->kind == RECORD_TIMER || r->kind == RECORD_BOOT ||
                (r->kind == RECORD_INDICATION && r->cause == 0)) {
         y->origin = r->number;
@@ -182,6 +187,15 @@ static void confirm_faults(recovery *y, uint32_t answers)
     g_array_set_size(y->unconfirmed, kept);
 }
 
+/* The wait since `stalled_since` ends now, or its rest belongs to a new fault. */
+static void count_wait(recovery *y, int64_t now)
+{
+    for (guint i = 0; i < y->unconfirmed->len; i++) {
+        closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
+        closed->took = MAX(closed->took, now - y->stalled_since);
+    }
+}
+
 /* A local answer says nothing about the other nodes. `waiting`: the clients that still wait. */
 static void on_answer(recovery *y, const record *r, uint64_t waiting)
 {
@@ -190,14 +204,10 @@ static void on_answer(recovery *y, const record *r, uint64_t waiting)
     if (y->is_overtaken) {
         return;
     }
-    closed_fault *closed;
-    for (guint i = 0; i < y->unconfirmed->len; i++) {
-        closed = &g_array_index(y->unconfirmed, closed_fault, i);
-        closed->took = MAX(closed->took, r->at - y->stalled_since);
-    }
+    count_wait(y, r->at);
     close_faults(y, r->at, waiting == 0 ? r->number : y->origin);
     for (guint i = 0; !is_local && i < y->unconfirmed->len; i++) {
-        closed = &g_array_index(y->unconfirmed, closed_fault, i);
+        closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
         closed->answers += closed->record < y->last_request[r->node];
     }
     confirm_faults(y, y->nodes);
@@ -210,6 +220,12 @@ static void on_release(recovery *y, const record *r)
     if (!y->is_overtaken && y->resumed_at[r->node] <= y->stalled_since) {
         y->stalled_since = r->at;
     }
+}
+
+/* Clients wait, and not for a release at which their wait would begin again. */
+static bool is_stalled(const recovery *y)
+{
+    return y->waiting > 0 && (!y->is_held || y->is_overtaken);
 }
 
 /* A time in which no client waits does not count for the open faults. */
@@ -229,11 +245,12 @@ static bool is_watching(const recovery *y)
     return y->has_latent || y->open->len > 0 || y->unconfirmed->len > 0;
 }
 
-static void reopen_faults(recovery *y)
+/* The time of the agreement does not count. */
+static void reopen_faults(recovery *y, int64_t now)
 {
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         const closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
-        fault open = {y->agreed_at - closed->took, closed->record};
+        fault open = {now - closed->took, closed->record};
         g_array_append_val(y->open, open);
     }
     g_array_set_size(y->unconfirmed, 0);
@@ -259,15 +276,20 @@ static void forget_ended_faults(recovery *y, const world *w, const record *r)
     }
 }
 
-/* An agreement counts only if it still exists after the last event of its instant, or until a new
- * fault. */
+/* An agreement does not count if it ends at the same instant, or by a message or a timer that was
+ * already pending when it began. */
+static bool ends_apparent_agreement(const recovery *y, const record *r)
+{
+    return r->at == y->agreed.at || (y->origin != ORIGIN_LOCAL && y->origin < y->agreed.record);
+}
+
 static void on_election(recovery *y, const world *w, const record *r, int64_t work_ends_at)
 {
     dasim_leader named;
     if (y->has_latent) {
         forget_ended_faults(y, w, r);
     }
-    if (r->at > y->agreed_at || is_fault(r)) {
+    if (is_fault(r)) {
         confirm_faults(y, 0);
     }
     bool begins = leadership_begins(y->election, r);
@@ -277,10 +299,12 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
     if (leadership_record(y->election, r, &named) == LEADER_OTHER) {
         return;
     }
-    if (is_needed(y)) {
-        reopen_faults(y);
+    if (is_needed(y) && ends_apparent_agreement(y, r)) {
+        reopen_faults(y, r->at);
+    } else if (is_needed(y)) {
+        confirm_faults(y, 0);
     } else if (y->open->len > 0) {
-        y->agreed_at = r->at;
+        y->agreed = (moment_of_run){r->number, r->at};
         y->is_unmeasured = g_array_index(y->open, fault, 0).since > work_ends_at;
         close_faults(y, r->at, r->number);
     }
@@ -304,7 +328,7 @@ uint32_t recovery_records(const recovery *y)
 }
 
 bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t waiting,
-                        int64_t work_ends_at)
+                        bool is_held, int64_t work_ends_at)
 {
     if (y->service == SERVICE_NONE) {
         return false;
@@ -337,11 +361,15 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         y->resumed_at[r->node] = r->at;
     }
     skip_idle_time(y, r->at, waiting);
-    y->waiting = waiting;
     if (is_fault(r)) {
+        if (is_stalled(y)) {
+            count_wait(y, r->at);
+        }
         confirm_faults(y, 0); /* if the service stops now, this fault can be the reason */
         on_fault(y, r);
     }
+    y->waiting = waiting;
+    y->is_held = is_held;
     if (y->has_latent && is_needed(y)) {
         y->latent.since = r->at;
         g_array_append_val(y->open, y->latent);

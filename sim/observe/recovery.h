@@ -10,9 +10,10 @@
  *    access completes.
  *  - Replicated log: clients need it while a request has no answer. It works again at the next one.
  *  - Election: clients need it while the live nodes do not all name the same live leader. It works
- *    again when they do. Faults that have ended without a disagreement have no time if a node then
- *    starts, or a client calls an election. Nor has a disagreement that begins after the end of the
- *    measured work (measured_work.h).
+ *    again when they do, unless a message or a timer that is already pending ends this agreement:
+ *    then the next disagreement is added. Faults that have ended without a disagreement have no
+ *    time if a node then starts, or a client calls an election. Nor has a disagreement that begins
+ *    after the end of the measured work (measured_work.h).
  * An answer (a grant, a completed access) counts only if a message that was sent after the fault
  * caused it, or a timer, or if no other client waits. A message of a node to itself is none: what
  * caused that message counts. If all waiting clients crash, the time until the next request does
@@ -24,7 +25,8 @@
  * the time to recover. This wait begins again at each answer. It also begins again at a release,
  * unless the node of the holder was paused during the wait. An answer that a client on the same
  * node has caused (the node has the token, or a copy) does not count for this watch. If other
- * clients wait, neither do the releases that follow it.
+ * clients wait, neither do the releases that follow it. The next fault ends a wait, unless the
+ * clients wait for a release at that time; the rest of the wait belongs to that fault.
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
@@ -50,9 +52,10 @@ void recovery_free(recovery *y);
 /* The kinds of records that recovery_on_record() always needs. */
 uint32_t recovery_records(const recovery *y);
 /* After a call that returned true, it also needs the next record of any kind. `waiting`: the
- * requests for the lock or the log, or the accesses, that are not answered after this record. */
+ * requests for the lock or the log, or the accesses, that are not answered after this record.
+ * `is_held`: a client holds a resource of the lock then. */
 bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t waiting,
-                        int64_t work_ends_at);
+                        bool is_held, int64_t work_ends_at);
 
 const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */
 uint64_t recovery_missing(const recovery *y);      /* up to now */

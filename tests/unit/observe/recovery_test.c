@@ -15,6 +15,7 @@ static const dasim_algorithm stub_memory = STUB(.name = "stub_memory", .provides
  *   10r3 10w3.1    node 3 requests to read object 0 with tag 0; to write it with tag 1
  *   10d3 10dw3.1   the read is done; the write is done
  *   10L3           node 3 is granted resource 0 because of the record before
+ *   10J3.4         node 3 names node 4 as the leader because of the record before
  *   10h3           node 3 reads from its own copy
  */
 typedef struct player {
@@ -46,6 +47,20 @@ static uint64_t grant(player *p, const record_step *s, uint32_t component, uint6
                                        .kind = RECORD_INDICATION,
                                        .component = (uint8_t)component,
                                        .body = &lock});
+}
+
+static void follow(player *p, const record_step *s)
+{
+    dasim_leader named = {.leader = s->other};
+    records_add(&p->h, (record){.at = s->at,
+                                .cause = p->h.number,
+                                .node = s->node,
+                                .peer = NOBODY,
+                                .type = DASIM_LEADER,
+                                .size = sizeof named,
+                                .kind = RECORD_INDICATION,
+                                .component = (uint8_t)p->h.component,
+                                .body = &named});
 }
 
 static void access(player *p, const record_step *s, record_kind kind, uint32_t op)
@@ -84,6 +99,9 @@ static void act(player *p, const record_step *s)
         break;
     case 'O':
         grant(p, s, p->h.component, p->indicated);
+        break;
+    case 'J':
+        follow(p, s);
         break;
     case 'L':
         grant(p, s, p->h.component, p->h.number);
@@ -222,6 +240,21 @@ Test (recovery, is_the_longest_stop_soon_after_the_fault) {
     EXPECT_ALL(&stub_lock, all);
 }
 
+Test (recovery, includes_the_wait_until_the_next_fault) {
+    static const expected all[] = {
+        {"the lock is free", "1A1 1A2 5P0 7G1 9R1 90P3 100G2", 2, 0, 10, 81},
+        {"the client that waits crashes", "1A1 1A2 5P0 7G1 9R1 90X2", 1, 0, 81, 81},
+        {"no client waits", "1A1 5P0 7G1 9R1 90P3", 1, 0, 2, 2},
+        {"the client waits for a holder", "1A1 1A2 5P0 7G1 90P3 95R1 100G2", 2, 0, 2, 10},
+        {"this holder crashes", "1A1 1A2 5P0 7G1 90X1 100G2", 2, 0, 2, 10},
+        {"the holder has overtaken it", "1A1 1A2 5P0 7G1 9R1 20A1 20L1 90P3 95R1 100G2", 2, 0, 10,
+         81},
+    };
+    EXPECT_ALL(&stub_lock, all);
+    static const expected access = {"an access", "1r1 1r2 5P0 7d1 90P3 100d2", 2, 0, 10, 83};
+    expect_on(NULL, &stub_memory, 0, &access);
+}
+
 Test (recovery, is_missing_if_few_later_requests_are_answered_and_clients_still_wait) {
     static const expected all[] = {
         {"another earlier request waits forever", "1A1 1A2 5X0 7G1", 0, 1, 0, 0},
@@ -284,6 +317,21 @@ Test (recovery, of_an_election_ends_when_all_live_nodes_name_the_same_live_node)
         {"they agree only between two events of one instant",
          AGREED "5X4 9N3.3 9N0.3 9N1.3 9N2.3 9N2.2 20N2.3", 1, 0, 15, 15},
         {"the only node that disagrees crashes", AGREED "5P0 6N0.1 9X0", 1, 0, 3, 3},
+    };
+    EXPECT_ALL(&stub_election, all);
+}
+
+Test (recovery, of_an_election_goes_on_if_a_pending_message_or_timer_ends_the_agreement) {
+#define CAMPS AGREED "5P4 9N3.3 9Sa3>0 "
+    static const expected all[] = {
+        {"for ever", CAMPS "12N3.4 20Ta 20J0.3", 0, 1, 0, 0},
+        {"after a disagreement of one instant", CAMPS "9N3.4 10Ta 10J0.3", 0, 1, 0, 0},
+        {"for some time", CAMPS "12N3.4 20Ta 20J0.3 24N0.4", 1, 0, 7, 7},
+        {"the message changes nothing", CAMPS "12N3.4 20Ta 20J0.4", 1, 0, 3, 3},
+        {"a later message ends it", CAMPS "12N3.4 15Sb3>0 20Tb 20J0.3", 1, 0, 3, 3},
+        {"a pending timer ends it", CAMPS "10M1>0 12N3.4 20K0 20J0.3", 0, 1, 0, 0},
+        {"a later timer ends it", CAMPS "12N3.4 15M1>0 20K0 20J0.3", 1, 0, 3, 3},
+        {"a later fault ends it", CAMPS "12N3.4 20Ta 21X4", 1, 1, 3, 3},
     };
     EXPECT_ALL(&stub_election, all);
 }
