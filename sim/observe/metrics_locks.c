@@ -146,8 +146,8 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     m->freed[resource] = -1;
 }
 
-/* An entry ends, completed or not, or the run does. Returns the time of its grant; -1: the client does not have all
- * its resources, or the entry belongs to the warm-up. */
+/* An entry ends, completed or not, or the run does. Returns the time of its grant; -1: the client
+ * does not have all its resources, or the entry belongs to the warm-up. */
 static inline int64_t count_waiting(metrics *m, uint32_t node, const lock_use *use)
 {
     const node_requests *of_node = &m->requests_of[node];
