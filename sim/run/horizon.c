@@ -134,7 +134,11 @@ uint32_t execution_node_in_election(const execution *x)
         !property_fits(&agreement_on_leader, x->scenario->world.stack[election].algorithm)) {
         return NOBODY;
     }
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
+    uint32_t highest = world_nodes(w) - 1;
+    while (highest > 0 && !world_is_up(w, highest)) {
+        highest--;
+    }
+    for (uint32_t node = 0; node < highest; node++) {
         if (world_is_up(w, node) && !world_is_paused(w, node) &&
             (world_has_armed_timer(w, node, election) ||
              world_has_overdue_timer(w, node, election))) {

@@ -634,6 +634,15 @@ Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pendin
     outcome_clear(&longer);
 }
 
+Test (settle, the_timer_of_the_right_leader_leaves_no_doubt) {
+    outcome o = perform("return scenario { nodes = 3, duration = '1s', settle = '50ms', "
+                        "run = election.bully { announce_every = '10ms' }, "
+                        "faults = { at('999ms', crash(0)) } }",
+                        1, NULL);
+    cr_expect_eq(agreement_in(&o), VERDICT_HOLDS);
+    outcome_clear(&o);
+}
+
 Test (settle, a_leader_must_last_although_the_workload_never_ends) {
     outcome o = perform(
         "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '100ms', epochs "
