@@ -21,8 +21,17 @@ static const option options[] = {
 
 static void append_ways(const verify_result *v, GString *text)
 {
-    for (int i = 0; i < VERIFY_WAYS && v->ways[i].name; i++) {
+    if (v->has_wrong_write) {
+        g_string_append(text, "the run fails: ");
+        append_visible(text, v->failure);
+        g_string_append_c(text, '\n');
+        return;
+    }
+    for (int i = 0; i < VERIFY_WAYS; i++) {
         char digits[33];
+        if (v->ways[i].name == NULL) {
+            continue;
+        }
         digest_text(v->ways[i].digest, digits);
         g_string_append_printf(text, "  %-28s %s  %" PRIu64 " record%s\n", v->ways[i].name, digits,
                                v->ways[i].records, plural_s(v->ways[i].records));
@@ -91,7 +100,10 @@ static int verify(loading *l, bool one_of_many)
     if (one_of_many && !v.interrupted) {
         char digits[33];
         digest_text(v.ways[0].digest, digits);
-        g_string_append_printf(text, "%s  ", v.same ? digits : "the digests differ:");
+        g_string_append_printf(text, "%s  ",
+                               v.same              ? digits
+                               : v.has_wrong_write ? "a wrong write:"
+                                                   : "the digests differ:");
         append_visible(text, l->file);
         g_string_append_c(text, '\n');
     }

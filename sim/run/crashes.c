@@ -206,7 +206,7 @@ _Noreturn static void end_after_own_crash(void)
     if (w == NULL || !world_last_handler(w, &last)) {
         end_with(EXIT_BUG, "dasim: a bug in dasim: it crashed while no handler of a module was "
                            "running. (A module that writes to wrong addresses can also be the "
-                           "reason.)\n");
+                           "reason; `dasim verify` finds it.)\n");
     }
     snprintf(line, sizeof line,
              "dasim: dasim itself crashed at %s, after record %" PRIu64

@@ -11,10 +11,12 @@
 static const char *const names[VERIFY_WAYS] = {"plain", "repeated", "without observers",
                                                "saved and restored"};
 
+enum { PLAIN, CHECKED }; /* the first two ways */
+
 static run_options options_of(int way, uint64_t events, const volatile sig_atomic_t *interrupted)
 {
     return (run_options){
-        .check_all_writes = way == 1,
+        .check_all_writes = way == CHECKED,
         .without_results = way == 2,
         .restore_after = way == 3 ? MAX(events / 2, 1) : 0,
         .interrupted = interrupted,
@@ -43,9 +45,9 @@ typedef struct verification {
     uint64_t seed;
     const volatile sig_atomic_t *interrupted;
     verify_result *result;
-    /* The plain run stays until the next run has ended. Otherwise, that run would get the same
+    /* The first run stays until the next run has ended. Otherwise, that run would get the same
      * memory, and so the same addresses of states, messages and requests. */
-    finished_run plain;
+    finished_run kept;
 } verification;
 
 static bool has_failed(const run_result *r)
@@ -65,14 +67,15 @@ static char *without_advice(const char *explanation)
     return words;
 }
 
-/* The failure of the first way, unless the second one, which checks more, finds the mistake when it
+/* The failure of the plain way, unless the one that checks more finds the mistake when it
  * happens. */
 static void take_failure(verification *v, int way, const run_result *r)
 {
     const module_failure *f = world_failure(r->world);
     bool is_write = f && f->address != 0;
-    bool is_earlier = way == 1 && world_records(r->world) < v->result->ways[0].records;
-    if (v->result->failure == NULL || is_write || is_earlier) {
+    bool is_as_early = way == PLAIN && world_records(r->world) <= v->result->ways[CHECKED].records;
+    v->result->has_wrong_write |= way == CHECKED && f && f->error == MODULE_WRITE;
+    if (v->result->failure == NULL || is_write || is_as_early) {
         g_free(v->result->failure);
         v->result->failure = without_advice(r->explanation);
         v->result->failed_way = names[way];
@@ -128,10 +131,12 @@ static bool run_here(verification *v, int way, FILE *trace, GError **error)
         text_trace_close(lines, NULL);
     }
     bool ran = r != NULL;
+    const int first_way = trace ? PLAIN : CHECKED;
     finished_run run = {s, r};
-    finished_run_clear(&v->plain);
-    if (ran && way == 0 && !external_is_used(s)) { /* programs must end before others start */
-        v->plain = run;
+    finished_run_clear(&v->kept);
+    if (ran && way == first_way &&
+        !external_is_used(s)) { /* programs must end before others start */
+        v->kept = run;
     } else {
         finished_run_clear(&run);
     }
@@ -179,7 +184,7 @@ static void find_difference(verification *v)
         result->first = line_at(first + line);
         result->other = line_at(other + line);
     }
-    finished_run_clear(&v->plain);
+    finished_run_clear(&v->kept);
     free(first);
     free(other);
 }
@@ -190,20 +195,28 @@ bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t s
 {
     verification v = {{0}, load, context, seed, interrupted, result, {0}};
     *result = (verify_result){.differing = -1};
-    for (int way = 0; way < VERIFY_WAYS; way++) {
+    static const int order[VERIFY_WAYS] = {CHECKED, PLAIN, 2, 3};
+    for (int i = 0; i < VERIFY_WAYS; i++) {
+        const int way = order[i];
         if (!run_way(&v, way, NULL, error)) {
             return false;
         }
         if (result->interrupted) {
-            finished_run_clear(&v.plain);
+            finished_run_clear(&v.kept);
             return true;
         }
         if (v.write.address && !run_way(&v, way, NULL, error)) { /* again, with single steps */
             return false;
         }
         v.write.address = 0;
+        if (result->has_wrong_write) {
+            finished_run_clear(&v.kept);
+            return true;
+        }
+    }
+    for (int way = VERIFY_WAYS; way-- > 1;) {
         const digest_value *found = &result->ways[way].digest;
-        if (result->differing < 0 && memcmp(found, &result->ways[0].digest, sizeof *found) != 0) {
+        if (memcmp(found, &result->ways[PLAIN].digest, sizeof *found) != 0) {
             result->differing = way;
         }
     }

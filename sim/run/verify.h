@@ -5,7 +5,7 @@
 #include "run/run.h"
 
 typedef struct verify_way {
-    const char *name; /* "repeated", ...; NULL: the run was interrupted */
+    const char *name; /* "repeated", ...; NULL: this run is missing */
     digest_value digest;
     uint64_t events, records;
 } verify_way;
@@ -14,9 +14,11 @@ enum { VERIFY_WAYS = 4 };
 
 typedef struct verify_result {
     verify_way ways[VERIFY_WAYS]; /* the others are compared with the first */
-    bool interrupted;             /* then only the first ways are there */
-    /* Of a module or a function of the scenario, in the first way that has one; NULL: none. With
-     * the second way, dasim finds more wrong writes of modules. */
+    bool interrupted;             /* then some ways are missing */
+    /* The second way runs first, because it checks all writes of modules. If it finds a wrong one,
+     * no other way runs: there the write could damage dasim itself. */
+    bool has_wrong_write;
+    /* Of a module or a function of the scenario, in the first way that has one; NULL: none. */
     char *failure;
     const char *failed_way;
     bool same;
