@@ -32,6 +32,7 @@ typedef struct closed_fault {
     int64_t took;
     uint64_t record;
     uint32_t answers; /* to requests from after the fault */
+    bool is_cut_off;  /* a new fault has ended its longest wait, and no answer has come since */
 } closed_fault;
 
 /* The service that clients need; comparing names at each record would cost more than the rest. */
@@ -185,7 +186,7 @@ static void confirm_faults(recovery *y, uint32_t answers)
     guint kept = 0;
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
-        if (next.answers < answers) {
+        if (next.answers < answers || next.is_cut_off) {
             g_array_index(y->unconfirmed, closed_fault, kept++) = next;
         } else if (!y->is_unmeasured) {
             histogram_add(y->confirmed, next.took);
@@ -194,12 +195,18 @@ static void confirm_faults(recovery *y, uint32_t answers)
     g_array_set_size(y->unconfirmed, kept);
 }
 
-/* The wait since `stalled_since` ends now, or its rest belongs to a new fault. */
-static void count_wait(recovery *y, int64_t now)
+/* The wait since `stalled_since` ends now with an answer, or its rest belongs to a new fault. */
+static void count_wait(recovery *y, int64_t now, bool is_answered)
 {
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
-        closed->took = MAX(closed->took, now - y->stalled_since);
+        if (closed->is_cut_off) {
+            closed->is_cut_off = !is_answered;
+            closed->answers = y->nodes;
+        } else if (now - y->stalled_since > closed->took) {
+            closed->took = now - y->stalled_since;
+            closed->is_cut_off = !is_answered;
+        }
     }
 }
 
@@ -211,7 +218,7 @@ static void on_answer(recovery *y, const record *r, uint64_t waiting)
     if (y->is_overtaken) {
         return;
     }
-    count_wait(y, r->at);
+    count_wait(y, r->at, true);
     close_faults(y, r->at, waiting == 0 ? r->number : y->origin);
     for (guint i = 0; !is_local && i < y->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
@@ -370,7 +377,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     skip_idle_time(y, r->at, waiting);
     if (is_fault(r)) {
         if (is_stalled(y)) {
-            count_wait(y, r->at);
+            count_wait(y, r->at, false);
         }
         confirm_faults(y, 0); /* if the service stops now, this fault can be the reason */
         on_fault(y, r);
