@@ -126,7 +126,17 @@ static bool election_matters(const execution *x)
     return clients_use(x->session->world, DASIM_ELECTION) || (e && e->verdict != EXPECT_ANY);
 }
 
-uint32_t execution_node_in_election(const execution *x)
+static bool has_pending_timer(const world *w, uint32_t node, uint32_t components)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < STACK_MAX && !has; i++) {
+        has = (components >> i & 1) &&
+              (world_has_armed_timer(w, node, i) || world_has_overdue_timer(w, node, i));
+    }
+    return has;
+}
+
+uint32_t execution_node_in_election(const execution *x, bool with_detector)
 {
     const world *w = x->session->world;
     uint32_t election = property_component(&x->scenario->world, &agreement_on_leader);
@@ -138,10 +148,10 @@ uint32_t execution_node_in_election(const execution *x)
     while (highest > 0 && !world_is_up(w, highest)) {
         highest--;
     }
+    uint32_t components = with_detector ? world_below(w, election) : 1u << election;
     for (uint32_t node = 0; node < highest; node++) {
         if (world_is_up(w, node) && !world_is_paused(w, node) &&
-            (world_has_armed_timer(w, node, election) ||
-             world_has_overdue_timer(w, node, election))) {
+            has_pending_timer(w, node, components)) {
             return node;
         }
     }

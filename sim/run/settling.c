@@ -178,10 +178,11 @@ static void stop_faults(execution *x)
 }
 
 /* A timer of an election can end an agreement, or make a second leader. To be freed; NULL: no such
- * timer is pending. */
-static char *why_election_can_change(const execution *x)
+ * timer is pending. A failure detector always has timers; they count until all timeouts have passed
+ * since the last change. */
+static char *why_election_can_change(const execution *x, int64_t last_change)
 {
-    uint32_t node = execution_node_in_election(x);
+    uint32_t node = execution_node_in_election(x, settling_misses_timeout(x->session, last_change));
     return node == NOBODY
                ? NULL
                : g_strdup_printf("`settle` = %s is too short for a timer of the election on node "
@@ -249,7 +250,7 @@ static char *run_settling(execution *x, int64_t since)
         execution_end_early(x, RUN_SHORT,
                             g_strdup_printf("`settle` = %s is too short for what is still pending",
                                             duration_format(x->scenario->settle).text));
-        slow = slow ? slow : why_election_can_change(x);
+        slow = slow ? slow : why_election_can_change(x, last_change);
     }
     char *at_work = x->result->status == RUN_DONE ? execution_why_still_at_work(x) : NULL;
     if (at_work) {

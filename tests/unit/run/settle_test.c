@@ -634,6 +634,16 @@ Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pendin
     outcome_clear(&longer);
 }
 
+Test (settle, nor_does_it_while_a_failure_detector_can_still_notice_a_fault) {
+    outcome o = perform("return scenario { nodes = 3, duration = '200ms', settle = '10ms', "
+                        "run = election.bully { timeout = '10ms', terms = true, failure_detector = "
+                        "failure_detector.heartbeat { interval = '30ms', timeout = '70ms' } }, "
+                        "faults = { at('115ms', slow(2, '20ms', { lasts = '100ms' })) } }",
+                        1, NULL);
+    cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
 Test (settle, the_timer_of_the_right_leader_leaves_no_doubt) {
     outcome o = perform("return scenario { nodes = 3, duration = '1s', settle = '50ms', "
                         "run = election.bully { announce_every = '10ms' }, "
