@@ -260,17 +260,12 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
     g_string_append(why, "; ");
 }
 
-/* A lock can take a resource from its holder. Then a lost message can be the cause instead. */
-static void prepend_losses(const granting *self, const world *w, const request *oldest,
-                           GString *why)
+/* A lock can take a resource from a paused holder. Then a lost message can be the cause instead. */
+static bool has_other_cause(const granting *self, const wait_reason *reason, const request *oldest)
 {
-    const endless_wait wait = {oldest->node,
-                               oldest->resource,
-                               {oldest->record, oldest->since},
-                               wait_graph_last_end(self->graph, oldest->resource).served};
-    if (setbacks_has_lost(self->setbacks, oldest->node, oldest->record)) {
-        setbacks_find(self->setbacks, w, &wait, why);
-    }
+    return reason->holder != NOBODY &&
+           map_find(&self->paused, wait_graph_node(self->graph, reason->holder)) &&
+           setbacks_has_lost(self->setbacks, oldest->node, oldest->record);
 }
 
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
@@ -284,11 +279,15 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
-        reason_notes_add(notes, reason.holder == NOBODY ? PART_CYCLE : PART_UNRELEASED, why,
-                         why->len);
-        if (reason.holder != NOBODY &&
-            map_find(&self->paused, wait_graph_node(self->graph, reason.holder))) {
-            prepend_losses(self, w, oldest, why);
+        if (has_other_cause(self, &reason, oldest)) {
+            const endless_wait wait = {oldest->node,
+                                       oldest->resource,
+                                       {oldest->record, oldest->since},
+                                       wait_graph_last_end(self->graph, oldest->resource).served};
+            setbacks_find(self->setbacks, w, &wait, why);
+        } else {
+            reason_notes_add(notes, reason.holder == NOBODY ? PART_CYCLE : PART_UNRELEASED, why,
+                             why->len);
         }
         oldest->record = reason.since.record;
         oldest->since = reason.since.at;

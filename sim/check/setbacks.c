@@ -55,10 +55,10 @@ void setbacks_free(setbacks *s)
     g_free(s);
 }
 
-/* The node has resumed or crashed. */
+/* The node has resumed. A pause that ends in a crash stays a possible cause. */
 static void end_pause(setbacks *s, uint32_t node)
 {
-    for (guint i = s->stops->len; s->is_paused[node] && i-- > 0;) {
+    for (guint i = s->stops->len; i-- > 0;) {
         const record *r = &g_array_index(s->stops, record, i);
         if (r->kind == RECORD_PAUSE && r->node == node) {
             g_array_remove_index(s->stops, i);
@@ -157,7 +157,9 @@ static void on_lost(setbacks *s, const record *r)
 static void on_stop(setbacks *s, const record *r)
 {
     followups_evaluate(s->followups); /* did the node take part? */
-    end_pause(s, r->node);
+    if (r->kind != RECORD_CRASH) {
+        end_pause(s, r->node);
+    }
     s->is_paused[r->node] = r->kind == RECORD_PAUSE;
     if (r->kind != RECORD_RESUME) {
         g_array_append_vals(s->stops, r, 1);

@@ -38,7 +38,7 @@ typedef struct endless_wait {
      * be a request of this node, and `served` is the record after which it needs messages. */
     bool is_common;
     /* Elections survive most faults, so no cause is certain, and fewer are named: no messages of
-     * the components below, and only the direct faults if there are any, with the losses before a
+     * the components below, and only the direct faults if there are any, with those before a
      * direct pause. */
     bool is_election;
     uint32_t leader; /* of an election: the one that the node should name */
@@ -96,7 +96,8 @@ void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node);
 moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wait *wait,
                             GString *text);
 
-/* Was a message to or from this node lost after the record `since`, and has no other one of its type arrived on its way since then? */
+/* Was a message to or from this node lost after the record `since`, and has no other one of its
+ * type arrived on its way since then? */
 bool setbacks_has_lost(const setbacks *s, uint32_t node, uint64_t since);
 
 /* If a message to this node, of this component or one that it uses, was lost, and no other one of

@@ -100,6 +100,9 @@ static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
 
 static void rank_stop(ranking *k, const world *w, const record *r)
 {
+    if (r->kind == RECORD_PAUSE && !k->of->is_paused[r->node] && world_is_up(w, r->node)) {
+        return; /* a crash and a restart have ended it */
+    }
     closeness level = closeness_of_stop(k->of, w, k->wait, r);
     bool is_bystander =
         level == FAULT_REMOTE && followups_last_message(k->of->followups, r->node) == 0;
@@ -173,7 +176,7 @@ static void rank_reserves(ranking *k, const world *w)
     }
 }
 
-/* A pause only keeps a node in its wrong state, which a lost message can have caused before. */
+/* A pause only keeps a node in its wrong state, which another fault can have caused before. */
 static void keep_direct(suspects *found)
 {
     const record *first = &found->closest[0].record;
@@ -181,7 +184,8 @@ static void keep_direct(suspects *found)
     for (uint32_t i = 0; i < found->count; i++) {
         const record *r = &found->closest[i].record;
         if (found->closest[i].closeness == FAULT_DIRECT ||
-            (first->kind == RECORD_PAUSE && r->kind == RECORD_LOST && r->number < first->number)) {
+            (first->kind == RECORD_PAUSE && r->number < first->number &&
+             (r->kind == RECORD_LOST || found->closest[i].closeness == FAULT_NEAR))) {
             found->closest[count++] = found->closest[i];
         }
     }

@@ -299,3 +299,18 @@ Test (possible_causes, of_an_election_name_a_call_that_waits_at_a_paused_node) {
                      "election has waited at node 2 since 10.0 ms"),
         10);
 }
+
+Test (possible_causes, of_an_election_include_an_earlier_pause_of_another_node) {
+    outcome o = perform("return scenario { " ELECTION "chang_roberts {}, faults = { "
+                        "at('1ms', pause(1)), at('10ms', elect(0)), at('33ms', pause(0)) } }",
+                        1, NULL);
+    const char *reason = verdict_of(&o, "agreement_on_leader")->finding.reason;
+    cr_expect(strstr(reason, "node 1 was paused at 1.00 ms"), "%s", reason);
+    outcome_clear(&o);
+}
+
+Test (possible_causes, include_a_pause_that_ends_in_a_crash) {
+    expect_cause(LOCK_CLIENTS "nodes = 3, run = mutex.coordinator {}, "
+                              "faults = { at('3ms', pause(0)), at('38ms', crash(0)) }",
+                 "every_request_granted", "possible cause: node 0 was paused at 3.00 ms; ");
+}
