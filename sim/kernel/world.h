@@ -410,8 +410,8 @@ bool world_is_split(const world *w);
  * scenario offers it to clients as well. */
 bool world_is_heard(const world *w, uint32_t component);
 /* The component with which the clients of a service work: the highest that provides it, if possible
- * one that clients can use. Of two that do not use each other, it prefers the one whose main service
- * it is, such as an election beside a log. STACK_MAX if there is none. */
+ * one that clients can use. Of two that do not use each other, it prefers the one whose main
+ * service it is, such as an election beside a log. STACK_MAX if there is none. */
 uint32_t world_component(const world *w, const char *service);
 /* One bit for each component that `component` uses, directly or indirectly, and for itself. */
 uint32_t world_below(const world *w, uint32_t component);

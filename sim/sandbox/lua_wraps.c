@@ -232,7 +232,7 @@ static bool is_refused_table(const lua_value *value)
 static void refuse_key(lua_State *lua)
 {
     luaG_runerror(lua, "a value with a unit, a target, or a list or record of an algorithm "
-                       "cannot be the key of a table; use a string, as in t[tostring(5 * ms)]");
+                       "cannot be the key of a table; use a string, as in t[tostring(key)]");
 }
 
 /* t[key] = value for a new key, and rawset(t, key, value). */

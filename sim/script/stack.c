@@ -475,10 +475,11 @@ static void lay_out(lua_State *L, component *c, scenario *out)
             nearest--;
         }
         if (wanted && nearest != wanted->layer) {
-            fail_at(L, c->line,
-                    "two components that provide %s are used, and %s would get it from %s; let "
-                    "both users share one: local e = %s.NAME { ... }",
-                    service, c->algorithm->name, out->stack[nearest - 1].algorithm->name, service);
+            fail_at(
+                L, c->line,
+                "two components that provide %s are used, and %s would get it from %s; let "
+                "both users share one: local e = %s.NAME { ... }, or try another order in `uses`",
+                service, c->algorithm->name, out->stack[nearest - 1].algorithm->name, service);
         }
     }
 }

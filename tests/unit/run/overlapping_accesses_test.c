@@ -18,15 +18,15 @@
 #define READ(time) "at('" time "', request(0, 'READ')), "
 #define PROCESS(body) "processes = { process(0, function(p) " body " end) }"
 
-static void expect_verdicts(const char *faults, const char *more, verdict expected)
+static void expect_verdicts(const char *requests, const char *more, verdict expected)
 {
     char *text = g_strdup_printf("return scenario { nodes = 2, objects = 2, duration = '5s', "
                                  "links = { latency = '1ms' }, run = %s, faults = { %s }, %s }",
-                                 FORGETS, faults, more);
+                                 FORGETS, requests, more);
     outcome o = perform(text, 1, NULL);
-    cr_expect_eq(verdict_of(&o, "coherent")->finding.verdict, expected, "%s%s", faults, more);
+    cr_expect_eq(verdict_of(&o, "coherent")->finding.verdict, expected, "%s%s", requests, more);
     cr_expect_eq(verdict_of(&o, "sequentially_consistent")->finding.verdict, expected, "%s%s",
-                 faults, more);
+                 requests, more);
     outcome_clear(&o);
     g_free(text);
 }
