@@ -2,6 +2,7 @@
 
 #include "base/access_tags.h"
 #include "base/map.h"
+#include "base/service.h"
 
 /* ------------------------------------------------------------------------------- collecting */
 
@@ -29,6 +30,7 @@ void memory_history_free(void *self)
     g_array_free(h->clients, TRUE);
     map_free(h->by_tag);
     map_free(h->open);
+    g_free(h->clash);
     g_free(h);
 }
 
@@ -83,7 +85,14 @@ static uint32_t find_caller(memory_history *h, uint32_t client, uint64_t call)
     return client;
 }
 
-/* If the client has a pending access, that one is given up. */
+/* `client`: the first one with the tag. */
+static bool is_tag_in_use(const memory_history *h, uint32_t client)
+{
+    int64_t index;
+    return map_get(h->open, client, &index) &&
+           !g_array_index(h->accesses, memory_access, index).is_uncertain;
+}
+
 static void on_request(memory_history *h, const record *r, const dasim_access *access)
 {
     h->is_full |= h->accesses->len >= MEMORY_ACCESSES_MAX || h->pasts >= MEMORY_PASTS_MAX;
@@ -98,12 +107,18 @@ static void on_request(memory_history *h, const record *r, const dasim_access *a
                        .node = r->node,
                        .object = access->object,
                        .is_write = r->type == DASIM_WRITE,
+                       .shares_tag = is_tag_in_use(h, first),
                        .value = r->type == DASIM_WRITE ? access->value : 0,
                        .request = r->number,
                        .asked = call.event.record,
                        .asked_at = call.event.at,
                        .done = MEMORY_NEVER,
                        .past = call.past};
+    if (a.shares_tag && h->clash == NULL) {
+        h->clash = g_strdup_printf("two pending accesses of node %" PRIu32 " have the tag %" PRIu32
+                                   ", so an answer can belong to either; give each its own tag",
+                                   r->node, access->tag);
+    }
     client_at(h, group)->has_others |= a.client != group;
     h->pasts += instant_past_size(a.past);
     map_put(h->open, first, h->accesses->len);
@@ -119,7 +134,12 @@ static void on_done(memory_history *h, const record *r, const dasim_access *acce
         return; /* if full: the read value may be that of a write that was not stored */
     }
     memory_access *a = &g_array_index(h->accesses, memory_access, index);
-    if (a->object != access->object || a->is_write != (r->type == DASIM_WRITE_DONE)) {
+    if (a->shares_tag || a->object != access->object ||
+        a->is_write == (r->type == DASIM_READ_DONE)) {
+        return;
+    }
+    if (r->type == DASIM_WRITE_UNCERTAIN) {
+        a->is_uncertain = true;
         return;
     }
     map_take(h->open, client, NULL);
@@ -161,7 +181,7 @@ void memory_history_record(void *self, const world *w, const record *r)
     if (r->kind == RECORD_REQUEST && (r->type == DASIM_READ || r->type == DASIM_WRITE)) {
         on_request(h, r, access);
     } else if (r->kind == RECORD_INDICATION &&
-               (r->type == DASIM_READ_DONE || r->type == DASIM_WRITE_DONE)) {
+               (access_ends(r->type, DASIM_READ) || access_ends(r->type, DASIM_WRITE))) {
         on_done(h, r, access);
     }
 }

@@ -13,10 +13,14 @@
  * they overlap (base/access_tags.h). Within a group, an access that has ended before the call of
  * another one comes first.
  *
- * An access is given up if its node crashes or if its client requests another access with the same
- * tag. If an access was given up or never completed, it may have taken effect at any time after its
- * request, or never: such a write is used if it helps to explain a read, and such a read means
- * nothing. Indications without a request are ignored.
+ * An access is given up if its node crashes or if the answer is WRITE_UNCERTAIN. If an access was
+ * given up or never completed, it may have taken effect at any time after its request, or never:
+ * such a write is used if it helps to explain a read, and such a read means nothing. Indications
+ * without a request are ignored.
+ *
+ * If two pending accesses of a node have the same tag, an answer can belong to either. All answers
+ * with this tag are then ignored until the node crashes. The other accesses can still show a
+ * violation, but the verdict is never "holds".
  */
 #ifndef DASIM_CHECK_MEMORY_HISTORY_H
 #define DASIM_CHECK_MEMORY_HISTORY_H
@@ -33,6 +37,8 @@ typedef struct memory_access {
     uint32_t group;  /* ID of the first client of its group */
     uint32_t node, object;
     bool is_write;
+    bool is_uncertain;    /* the answer was WRITE_UNCERTAIN, so its tag is free */
+    bool shares_tag;      /* an earlier access with its tag can still be pending */
     uint64_t value;       /* written, or read if the access completed */
     uint64_t request;     /* record */
     uint64_t asked, done; /* records of call and end; done: MEMORY_NEVER if there is no end */
@@ -65,6 +71,7 @@ typedef struct memory_history {
     instant *instant;
     uint32_t pasts; /* sizes of the accesses' pasts */
     bool is_full;   /* there were more accesses or pasts than the limits */
+    char *clash;    /* describes the first two pending accesses with the same tag; NULL: none */
 } memory_history;
 
 /* The make, on_record and destroy functions of the properties, and the records that they need. Real

@@ -384,6 +384,9 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
             g_strdup_printf("only the first %u accesses were checked", h->accesses->len);
+    } else if (result->verdict == VERDICT_HOLDS && h->clash) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup(h->clash);
     }
     if (spent) {
         *spent += effort - j.effort;
@@ -394,7 +397,7 @@ void memory_history_decide(const memory_history *h, const world *w, memory_model
                            uint64_t effort, finding *result)
 {
     memory_history_judge(h, w, model, effort, NULL, result);
-    if (result->verdict == VERDICT_INCONCLUSIVE && !h->is_full) {
+    if (result->verdict == VERDICT_INCONCLUSIVE && !h->is_full && h->clash == NULL) {
         finding stronger;
         memory_history_judge(h, w, MEMORY_LINEARIZABLE, effort, NULL, &stronger);
         if (stronger.verdict == VERDICT_HOLDS) {

@@ -66,7 +66,6 @@ static const litmus all[] = {
     {"... also after another request of the node", "(0x=1 0! 0x?0 0x?1", YES, YES, YES},
     {"... but after what came before it", "0y=1 (0x=1 0! 1x?1 1y?0", YES, NO, NO},
     {"a crash undoes nothing", "0x=1 0! 0x?0", NO, NO, NO},
-    {"a new request gives up the old one", "(0x=1 (0y=1 0) 1x?0 1x?1", YES, YES, YES},
     {"an answer without a request is ignored", "(0x=1 0! 0) 1x?0 1x?1", YES, YES, YES},
     /* several clients on a node */
     {"tags are programs of their own", "0.1x=1 0.2x?0", YES, YES, NO},
@@ -206,6 +205,41 @@ Test (memory_history, only_the_answer_to_its_request_ends_an_access) {
     cr_expect_eq(found[0].done, 9);
     cr_expect_eq(found[0].done_at, 9);
     cr_expect_eq(found[0].value, 5);
+    memory_player_end(&p);
+}
+
+Test (memory_history, two_pending_accesses_with_one_tag_make_the_verdict_inconclusive) {
+    static const char *const histories[] = {"(0x=1 (0y=1 0) 1x?0 1x?1", "(0x?0 (0x?9 0) 0)",
+                                            "(0x=1 (0x=2 0) 0x?0 0! 0y?0"};
+    for (size_t i = 0; i < G_N_ELEMENTS(histories); i++) {
+        for (memory_model m = MEMORY_COHERENT; m <= MEMORY_LINEARIZABLE; m++) {
+            finding f = memory_judged(histories[i], m);
+            cr_assert_eq(f.verdict, VERDICT_INCONCLUSIVE, "%s", histories[i]);
+            cr_expect_str_eq(f.reason, "two pending accesses of node 0 have the tag 0, so an "
+                                       "answer can belong to either; give each its own tag");
+            finding_clear(&f);
+        }
+    }
+}
+
+Test (memory_history, two_pending_accesses_with_one_tag_hide_no_violation_of_other_accesses) {
+    static const char *const histories[] = {"(0x=1 (0x=2 0) 0.1x?7", "(0x=1 (0x=2 0! 0x?7"};
+    for (size_t i = 0; i < G_N_ELEMENTS(histories); i++) {
+        finding f = memory_judged(histories[i], MEMORY_COHERENT);
+        cr_expect_eq(f.verdict, VERDICT_VIOLATED, "%s", histories[i]);
+        finding_clear(&f);
+    }
+}
+
+Test (memory_history, an_uncertain_write_frees_its_tag_and_can_take_effect_later) {
+    memory_player p = memory_player_new();
+    finding f;
+    memory_play(&p, "(0x=1");
+    records_access(&p.h, 2, RECORD_INDICATION, DASIM_WRITE_UNCERTAIN, 0, p.open[0][0]);
+    memory_play(&p, "0x?0 0x?1");
+    memory_history_judge(p.h.self, p.h.world, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, &f);
+    cr_expect_eq(f.verdict, VERDICT_HOLDS);
+    finding_clear(&f);
     memory_player_end(&p);
 }
 
