@@ -2,6 +2,7 @@
  * point only to strings of modules and to memory of the scenario. */
 #include "script/algorithm.h"
 
+#include "base/access_tags.h"
 #include "base/service.h"
 
 #include <dasim_channel.h>
@@ -211,6 +212,20 @@ uint32_t operation_take(lua_State *L, int line, const char *method, bool is_requ
     return component;
 }
 
+/* A tag names a client of the memory. A process has its ID as its tag, and 0 lets dasim choose. */
+static void check_tag(lua_State *L, int line, uint32_t tag)
+{
+    const scenario *of = script_of(L)->out;
+    uint32_t first = MAX(1, of->process_count + of->child_count);
+    if (tag != 0 && (tag < first || tag >= REQUEST_TAG)) {
+        fail_at(L, line,
+                "request(): the tag %" PRIu32 " is reserved for %s; choose one from %" PRIu32
+                " to %d",
+                tag, tag < first ? "processes and their children" : "requests without a tag", first,
+                REQUEST_TAG - 1);
+    }
+}
+
 /* Modules trust the requests of dasim.h. For example, they use the IDs in them as indices. */
 static void check_request(lua_State *L, int line, const client_request *r)
 {
@@ -221,6 +236,9 @@ static void check_request(lua_State *L, int line, const client_request *r)
     char error[160];
     if (r->op == DASIM_ACQUIRE_SHARED && algorithm_provides(a, DASIM_MUTEX)) {
         check_shared(L, line, "request()", script_of(L)->out);
+    }
+    if (algorithm_provides(a, DASIM_MEMORY)) {
+        check_tag(L, line, ((const dasim_access *)r->argument)->tag);
     }
     if (o->size > 0 &&
         !operation_has_valid_id(o, r->argument, &config, "request() sends", error, sizeof error)) {
