@@ -182,7 +182,10 @@ static void stop_faults(execution *x)
  * since the last change. */
 static char *why_election_can_change(const execution *x, int64_t last_change)
 {
-    uint32_t node = execution_node_in_election(x, settling_misses_timeout(x->session, last_change));
+    uint32_t node = execution_node_in_election(x, false);
+    if (node == NOBODY && settling_misses_timeout(x->session, last_change)) {
+        node = execution_node_in_election(x, true);
+    }
     return node == NOBODY
                ? NULL
                : g_strdup_printf("`settle` = %s is too short for a timer of the election on node "

@@ -310,7 +310,9 @@ Test (possible_causes, of_an_election_include_an_earlier_pause_of_another_node) 
 }
 
 Test (possible_causes, include_a_pause_that_ends_in_a_crash) {
-    expect_cause(LOCK_CLIENTS "nodes = 3, run = mutex.coordinator {}, "
-                              "faults = { at('3ms', pause(0)), at('38ms', crash(0)) }",
-                 "every_request_granted", "possible cause: node 0 was paused at 3.00 ms; ");
+    expect_cause(
+        LOCK_CLIENTS "nodes = 3, run = mutex.coordinator {}, "
+                     "faults = { at('3ms', pause(0)), at('38ms', crash(0)) }",
+        "every_request_granted",
+        "possible cause: node 0 crashed at 38.0 ms; also possible: node 0 was paused at 3.00 ms; ");
 }
