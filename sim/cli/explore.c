@@ -167,6 +167,7 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
         complain("%s", x->property_error);
         return EXIT_USAGE;
     }
+    explore_confirm_cases(x, modules);
     GString *text = g_string_new(NULL);
     explore_append_result(x, s, text);
     if (run == NULL && explore_verdict_of(x) == EXPLORE_VIOLATED && x->witness[0] == '\0') {

@@ -216,12 +216,12 @@ static void append_cases(const exploration *x, GString *text)
     const GArray *cases = x->result.cases;
     for (guint i = 0; i < cases->len; i++) {
         const scenario_case *c = x->scenario->cases->pdata[i];
-        uint32_t steps = g_array_index(cases, uint32_t, i);
+        const uint32_t steps = x->case_steps[i];
         gsize from = text->len;
         g_string_append_printf(text, "  %s", c->name);
         mark_false_verdicts(text, from);
         g_string_append_printf(text, "%*s", (int)MAX(26 - (gssize)(text->len - from), 1), "");
-        if (steps > 0 && !c->has_read_time) {
+        if (steps > 0) {
             g_string_append_printf(text, "reached after %" PRIu32 " step%s\n", steps - 1,
                                    plural_s(steps - 1));
         } else if (x->case_seeds && x->case_seeds[i] != 0) {
@@ -229,6 +229,8 @@ static void append_cases(const exploration *x, GString *text)
                                    x->case_seeds[i]);
         } else if (c->has_read_time) {
             g_string_append(text, "not checked: it reads a time of a node\n");
+        } else if (g_array_index(cases, uint32_t, i) > 0) {
+            g_string_append(text, "not reached in a run, but the search cannot exclude it\n");
         } else {
             bool is_sure =
                 x->result.end == SEARCH_COMPLETE && !x->doubt[0] && !x->result.is_sampled;

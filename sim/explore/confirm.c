@@ -154,14 +154,20 @@ static bool still_fails(exploration *x, trial *t, const char *text)
     return !is_true && !t->error;
 }
 
+/* How many seeds this attempt tries. */
+static uint64_t seeds_of(const exploration *x, uint32_t attempt)
+{
+    const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
+    const uint64_t most = attempt > COUNTEREXAMPLE_EXACT ? SEEDS_MAX / COUNTEREXAMPLES : SEEDS_MAX;
+    return draws_order || has_random_steps(x) ? most : 1;
+}
+
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
  * of the scenario fails and `*error` is NULL, sets it. Sets the doubt if only the beginning of the
  * run fails. */
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
 {
-    const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
-    const uint64_t most = attempt > COUNTEREXAMPLE_EXACT ? SEEDS_MAX / COUNTEREXAMPLES : SEEDS_MAX;
-    const uint64_t seeds = draws_order || has_random_steps(x) ? most : 1;
+    const uint64_t seeds = seeds_of(x, attempt);
     trial t = {.file = x->scenario->file,
                .modules = modules,
                .interrupted = x->options.interrupted,
@@ -397,7 +403,98 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
     return words;
 }
 
+/* ---------------------------------------------------------------------------------------- cases */
+
+/* Does the scenario that repeats the steps of the result reach the case? */
+static bool attempt_reaches(const exploration *x, catalogue *modules, guint index, uint32_t attempt,
+                            uint64_t seed)
+{
+    const run_options options = {.events = REPEATED_EVENTS, .interrupted = x->options.interrupted};
+    trial t = {.file = x->scenario->file, .modules = modules, .seed = seed};
+    trial_begin(&t);
+    char *text = counterexample_text(x, x->scenario, attempt, seed);
+    scenario *s = text ? trial_load(&t, text, NULL) : NULL;
+    run_result *r = s ? run_scenario(s, seed, &options, NULL) : NULL;
+    uint32_t count = 0;
+    const reached_case *cases = r && r->reach ? reach_cases(r->reach, &count) : NULL;
+    const bool reaches = index < count && cases[index].record != 0;
+    run_result_free(r);
+    scenario_free(s);
+    g_free(text);
+    trial_end(&t);
+    return reaches;
+}
+
+static bool repeats_case(const exploration *x, catalogue *modules, guint index)
+{
+    exploration of_case = *x;
+    of_case.result = x->result.case_runs[index];
+    bool repeats = false, may_try = of_case.result.steps != NULL;
+    for (uint32_t attempt = 0; may_try && attempt < COUNTEREXAMPLES; attempt++) {
+        for (uint64_t seed = 1; may_try && seed <= seeds_of(&of_case, attempt); seed++) {
+            repeats = attempt_reaches(&of_case, modules, index, attempt, seed);
+            may_try = !repeats && may_try_more(x);
+        }
+    }
+    return repeats;
+}
+
+/* Has the search seen the case, but no run has repeated its steps yet? */
+static bool is_open(const exploration *x, guint index)
+{
+    const scenario_case *c = x->scenario->cases->pdata[index];
+    return g_array_index(x->result.cases, uint32_t, index) > 0 && !c->has_read_time &&
+           x->case_steps[index] == 0;
+}
+
+static bool has_open_case(const exploration *x)
+{
+    bool has = false;
+    for (guint i = 0; i < x->result.cases->len; i++) {
+        has |= is_open(x, i);
+    }
+    return has;
+}
+
+/* `searched`: x, or a search of its scenario with fewer times. */
+static void repeat_cases(exploration *x, const exploration *searched, catalogue *modules)
+{
+    for (guint i = 0; i < x->result.cases->len; i++) {
+        if (is_open(x, i) && repeats_case(searched, modules, i)) {
+            x->case_steps[i] = g_array_index(searched->result.cases, uint32_t, i);
+        }
+    }
+}
+
+/* As for a violation, only the steps of a search that allows a little less count. */
+static void repeat_cases_with_less(exploration *x, catalogue *modules)
+{
+    const times_allowed last = times_have_base(&x->times) ? LONGEST_BASE : SHORTEST_BASE;
+    for (times_allowed i = SHORTEST_BASE; i <= last && has_open_case(x) && may_try_more(x); i++) {
+        exploration less;
+        if (explore_less(x, i, &less)) {
+            repeat_cases(x, &less, modules);
+        }
+        search_clear(&less.result);
+        world_free(less.world);
+    }
+}
+
 /* --------------------------------------------------------------------------------------- public */
+
+void explore_confirm_cases(exploration *x, catalogue *modules)
+{
+    x->case_steps = g_new0(uint32_t, x->scenario->cases->len);
+    if (!explore_allows_more(x)) {
+        repeat_cases(x, x, modules);
+    } else {
+        repeat_cases_with_less(x, modules);
+    }
+    if (has_open_case(x) && x->case_seeds == NULL) {
+        x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
+        g_free(violating_run(x, modules, "", false, NULL)); /* no violation ends these runs */
+    }
+}
 
 static const char requests_left_out[] = "some requests or functions in `faults` are left out";
 
@@ -540,6 +637,10 @@ static const char *why_not_repeated(const exploration *x)
            : !may_try_more(x) ? "`--time` ended the attempts to repeat this run"
            : has_random_steps(x)
                ? "it needs certain random numbers, and no seed that was tried draws them"
+           : schedule_can_pass_message(x)
+               ? "a message waits for `accepts` in these steps, and no run that was tried repeats "
+                 "the violation; a run handles such a message as soon as its node accepts it, but "
+                 "the search lets other steps pass it"
            : explore_lacks_ages(x)
                ? "the search does not know the age of all stored times in this run, and no run "
                  "that was tried with the latencies of the scenario repeats this violation"
@@ -565,9 +666,10 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &error) : NULL;
     }
     if (text == NULL) {
-        /* A run that never ends counts without a repetition, unless it depends on durations. */
+        /* A run that never ends counts without a repetition, unless it depends on durations or on
+         * a message that waits. */
         const bool ends = x->result.repeats == x->result.steps->len;
-        const bool needs_run = ends || x->result.postpones_timer;
+        const bool needs_run = ends || x->result.postpones_timer || schedule_can_pass_message(x);
         char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);
         if (ends) {
             keep_reason(x, reason);

@@ -11,5 +11,7 @@
 /* After explore_run(): sets the doubt of the exploration. Returns the run that violates a property
  * as the text of a scenario, for g_free(); NULL: there is none, or it never ends. */
 char *explore_confirm(exploration *x, catalogue *modules);
+/* After that: repeats the steps to each case of `reach` as a run, and sets `case_steps`. */
+void explore_confirm_cases(exploration *x, catalogue *modules);
 
 #endif

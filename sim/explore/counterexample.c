@@ -141,10 +141,11 @@ static int64_t latency_of(const exploration *x, const schedule *t, uint32_t from
 /* Messages that do not arrive in this run do it directly after its last step. */
 static int64_t delay_of(const exploration *x, const schedule *t, const search_message *m)
 {
-    int64_t after = t->at[x->result.steps->len - 1] + t->gap;
-    int64_t delay = (m->arrived ? t->at[m->arrived] : after) - schedule_handled_at(x, t, m->sent) -
-                    latency_of(x, t, m->from, m->to);
-    return MAX(delay, 0);
+    const int64_t after = t->at[x->result.steps->len - 1] + t->gap;
+    const int64_t latency = schedule_is_overdue(x, m) ? schedule_latency_before_wait(x, t, m)
+                                                      : (m->arrived ? t->at[m->arrived] : after) -
+                                                            schedule_handled_at(x, t, m->sent);
+    return MAX(latency - latency_of(x, t, m->from, m->to), 0);
 }
 
 /* A copy takes the additional time from the sending of the message itself. */
@@ -337,9 +338,11 @@ static const char *heading_of(const exploration *x, uint32_t attempt)
 /* One comment without empty lines, so that `dasim shrink` replaces all of it. */
 static char *comment_of(const exploration *x, const scenario *s, uint32_t attempt)
 {
-    char *base = g_path_get_basename(s->file), *name = visible_text(base);
     violation v;
-    explore_violation(x, &v);
+    if (!explore_violation(x, &v)) {
+        return g_strdup("-- A run to a case of `reach`.\n");
+    }
+    char *base = g_path_get_basename(s->file), *name = visible_text(base);
     char *question = visible_text(v.question);
     GString *out = g_string_new(NULL);
     g_string_printf(out,
@@ -354,23 +357,15 @@ static char *comment_of(const exploration *x, const scenario *s, uint32_t attemp
 }
 
 /* A message that is not accepted blocks later ones only if its link has `fifo`. */
-static bool is_selective(const exploration *x)
-{
-    bool is = false;
-    for (uint32_t i = 0; i < x->config.stack_size; i++) {
-        is |= x->config.stack[i].algorithm->accepts != NULL;
-    }
-    return is;
-}
-
 static char *links_of(const exploration *x, const schedule *t)
 {
     GString *out = g_string_new("{ latency = ");
     const uint32_t n = x->config.nodes;
     const int64_t usual = latency_of(x, t, 0, 0);
     write_quantity(out, DIMENSION_DURATION, usual);
-    g_string_append(out,
-                    x->options.fifo && (t->gap == 0 || is_selective(x)) ? ", fifo = true" : "");
+    g_string_append(out, x->options.fifo && (t->gap == 0 || explore_is_selective(x))
+                             ? ", fifo = true"
+                             : "");
     for (uint32_t i = 0; i < n * n; i++) {
         if (i / n != i % n && latency_of(x, t, i / n, i % n) != usual) {
             g_string_append_printf(out, ", link(%u, %u, { latency = ", i / n, i % n);

@@ -451,29 +451,39 @@ static bool remember_readers(exploration *x)
     return begins;
 }
 
-/* The tick of the last step of the run that was found. */
-static int64_t length_of_run(const exploration *x)
+/* The tick of the last step. */
+static int64_t length_of(const search_result *run)
 {
-    const GArray *steps = x->result.steps;
-    return g_array_index(steps, search_step, steps->len - 1).at;
+    return g_array_index(run->steps, search_step, run->steps->len - 1).at;
+}
+
+static bool lacks_ages(const exploration *x, const search_result *run)
+{
+    const step_times *t = &x->options.times;
+    const bool can_err = (run->omissions & OMITS_AGES) || (run->readers_in_c != 0 && t->tick > 0);
+    return can_err && run->steps && !t->is_free && !x->options.processes &&
+           length_of(run) * t->tick >= t->memory;
 }
 
 bool explore_lacks_ages(const exploration *x)
 {
-    const step_times *t = &x->options.times;
-    const bool can_err =
-        (x->result.omissions & OMITS_AGES) || (x->result.readers_in_c != 0 && t->tick > 0);
-    return can_err && x->result.steps && !t->is_free && !x->options.processes &&
-           length_of_run(x) * t->tick >= t->memory;
+    return lacks_ages(x, &x->result);
 }
 
-/* If the run that was found is short, a search that remembers all its ages costs little. Returns
- * true if the result now asks for such a search. */
-static bool ask_for_ages(exploration *x)
+/* If the run is short, a search that remembers all its ages costs little. */
+static bool wants_ages(const exploration *x, const search_result *run)
 {
     enum { SHORT_RUN = 32 }; /* ticks */
-    const bool asks =
-        (x->result.omissions & OMITS_AGES) && explore_lacks_ages(x) && length_of_run(x) < SHORT_RUN;
+    return (run->omissions & OMITS_AGES) && lacks_ages(x, run) && length_of(run) < SHORT_RUN;
+}
+
+/* Returns true if the result now asks for such a search, for its violation or for a case. */
+static bool ask_for_ages(exploration *x)
+{
+    bool asks = wants_ages(x, &x->result);
+    for (guint i = 0; x->result.end == SEARCH_COMPLETE && i < x->result.cases->len; i++) {
+        asks |= wants_ages(x, &x->result.case_runs[i]);
+    }
     if (asks) {
         x->result.end = SEARCH_PROBLEM;
         x->result.problem = x->options.times.tick > 0 ? STEP_NEEDS_MEMORY : STEP_NEEDS_TIME;
@@ -529,6 +539,23 @@ static bool check_violation(exploration *x, GError **error)
         }
     }
     return true;
+}
+
+bool explore_allows_more(const exploration *x)
+{
+    /* A violation comes from a search with fewer times, see check_violation(). */
+    return !x->result.steps && times_excess(&x->times, x->clients);
+}
+
+bool explore_less(const exploration *x, times_allowed allowed, exploration *less)
+{
+    *less = *x;
+    less->result = (search_result){0};
+    less->world = NULL;
+    less->options.clients = less->clients;
+    less->options.judge = NULL;
+    less->options.on_progress = NULL;
+    return search_with(less, allowed, NULL);
 }
 
 /* Searches until the times fit. `e`: gets how far it came. */
@@ -632,11 +659,21 @@ void explore_clear(exploration *x)
     g_clear_pointer(&x->inapplicable, g_ptr_array_unref);
     g_clear_pointer(&x->limit, g_free);
     g_clear_pointer(&x->case_seeds, g_free);
+    g_clear_pointer(&x->case_steps, g_free);
     g_clear_pointer(&x->tested, g_ptr_array_unref);
     sharing_clear(x);
     world_free(x->world);
     g_clear_pointer(&x->bounds, g_array_unref);
     g_clear_pointer(&x->lost_links, g_array_unref);
+}
+
+bool explore_is_selective(const exploration *x)
+{
+    bool is = false;
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        is |= x->config.stack[i].algorithm->accepts != NULL;
+    }
+    return is;
 }
 
 bool explore_violation(const exploration *x, violation *v)

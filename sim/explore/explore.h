@@ -65,6 +65,7 @@ typedef struct exploration {
     char property_error[400]; /* with which a function fails at the end of a random run; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;
                            * NULL: there were no such runs */
+    uint32_t *case_steps; /* as `cases` of the result, but 0 if no run repeats the steps */
     GPtrArray *tested;    /* const property *: by one of these runs; NULL likewise */
     world *world;         /* after the search: for world_failure() */
 } exploration;
@@ -98,6 +99,16 @@ explore_verdict explore_verdict_of(const exploration *x);
 /* Why a search has ended too early; NULL: it has not. */
 const char *search_limit(search_end end);
 const char *explore_limit(const exploration *x);
+
+/* Does an algorithm have `accepts`? */
+bool explore_is_selective(const exploration *x);
+
+/* Has the search allowed a little more than can happen? See times_excess(). */
+bool explore_allows_more(const exploration *x);
+/* Searches the scenario of `x` again with fewer times, only for its cases. `x` keeps its result.
+ * The caller must clear `result` and free `world` of `less`, and nothing else. Returns false if
+ * the search is not possible. */
+bool explore_less(const exploration *x, times_allowed allowed, exploration *less);
 
 /* Can the run that was found rest on a wrong age of a stored time? Then a run with times that
  * the scenario does not allow can have the violation by chance. */

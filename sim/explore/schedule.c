@@ -323,3 +323,46 @@ bool schedule_has_ties(const exploration *x)
     }
     return has;
 }
+
+bool schedule_is_overdue(const exploration *x, const search_message *m)
+{
+    const int64_t tick = x->options.times.tick;
+    const guint until = m->arrived ? m->arrived : x->result.steps->len - 1;
+    return tick > 0 && explore_is_selective(x) && !(m->is_copy && x->options.keeps) &&
+           (step_at(x, until)->at - step_at(x, m->sent)->at) * tick >
+               times_longest_latency(&x->times, m->from * x->config.nodes + m->to);
+}
+
+/* A node handles the messages that wait in the order of their arrival, so the attempts try several
+ * orders. */
+int64_t schedule_latency_before_wait(const exploration *x, const schedule *t,
+                                     const search_message *m)
+{
+    const uint32_t link = m->from * x->config.nodes + m->to;
+    const int64_t min = times_shortest_latency(&x->times, link),
+                  max = times_longest_latency(&x->times, link);
+    const uint64_t draw = rng_draw(rng_key_of(t->seed, 2, m->sent), m->arrived);
+    const int64_t drawn = min + (int64_t)rng_below(draw, (uint64_t)(max - min) + 1);
+    return t->seed > 0 && times_have_latency(&x->times, link, drawn) ? drawn : max;
+}
+
+/* Does the message wait for ever, while its node sends itself messages again and again? A step
+ * includes their handlers, but a run offers the message before each of them. */
+static bool waits_among_own(const exploration *x, const search_message *m)
+{
+    bool has_own = false;
+    for (guint i = x->result.repeats; i < x->result.steps->len; i++) {
+        has_own |= step_at(x, i)->node == m->to && step_at(x, i)->sends_own;
+    }
+    return has_own && m->arrived == 0 && m->sent < x->result.repeats;
+}
+
+bool schedule_can_pass_message(const exploration *x)
+{
+    bool can = false;
+    for (guint i = 0; explore_is_selective(x) && i < x->result.messages->len; i++) {
+        const search_message *m = &g_array_index(x->result.messages, search_message, i);
+        can |= schedule_is_overdue(x, m) || waits_among_own(x, m);
+    }
+    return can;
+}

@@ -27,6 +27,14 @@ static inline bool step_is_timer(const search_step *s)
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt);
 /* Does a step come before a timer of 0, or before a message of its node to itself? */
 bool schedule_has_ties(const exploration *x);
+/* With `accepts`: does the message wait at its node, because no latency of its link is so long? The
+ * search lets other steps pass it even if it is accepted, but a run does not. */
+bool schedule_is_overdue(const exploration *x, const search_message *m);
+/* A latency that the link of such a message allows. */
+int64_t schedule_latency_before_wait(const exploration *x, const schedule *t,
+                                     const search_message *m);
+/* Can the steps pass a message that waits, at a moment at which a run would handle it? */
+bool schedule_can_pass_message(const exploration *x);
 /* Is step i + 1 handled at the same instant as step i? */
 bool schedule_joins_next(const exploration *x, const schedule *t, guint i);
 /* Does the node pause, so that step i happens at the same instant as another one? */

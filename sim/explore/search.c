@@ -639,10 +639,30 @@ static uint32_t omissions_of(const search *x)
     return all & ~needless;
 }
 
+/* After the omissions are known. */
+static void tell_cases(search *x, const story_source *source, search_result *result)
+{
+    const bool begins_again = result->end == SEARCH_PROBLEM || result->end == SEARCH_AGAIN;
+    result->cases = x->cases;
+    result->case_runs = g_new0(search_result, x->cases->len);
+    for (guint i = 0; i < x->cases->len; i++) {
+        uint32_t *seen = &g_array_index(x->cases, uint32_t, i);
+        search_result *run = &result->case_runs[i];
+        if (*seen != 0 && !begins_again) {
+            *run = (search_result){.omissions = result->omissions,
+                                   .readers_in_c = result->readers_in_c,
+                                   .is_partial = result->is_partial};
+            story_tell(source, *seen, NULL, run);
+        }
+        *seen = *seen ? 1 + steps_to(x, *seen) : 0;
+    }
+}
+
 static void finish(search *x, const GArray *cycle, search_result *result)
 {
     node_steps *nodes = x->steps.nodes;
     const found_states *f = &x->found;
+    const story_source source = {nodes, x->n, x->first, f->origins, x->options};
     const char *text;
     result->has_extra_grants = node_steps_have_extra_grants(nodes);
     result->problem = node_steps_problem(nodes, &result->need, &text);
@@ -654,19 +674,14 @@ static void finish(search *x, const GArray *cycle, search_result *result)
                   : f->end != SEARCH_COMPLETE                                  ? f->end
                                                                                : x->stopped;
     if (f->violating && !is_unexplored(result->end)) {
-        story_tell(&(story_source){nodes, x->n, x->first, f->origins, x->options}, f->violating,
-                   cycle, result);
+        story_tell(&source, f->violating, cycle, result);
     }
-    for (guint i = 0; i < x->cases->len; i++) {
-        uint32_t *seen = &g_array_index(x->cases, uint32_t, i);
-        *seen = *seen ? 1 + steps_to(x, *seen) : 0;
-    }
-    result->cases = x->cases;
     result->omissions = omissions_of(x);
     result->used = node_steps_used(nodes);
     result->readers_in_c = node_steps_readers_in_c(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
+    tell_cases(x, &source, result);
 }
 
 void search_run(world *w, uint32_t component, const search_options *o, search_result *result)
@@ -717,6 +732,10 @@ void search_clear(search_result *result)
     g_clear_pointer(&result->messages, g_array_unref);
     g_clear_pointer(&result->bodies, g_byte_array_unref);
     g_clear_pointer(&result->timers, g_array_unref);
+    for (guint i = 0; result->case_runs && i < result->cases->len; i++) {
+        search_clear(&result->case_runs[i]);
+    }
+    g_clear_pointer(&result->case_runs, g_free);
     g_clear_pointer(&result->cases, g_array_unref);
     g_clear_pointer(&result->reason, g_free);
 }

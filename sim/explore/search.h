@@ -142,11 +142,12 @@ typedef struct search_step {
     bool is_ignored;     /* the message or the request finds its node down */
     bool crashes;        /* the node crashes within the step */
     search_crash crash;
-    bool has_own;          /* messages of the node to itself wait afterwards */
-    bool is_first;         /* those of any node do, so the next step happens at the same instant */
-    bool is_of_start;      /* it happens at the instant at which the nodes start */
-    bool is_granted;       /* the client of the node receives a resource */
-    uint32_t stray;        /* a bit for each resource that it is granted without a request */
+    bool has_own;     /* messages of the node to itself wait afterwards */
+    bool sends_own;   /* it sends such messages, whether they wait or not */
+    bool is_first;    /* those of any node wait, so the next step happens at the same instant */
+    bool is_of_start; /* it happens at the instant at which the nodes start */
+    bool is_granted;  /* the client of the node receives a resource */
+    uint32_t stray;   /* a bit for each resource that it is granted without a request */
     bool is_granted_twice; /* it is granted a resource that it already has */
     bool is_answered;      /* it receives the answer to a request */
     uint32_t tag;          /* of the action, see client_action_takes_tag() */
@@ -180,6 +181,7 @@ typedef struct search_result {
     uint64_t depth;               /* states in the shortest run to the last state, with both ends */
     uint64_t seen; /* every run with at most so many steps was seen, if it ended at a limit */
     GArray *cases; /* uint32_t: 1 + the fewest steps to each case; 0: it was not seen */
+    struct search_result *case_runs; /* for each case that was seen: the run to it, as below */
     /* The run that violates the property; NULL: none does. */
     GArray *steps;    /* search_step */
     uint32_t repeats; /* SEARCH_STARVES: the steps from this index on can repeat for ever */

@@ -266,6 +266,7 @@ static void tell_step(story *s, const origin *o)
             add_message(s, o->node, node_steps_output(s->steps, r.first + i));
         }
         step.is_random &= index == 0 || r.has_drawn;
+        step.sends_own = r.has_own;
         step.loses_unsynced = r.loses_unsynced;
         tell_answers(s, &r, &step);
         count_triggers(s, o->node, &r, &step.crash);

@@ -244,6 +244,11 @@ int64_t times_shortest_latency(const times *t, uint32_t link)
     return latency_in(t, link, t->allowed).min;
 }
 
+int64_t times_longest_latency(const times *t, uint32_t link)
+{
+    return latency_in(t, link, t->allowed).max;
+}
+
 bool times_have_latency(const times *t, uint32_t link, int64_t latency)
 {
     const time_bounds all = latency_in(t, link, t->allowed), gap = gap_in(t, link, t->allowed);

@@ -42,8 +42,9 @@ void times_add(times *t, int64_t value, const char *name);
  * elements. Returns false if the longest time has too many ticks. */
 bool times_apply(const times *t, client_program *clients, search_options *o,
                  latency_range *latency);
-/* The shortest latency of a link in this search, and whether it has a certain one. */
+/* The shortest and longest latency of a link in this search, and whether it has a certain one. */
 int64_t times_shortest_latency(const times *t, uint32_t link);
+int64_t times_longest_latency(const times *t, uint32_t link);
 bool times_have_latency(const times *t, uint32_t link, int64_t latency);
 /* Do links have a `base` that is not always the same? */
 bool times_have_base(const times *t);
