@@ -120,17 +120,24 @@ function indexNodes(run) {
     }
 }
 
+/* A request of a program to a service such as lin-kv and its answer are one message of the node to itself. */
+function passesService(run, sent) {
+    const { name, component } = run.what[run.whatOf[sent]];
+    return name === 'SERVICE' && run.about.stack[component]?.name === 'external';
+}
+
 /* One entry for each copy that was delivered or lost, and for each message in flight at the end of the
  * run (end -1), in the order of sending. Copies of a message are neighbours. */
 function indexMessages(run) {
     const sendOf = new Int32Array(run.count).fill(-1);
     const copies = new Uint32Array(run.count);
-    let count = 0, sends = 0, toSelf = 0, lost = 0, received = 0;
+    let count = 0, sends = 0, toSelf = 0, toServices = 0, lost = 0, received = 0;
     for (let i = 0; i < run.count; i++) {
         const kind = run.kind[i], cause = run.cause[i];
         if (kind === KIND.SEND) {
             sends++;
             toSelf += run.peer[i] === run.node[i] ? 1 : 0;
+            toServices += run.peer[i] === run.node[i] && passesService(run, i) ? 1 : 0;
         } else if (kind === KIND.RECEIVE || kind === KIND.LOST) {
             lost += kind === KIND.LOST ? 1 : 0;
             received += kind === KIND.RECEIVE ? 1 : 0;
@@ -163,7 +170,7 @@ function indexMessages(run) {
             run.longestSpan = Math.max(run.longestSpan, i - sendOf[i]);
         }
     }
-    run.counts = { sends, toSelf, received, lost, messages: count };
+    run.counts = { sends, toSelf, toServices, received, lost, messages: count };
 }
 
 /* L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", CACM 21(7), 1978 */

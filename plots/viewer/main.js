@@ -163,8 +163,9 @@ function renderHead() {
 
 /* As in the summary, a message of a node to itself costs nothing. */
 function messagesInWords(run) {
-    const { sends, toSelf, lost } = run.counts;
-    return `${countOf(sends - toSelf, 'message')}${toSelf > 0 ? ` and ${groupThousands(toSelf)} within nodes` : ''}${lacksRecords(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost` : ''}`;
+    const { sends, toSelf, toServices, lost } = run.counts;
+    const others = (count, where) => (count > 0 ? ` and ${groupThousands(count)} ${where}` : '');
+    return `${countOf(sends - toSelf, 'message')}${others(toSelf - toServices, 'within nodes')}${others(toServices, 'to services')}${lacksRecords(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost` : ''}`;
 }
 
 /* The words and the colour of the whole run, by its exit status. Nothing is green if a run is not as

@@ -12,6 +12,7 @@
 
 #include "observe/leadership.h"
 #include "observe/moment.h"
+#include "observe/names.h"
 #include "observe/paused_requests.h"
 
 #include "base/map.h"
@@ -109,23 +110,29 @@ static bool is_needed(const recovery *y)
 
 /* ---------------------------------------------------------------------------------- origins */
 
-/* A message of a node to itself has the origin of the handler that sent it. */
-static void follow_origin(recovery *y, const record *r)
+/* A message of a node to itself has the origin of the handler that sent it. The answer of a service
+ * such as lin-kv counts as a timer: it takes time, and no record says when the service sent it. */
+static void follow_origin(recovery *y, const world *w, const record *r)
 {
-    bool is_to_itself = r->node == r->peer;
+    bool is_to_itself = (RECORDS(r->kind) & MESSAGE_RECORDS) && r->node == r->peer;
+    bool is_timer = r->kind == RECORD_TIMER;
+    if (is_to_itself && record_passes_service(w, r)) {
+        is_to_itself = false;
+        is_timer = r->kind == RECORD_RECEIVE;
+    }
     if (r->kind == RECORD_SEND && is_to_itself) {
         *(uint64_t *)map_at(&y->own_messages, r->number) = y->origin;
     } else if (r->kind == RECORD_LOST && is_to_itself) {
         map_take(&y->own_messages, r->cause, NULL);
-    } else if (r->kind == RECORD_RECEIVE) {
+    } else if (r->kind == RECORD_RECEIVE && !is_timer) {
         if (!is_to_itself || !map_take(&y->own_messages, r->cause, &y->origin)) {
             y->origin = r->cause;
         }
     } else if (r->kind == RECORD_REQUEST && r->component >= y->component) {
         y->origin = ORIGIN_LOCAL;
-    } else if (r->kind == RECORD_TIMER && y->service == SERVICE_ELECTION) {
+    } else if (is_timer && y->service == SERVICE_ELECTION) {
         y->origin = r->cause; /* the timer has been pending since then */
-    } else if (r->kind == RECORD_TIMER || r->kind == RECORD_BOOT ||
+    } else if (is_timer || r->kind == RECORD_BOOT ||
                (r->kind == RECORD_INDICATION && r->cause == 0)) {
         y->origin = r->number;
     }
@@ -341,7 +348,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         return false;
     }
     if (is_watching(y)) {
-        follow_origin(y, r);
+        follow_origin(y, w, r);
     } else {
         y->origin = r->number;
     }

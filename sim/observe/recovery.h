@@ -16,8 +16,9 @@
  *    after the end of the measured work (measured_work.h).
  * An answer (a grant, a completed access) counts only if a message that was sent after the fault
  * caused it, or a timer, or if no other client waits. A message of a node to itself is none: what
- * caused that message counts. If all waiting clients crash, the time until the next request does
- * not count. A request() at a paused or busy node waits from its call on (paused_requests.h).
+ * caused that message counts. The answer of a service such as lin-kv counts as a timer. If all
+ * waiting clients crash, the time until the next request does not count. A request() at a paused or
+ * busy node waits from its call on (paused_requests.h).
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So the watch goes on until as many requests from after the fault are answered as there are

@@ -315,7 +315,15 @@ function crossStandsOnItsLink() {
     claim(x > 100 && x < 200, 'so has the stage', x);
 }
 
-module.exports = { endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
+/* The algorithm has the names of programs as nodes, so the test needs no right to start programs. */
+function servicesAreNotWithinNodes() {
+    const wordsOf = (name) => viewer.messagesInWords(runOfText('services', `local a = algorithm { name = "${name}", provides = "a",
+            messages = { SERVICE = {} }, on_message = { SERVICE = function() end }, on_boot = function(me) me:send(0, "SERVICE") end }
+        return scenario { nodes = 2, run = a {}, duration = "1s" }`));
+    equal(['external', 'a'].map(wordsOf), ['1 message and 1 to services', '1 message and 1 within nodes'], 'requests of programs to services are counted separately');
+}
+
+module.exports = { servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
