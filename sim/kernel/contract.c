@@ -654,16 +654,18 @@ module_context module_context_of(const dasim_node *self)
                             .crashing_send = crashing_send(h)};
 }
 
-void module_send_to_service(dasim_node *self, uint32_t type, service_ticket ticket, uint32_t size,
+bool module_send_to_service(dasim_node *self, uint32_t type, service_ticket ticket, uint32_t size,
                             service_function serve)
 {
     handler *h = enter(self);
     h->in_module = false;
     h->world->serve = serve;
-    if (may_send(h) && !h->world->halted) {
+    bool is_sent = may_send(h) && !h->world->halted;
+    if (is_sent) {
         link_send_to_service(h->world, type, &ticket, size);
     }
     handler_continue(h);
+    return is_sent;
 }
 
 void module_sets_first_values(const dasim_node *self)

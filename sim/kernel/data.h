@@ -365,6 +365,7 @@ struct world {
     struct time_field *time_fields; /* of a node, for single steps; NULL: there are no steps */
     bool halted, flooded;           /* see halt.c; flooded: it was halted by events_overflow() */
     uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */
+    uint64_t long_bytes_max;              /* for `long_bodies` and the lines of services together */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */
     world_mode replays;

@@ -45,11 +45,26 @@ void world_begin_check(const world *observed)
     ((world *)(uintptr_t)observed)->late_check = 0;
 }
 
+static void limit_long_bodies(world *w, uint64_t bytes)
+{
+    uint64_t bodies = bytes / w->long_bodies.stride;
+    w->long_bodies_max = (uint32_t)(bodies < UINT32_MAX ? bodies : UINT32_MAX);
+}
+
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes)
 {
     w->events_max = (uint32_t)(events < UINT32_MAX ? events : UINT32_MAX);
-    uint64_t bodies = bytes / w->long_bodies.stride;
-    w->long_bodies_max = (uint32_t)(bodies < UINT32_MAX ? bodies : UINT32_MAX);
+    w->long_bytes_max = bytes;
+    limit_long_bodies(w, bytes);
+}
+
+void world_set_service_bytes(const world *observed, uint64_t bytes)
+{
+    world *w = (world *)(uintptr_t)observed;
+    limit_long_bodies(w, bytes < w->long_bytes_max ? w->long_bytes_max - bytes : 0);
+    if (bytes > w->long_bytes_max || w->long_bodies.live > w->long_bodies_max) {
+        events_overflow(w);
+    }
 }
 
 void events_overflow(world *w)

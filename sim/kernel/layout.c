@@ -373,6 +373,7 @@ static void allocate_blocks(world *w)
     slab_init(&w->events, sizeof(event) + w->inline_size);
     slab_init(&w->long_bodies, longest > w->inline_size ? longest : 16);
     w->events_max = w->long_bodies_max = UINT32_MAX;
+    w->long_bytes_max = UINT64_MAX;
     view_reserve(w, longest);
     w->changed_body = kernel_allocate(longest);
     w->pending = queue_new();

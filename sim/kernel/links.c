@@ -630,7 +630,7 @@ static void continue_with_service(world *w, event head, const service_ticket *ti
 {
     if (head.kind == EVENT_RELAY) {
         head.kind = EVENT_DOWNLINK;
-        head.answer_size = w->serve(head.node, *ticket);
+        head.answer_size = w->serve(w, head.node, *ticket);
         pass_service_link(w, head, ticket, head.answer_size);
         return;
     }

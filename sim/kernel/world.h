@@ -209,9 +209,10 @@ typedef struct service_ticket {
     uint32_t number;  /* of earlier requests of the node */
 } service_ticket;
 /* The request reaches the service. Returns the size of the answer. No handler is running. */
-typedef uint32_t (*service_function)(uint32_t node, service_ticket ticket);
-/* As dasim_send(). `size`: of the request. A world has only one `serve`. */
-void module_send_to_service(dasim_node *self, uint32_t type, service_ticket ticket, uint32_t size,
+typedef uint32_t (*service_function)(world *w, uint32_t node, service_ticket ticket);
+/* As dasim_send(). `size`: of the request. A world has only one `serve`. Returns false if nothing
+ * is sent, for example because the node crashes before this message. */
+bool module_send_to_service(dasim_node *self, uint32_t type, service_ticket ticket, uint32_t size,
                             service_function serve);
 
 /* For handlers of signals. If a function of a module is running, but no function of dasim that it
@@ -288,6 +289,9 @@ void world_remove_observers(world *w);
 
 /* Most pending events, and bytes of long messages among them. */
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes);
+/* The requests and answers for which the pending tickets stand (service_ticket) now need so many
+ * bytes. They count as long messages. */
+void world_set_service_bytes(const world *w, uint64_t bytes);
 
 /* Starts all nodes at time 0 in the order of their ids, then calls on_start of the drivers. */
 void world_start(world *w);

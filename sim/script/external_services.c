@@ -2,7 +2,7 @@
  * The data are no part of the world: programs cannot be saved and restored either.
  *
  * The kernel carries only a ticket to the service and back (see service_ticket). The line of the
- * request, and then that of the answer, stays here.
+ * request, and then that of the answer, stays here. It counts for the limit of long messages.
  *
  * seq-kv keeps the values that each key had in the last STATES_MAX states. A request that changes
  * nothing can see any of them, but none before the last one that its node has seen. Other requests
@@ -10,6 +10,7 @@
  */
 #include "script/external_services.h"
 
+#include "base/map.h"
 #include "base/rng.h"
 #include "script/external.h"
 #include "text/json.h"
@@ -29,8 +30,9 @@ typedef struct version {
 
 /* A request to a service, until its node has the answer. */
 typedef struct transfer {
+    char *line;    /* the request; after it has taken effect, the answer */
     rng_key draws; /* of the service for this request */
-    char line[];   /* the request; after it has taken effect, the answer */
+    bool is_answer;
 } transfer;
 
 typedef struct store {
@@ -42,8 +44,9 @@ static struct {
     store linearizable, sequential, copies[COPIES];
     uint64_t seen[EXTERNAL_NODES_MAX]; /* by node: a state of `sequential` */
     uint64_t timestamps;
-    /* By node: transfer *, by the number of the ticket. The array is NULL until it is needed. */
-    GPtrArray *transfers[EXTERNAL_NODES_MAX];
+    map transfers;                          /* by key_of() */
+    uint64_t bytes;                         /* of their lines */
+    uint32_t sent[EXTERNAL_NODES_MAX];      /* by node: its requests */
     uint32_t forgotten[EXTERNAL_NODES_MAX]; /* by node: its requests before the last crash */
 } all;
 
@@ -260,54 +263,87 @@ static char *carry_out(uint32_t node, const struct service *service, const trans
 
 /* ------------------------------------------------------------------------------------ the way */
 
-static transfer *transfer_new(rng_key draws, const char *line)
+static uint64_t key_of(uint32_t node, service_ticket ticket)
 {
-    transfer *t = g_malloc(sizeof *t + strlen(line) + 1);
-    t->draws = draws;
-    strcpy(t->line, line);
-    return t;
+    return (uint64_t)node << 32 | ticket.number;
 }
 
 /* On a link, a line needs as many bytes as one between two nodes. */
-static uint32_t size_of(const transfer *t)
+static uint32_t size_of(const char *line)
 {
-    return (uint32_t)strlen(t->line) + 1;
+    return (uint32_t)strlen(line) + 1;
 }
 
-static uint32_t serve(uint32_t node, service_ticket ticket)
+/* Takes the ownership of the line. */
+static void keep(const world *w, uint64_t key, transfer t)
 {
-    void **slot = &all.transfers[node]->pdata[ticket.number];
-    transfer *request = *slot;
-    char *line = carry_out(node, &services[ticket.service], request);
-    *slot = transfer_new(request->draws, line);
-    g_free(line);
-    g_free(request);
-    return size_of(*slot);
+    *(transfer *)map_at(&all.transfers, key) = t;
+    all.bytes += size_of(t.line);
+    world_set_service_bytes(w, all.bytes);
+}
+
+/* The caller frees the line. It is NULL if there is no such transfer. */
+static transfer take(const world *w, uint64_t key)
+{
+    transfer t = {0};
+    if (map_take(&all.transfers, key, &t)) {
+        all.bytes -= size_of(t.line);
+        world_set_service_bytes(w, all.bytes);
+    }
+    return t;
+}
+
+static uint32_t serve(world *w, uint32_t node, service_ticket ticket)
+{
+    transfer request = take(w, key_of(node, ticket));
+    char *answer = carry_out(node, &services[ticket.service], &request);
+    uint32_t size = size_of(answer);
+    g_free(request.line);
+    if (ticket.number >= all.forgotten[node]) {
+        keep(w, key_of(node, ticket), (transfer){.line = answer, .is_answer = true});
+    } else {
+        g_free(answer);
+    }
+    return size;
 }
 
 void services_send(dasim_node *self, uint32_t type, const char *name, const char *line)
 {
-    GPtrArray **transfers = &all.transfers[self->id];
-    if (*transfers == NULL) {
-        *transfers = g_ptr_array_new_with_free_func(g_free);
+    const service_ticket ticket = {(uint32_t)(find_service(name) - services), all.sent[self->id]++};
+    const rng_key draws = rng_key_of(dasim_random(self, UINT64_MAX), 0, 0);
+    if (module_send_to_service(self, type, ticket, size_of(line), serve)) {
+        keep(module_context_of(self).world, key_of(self->id, ticket),
+             (transfer){.line = g_strdup(line), .draws = draws});
     }
-    const service_ticket ticket = {(uint32_t)(find_service(name) - services), (*transfers)->len};
-    transfer *t = transfer_new(rng_key_of(dasim_random(self, UINT64_MAX), 0, 0), line);
-    g_ptr_array_add(*transfers, t);
-    module_send_to_service(self, type, ticket, size_of(t), serve);
 }
 
 bool services_take_answer(const dasim_node *self, service_ticket ticket, char *line, size_t size)
 {
-    void **slot = &all.transfers[self->id]->pdata[ticket.number];
-    g_strlcpy(line, ((const transfer *)*slot)->line, size);
-    g_clear_pointer(slot, g_free);
-    return ticket.number >= all.forgotten[self->id];
+    char *answer = take(module_context_of(self).world, key_of(self->id, ticket)).line;
+    if (answer == NULL) {
+        return false;
+    }
+    g_strlcpy(line, answer, size);
+    g_free(answer);
+    return true;
 }
 
+/* This also frees the answers that were lost because the node was down. */
 void services_forget(const dasim_node *self)
 {
-    all.forgotten[self->id] = all.transfers[self->id] ? all.transfers[self->id]->len : 0;
+    for (uint32_t *next = &all.forgotten[self->id]; *next < all.sent[self->id]; ++*next) {
+        const uint64_t key = key_of(self->id, (service_ticket){.number = *next});
+        const transfer *t = map_find(&all.transfers, key);
+        if (t && t->is_answer) {
+            g_free(take(module_context_of(self).world, key).line);
+        }
+    }
+}
+
+static void free_line(void *context, uint64_t key, int64_t value)
+{
+    (void)context, (void)value;
+    g_free(((transfer *)map_find(&all.transfers, key))->line);
 }
 
 void services_clear(void)
@@ -317,10 +353,8 @@ void services_clear(void)
         store *s = i < G_N_ELEMENTS(stores) ? stores[i] : &all.copies[i - G_N_ELEMENTS(stores)];
         g_clear_pointer(&s->keys, g_hash_table_destroy);
     }
-    for (size_t node = 0; node < EXTERNAL_NODES_MAX; node++) {
-        if (all.transfers[node]) {
-            g_ptr_array_free(all.transfers[node], TRUE);
-        }
-    }
+    map_each(&all.transfers, free_line, NULL);
+    map_clear(&all.transfers);
     memset(&all, 0, sizeof all);
+    map_init(&all.transfers, sizeof(transfer));
 }
