@@ -1,7 +1,9 @@
 /* faults = { at("1s", crash(0)), every("5s", pause(random_node(), { lasts = "1s" })),
  * when("GRANT", nth(3), crash(receiver())), chaos { ... }, drop("REPLY", nth(1)) } */
+#include "observe/names.h"
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
+#include "script/external.h"
 
 #include <string.h>
 
@@ -314,6 +316,26 @@ static event_scope scope_of(const fault_plan *plan)
     return plan->pattern.named == NAMED_MESSAGE ? SCOPE_MESSAGE : SCOPE_NODE;
 }
 
+/* Rules see no message of a node to itself, and a SERVICE of programs is always one. */
+static void refuse_service(lua_State *L, const scenario *of, const message_rule *rule)
+{
+    const char *type = rule->event.type;
+    if (g_strcmp0(type, PROGRAMS_SERVICE_MESSAGE) != 0) {
+        return;
+    }
+    for (uint32_t i = 0; i < of->world.stack_size; i++) {
+        const dasim_algorithm *a = of->world.stack[i].algorithm;
+        for (const dasim_message *m = a->messages; m && m->name; m++) {
+            if (strcmp(m->name, type) == 0 && !external_is_algorithm(a)) {
+                return;
+            }
+        }
+    }
+    fail_at(L, rule->line,
+            "drop(), duplicate(), delay() and change() do not work for SERVICE, because the links "
+            "to services never fail; when(\"SERVICE\", ...) can crash or pause a node");
+}
+
 static void append(lua_State *L, const fault_handle *h, scenario *out)
 {
     sandbox_charge(L, 20 * (uint64_t)(h->fault_count + h->rule_count));
@@ -330,6 +352,7 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
                              .line = h->head.line,
                              .faults_before = out->faults->len};
         pattern_resolve(L, &h->rules[i].pattern, &rule.event);
+        refuse_service(L, out, &rule);
         if (h->rules[i].changes) {
             script_of(L)->line = h->head.line;
             resolve_changes(L, &h->rules[i], &rule.change);
