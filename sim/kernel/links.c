@@ -199,7 +199,7 @@ enum { COPIED_KEPT = 1 << 12 };
 
 typedef struct copied_message {
     uint64_t send;
-    uint32_t copies;
+    uint32_t copies, by_drivers;
 } copied_message;
 
 uint32_t world_copies(const world *w, uint64_t send)
@@ -208,9 +208,15 @@ uint32_t world_copies(const world *w, uint64_t send)
     return known && known->send == send ? known->copies : 1;
 }
 
-static void count_copy(world *w, uint64_t send)
+uint32_t world_copies_by_drivers(const world *w, uint64_t send)
 {
-    const copied_message counted = {send, world_copies(w, send) + 1};
+    return world_copies(w, send) > 1 ? w->copied[send % COPIED_KEPT].by_drivers : 0;
+}
+
+static void count_copy(world *w, uint64_t send, bool is_by_driver)
+{
+    const copied_message counted = {send, world_copies(w, send) + 1,
+                                    world_copies_by_drivers(w, send) + is_by_driver};
     if (w->copied == NULL) {
         w->copied = calloc(COPIED_KEPT, sizeof *w->copied);
         NEED_MEMORY(w->copied != NULL);
@@ -481,7 +487,7 @@ static void pass_link(transmission *t, const event *head, const void *body,
         transmission copy = *t;
         for (uint64_t i = 0; i == 0 || i < by_drivers->duplicate; i++) {
             copy.n = ~t->n ^ (i << 29); /* each copy has its own random draws */
-            count_copy(t->w, head->cause);
+            count_copy(t->w, head->cause, by_drivers->duplicate > 0);
             schedule_arrival(&copy, head, body, duration_after(leaves, by_drivers->copy_delay[i]));
         }
     }

@@ -359,6 +359,8 @@ const record *world_duplicate(const world *w, uint32_t component, uint32_t index
 /* How many copies of the message with this SEND have been in flight: 1 if it was not duplicated.
  * The world can forget a message after thousands of records; then the result is 1, too. */
 uint32_t world_copies(const world *w, uint64_t send);
+/* How many of these copies a driver has added, see `interception`. */
+uint32_t world_copies_by_drivers(const world *w, uint64_t send);
 /* The RECEIVE, without its body, of the last message that was corrupted or that a fault has
  * changed; its number is 0 if there is none. */
 const record *world_last_damaged(const world *w);

@@ -6,10 +6,11 @@ typedef struct sent_message {
     uint64_t number;   /* of its record */
     int64_t at, delay; /* delay: until it was handled; -1: it was not */
     uint32_t from, to;
-    const char *name; /* interned */
-    uint64_t nth;     /* among those with this name from this node to that one */
-    bool is_lost;     /* by chance */
-    uint32_t copies;  /* that were handled or lost */
+    const char *name;  /* interned */
+    uint64_t nth;      /* among those with this name from this node to that one */
+    bool is_lost;      /* by chance */
+    uint32_t copies;   /* that were handled or lost */
+    uint32_t by_rules; /* copies that duplicate() of the scenario has added */
 } sent_message;
 
 struct witness {
@@ -68,6 +69,7 @@ static void on_record(void *self, const world *of, const record *r)
             r->kind == RECORD_LOST &&
             (r->reason == REASON_LOSS || r->reason == REASON_CORRUPT || r->reason == REASON_QUEUE);
         m->copies++;
+        m->by_rules = MAX(m->by_rules, world_copies_by_drivers(of, m->number));
         if (r->kind == RECORD_RECEIVE && m->delay < 0) {
             m->delay = r->at - m->at;
         }
@@ -95,8 +97,8 @@ void witness_misfortunes(const witness *w, GArray *rules)
 {
     for (guint i = 0; i < w->messages->len; i++) {
         const sent_message *m = &g_array_index(w->messages, sent_message, i);
-        if (m->is_lost || m->copies > 1) {
-            interception what = {.drop = m->is_lost, .duplicate = m->copies > 1};
+        interception what = {.drop = m->is_lost, .duplicate = m->copies > 1 + m->by_rules};
+        if (what.drop || what.duplicate) {
             witnessed_rule rule = rule_for(m, what);
             g_array_append_val(rules, rule);
         }
