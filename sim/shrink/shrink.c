@@ -43,10 +43,11 @@ static bool fails_anyhow(search *s, const char *text, uint64_t seed)
     return fails;
 }
 
-/* Does the scenario fail even if no fault happens? Requests stay. */
-static bool fails_without_faults(search *s, const candidate *c)
+/* Does the scenario work if no fault happens? Requests stay. The trial remembers the answer. */
+static bool works_without_faults(search *s, const candidate *c)
 {
     candidate calm = candidate_copy(c);
+    candidate_remove_chances(&calm);
     for (guint i = calm.plan->len; i-- > 0;) {
         if (!plan_is_request(&g_array_index(calm.plan, planned, i))) {
             g_array_remove_index(calm.plan, i);
@@ -56,7 +57,15 @@ static bool fails_without_faults(search *s, const candidate *c)
     bool fails = text && fails_anyhow(s, text, calm.seed);
     g_free(text);
     candidate_clear(&calm);
-    return fails;
+    return !fails;
+}
+
+/* An algorithm or a property can be written for a fixed number of nodes, clients or entries, and a
+ * timeout for fast links. A server needs its clients, and a leader an election. Without them, the
+ * scenario fails without any fault. That is another failure, whichever step has caused it. */
+static bool keeps_cause(search *s, const candidate *c)
+{
+    return !works_without_faults(s, &s->best) || works_without_faults(s, c);
 }
 
 /* Does the scenario work with one of the first seeds? */
@@ -79,27 +88,8 @@ static bool works_sometimes(search *s, const candidate *c)
 static bool has_enough_requests(search *s, const candidate *c)
 {
     guint before = requests_in(&s->best), count = requests_in(c);
-    if (count == before) {
-        return true;
-    }
-    bool needs_fault = s->best.plan->len > before && !fails_without_faults(s, &s->best);
-    return needs_fault ? !fails_without_faults(s, c)
-                       : count > 0 && (works_sometimes(s, c) || !works_sometimes(s, &s->best));
-}
-
-static bool has_links(const candidate *c)
-{
-    return draft_line(c->text, "links") > 0;
-}
-
-/* An algorithm or a property can be written for a fixed number of nodes, and a timeout for fast
- * links. Without them, it then fails without any fault: that is another failure. */
-static bool still_needs_fault(search *s, const candidate *c)
-{
-    bool can_differ = s->best.plan->len > requests_in(&s->best) &&
-                      ((c->nodes < s->best.nodes && c->clients == NULL) ||
-                       (has_links(&s->best) && !has_links(c)));
-    return !can_differ || !fails_without_faults(s, c) || fails_without_faults(s, &s->best);
+    return count == before || works_without_faults(s, &s->best) ||
+           (count > 0 && (works_sometimes(s, c) || !works_sometimes(s, &s->best)));
 }
 
 static guint count_like(const GArray *outages, const outage *wanted, bool on_any_node)
@@ -155,7 +145,7 @@ bool search_try(search *s, candidate c)
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
     fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
-            !loses_majority(s, m) && has_enough_requests(s, &c) && still_needs_fault(s, &c);
+            !loses_majority(s, m) && keeps_cause(s, &c) && has_enough_requests(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {
@@ -243,29 +233,26 @@ static bool reduce_clients(search *s)
 static bool works_in_some_order(search *s, const candidate *c)
 {
     candidate calm = candidate_copy(c);
-    char *reason = g_strdup(s->trial.reason);
     bool works = strcmp(c->parts_path, "processes") == 0 &&
                  search_set(&calm, "preempt", "{ changes = 0 }") && works_sometimes(s, &calm);
-    g_free(s->trial.reason);
-    s->trial.reason = reason; /* further drafts are compared with it */
     candidate_clear(&calm);
     return works;
 }
 
 /* Removes processes, or programs of nodes. A process can need others: a server without clients
- * waits forever, but that is another failure. So the rest must still work without faults; if there
- * are none, the failure must have the same reason. If it needs a certain order of steps, it must
+ * waits forever, but that is another failure. If the failure needs no fault, keeps_cause() cannot
+ * notice this, so the reason must stay the same. If it needs a certain order of steps, it must
  * still do so: one process alone fails at a barrier for three, too, but not because of a race. */
 static bool reduce_parts(search *s)
 {
     guint before = s->best.parts ? s->best.parts->len : 0;
-    bool needs_order = before > 1 && s->best.plan->len == 0 && works_in_some_order(s, &s->best);
+    bool needs_no_fault = before > 1 && !works_without_faults(s, &s->best);
+    bool needs_order = needs_no_fault && works_in_some_order(s, &s->best);
     for (guint i = before; i-- > 0 && s->best.parts->len > 1;) {
         candidate c = candidate_copy(&s->best);
         g_array_remove_index(c.parts, i);
-        bool is_other = s->best.plan->len > 0 ? fails_without_faults(s, &c)
-                                              : needs_order && !works_in_some_order(s, &c);
-        s->trial.same_words = s->best.plan->len == 0;
+        bool is_other = needs_order && !works_in_some_order(s, &c);
+        s->trial.same_words = needs_no_fault;
         if (is_other) {
             candidate_clear(&c);
         } else {

@@ -13,13 +13,13 @@ enum { EVENTS_TIMES = 4, EVENTS_MORE = 10000 };
 void trial_begin(trial *t)
 {
     t->files = scenario_files_new();
-    t->refused = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    t->outcomes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
 }
 
 void trial_end(trial *t)
 {
     scenario_files_free(t->files);
-    g_hash_table_destroy(t->refused);
+    g_hash_table_destroy(t->outcomes);
     g_clear_pointer(&t->permanent, g_array_unref);
     losses_free(t->losses);
     g_free(t->reason);
@@ -266,7 +266,12 @@ static bool is_same_reason(const char *a, const char *b)
     }
 }
 
-typedef enum draft_outcome { DRAFT_FAILS, DRAFT_WORKS, DRAFT_HAS_NEW_REASON } draft_outcome;
+typedef enum draft_outcome {
+    DRAFT_UNKNOWN,
+    DRAFT_FAILS,
+    DRAFT_WORKS,
+    DRAFT_HAS_NEW_REASON
+} draft_outcome;
 
 /* The run has the failure of the first one. */
 static draft_outcome take_unless_new(trial *t, const run_result *result, const run_verdict *v)
@@ -278,10 +283,12 @@ static draft_outcome take_unless_new(trial *t, const run_result *result, const r
         t->loss = MAX(t->loss, loss_of(t, result));
         t->must_end &= result->status != RUN_LIMIT;
     }
-    if (!t->any_reason && has_new_reason(t, result, v)) {
+    if (has_new_reason(t, result, v)) {
         return DRAFT_HAS_NEW_REASON;
     }
-    take(t, result, v);
+    if (!t->any_reason) {
+        take(t, result, v);
+    }
     return DRAFT_FAILS;
 }
 
@@ -327,16 +334,21 @@ static bool needs_longer_run(const trial *t, const run_result *result)
            (t->must_end || depends_on_end(v));
 }
 
+static bool counts_as_failure(const trial *t, draft_outcome outcome)
+{
+    return outcome == DRAFT_FAILS || (outcome == DRAFT_HAS_NEW_REASON && t->any_reason);
+}
+
 bool trial_fails(trial *t, const char *text, const run_options *options)
 {
     run_options choices = options ? *options : (run_options){0};
     bool interrupted = t->interrupted && *t->interrupted;
     char *key = g_strdup_printf("%" PRIu64 " %s", t->seed, text);
-    int known = GPOINTER_TO_INT(g_hash_table_lookup(t->refused, key));
-    bool is_refused = known == DRAFT_WORKS || (known == DRAFT_HAS_NEW_REASON && !t->any_reason);
-    if (t->runs >= t->runs_max || interrupted || is_refused) {
+    draft_outcome known = (draft_outcome)GPOINTER_TO_INT(g_hash_table_lookup(t->outcomes, key));
+    bool needs_run = known == DRAFT_UNKNOWN || (known == DRAFT_FAILS && !t->any_reason);
+    if (!needs_run || t->runs >= t->runs_max || interrupted) {
         g_free(key);
-        return false;
+        return !needs_run && counts_as_failure(t, known);
     }
     scenario *s = trial_load(t, text, NULL);
     /* Observers must see only one run. */
@@ -350,16 +362,12 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
         result = s ? trial_execute(t, s, choices, NULL) : NULL;
     }
     draft_outcome outcome = result ? outcome_of(t, result) : DRAFT_WORKS;
-    bool fails = outcome == DRAFT_FAILS;
+    bool fails = counts_as_failure(t, outcome);
     t->runs += result != NULL;
     g_free(t->error);
     t->error =
         result && !fails && result->status == RUN_CALLBACK ? g_strdup(result->explanation) : NULL;
-    if (fails) {
-        g_free(key);
-    } else {
-        g_hash_table_replace(t->refused, key, GINT_TO_POINTER(outcome));
-    }
+    g_hash_table_replace(t->outcomes, key, GINT_TO_POINTER(outcome));
     run_result_free(result);
     scenario_free(s);
     return fails;

@@ -50,7 +50,7 @@ typedef struct trial {
     uint64_t events;     /* that a run needs at most to show it */
     uint64_t events_max; /* for a second run of a draft that fails, if the end of its run matters */
 
-    /* Of the last run that failed. */
+    /* Of the last run that failed, unless `any_reason` was set. */
     GArray *permanent;         /* faults_permanent() */
     expected_verdict expected; /* of the property; EXPECT_HOLDS without one */
     uint32_t nodes;
@@ -65,7 +65,7 @@ typedef struct trial {
     scenario_files *files; /* private */
     losses *losses;        /* private: of the last run */
     uint64_t limit;        /* private: its maximum of events; 0: none */
-    GHashTable *refused;   /* private: seeds and drafts that were refused, char * -> why */
+    GHashTable *outcomes;  /* private: seeds and drafts that have run, char * -> outcome */
 } trial;
 
 void trial_begin(trial *t);
