@@ -597,7 +597,7 @@ static void mark(process_graph *g, process *p)
     p->continues = true;
     g->continuing[p->node]++;
     g->continuing[g->nodes]++;
-    g->opening += !p->body.cycles;
+    g->opening += !p->body.cycles || (p->body.future & FUTURE_SURPRISE);
     note_sides(g, p);
 }
 
@@ -668,6 +668,7 @@ void process_graph_reduce(process_graph *g, bool requests_come)
             process *p = g_array_index(g->order, process *, i);
             if (!p->continues && !is_frozen(g, p) && can_continue(g, p)) {
                 mark(g, p);
+                g->opening += p->step == PROCESS_REPEATS; /* it can leave its loop */
                 has_changed = true;
             }
         }

@@ -51,7 +51,7 @@ typedef struct process_graph {
     map child_counts;        /* by the number of the parent */
     uint32_t nodes;
     uint32_t *continuing;  /* by node: processes that can continue; then the sum */
-    uint32_t opening;      /* those of all nodes that do not only repeat the same steps: they can
+    uint32_t opening;      /* not 0: one of them can do more than repeat the same steps, so it can
                            * open any semaphore or monitor, and change any variable, later */
     bool only_users;       /* nevertheless, only those that have opened it already can signal it */
     bool only_posters;     /* ... and of these, only those whose earlier calls suggest it */

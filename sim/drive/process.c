@@ -154,6 +154,7 @@ static void request(const processes *self, world *w, uint32_t id, const operatio
         process_ask(self, w, id);
         break;
     case OPERATION_HEAR:
+        process_state_of(self, w)->has_awaited_lock |= o->object == self->mutex;
         if (o->value == 1) {
             process_answer(self, w, id, o->call);
         }
@@ -271,6 +272,7 @@ static uint64_t answer_immediately(const processes *self, world *w, uint32_t id,
         return process_unlock(self, w, id, o->object);
     case OPERATION_LEADER:
         s->processes[id].loop.looks.reach = REACH_ALL;
+        s->processes[id].loop.looked_at = s->processes[id].loop.steps.steps;
         return process_host_at(self, s, self->host_of[node])->leader - 1u; /* 0 - 1 is NOBODY */
     case OPERATION_RANDOM:
         return draw(self, w, PURPOSE_RANDOM, id, o->value);
@@ -299,7 +301,8 @@ static bool serves_nobody(const processes *self, const world *w, uint32_t id)
     return is_so;
 }
 
-/* For processes_activity(). To send something or to take a mutex is no answer. */
+/* For processes_activity() and process_can_be_surprised(). To send something or to take a mutex is
+ * no answer. */
 static void note_answer(process *p, const world *w, answer last)
 {
     bool has_waited = p->kind == OPERATION_CALL ? p->until >= 0 || p->call == DASIM_INPUT
@@ -311,6 +314,9 @@ static void note_answer(process *p, const world *w, answer last)
         p->loop.timed_out_at = world_now(w);
     } else if (has_waited) {
         p->loop.answered_at = world_now(w);
+    }
+    if (p->kind != OPERATION_SLEEP && (p->is_idle || p->until >= 0)) {
+        p->loop.looked_at = p->loop.steps.steps;
     }
 }
 
@@ -397,6 +403,9 @@ static void time_out(const processes *self, world *w, uint32_t id)
     } else if (p->kind == OPERATION_ASK) {
         process_stop_asking(self, w, id);
         process_state_of(self, w)->has_left_request = true;
+    }
+    if (p->kind == OPERATION_ASK || p->kind == OPERATION_ELECT) {
+        process_has_changed(self, w, id); /* each request is new to the service */
     }
     p->is_idle = true;
     if (self->config.preempt.kind == PREEMPT_NEVER) {

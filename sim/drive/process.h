@@ -191,11 +191,12 @@ uint32_t processes_kill(const processes *p, world *w, const char *name);
 char *process_unknown_name(const char *name, const char *const *names, uint32_t count);
 
 typedef struct process_status {
-    process_step step; /* WAITS: for an answer, without a timeout */
-    bool cycles;       /* see process_body */
-    bool is_of_round;  /* a short child of a server that forks in each of its rounds */
-    uint8_t kill;      /* the `cause` for before_death() of a kill that will end it; 0: none */
-    bool has_timeout;  /* WAITS: it has expired, but the node has not handled that yet */
+    process_step step;     /* WAITS: for an answer, without a timeout */
+    bool cycles;           /* see process_body */
+    bool can_be_surprised; /* see FUTURE_SURPRISE */
+    bool is_of_round;      /* a short child of a server that forks in each of its rounds */
+    uint8_t kill;          /* the `cause` for before_death() of a kill that will end it; 0: none */
+    bool has_timeout;      /* WAITS: it has expired, but the node has not handled that yet */
     process_awaits awaits;
     operation_kind kind; /* of its last operation that blocks */
     uint32_t object;     /* LOCK: the resource; CALL, ASK, HEAR: the component; AWAIT: as in the

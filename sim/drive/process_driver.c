@@ -199,6 +199,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                                     : waits                        ? PROCESS_WAITS
                                                                    : PROCESS_CONTINUES,
                             .cycles = process_cycles_for_ever(self, w, id),
+                            .can_be_surprised = process_can_be_surprised(self, w, id),
                             .is_of_round = process_is_of_round(p),
                             .kill = p->kill,
                             .has_timeout = p->until >= 0,

@@ -86,9 +86,10 @@ typedef struct process_loop {
     uint64_t can_change;            /* the same as in a period, for the last step */
     uint64_t repeats;               /* process_repeats() at the last step */
     uint64_t used_at;               /* the last of `steps` that has used something up; 0: none */
-    uint64_t futile;                /* see count_futile_calls(); with only sleeps between them */
-    uint64_t without_room;          /* the same for calls that have found no room */
-    uint64_t needs_room;            /* the last call, see dasim_needs_room() */
+    uint64_t looked_at;       /* the same for a step that has looked, failed or had a timeout */
+    uint64_t futile;          /* see count_futile_calls(); with only sleeps between them */
+    uint64_t without_room;    /* the same for calls that have found no room */
+    uint64_t needs_room;      /* the last call, see dasim_needs_room() */
     uint64_t has_descriptor;  /* the last call; a mailbox has none, and always takes a message */
     uint64_t is_of_round;     /* it is a child that a server has forked in one of many rounds */
     uint64_t watched;         /* remaining steps in which its effect on other loops is checked */
@@ -167,6 +168,7 @@ typedef struct process_state {
     last_change change;
     uint32_t endless;          /* ID + 1 of a process that does not let the time advance; 0: none */
     uint32_t has_left_request; /* see processes_have_left_request() */
+    uint64_t has_awaited_lock; /* a process has waited for an indication of the lock component */
     process processes[];       /* those of the scenario, then slots for children */
 } process_state;
 
@@ -247,6 +249,8 @@ bool process_repeats(const processes *self, const world *w, uint32_t id);
 bool process_cycles(const processes *self, const world *w, uint32_t id);
 /* The process cycles, and only something else than its own steps can end that. */
 bool process_cycles_for_ever(const processes *self, const world *w, uint32_t id);
+/* The process cycles, but timing or luck can give one of its steps another answer. */
+bool process_can_be_surprised(const processes *self, const world *w, uint32_t id);
 /* The process is a short child of a server that forks in each of its rounds. Its steps count as
  * those of the server. */
 bool process_is_of_round(const process *p);

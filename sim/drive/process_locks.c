@@ -27,15 +27,17 @@ static void send(const processes *self, world *w, uint32_t node, uint32_t op, ui
 
 /* A request remains although no process waits for it. A lock that must know who waits, such as a
  * deadlock detector, declares the requests GIVE_UP and WAIT_AGAIN with a dasim_lock. */
-static void send_if_declared(const processes *self, world *w, uint32_t node, const char *name,
+static bool send_if_declared(const processes *self, world *w, uint32_t node, const char *name,
                              uint32_t resource)
 {
     const dasim_message *all = world_config_of(w)->stack[self->mutex].algorithm->requests;
     for (uint32_t i = 0; all && all[i].name; i++) {
         if (strcmp(all[i].name, name) == 0 && all[i].size == sizeof(dasim_lock)) {
             send(self, w, node, DASIM_OWN + i, resource);
+            return true;
         }
     }
+    return false;
 }
 
 /* Requests the resource for the node, if a process waits and there is no request yet. */
@@ -96,6 +98,24 @@ static void remove_from_queue(process_state *s, node_lock *lock, uint32_t id)
     *(p->next ? &s->processes[p->next - 1].previous : &lock->last) = p->previous;
 }
 
+/* The process can be in a cycle of waits. A detector finds that cycle only if the waits overlap for
+ * long enough, so a later attempt can end it: by preemption, or by a process that hears of it. */
+static bool detector_can_help(const processes *self, const world *w, uint32_t id, uint32_t resource)
+{
+    const process_state *s = process_state_of(self, w);
+    const component_config *lock = &world_config_of(w)->stack[self->mutex];
+    const dasim_param *params = lock->algorithm->params;
+    bool preempts = true;
+    for (uint32_t i = 0; params && lock->params && params[i].name; i++) {
+        preempts &= strcmp(params[i].name, "preempt") != 0 || lock->params[i] != 0;
+    }
+    if (s->processes[id].holds == 0 || !(preempts || s->has_awaited_lock)) {
+        return false;
+    }
+    uint32_t front = process_in_front(self, w, id, resource);
+    return front != NOBODY && process_is_alive(&s->processes[front]);
+}
+
 void process_leave_queue(const processes *self, world *w, uint32_t id, uint32_t resource)
 {
     process_state *s = process_state_of(self, w);
@@ -103,8 +123,10 @@ void process_leave_queue(const processes *self, world *w, uint32_t id, uint32_t 
     node_lock *lock = lock_of(self, s, node, resource);
     remove_from_queue(s, lock, id);
     record_step(self, w, id, CLIENT_QUITS, resource, true);
-    if (lock->is_requested && lock->first == 0) {
-        send_if_declared(self, w, node, "GIVE_UP", resource);
+    if (lock->is_requested && lock->first == 0 &&
+        send_if_declared(self, w, node, "GIVE_UP", resource) &&
+        detector_can_help(self, w, id, resource)) {
+        process_has_changed(self, w, id);
     }
 }
 
@@ -123,9 +145,11 @@ bool process_unlock(const processes *self, world *w, uint32_t id, uint32_t resou
     return true;
 }
 
-/* The component takes the grant for an entry; the record says that it is none. */
+/* The component takes the grant for an entry; the record says that it is none. The next grant can
+ * come in time, so a loop that tries again is not certain to be endless. */
 static void refuse(const processes *self, world *w, uint32_t node, uint32_t resource)
 {
+    process_host_has_changed(self, w, self->host_of[node]);
     world_client(w, node, CLIENT_REFUSES, (client_body){-1, resource});
     send(self, w, node, DASIM_RELEASE, resource);
 }

@@ -22,8 +22,13 @@
  * asks components must go on for longer than all of these, unless all its answers are final, such
  * as the end of a stream.
  *
+ * A timeout changes nothing only if the attempts together are like one long wait. So it is with a
+ * resource, as long as the request of the node is pending. A grant that comes too late ends this
+ * request, and counts as a change. So does each p:ask() or p:elect(), which sends a new request.
+ *
  * A process that sends a heartbeat again and again is in a loop, too, although its steps matter to
- * others: it will never do anything else.
+ * others: it will never do anything else. That is not certain if it also looks or has a timeout
+ * while something changes: equal answers so far can be a matter of timing or luck.
  *
  * Two processes in a livelock change words for each other, and preemption varies their order. So
  * their answers have no period. Such a process cycles, too, if it returns to the same position
@@ -339,11 +344,24 @@ bool process_cycles(const processes *self, const world *w, uint32_t id)
            process_is_alive(p);
 }
 
+/* `step`: one of `steps`; 0: none. */
+static bool is_in_last_period(const process_loop *l, uint64_t step)
+{
+    uint64_t period = l->steps.length > 0 ? l->steps.length : ORBIT_STEPS;
+    return step > 0 && l->steps.steps - step <= period;
+}
+
 bool process_cycles_for_ever(const processes *self, const world *w, uint32_t id)
 {
     const process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    uint64_t period = l->steps.length > 0 ? l->steps.length : ORBIT_STEPS;
-    return process_cycles(self, w, id) && (l->used_at == 0 || l->steps.steps - l->used_at > period);
+    return process_cycles(self, w, id) && !is_in_last_period(l, l->used_at);
+}
+
+bool process_can_be_surprised(const processes *self, const world *w, uint32_t id)
+{
+    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    return process_cycles_for_ever(self, w, id) && !process_repeats(self, w, id) &&
+           is_in_last_period(l, l->looked_at);
 }
 
 bool process_is_of_round(const process *p)

@@ -129,14 +129,15 @@ typedef enum process_awaits {
 
 /* Events that could still let a process continue, or end it, if the run were longer: bits. */
 typedef enum process_future {
-    FUTURE_FAULT = 1,     /* a planned fault */
-    FUTURE_END = 2,       /* a planned fault that ends the process, so that others can continue */
-    FUTURE_EVENT = 4,     /* a message or a timer that has been pending since it began to wait */
-    FUTURE_RESUME = 8,    /* its node was paused when the clients stopped */
-    FUTURE_CRASH = 16,    /* the record follows a crash, and shows the process just before it */
-    FUTURE_KILL = 32,     /* the same for the kill of a process of its node, ... */
-    FUTURE_OWN_KILL = 64, /* ... which comes from p:kill(), not from a fault */
-    FUTURE_VICTIM = 128,  /* this crash or kill ends the process */
+    FUTURE_FAULT = 1,      /* a planned fault */
+    FUTURE_END = 2,        /* a planned fault that ends the process, so that others can continue */
+    FUTURE_EVENT = 4,      /* a message or a timer that has been pending since it began to wait */
+    FUTURE_RESUME = 8,     /* its node was paused when the clients stopped */
+    FUTURE_CRASH = 16,     /* the record follows a crash, and shows the process just before it */
+    FUTURE_KILL = 32,      /* the same for the kill of a process of its node, ... */
+    FUTURE_OWN_KILL = 64,  /* ... which comes from p:kill(), not from a fault */
+    FUTURE_VICTIM = 128,   /* this crash or kill ends the process */
+    FUTURE_SURPRISE = 256, /* it cycles, but timing or luck can give it another answer */
 } process_future;
 
 /* Processes have the numbers of their clients in the scenario, and then those of children. The

@@ -49,6 +49,22 @@
     "faults = { at('100ms', crash(1)) }"
 #define HEARTBEATS "nodes = 2, run = { failure_detector.heartbeat {}, channel.mailbox {} }"
 #define TRIES "p:sleep('10ms') while not p:lock(0, { timeout = '10ms' }) do end p:unlock(0)"
+#define RETRIES(attempt, pause) "while not " attempt " do p:sleep(" pause ") end "
+#define LOCKS_WITHIN(time) "p:lock(0, { timeout = '" time "' })"
+#define RANDOM_LINKS "links = { latency = exponential('5ms') }, duration = '5s', "
+#define AWAITS_DONE "local done p:fork(function(c) while not done do c:sleep('9ms') end end) "
+#define CROSSES(own, other)                                                                        \
+    "p:lock(" own ") p:sleep('200ms') " RETRIES("p:lock(" other ", { timeout = '50010us' })", "0")
+#define DETECTOR(preempt)                                                                          \
+    "nodes = 3, resources = 2, links = { latency = exponential('20ms') }, duration = '30s', "      \
+    "preempt = false, expect = { every_process_ends = 'holds' }, "                                 \
+    "run = mutex.chandy_misra_haas { preempt = " preempt ", mutex = mutex.ricart_agrawala {} }"
+#define LOSSY_SERVICE                                                                              \
+    "nodes = 2, links = { loss = '99.9%' }, duration = '5s', run = algorithm { name = 'echo', "    \
+    "provides = 'echoes', requests = { GET = {} }, indications = { GOT = {} }, answers = { GET = " \
+    "'GOT' }, messages = { PING = '', PONG = '' }, on_request = { GET = function(me) me:send(1, "  \
+    "'PING') end }, on_message = { PING = function(me) me:send(0, 'PONG') end, PONG = "            \
+    "function(me) me:indicate('GOT') end } } {}"
 
 /* Process a is in line 2 and b in line 3. */
 static const struct ending {
@@ -464,6 +480,47 @@ static const struct ending {
      A("local x p:fork(function(c) while not x do c:sleep('1ms') end end) p:fork(function(c) for _ "
        "= 1, 300 do c:sleep('9ms') end x = 1 end)"),
      VERDICT_HOLDS, NULL},
+
+    /* Loops in which a later attempt can succeed. */
+    {"grants that come too late", RANDOM_LINKS "nodes = 5, run = mutex.ricart_agrawala {}",
+     A(RETRIES(LOCKS_WITHIN("1us"), "'20ms'")), VERDICT_INCONCLUSIVE, "not ended: a (line 2) in "},
+    {"the same beside a reader that has ended", RANDOM_LINKS "nodes = 3, run = mutex.read_write {}",
+     A("p:lock(0, { shared = true })")
+         B_ON_1(RETRIES("p:lock(0, { shared = true, timeout = '1us' })", "'20ms'")),
+     VERDICT_INCONCLUSIVE, "not ended: b (line 3) in "},
+    {"a holder that has ended, with random delays and pauses",
+     RANDOM_LINKS "nodes = 3, run = mutex.ricart_agrawala {}",
+     A("p:lock(0)") B_ON_1("p:sleep('1s') " RETRIES(LOCKS_WITHIN("1ms"), "exponential('1ms')")),
+     VERDICT_VIOLATED, "b (line 3) "},
+    {"a token that a random pause meets", "nodes = 3, run = mutex.token_ring {}",
+     B_ON_1(RETRIES(LOCKS_WITHIN("3us"), "exponential('20ms')") "p:unlock(0)"), VERDICT_HOLDS,
+     NULL},
+    {"a token that a drifting phase meets", "nodes = 5, run = mutex.token_ring {}",
+     B_ON_1("p:sleep('1100us') " RETRIES(LOCKS_WITHIN("50us"), "'99.955ms'") "p:unlock(0)"),
+     VERDICT_HOLDS, NULL},
+    {"requests that are lost by chance", LOSSY_SERVICE,
+     A(RETRIES("p:ask('GET', {}, { timeout = '5ms' })", "'5ms'")), VERDICT_INCONCLUSIVE,
+     "not ended: a (line 2) in "},
+    {"a deadlock that a detector can end if its probes are fast", DETECTOR("true"),
+     A(CROSSES("0", "1")) B_ON_1(CROSSES("1", "0")), VERDICT_INCONCLUSIVE, "not ended: a (line 2)"},
+    {"the same, if the detector only reports it", DETECTOR("false"),
+     A(CROSSES("0", "1")) B_ON_1(CROSSES("1", "0")), VERDICT_VIOLATED, ""},
+    {"a variable that is set after an election which is fast enough",
+     RANDOM_LINKS "nodes = 5, run = election.chang_roberts {}",
+     A(AWAITS_DONE RETRIES("p:elect({ timeout = '1us' })", "'20ms'") "done = true"),
+     VERDICT_INCONCLUSIVE, "not ended: a (line 2) in "},
+    {"a variable that is set if a mutex is free at the right moment", MEMORY ", duration = '5s'",
+     A("p:serve() local m = p:mutex('m') while true do p:lock(m) p:sleep('10ms') p:unlock(m) "
+       "p:sleep('1us') end")
+         B(AWAITS_DONE
+           "p:sleep('1ms') local m = p:mutex('m') " RETRIES("p:try_lock(m)",
+                                                            "exponential('20ms')") "done = true"),
+     VERDICT_INCONCLUSIVE, "not ended: b (line 3) in "},
+    {"a variable that is set if one of rare texts is not lost",
+     "nodes = 2, links = { loss = '99.9%' }, run = channel.mailbox {}, duration = '200s'",
+     A(AWAITS_DONE RETRIES("p:receive({ timeout = '1ms' })", "'1ms'") "done = true")
+         B_ON_1("p:serve() while true do p:send(0, 'x') p:sleep('3s') p:sleep(0) end"),
+     VERDICT_INCONCLUSIVE, "not ended: a (line 2) in "},
 
     /* Loops that only time ends. */
     {"a port that becomes free after a while", SOCKETS, A(BINDS_AGAIN) B_ON_1(CLOSES),
