@@ -315,7 +315,7 @@ static void note_answer(process *p, const world *w, answer last)
     } else if (has_waited) {
         p->loop.answered_at = world_now(w);
     }
-    if (p->kind != OPERATION_SLEEP && (p->is_idle || p->until >= 0)) {
+    if (p->kind != OPERATION_SLEEP && p->kind != OPERATION_CALL && (p->is_idle || p->until >= 0)) {
         p->loop.looked_at = p->loop.steps.steps;
     }
 }

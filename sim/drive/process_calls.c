@@ -216,6 +216,10 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
     if (p->kind == OPERATION_CALL && p->object == component && p->call == op) {
         p->is_idle |= polling_take_answer(self, w, id, reply);
         p->loop.can_change &= !is_final(op, reply);
+        if ((p->is_idle || p->until >= 0) && !is_final(op, reply) &&
+            reply->value != -DASIM_ENOSYS) { /* the call is for another channel */
+            p->loop.looked_at = p->loop.steps.steps;
+        }
         p->loop.futile = count_futile_calls(p->loop.futile, op, reply);
         p->loop.without_room =
             call_finds_no_room(op, p->loop.needs_room, reply) ? p->loop.without_room + 1 : 0;
