@@ -296,13 +296,13 @@ static transfer take(const world *w, uint64_t key)
 static uint32_t serve(world *w, uint32_t node, service_ticket ticket)
 {
     transfer request = take(w, key_of(node, ticket));
-    char *answer = carry_out(node, &services[ticket.service], &request);
-    uint32_t size = size_of(answer);
+    char *reply = carry_out(node, &services[ticket.service], &request);
+    uint32_t size = size_of(reply);
     g_free(request.line);
     if (ticket.number >= all.forgotten[node]) {
-        keep(w, key_of(node, ticket), (transfer){.line = answer, .is_answer = true});
+        keep(w, key_of(node, ticket), (transfer){.line = reply, .is_answer = true});
     } else {
-        g_free(answer);
+        g_free(reply);
     }
     return size;
 }
@@ -319,12 +319,12 @@ void services_send(dasim_node *self, uint32_t type, const char *name, const char
 
 bool services_take_answer(const dasim_node *self, service_ticket ticket, char *line, size_t size)
 {
-    char *answer = take(module_context_of(self).world, key_of(self->id, ticket)).line;
-    if (answer == NULL) {
+    char *reply = take(module_context_of(self).world, key_of(self->id, ticket)).line;
+    if (reply == NULL) {
         return false;
     }
-    g_strlcpy(line, answer, size);
-    g_free(answer);
+    g_strlcpy(line, reply, size);
+    g_free(reply);
     return true;
 }
 
