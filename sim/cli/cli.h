@@ -127,6 +127,9 @@ int cli_flush(FILE *file);
 /* Remembers a file that the command reads. Returns false, after an error was printed, if standard
  * output or another output goes to this file. */
 bool cli_reads(const char *file);
+/* A trace names this scenario or data file, but not its folder. So no output replaces a file of
+ * this name. Returns false, after an error was printed, if an output would. */
+bool cli_protect_name(const char *file);
 /* Remembers an output. Returns the path to write to, without links, for g_free(). NULL: the command
  * reads this file, or already writes to it, and an error was printed; exit with EXIT_USAGE. */
 char *cli_writes(const char *file);

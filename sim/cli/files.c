@@ -25,8 +25,9 @@ typedef struct identity {
     char *output; /* its name if it is an output; NULL: an input */
 } identity;
 
-static GArray *files;        /* identity */
-static bool has_stdout_user; /* an output is written to standard output */
+static GArray *files;              /* identity */
+static GPtrArray *protected_names; /* char *, without folders */
+static bool has_stdout_user;       /* an output is written to standard output */
 
 /* The file that will exist after the file has been written. */
 static char *target_of(const char *file)
@@ -130,6 +131,32 @@ bool cli_reads(const char *file)
     return true;
 }
 
+static bool has_protected_name(const char *file)
+{
+    char *path = target_of(file), *name = g_path_get_basename(path);
+    bool has = protected_names &&
+               g_ptr_array_find_with_equal_func(protected_names, name, g_str_equal, NULL);
+    g_free(name);
+    g_free(path);
+    return has;
+}
+
+#define PROTECTED "the run of the trace has read a file of this name"
+
+bool cli_protect_name(const char *file)
+{
+    protected_names = protected_names ? protected_names : g_ptr_array_new();
+    g_ptr_array_add(protected_names, g_path_get_basename(file));
+    for (guint i = 0; files && i < files->len; i++) {
+        const identity *known = &g_array_index(files, identity, i);
+        if (known->output && known->name == NULL && has_protected_name(known->output)) {
+            complain("%s: " PROTECTED "; choose another file for this output", known->output);
+            return false;
+        }
+    }
+    return true;
+}
+
 bool cli_extension_fits(const char *file, const char *format)
 {
     static const char *const others[] = {".csv",  ".tsv", ".json", ".jsonl", ".xlsx",
@@ -183,7 +210,8 @@ char *cli_writes(const char *file)
     if (identify(file, &id)) {
         const char *reason = is_part_of_database(file)
                                  ? "this name belongs to the database beside it"
-                                 : reason_against(&id);
+                             : id.name == NULL && has_protected_name(file) ? PROTECTED
+                                                                           : reason_against(&id);
         if (reason) {
             complain("%s: %s; choose another file for this output", file, reason);
             g_free(id.name);

@@ -9,7 +9,6 @@
 
 #include <inttypes.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define UNTRUSTED_TRACE_LIMIT INT64_C(50000000)
@@ -276,26 +275,6 @@ static void on_lost_trace(int number)
     cli_abandon("dasim: a trace has become shorter or unreadable while dasim read it\n", EXIT_FILE);
 }
 
-/* No output may replace the scenario of the trace or its data. The trace has only their names, so
- * dasim looks for files of the same size beside it, and in the current folder. */
-static bool protect_sources(const char *file, const export_about *about)
-{
-    char *beside = g_path_get_dirname(file);
-    bool fine = true;
-    for (size_t i = 0; fine && i < 2 * about->file_count; i++) {
-        const source_file *source = &about->files[i / 2];
-        char *path = g_build_filename(i % 2 ? beside : ".", source->name, NULL);
-        struct stat status;
-        if (stat(path, &status) == 0 &&
-            (!source->bytes || (size_t)status.st_size == source->size)) {
-            fine = cli_reads(path);
-        }
-        g_free(path);
-    }
-    g_free(beside);
-    return fine;
-}
-
 native_trace *reading_open(const char *file, world **w, int *status)
 {
     GError *error = NULL;
@@ -314,10 +293,13 @@ native_trace *reading_open(const char *file, world **w, int *status)
         native_close(t);
         return NULL;
     }
-    if (!protect_sources(file, native_about(t))) {
-        *status = EXIT_USAGE;
-        native_close(t);
-        return NULL;
+    const export_about *about = native_about(t);
+    for (size_t i = 0; i < about->file_count; i++) {
+        if (!cli_protect_name(about->files[i].name)) {
+            *status = EXIT_USAGE;
+            native_close(t);
+            return NULL;
+        }
     }
     return t;
 }
