@@ -28,7 +28,8 @@
  *
  * A process that sends a heartbeat again and again is in a loop, too, although its steps matter to
  * others: it will never do anything else. That is not certain if it also looks or has a timeout
- * while something changes: equal answers so far can be a matter of timing or luck.
+ * while something changes in the second half of the run: equal answers so far can be a matter of
+ * timing or luck.
  *
  * Two processes in a livelock change words for each other, and preemption varies their order. So
  * their answers have no period. Such a process cycles, too, if it returns to the same position
@@ -359,8 +360,11 @@ bool process_cycles_for_ever(const processes *self, const world *w, uint32_t id)
 
 bool process_can_be_surprised(const processes *self, const world *w, uint32_t id)
 {
-    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    return process_cycles_for_ever(self, w, id) && !process_repeats(self, w, id) &&
+    const process_state *s = process_state_of(self, w);
+    const process_loop *l = &s->processes[id].loop;
+    bool is_quiet =
+        s->change.at <= world_now(w) / 2 && !s->loops_interact && has_lasted(self, w, id);
+    return process_cycles_for_ever(self, w, id) && !process_repeats(self, w, id) && !is_quiet &&
            is_in_last_period(l, l->looked_at);
 }
 

@@ -516,6 +516,17 @@ static const struct ending {
            "p:sleep('1ms') local m = p:mutex('m') " RETRIES("p:try_lock(m)",
                                                             "exponential('20ms')") "done = true"),
      VERDICT_INCONCLUSIVE, "not ended: b (line 3) in "},
+    {"a deadlock of timed attempts beside a server that polls in vain",
+     "nodes = 2, run = { channel.shared_memory {}, channel.mailbox {} }, duration = '1s'",
+     A("p:lock(p:mutex('x')) local y = p:mutex('y') p:sleep('5ms') "
+       "while not p:lock(y, { timeout = '2ms' }) do end")
+         B_ON_1(
+             "p:serve() while true do p:receive({ timeout = '5ms' }) end") "process(0, function(p) "
+                                                                           "p:lock(p:mutex('y')) "
+                                                                           "local x = p:mutex('x') "
+                                                                           "p:sleep('5ms') "
+                                                                           "p:lock(x) end),",
+     VERDICT_VIOLATED, ""},
     {"a variable that is set if one of rare texts is not lost",
      "nodes = 2, links = { loss = '99.9%' }, run = channel.mailbox {}, duration = '200s'",
      A(AWAITS_DONE RETRIES("p:receive({ timeout = '1ms' })", "'1ms'") "done = true")
