@@ -100,8 +100,11 @@ static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
 
 static void rank_stop(ranking *k, const world *w, const record *r)
 {
-    if (r->kind == RECORD_PAUSE && !k->of->is_paused[r->node] && world_is_up(w, r->node)) {
-        return; /* a crash and a restart have ended it */
+    if (r->kind == RECORD_PAUSE && !k->of->is_paused[r->node]) { /* a crash has ended it */
+        if (!world_is_up(w, r->node) && followups_last_message(k->of->followups, r->node) > 0) {
+            rank(k, &(setback){*r, .fault = r->number}, FAULT_REMOTE);
+        }
+        return;
     }
     closeness level = closeness_of_stop(k->of, w, k->wait, r);
     bool is_bystander =

@@ -33,7 +33,8 @@ typedef struct closed_fault {
     int64_t took;
     uint64_t record;
     uint32_t answers; /* to requests from after the fault */
-    bool is_cut_off;  /* a new fault has ended its longest wait, and no answer has come since */
+    /* A new fault has ended its longest wait before any such answer; no answer has come since. */
+    bool is_cut_off;
 } closed_fault;
 
 /* The service that clients need; comparing names at each record would cost more than the rest. */
@@ -212,7 +213,7 @@ static void count_wait(recovery *y, int64_t now, bool is_answered)
             closed->answers = y->nodes;
         } else if (now - y->stalled_since > closed->took) {
             closed->took = now - y->stalled_since;
-            closed->is_cut_off = !is_answered;
+            closed->is_cut_off = !is_answered && closed->answers == 0;
         }
     }
 }

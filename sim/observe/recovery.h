@@ -28,7 +28,8 @@
  * node has caused (the node has the token, or a copy) does not count for this watch. If other
  * clients wait, neither do the releases that follow it. The next fault ends a wait, unless the
  * clients wait for a release at that time; the rest of the wait belongs to that fault. If no answer
- * ever ends such a longest wait, both faults are without recovery.
+ * ever ends such a longest wait, and no request after the first fault was answered, both faults are
+ * without recovery.
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the

@@ -178,12 +178,13 @@ static void stop_faults(execution *x)
 }
 
 /* A timer of an election can end an agreement, or make a second leader. To be freed; NULL: no such
- * timer is pending. A failure detector always has timers; they count until all timeouts have passed
- * since the last change. */
+ * timer is pending. A failure detector always has timers. They count only if a busy node can
+ * hold back its heartbeats, and not all timeouts have passed since the last change. */
 static char *why_election_can_change(const execution *x, int64_t last_change)
 {
     uint32_t node = execution_node_in_election(x, false);
-    if (node == NOBODY && settling_misses_timeout(x->session, last_change)) {
+    if (node == NOBODY && world_look_ahead(x->session->world).has_busy_node &&
+        settling_misses_timeout(x->session, last_change)) {
         node = execution_node_in_election(x, true);
     }
     return node == NOBODY

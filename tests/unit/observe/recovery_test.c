@@ -244,6 +244,7 @@ Test (recovery, includes_the_wait_until_the_next_fault) {
     static const expected all[] = {
         {"the lock is free", "1A1 1A2 5P0 7G1 9R1 90P3 100G2", 2, 0, 10, 81},
         {"the wait never ends", "1A1 1A2 5P0 7G1 9R1 90P3", 0, 2, 0, 0},
+        {"a later request was granted", "1A1 5P0 7G1 8R1 9A1 10G1 11R1 12A1 90P3", 1, 1, 78, 78},
         {"the client that waits crashes", "1A1 1A2 5P0 7G1 9R1 90X2", 1, 0, 81, 81},
         {"no client waits", "1A1 5P0 7G1 9R1 90P3", 1, 0, 2, 2},
         {"the client waits for a holder", "1A1 1A2 5P0 7G1 90P3 95R1 100G2", 2, 0, 2, 10},
