@@ -198,6 +198,39 @@ void candidate_remove_chances(candidate *c)
     }
 }
 
+/* If `links` is a variable, only Lua can remove its keys. Such a text is not for the user. */
+static void remove_computed_chances(candidate *c)
+{
+    char *links = draft_value(c->text, "links");
+    if (links && !draft_can_set(c->text, candidate_chances[0])) {
+        GString *code = g_string_new("(function(links) local calm = {} "
+                                     "for k, v in pairs(links or {}) do calm[k] = v end ");
+        for (const char *const *key = candidate_chances; *key; key++) {
+            g_string_append_printf(code, "calm%s = nil ", strchr(*key, '.'));
+        }
+        g_string_append_printf(code, "return links and calm end)(%s)", links);
+        c->text = set(c->text, "links", g_string_free(code, FALSE));
+    }
+    g_free(links);
+}
+
+char *candidate_calm_text(const candidate *c, bool with_joins)
+{
+    candidate calm = candidate_copy(c);
+    candidate_remove_chances(&calm);
+    remove_computed_chances(&calm);
+    bool keeps_starts = with_joins && draft_line(c->text, "late") > 0;
+    for (guint i = calm.plan->len; i-- > 0;) {
+        const planned *p = &g_array_index(calm.plan, planned, i);
+        if (!plan_is_request(p) && !(keeps_starts && plan_is_start(p))) {
+            g_array_remove_index(calm.plan, i);
+        }
+    }
+    char *text = candidate_text(&calm);
+    candidate_clear(&calm);
+    return text;
+}
+
 /* ---------------------------------------------------------------------------------------- nodes */
 
 bool candidate_has_client(const candidate *c, uint32_t node)

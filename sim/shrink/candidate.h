@@ -41,6 +41,8 @@ void candidate_remove_chances(candidate *c);
 
 /* The complete text; NULL if the text of the user does not allow one of the changes. */
 char *candidate_text(const candidate *c);
+/* The same without faults and chances. Requests stay. `with_joins`: the nodes of `late` start. */
+char *candidate_calm_text(const candidate *c, bool with_joins);
 
 bool candidate_has_client(const candidate *c, uint32_t node);
 /* Does a fault act on the node? */

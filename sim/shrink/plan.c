@@ -21,6 +21,14 @@ bool plan_is_request(const planned *p)
     return p->kind == PLANNED_TEXT && (strstr(p->text, "elect(") || strstr(p->text, "request("));
 }
 
+bool plan_is_start(const planned *p)
+{
+    if (p->kind != PLANNED_TEXT) {
+        return p->kind == PLANNED_FAULT && p->fault.action.kind == ACTION_RECOVER;
+    }
+    return (strstr(p->text, "join(") || strstr(p->text, "recover(")) && !strstr(p->text, "crash(");
+}
+
 static void write_planned(GString *out, const planned *p, uint32_t nodes, const char *file)
 {
     const world_config config = {.nodes = nodes};

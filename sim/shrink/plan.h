@@ -27,6 +27,8 @@ char *plan_text(const GArray *plan, uint32_t nodes, const char *file); /* the te
 
 /* elect() and request() are no faults, but work for the nodes. */
 bool plan_is_request(const planned *p);
+/* join() and recover() are the same action. It does nothing to a node that is up. */
+bool plan_is_start(const planned *p);
 
 /* Does a fault act on this node, or on its links? Partitions do not count. */
 bool plan_has_node(const GArray *plan, uint32_t node);

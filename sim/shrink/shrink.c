@@ -43,21 +43,32 @@ static bool fails_anyhow(search *s, const char *text, uint64_t seed)
     return fails;
 }
 
-/* Does the scenario work if no fault happens? Requests stay. The trial remembers the answer. */
+/* Takes `text`. The trial remembers the answer. */
+static bool works_as(search *s, char *text, uint64_t seed)
+{
+    bool fails = text && fails_anyhow(s, text, seed);
+    g_free(text);
+    return !fails;
+}
+
+/* Does the scenario work if no fault happens? Requests stay. */
 static bool works_without_faults(search *s, const candidate *c)
 {
-    candidate calm = candidate_copy(c);
-    candidate_remove_chances(&calm);
-    for (guint i = calm.plan->len; i-- > 0;) {
-        if (!plan_is_request(&g_array_index(calm.plan, planned, i))) {
-            g_array_remove_index(calm.plan, i);
-        }
+    return works_as(s, candidate_calm_text(c, false), c->seed);
+}
+
+/* The same, but late nodes join, and act() does nothing unless it makes requests. A late start can
+ * also be the cause, and act() can be needed, so this does not replace works_without_faults(). For
+ * most scenarios, both have the same text and share one run. */
+static bool works_with_all_nodes(search *s, const candidate *c)
+{
+    char *text = candidate_calm_text(c, true);
+    if (text && s->best.acts.faults > 0 && s->best.acts.requests == 0) {
+        char *without_acts = draft_prepend(text, "local function act() end\n");
+        g_free(text);
+        text = without_acts;
     }
-    char *text = candidate_text(&calm);
-    bool fails = text && fails_anyhow(s, text, calm.seed);
-    g_free(text);
-    candidate_clear(&calm);
-    return !fails;
+    return works_as(s, text, c->seed);
 }
 
 /* An algorithm or a property can be written for a fixed number of nodes, clients or entries, and a
@@ -65,7 +76,8 @@ static bool works_without_faults(search *s, const candidate *c)
  * scenario fails without any fault. That is another failure, whichever step has caused it. */
 static bool keeps_cause(search *s, const candidate *c)
 {
-    return !works_without_faults(s, &s->best) || works_without_faults(s, c);
+    return (!works_without_faults(s, &s->best) || works_without_faults(s, c)) &&
+           (!works_with_all_nodes(s, &s->best) || works_with_all_nodes(s, c));
 }
 
 /* Does the scenario work with one of the first seeds? */
