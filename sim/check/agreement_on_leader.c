@@ -7,7 +7,8 @@
  *
  * The agreement must last. A run can end at a good instant although it does not: so the property is
  * also violated if a node leaves the right leader again and again without a fault, until the end.
- * It can also end at a bad instant: a disagreement that has just begun without a fault can pass.
+ * If such changes are regular, but too few come after faults have stopped, it is inconclusive.
+ * A run can also end at a bad instant: a disagreement that has just begun without a fault can pass.
  */
 #include "check/property.h"
 #include "check/setbacks.h"
@@ -16,7 +17,7 @@
 #include "observe/leadership.h"
 #include "observe/paused_requests.h"
 
-enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
+enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3, REGULAR_MIN = 8 };
 
 /* A node named the highest live node, and now names another one. */
 typedef struct relapse {
@@ -161,33 +162,56 @@ static int64_t calm_since(const world *w)
     return world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
 }
 
+typedef struct relapse_series {
+    uint32_t count;
+    moment_of_run first;
+    int64_t longest_gap;
+} relapse_series;
+
+/* The relapses after this time of the node that has had the last one. */
+static relapse_series series_after(const leader_agreement *self, int64_t from)
+{
+    const relapse *all = (const relapse *)(const void *)self->relapses->data;
+    const relapse *last = &all[self->relapses->len - 1];
+    relapse_series series = {.first = last->moment};
+    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > from;) {
+        if (all[i].node == last->node) {
+            series.longest_gap = MAX(series.longest_gap, series.first.at - all[i].moment.at);
+            series.first = all[i].moment;
+            series.count++;
+        }
+    }
+    return series;
+}
+
 /* Judges the node with the last relapse, from the time on when faults stop. It has come to rest if
  * it has kept its leader for more than twice as long as between any two of them. */
 static void judge_relapses(const leader_agreement *self, const world *w, run_end end,
                            finding *result)
 {
-    const relapse *all = (const relapse *)(const void *)self->relapses->data;
-    const relapse *last = &all[self->relapses->len - 1], *first = last;
-    int64_t from = calm_since(w), longest = 0;
-    uint32_t count = 0;
-    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > from;) {
-        if (all[i].node == last->node) {
-            longest = MAX(longest, first->moment.at - all[i].moment.at);
-            first = &all[i];
-            count++;
-        }
+    const relapse *last = &g_array_index(self->relapses, relapse, self->relapses->len - 1);
+    const int64_t calm = calm_since(w), quiet = world_now(w) - last->moment.at;
+    relapse_series series = series_after(self, calm);
+    const bool is_certain = series.count >= RELAPSES_MIN && quiet / 2 <= series.longest_gap;
+    series = is_certain ? series : series_after(self, 0);
+    /* Relapses by chance, as from random delays, have very different gaps. */
+    const bool is_regular =
+        series.count >= REGULAR_MIN &&
+        series.longest_gap / 3 * 2 <= (last->moment.at - series.first.at) / (series.count - 1);
+    if (!is_certain && (!is_regular || quiet > series.longest_gap)) {
+        return;
     }
-    if (count >= RELAPSES_MIN && (world_now(w) - last->moment.at) / 2 <= longest) {
-        GString *reason = g_string_new(NULL);
-        g_string_printf(reason,
-                        "the leader does not last: node %" PRIu32 " changes from node %" PRIu32
-                        " to another leader %" PRIu32 " times after faults have stopped, first at "
-                        "%s and last at %s",
-                        last->node, leadership_highest(self->history), count,
-                        duration_format(first->moment.at).text,
-                        duration_format(last->moment.at).text);
-        *result = finding_at_end(end, first->moment.record, first->moment.at, reason);
-    }
+    GString *reason =
+        g_string_new(is_certain ? "the leader does not last" : "the leader may not last");
+    g_string_append_printf(reason,
+                           ": node %" PRIu32 " changes from node %" PRIu32
+                           " to another leader %" PRIu32 " times%s, first at %s and last at %s",
+                           last->node, leadership_highest(self->history), series.count,
+                           is_certain ? " after faults have stopped" : "",
+                           duration_format(series.first.at).text,
+                           duration_format(last->moment.at).text);
+    end.is_short |= !is_certain;
+    *result = finding_at_end(end, series.first.record, series.first.at, reason);
 }
 
 static void note_separation(void *leader, outage found)

@@ -644,6 +644,16 @@ Test (settle, nor_does_it_while_a_failure_detector_can_still_notice_a_fault) {
     outcome_clear(&o);
 }
 
+Test (settle, a_leader_that_is_lost_again_and_again_does_not_hold_after_a_short_one) {
+    outcome o = perform("return scenario { nodes = 3, duration = '3s', settle = '500ms', "
+                        "run = election.chang_roberts { patience = '100ms', failure_detector = "
+                        "failure_detector.heartbeat { interval = '300ms', timeout = '200ms' } }, "
+                        "faults = { at(0, elect(any())) } }",
+                        1, NULL);
+    cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
 Test (settle, the_timer_of_the_right_leader_leaves_no_doubt) {
     outcome o = perform("return scenario { nodes = 3, duration = '1s', settle = '50ms', "
                         "run = election.bully { announce_every = '10ms' }, "
