@@ -225,7 +225,8 @@ static bool is_wrong_call(uint32_t call, int64_t error)
 /* A table or the memory of the module is full. A real system has far more room. */
 static bool is_full(int64_t error)
 {
-    return error == -DASIM_ENFILE || error == -DASIM_ENOMEM || error == -DASIM_ENOSPC;
+    return error == -DASIM_EMFILE || error == -DASIM_ENFILE || error == -DASIM_ENOMEM ||
+           error == -DASIM_ENOSPC;
 }
 
 /* ": it has no word 64" */
