@@ -96,7 +96,7 @@ typedef struct dasim_lock {
 enum { DASIM_ELECT = 1 };  /* the client suspects that the leader has crashed */
 enum { DASIM_LEADER = 1 }; /* this node has a new leader */
 typedef struct dasim_leader {
-    uint32_t leader;   /* ID of the node */
+    uint32_t leader;   /* ID of the node; DASIM_NO_NODE: none, as after a leader has resigned */
     uint32_t reserved; /* 0 */
     uint64_t term;     /* increases with each election; 0 if the algorithm has no terms */
 } dasim_leader;

@@ -529,7 +529,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
 }
 
-/* The election has chosen a leader. */
+/* The election has chosen a leader, or has lost it. */
 static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const void *arg,
                           size_t size)
 {
@@ -537,8 +537,11 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     const dasim_leader *now = arg;
     state *my = self->state;
     bool had_leader = my->leader != DASIM_NO_NODE;
-    my->leader = now->leader;
     my->coordinates = false;
+    if (now->leader == DASIM_NO_NODE) { /* until there is a new one, messages go to the old one */
+        return;
+    }
+    my->leader = now->leader;
     if (my->leader == self->id) {
         take_over(self, now->term);
     }

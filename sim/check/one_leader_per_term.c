@@ -3,9 +3,9 @@
  * itself with a LEADER that names itself.
  *
  * If the algorithm has no terms (term 0), two live nodes must not be leaders at the same time: a
- * node is the leader from the LEADER that names itself until a LEADER that names another node, or
- * until its crash. As for mutual_exclusion, a leader that ends at the instant at which another one
- * begins is still there, unless the new leader can know of its end.
+ * node is the leader from the LEADER that names itself until a LEADER that names another node or
+ * nobody, or until its crash. As for mutual_exclusion, a leader that ends at the instant at which
+ * another one begins is still there, unless the new leader can know of its end.
  *
  * The state is not flat: the number of terms has no limit, and a node may declare itself leader of
  * an old term at any time.
@@ -144,8 +144,9 @@ const property one_leader_per_term = {
     .name = "one_leader_per_term",
     .subject = "node that names itself as leader",
     .statement = "no term has two leaders (without terms: never two leaders)",
-    .detail = "A node is a leader only if its own LEADER names it. The leaders that other nodes\n"
-              "name are not compared; agreement_on_leader does that, at the end of a run.",
+    .detail = "A node is a leader only while its own last LEADER names it, whatever its state\n"
+              "says; to resign, it names nobody. The leaders that other nodes name are not\n"
+              "compared; agreement_on_leader does that, at the end of a run.",
     .reference = "D. Ongaro, J. Ousterhout, \"In Search of an Understandable Consensus "
                  "Algorithm\", USENIX ATC 2014, election safety",
     .service = DASIM_ELECTION,

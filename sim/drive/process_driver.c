@@ -41,7 +41,7 @@ static void on_leader(const processes *self, world *w, uint32_t node, uint32_t l
     uint32_t host = self->host_of[node], i = 0, id;
     process_host_at(self, s, host)->leader = leader + 1;
     process_host_has_changed(self, w, host);
-    while ((id = process_next(self, s, node, &i)) != NOBODY) {
+    while (leader != NOBODY && (id = process_next(self, s, node, &i)) != NOBODY) {
         const process *p = &s->processes[id];
         if (p->phase == PHASE_WAITING && p->kind == OPERATION_ELECT) {
             process_answer(self, w, id, leader);

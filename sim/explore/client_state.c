@@ -144,7 +144,7 @@ void client_hear(client *c, const client_program *p, const client_indication *i)
 
 void client_hear_leader(client *c, const dasim_leader *named)
 {
-    c->has_called = 0;
+    c->has_called = c->has_called && named->leader == NOBODY;
     c->leader = named->leader + 1;
     uint32_t *terms = c->led.terms;
     if (named->leader == c->id && (uint32_t)named->term != terms[0]) {

@@ -104,7 +104,7 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
         return LEADER_OTHER;
     }
     *named = *(const dasim_leader *)r->body;
-    if (named->leader >= l->nodes || !l->lives[r->node]) {
+    if ((named->leader >= l->nodes && named->leader != NOBODY) || !l->lives[r->node]) {
         return LEADER_OTHER;
     }
     name(l, r->node, named->leader);

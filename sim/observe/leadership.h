@@ -14,7 +14,7 @@
 
 typedef enum leader_step {
     LEADER_OTHER, /* not about the election */
-    LEADER_NAMED, /* r->node names a leader */
+    LEADER_NAMED, /* r->node names a leader, or NOBODY */
     LEADER_BOOT,  /* r->node is up, and has no leader yet */
     LEADER_CRASH  /* r->node is down */
 } leader_step;

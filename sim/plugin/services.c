@@ -291,14 +291,14 @@ static void append_operations(const dasim_algorithm *a, bool is_request, char *t
 }
 
 /* The arguments of locks, memories, elections and detectors begin with the ID of a resource or of a
- * node. */
+ * node. Only a LEADER can name no node. */
 bool operation_has_valid_id(const dasim_message *o, const void *arg, const dasim_config *config,
                             const char *verb, char *error, size_t error_size)
 {
     bool is_node = o->fields[0].type == DASIM_NODE;
     uint32_t id, count = is_node ? config->nodes : config->resources;
     memcpy(&id, arg, sizeof id);
-    if (id < count) {
+    if (id < count || (id == DASIM_NO_NODE && o->fields == leader_fields)) {
         return true;
     }
     if (is_node) {

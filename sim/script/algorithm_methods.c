@@ -188,23 +188,31 @@ static int me_disarm(lua_State *L)
     return 0;
 }
 
+/* A node that the argument at `index` leaves out is stored as nobody. For a LEADER that is valid,
+ * but the algorithm must say it. */
+static bool lacks_node(lua_State *L, int index, const dasim_field *id, const void *argument)
+{
+    if (id->type != DASIM_NODE || *(const uint32_t *)argument != DASIM_NO_NODE) {
+        return false;
+    }
+    return lua_isnoneornil(L, index) || lua_getfield(L, index, id->name) == LUA_TNIL;
+}
+
 /* The kernel checks the argument, too, but it does not know the line. */
 static void check_argument(lua_State *L, const lua_component *c, const dasim_algorithm *a,
-                           bool is_request, uint32_t op, const void *argument)
+                           bool is_request, uint32_t op, int index, const void *argument)
 {
     const dasim_message *o = operation_of(a, is_request, op);
     const dasim_config config = {.nodes = c->self->nodes, .resources = c->self->resources};
     char error[200];
-    if (operation_check(a, is_request, op, argument, o->size, &config, error, sizeof error)) {
-        return;
-    }
-    const dasim_field *id = &o->fields[0];
-    if (id->type == DASIM_NODE) {
+    if (o->size > 0 && lacks_node(L, index, o->fields, argument)) {
         fail_at(L, line_of_caller(L),
-                "%s.%s is missing or nobody, but must be a node from 0 to %u, as in { %s = me.id }",
-                o->name, id->name, config.nodes - 1, id->name);
+                "%s.%s is missing, but must be a node from 0 to %u, as in { %s = me.id }", o->name,
+                o->fields[0].name, config.nodes - 1, o->fields[0].name);
     }
-    fail_at(L, line_of_caller(L), "%s", error);
+    if (!operation_check(a, is_request, op, argument, o->size, &config, error, sizeof error)) {
+        fail_at(L, line_of_caller(L), "%s", error);
+    }
 }
 
 /* Finds the operation `name` and writes its argument. */
@@ -229,7 +237,7 @@ static void operation_effect(lua_State *L, lua_component *c, const dasim_algorit
     uint32_t size = operation_of(a, is_request, op)->size;
     uint32_t first = body_of(L, c, name + 1, shapes[op], size);
     if (op < DASIM_OWN) {
-        check_argument(L, c, a, is_request, op, c->bytes->data + first);
+        check_argument(L, c, a, is_request, op, name + 1, c->bytes->data + first);
     }
     effect *e = add(L, c, kind);
     e->to = to;

@@ -119,11 +119,23 @@ Test (services, a_call_and_its_result_have_the_same_name_and_fields) {
 
 Test (services, nobody_is_not_shown_as_a_number) {
     const dasim_config config = {.nodes = 2, .resources = 1};
-    const dasim_leader none = {.leader = DASIM_NO_NODE};
+    const dasim_algorithm detector = {.name = "detector", .provides = DASIM_DETECTOR};
+    const uint32_t none = DASIM_NO_NODE;
     char error[200];
-    cr_expect_not(operation_check(&election, false, DASIM_LEADER, &none, sizeof none, &config,
+    cr_expect_not(operation_check(&detector, false, DASIM_SUSPECT, &none, sizeof none, &config,
                                   error, sizeof error));
-    cr_expect_str_eq(error, "it sent LEADER for nobody, but the nodes are 0 to 1");
+    cr_expect_str_eq(error, "it sent SUSPECT for nobody, but the nodes are 0 to 1");
+}
+
+Test (services, a_node_can_name_no_leader) {
+    const dasim_config config = {.nodes = 2, .resources = 1};
+    dasim_leader named = {.leader = DASIM_NO_NODE};
+    char error[200];
+    cr_expect(operation_check(&election, false, DASIM_LEADER, &named, sizeof named, &config, error,
+                              sizeof error));
+    named.leader = 2;
+    cr_expect_not(operation_check(&election, false, DASIM_LEADER, &named, sizeof named, &config,
+                                  error, sizeof error));
 }
 
 Test (services, an_unset_fencing_token_or_term_is_named) {

@@ -45,11 +45,10 @@ Test (watching, a_field_named_up_is_not_hidden) {
 }
 
 Test (watching, nobody_is_not_shown_as_a_number) {
-    expect_end("local a = algorithm { name = 'a', provides = 'election', "
-               "on_request = { ELECT = function() end }, "
-               "on_boot = function(me) me:indicate('LEADER', { leader = nobody }) end }\n"
+    expect_end("local a = algorithm { name = 'a', provides = 'failure_detector', "
+               "on_boot = function(me) me:indicate('SUSPECT', { peer = nobody }) end }\n"
                "return scenario { nodes = 2, run = a {}, duration = '1s' }",
-               ":1: LEADER.leader is missing or nobody, but must be a node from 0 to 1");
+               ":1: it sent SUSPECT for nobody, but the nodes are 0 to 1");
 }
 
 Test (watching, a_property_sees_the_whole_duration_although_an_election_has_settled) {
