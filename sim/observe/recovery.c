@@ -284,14 +284,20 @@ static void note_cut(void *found, uint32_t from, uint32_t to)
     *(bool *)found = true;
 }
 
-/* A node that starts and a client that calls an election cause a disagreement of their own. It
- * belongs to the latent faults only if one of them has lasted until then. */
+/* Returns true for an event that is no fault here, but can cause a disagreement of its own. */
+static bool can_disturb_election(const recovery *y, const record *r)
+{
+    return r->kind == RECORD_BOOT || r->kind == RECORD_SLOW || r->kind == RECORD_CLOCK ||
+           (r->kind == RECORD_LINKS && r->reason == REASON_QUALITY) ||
+           (leadership_is_call(y->election, r) && r->cause == 0);
+}
+
+/* Such a disagreement belongs to the latent faults only if one of them has lasted until then. */
 static void forget_ended_faults(recovery *y, const world *w, const record *r)
 {
-    bool is_call = leadership_is_call(y->election, r) && r->cause == 0;
     if (r->kind == RECORD_RESUME) {
         map_take(&y->stopped, r->node, NULL);
-    } else if ((r->kind == RECORD_BOOT || is_call) && map_count(&y->stopped) == 0) {
+    } else if (can_disturb_election(y, r) && map_count(&y->stopped) == 0) {
         bool is_cut = world_is_split(w);
         world_each_cut(w, note_cut, &is_cut);
         y->has_latent = y->has_link_fault && is_cut;

@@ -12,8 +12,9 @@
  *  - Election: clients need it while the live nodes do not all name the same live leader. It works
  *    again when they do, unless a message or a timer that is already pending ends this agreement:
  *    then the next disagreement is added. Faults that have ended without a disagreement have no
- *    time if a node then starts, or a client calls an election. Nor has a disagreement that begins
- *    after the end of the measured work (measured_work.h).
+ *    time if a node then starts, a client calls an election, or the quality of links, the speed of
+ *    a node or a clock changes. Nor has a disagreement that begins after the end of the measured
+ *    work (measured_work.h).
  * An answer (a grant, a completed access) counts only if a message that was sent after the fault
  * caused it, or a timer, or if no other client waits. A message of a node to itself is none: what
  * caused that message counts. The answer of a service such as lin-kv counts as a timer. If all

@@ -9,6 +9,7 @@ static const dasim_algorithm stub_memory = STUB(.name = "stub_memory", .provides
  *   10P3 10U3      node 3 pauses; resumes
  *   10C0>1 10H0    the link from 0 to 1 is cut; all cuts heal
  *   10Q0           a partition
+ *   10q0 10s3      the quality of links changes; node 3 becomes slow
  *   10Ga3          node 3 is granted resource 0 because message a has arrived
  *   10I3 10O3      the component below the lock sends an indication because an unnamed message has
  *                  arrived; because of it, node 3 is granted resource 0
@@ -93,6 +94,12 @@ static void act(player *p, const record_step *s)
                s->letter == 'C'   ? REASON_CUT
                : s->letter == 'H' ? REASON_HEAL
                                   : REASON_PARTITION);
+        break;
+    case 'q':
+        change(p, s, RECORD_LINKS, REASON_QUALITY);
+        break;
+    case 's':
+        change(p, s, RECORD_SLOW, REASON_NONE);
         break;
     case 'I':
         p->indicated = grant(p, s, 0, p->arrived['z' - 'a']);
@@ -318,6 +325,9 @@ Test (recovery, of_an_election_ends_when_all_live_nodes_name_the_same_live_node)
         {"nobody needs a leader yet", "0B0 0B1 0B2 5X2 90A0 95N0.1 97N1.1", 1, 0, 7, 7},
         {"they agree only between two events of one instant",
          AGREED "5X4 9N3.3 9N0.3 9N1.3 9N2.3 9N2.2 20N2.3", 1, 0, 15, 15},
+        {"a pause has ended before links become bad", AGREED "5P0 6U0 30q0 40N1.1", 0, 0, 0, 0},
+        {"or before the leader becomes slow", AGREED "5P0 6U0 30s4 40N1.1 50N1.4", 0, 0, 0, 0},
+        {"the pause still lasts then", AGREED "5P4 30q0 40N1.1 45U4 50N1.4", 1, 0, 10, 10},
         {"the only node that disagrees crashes", AGREED "5P0 6N0.1 9X0", 1, 0, 3, 3},
     };
     EXPECT_ALL(&stub_election, all);
