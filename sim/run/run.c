@@ -187,6 +187,7 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
         }
         char *full = observers_why_full(x);
         if (full) {
+            x->result->is_halted = true;
             return execution_end_early(x, RUN_LIMIT, full);
         }
         if (*status != WORLD_EVENTS) {

@@ -85,6 +85,7 @@ typedef struct run_result {
     GArray *late_lines;             /* int: lines whose faults happened only in it; or NULL */
     bool has_late_error;            /* after the last record: an error, or an interrupted check */
     run_status status_before;       /* that error */
+    bool is_halted;                 /* an observer could not take more records: see why_full() */
     bool settled;                   /* the second phase took place */
     bool no_events_left;            /* the run ended because of that */
     digest_value digest;

@@ -598,6 +598,19 @@ static void append_stop(const scenario *s, const module_failure *f, GString *tex
                            needs_name ? s->world.stack[f->component].algorithm->name : "");
 }
 
+/* No command can repeat a signal, and this one has no trace that could be full. */
+static void put_command(page *p, const scenario *s, const run_result *r)
+{
+    bool is_cut = r->status == RUN_INTERRUPTED || r->is_halted;
+    put_label(p, is_cut ? "to start it again" : "to repeat this run");
+    append_command(s, r, p->text);
+    g_string_append_c(p->text, '\n');
+    if (is_cut) {
+        put_label(p, "");
+        g_string_append(p->text, "this run was cut short; the new one can go further\n");
+    }
+}
+
 static void put_end(page *p, const scenario *s, const run_result *r)
 {
     char words[33];
@@ -630,9 +643,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     put(p, BOLD, words);
     g_string_append_c(p->text, '\n');
     if (r->exit_status != 0) {
-        put_label(p, "to repeat this run");
-        append_command(s, r, p->text);
-        g_string_append_c(p->text, '\n');
+        put_command(p, s, r);
         const module_failure *failure = world_failure(r->world);
         if (failure && record_to_stop_at(failure) > 0 && *s->stack[failure->component].file &&
             !external_is_used(s)) {
