@@ -317,7 +317,8 @@ const command command_plot = {
     .options = options,
     .more =
         "FILE is the results database of a sweep or the trace of a run. Beside each image are the\n"
-        "gnuplot script and the data, so that you can change the figure.\n"
+        "gnuplot script and the data, so that you can change the figure. A script that you have\n"
+        "changed stays. Images and data (.tsv, .csv) always replace files with the same names.\n"
         "A sweep gives means over a parameter with their 95 % intervals, published costs as "
         "dashed\n"
         "lines, distributions, and maps over two parameters. A trace gives space_time (messages "
