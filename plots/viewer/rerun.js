@@ -92,8 +92,19 @@ async function showSummary() {
         known.reply = await simulate(requestOf(version));
     }
     if (version === versions.now) {
-        byId('summary').textContent = knownRun(version)?.reply?.report ?? '';
+        byId('summary').replaceChildren(...partsOfSummary(knownRun(version)?.reply?.report ?? '', version.files));
     }
+}
+
+/* The command after the digest reads files, but the run was made from the texts in the page. Even without
+ * an edit they can differ: versionOf() writes --set into them, and a saved page begins with edited texts. */
+function partsOfSummary(report, files) {
+    const [, before, label, command] = /^(.*\n  digest +\w+\n)(  to [a-z ]+?)(dasim run .*)$/s.exec(report) ?? [];
+    if (!command) {
+        return [report];
+    }
+    const advice = `save the ${files.length > 1 ? 'texts' : 'text'} in this page as ${files.map(({ name }) => name).join(', ')}, then:`;
+    return [before, h('span', { id: 'command' }, `${label}${advice}\n${' '.repeat(label.length)}${command}`)];
 }
 
 /* ------------------------------------------------------------------------------------ start */

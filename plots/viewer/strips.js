@@ -9,6 +9,7 @@ const STRIP_RUN_MS_MAX = 1500, SLOW_RUNS_MAX = 3; /* after so many runs in a row
 
 const STRIP_RESULTS = {
     good: 'as expected', bad: 'not as expected', open: 'inconclusive', none: 'cannot run',
+    same: 'no effect on records and verdicts', replaced: 'replaced by --set',
 };
 
 const strips = {
@@ -19,6 +20,27 @@ const strips = {
 
 function resultOfStatus(exitStatus) {
     return { 0: 'good', 3: 'open' }[exitStatus] ?? 'bad';
+}
+
+/* What the strip keeps of a run. `outcome` is equal for equal runs; it is unknown if the run was cut. */
+function cellOf(control, request, reply) {
+    if (!reply || reply.error) {
+        return { result: reply ? 'none' : '' };
+    }
+    if (Object.keys(request.settings).some((name) => control.id === `param ${name}`)) {
+        return { result: 'replaced' };
+    }
+    const { exitStatus, digest, ended, verdicts } = JSON.parse(reply.about);
+    return { result: resultOfStatus(exitStatus), outcome: reply.isCut ? '' : JSON.stringify([exitStatus, digest, ended, verdicts]) };
+}
+
+/* If all values give the same run, perhaps none of them reaches it: --set can replace it, or nothing
+ * reads it. Then the verdicts say nothing about these values. */
+function withoutFalseRange(cells) {
+    return cells.map((cell) => {
+        const runs = cells.filter(({ outcome, isOld }) => outcome !== undefined && isOld === cell.isOld);
+        return cell.outcome && runs.length > 1 && runs.every(({ outcome }) => outcome === cell.outcome) ? { ...cell, result: 'same' } : cell;
+    });
 }
 
 /* Everything that determines the run except the value of this control. */
@@ -35,7 +57,7 @@ function planStrips() {
         const others = othersOf(control), row = strips.rows.get(control.id);
         const cells = control.options.map(({ text }) => {
             const known = row?.cells.find((cell) => cell.text === text);
-            return { text, result: known?.result ?? '', isOld: !known || known.isOld || row.others !== others };
+            return { text, result: '', ...known, isOld: !known || known.isOld || row.others !== others };
         });
         strips.rows.set(control.id, { others, cells });
         renderStrip(control);
@@ -51,21 +73,22 @@ async function fillStrips() {
     for (const { control, option } of cells.sort((a, b) => a.distance - b.distance)) {
         const row = strips.rows.get(control.id);
         if (row.cells[option].isOld) {
-            const reply = await simulate(requestOf(versionWith(control, option), { onlyVerdicts: true }));
+            const request = requestOf(versionWith(control, option), { onlyVerdicts: true }), reply = await simulate(request);
             slow = reply?.milliseconds > STRIP_RUN_MS_MAX ? slow + 1 : 0;
             if (round !== strips.round || performance.now() > end || slow === SLOW_RUNS_MAX) {
                 return;
             }
-            row.cells[option] = { ...row.cells[option], result: !reply ? '' : reply.error ? 'none' : resultOfStatus(JSON.parse(reply.about).exitStatus), isOld: false };
+            row.cells[option] = { text: row.cells[option].text, ...cellOf(control, request, reply), isOld: false };
             renderStrip(control);
         }
     }
 }
 
 function renderStrip(control) {
-    const { cells } = strips.rows.get(control.id), { strip } = sliders.rows.get(control.id);
+    const cells = withoutFalseRange(strips.rows.get(control.id).cells), { strip } = sliders.rows.get(control.id);
     cells.forEach(({ result, isOld }, i) => { strip.children[i].className = `${result}${isOld ? ' old' : ''}`; });
     strip.title = stripInWords(control, cells);
+    renderStripLegend();
 }
 
 /* "as expected: 1ms to 5ms, 8ms; not as expected: ..." */
@@ -87,5 +110,9 @@ function stripInWords(control, cells) {
 }
 
 function renderStripLegend() {
-    byId('strip-legend').replaceChildren(...Object.entries(STRIP_RESULTS).slice(0, 2).map(([result, words]) => h('span', h(`i.${result}`), ` ${words} `)));
+    const entries = Object.entries(STRIP_RESULTS).slice(0, 2);
+    if (byId('sliders').querySelector('.same, .replaced')) {
+        entries.push(['same', 'no effect']);
+    }
+    byId('strip-legend').replaceChildren(...entries.map(([result, words]) => h('span', h(`i.${result}`), ` ${words} `)));
 }

@@ -3,7 +3,7 @@
 
 const fs = require('fs');
 const path = require('path');
-const { execFileSync } = require('child_process');
+const { execFileSync, spawnSync } = require('child_process');
 
 const { open, until } = require('./browser');
 const { work, writePage } = require('./truth');
@@ -104,7 +104,7 @@ async function stripsFollowRanges(browser, name, run) {
     const page = await openLive(browser, run.html), slider = 'input[aria-label="limit"]';
     const isFilled = () => page.of(slider, '[...element.nextSibling.children].every((part) => part.className && !part.matches(".old"))');
     await changesRun(page, () => setText(page, `local limit = param("limit", 10 * ms)
-        assert(limit <= 100 * ms) return scenario { nodes = 1, run = mutex.coordinator {}, duration = limit + 1 * ms }`));
+        assert(limit <= 100 * ms) return scenario { nodes = 1, run = mutex.coordinator {}, workload = lock_clients { hold = limit, entries = 1 } }`));
     await until(isFilled);
     await page.of(slider, 'element.focus()');
     await page.press('End');
@@ -210,7 +210,49 @@ async function computedDefaultsFollow(browser, name) {
     await page.close();
 }
 
+async function deadSlidersClaimNothing(browser, name) {
+    const file = path.join(work, `dead-${browser.name}.lua`);
+    fs.writeFileSync(file, `local LOSS = "2%" local UNUSED = 5 local BOUND = 3
+        property("few", "there are few entries", function() if BOUND < 3 then return "too many" end end)
+        return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { loss = param("loss", LOSS) }, expect = { few = "holds" },
+            workload = lock_clients { hold = param("hold", 10 * ms), entries = 2 } }`);
+    const page = await openLive(browser, writePage(file, `${file}.html`, '--set', 'loss=0%', '--set', 'hold=7ms'));
+    await until(() => page.evaluate('[...document.querySelectorAll("#sliders i")].every((part) => part.className && !part.matches(".old"))'));
+    const words = (label) => page.of(`input[aria-label="${label}"]`, 'element.nextSibling.title');
+    for (const label of ['LOSS', 'UNUSED']) {
+        claim(/^no effect[^;]*$/.test(await words(label)), `${name}: ${label} does not reach the run, so its strip names no verdict`, await words(label));
+    }
+    claim(/^as expected: 3 to .*; not as expected: 1 to 2$/.test(await words('BOUND')), `${name}: a value that changes only a verdict has an effect`, await words('BOUND'));
+    claim(/^as expected: .*; replaced by --set: 10ms$/.test(await words('hold')), `${name}: a default that --set replaces has no verdict`, await words('hold'));
+    claim((await page.text('#strip-legend')).includes('no effect'), `${name}: the legend explains such a strip`);
+    await page.close();
+}
+
+/* Does what the summary says, in an empty folder. */
+async function commandRepeatsRun(browser, name) {
+    const file = path.join(work, `repeat-${browser.name}.lua`), folder = fs.mkdtempSync(path.join(work, 'repeat-'));
+    fs.writeFileSync(file, `return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { loss = param("loss", "0%") },
+        workload = lock_clients { hold = param("hold", 5 * ms), entries = 2 } }`);
+    const page = await openLive(browser, writePage(file, `${file}.html`, '--set', 'loss=30%', '--set', 'hold=7ms'));
+    const follow = async (state) => {
+        const shown = await digest(page);
+        await until(async () => (await page.text('#summary')).includes(shown));
+        const [, saved, words] = /to repeat this run +save the text in this page as (\S+), then:\s+dasim (.*)/.exec(await page.text('#summary'));
+        fs.writeFileSync(path.join(folder, saved), await shownText(page));
+        const { stdout } = spawnSync('sh', ['-c', `"$DASIM" ${words}`], { cwd: folder, encoding: 'utf8' });
+        claim(stdout.includes(shown), `${name}: the summary says how to repeat the run ${state}`, stdout);
+    };
+    await page.click('#tab-summary');
+    await follow('with --set');
+    await changesRun(page, async () => setText(page, (await shownText(page)).replace('nodes = 3', 'nodes = 4')));
+    await follow('after an edit');
+    await errorOf(page, 'return return');
+    claim(!await page.isVisible('#command'), `${name}: there is no command while the text has an error`);
+    await page.close();
+    fs.rmSync(folder, { recursive: true });
+}
+
 module.exports = {
-    computedDefaultsFollow,
+    computedDefaultsFollow, deadSlidersClaimNothing, commandRepeatsRun,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };
