@@ -13,10 +13,19 @@ enum { LINKS_MAX = 1 << 20 };
 /* The same for duplicated messages that have lost a copy; then each lost copy counts. */
 enum { COPIED_MAX = 1 << 20 };
 
+/* The same for timeouts; then the last one that is kept stands for the whole run. */
+enum { TIMEOUTS_MAX = 1 << 10 };
+
+typedef struct timeout {
+    moment_of_run
+        begin; /* of the wait: only its record or only its time is known, the other is 0 */
+    moment_of_run end;
+} timeout;
+
 typedef struct component_breaches {
     uint64_t losses, crashes;
     record loss, crash, overtaken; /* number 0: there is none */
-    uint64_t first_timer;          /* number of the record; 0: no timer has expired */
+    GArray *timeouts;              /* timeout, in the order of their ends */
     bool needs_order, is_detector, is_channel, has_request;
     bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
     bool has_timeouts;   /* it has timers, and assumes timely messages */
@@ -86,6 +95,7 @@ breaches *breaches_new(const world *w)
             b->algorithms[i]->timers && b->algorithms[i]->timers[0];
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
+        b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(timeout));
         map_init(&b->components[i].links, sizeof(uint64_t));
         map_init(&b->components[i].calls, sizeof(uint64_t));
     }
@@ -95,6 +105,7 @@ breaches *breaches_new(const world *w)
 void breaches_free(breaches *b)
 {
     for (uint32_t i = 0; b && i < b->count; i++) {
+        g_array_free(b->components[i].timeouts, TRUE);
         map_clear(&b->components[i].links);
         map_clear(&b->components[i].calls);
     }
@@ -242,6 +253,7 @@ static timing_fault *end_lasting(breaches *b, timing_kind kind, const record *r)
     }
     timing_fault *ended = &g_array_index(b->timing, timing_fault, index);
     ended->amount = r->at - ended->since.at;
+    ended->end = (moment_of_run){r->number, r->at};
     return ended;
 }
 
@@ -313,12 +325,35 @@ const disturbances *breaches_disturbances(const breaches *b)
     return &b->others;
 }
 
+static void add_timeout(component_breaches *c, moment_of_run begin, const record *r)
+{
+    if (c->timeouts->len < TIMEOUTS_MAX) {
+        const timeout next = c->timeouts->len + 1 < TIMEOUTS_MAX
+                                 ? (timeout){begin, {r->number, r->at}}
+                                 : (timeout){.end = {r->number, INT64_MAX}};
+        g_array_append_val(c->timeouts, next);
+    }
+}
+
+/* The timers of a failure detector also expire if all messages are in time. */
+static void find_timeout(breaches *b, const world *w, const record *r)
+{
+    component_breaches *c = &b->components[r->component];
+    if (r->kind == RECORD_TIMER && !c->is_detector) {
+        add_timeout(c, (moment_of_run){.record = r->cause}, r);
+    } else if (r->kind == RECORD_INDICATION && c->is_detector && r->type == DASIM_SUSPECT) {
+        const component_config *config = &world_config_of(w)->stack[r->component];
+        int64_t shortest = component_timeout(config);
+        int64_t longest = MAX(shortest, component_longest_duration(config));
+        add_timeout(c, (moment_of_run){.at = shortest > 0 ? r->at - longest : 0}, r);
+    }
+}
+
 static void on_record(void *self, const world *w, const record *r)
 {
     breaches *b = self;
     if (r->kind == RECORD_TIMER) {
-        uint64_t *first = &b->components[r->component].first_timer;
-        *first = *first ? *first : r->number;
+        find_timeout(b, w, r);
         return;
     }
     if (!(RECORDS(r->kind) & MESSAGE_RECORDS)) {
@@ -337,6 +372,7 @@ static void on_record(void *self, const world *w, const record *r)
         on_receive(self, r);
     } else if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {
         on_operation(b, r);
+        find_timeout(b, w, r);
     }
 }
 
@@ -360,10 +396,18 @@ bool breaches_has_request(const breaches *b, uint32_t component)
     return b->components[component].has_request;
 }
 
-bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t until)
+bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,
+                               moment_of_run to, uint64_t until)
 {
     const component_breaches *c = &b->components[component];
-    return c->has_timeouts && (c->first_timer == 0 || c->first_timer > until);
+    for (guint i = 0; i < c->timeouts->len; i++) {
+        const timeout *t = &g_array_index(c->timeouts, timeout, i);
+        if (t->end.record <= until && from <= t->end.at && to.record >= t->begin.record &&
+            to.at >= t->begin.at) {
+            return true;
+        }
+    }
+    return !c->has_timeouts;
 }
 
 const record *breaches_first_duplicate(const breaches *b, const world *w, uint32_t component)

@@ -30,9 +30,12 @@ const record *breaches_first_duplicate(const breaches *b, const world *w, uint32
 /* Those of these flags, and DASIM_NO_DUPLICATES, that are assumed and that the run has broken. */
 uint32_t breaches_broken(const breaches *b, const world *w);
 
-/* Returns true if the component assumes timely messages and has timers, but none of them has
- * expired up to the record `until`. */
-bool breaches_had_no_timeout(const breaches *b, uint32_t component, uint64_t until);
+/* Can a delay or a pause from the time `from` to `to` have caused a timeout of the component, up to
+ * the record `until`? It must overlap the period in which the component waited for that timeout:
+ * since the timer was armed. The timeouts of a failure detector are its suspicions, and their
+ * period is its longest parameter. Always true if the component has no timers. */
+bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,
+                               moment_of_run to, uint64_t until);
 
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
@@ -53,6 +56,7 @@ typedef struct timing_fault {
     int64_t
         amount; /* of a drift in ppb, else its size or length in ns. INT64_MAX: it has not ended */
     bool was_idle; /* no event waited for the end of the pause; a step: see world_is_involved() */
+    moment_of_run end; /* of a pause or a slow period; record 0: it has not ended */
 } timing_fault;
 
 enum { TIMING_FAULTS_MAX = 1 << 16 }; /* later ones are not kept */

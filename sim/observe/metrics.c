@@ -142,13 +142,41 @@ static void on_lost(metrics *m, const record *r)
 }
 
 /* If queues grow, each message is slower than all before it. Then only the last entry changes. */
-static NOINLINE void add_slowest(metrics *m, int64_t sent_at, int64_t delay)
+static NOINLINE void add_slow(metrics *m, const record *arrival, int64_t delay)
 {
-    enum { SLOW_MESSAGES_MAX = 1 << 16 };
-    slow_message message = {sent_at, delay};
-    m->slowest = delay;
-    g_array_set_size(m->slow_messages, MIN(m->slow_messages->len, SLOW_MESSAGES_MAX));
-    g_array_append_val(m->slow_messages, message);
+    enum { SLOW_MESSAGES_MAX = 1 << 16, LONG_DELAYS_MAX = 1 << 12 };
+    slow_message message = {arrival->at - delay, delay, arrival->number};
+    if (delay > m->slowest) {
+        m->slowest = delay;
+        g_array_set_size(m->slow_messages, MIN(m->slow_messages->len, SLOW_MESSAGES_MAX));
+        g_array_append_val(m->slow_messages, message);
+    }
+    if (delay >= m->long_delay_min) {
+        g_array_append_val(m->long_delays, message);
+        m->long_delay_min = m->long_delays->len < LONG_DELAYS_MAX ? m->long_delay_min : INT64_MAX;
+    }
+}
+
+static ALWAYS_INLINE void note_if_slow(metrics *m, const record *arrival, int64_t delay)
+{
+    if (delay > m->slowest || delay >= m->long_delay_min) {
+        add_slow(m, arrival, delay);
+    }
+}
+
+static int64_t long_delay_min(const world_config *config)
+{
+    int64_t min = INT64_MAX;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        int64_t timeout = component_timeout(&config->stack[i]);
+        min = timeout > 0 ? MIN(min, timeout / 2) : min;
+    }
+    return min;
+}
+
+const GArray *metrics_long_delays(const metrics *m)
+{
+    return m->long_delay_min < INT64_MAX ? m->long_delays : NULL;
 }
 
 slow_message metrics_slowest_until(const metrics *m, int64_t until)
@@ -167,9 +195,7 @@ static ALWAYS_INLINE void add_delay(metrics *m, const record *r, int64_t sent_at
     m->is_of_timer = sent_at < 0; /* the handler of this message runs now */
     int64_t delay = r->at - (sent_at < 0 ? ~sent_at : sent_at);
     histogram_add(m->delay, delay);
-    if (delay > m->slowest) {
-        add_slowest(m, r->at - delay, delay);
-    }
+    note_if_slow(m, r, delay);
 }
 
 /* The message has been in flight for long, or is a copy. */
@@ -194,9 +220,7 @@ static NOINLINE void on_uncounted(metrics *m, const record *r)
         int64_t delay = r->at - ~sent_at;
         m->warm_up_delays.min = MIN(m->warm_up_delays.min, delay);
         m->warm_up_delays.max = MAX(m->warm_up_delays.max, delay);
-        if (delay > m->slowest) {
-            add_slowest(m, ~sent_at, delay);
-        }
+        note_if_slow(m, r, delay);
     }
 }
 
@@ -472,6 +496,8 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     measured_work_begin(m);
     m->warm_up_delays.min = INT64_MAX;
     m->slow_messages = g_array_new(FALSE, FALSE, sizeof(slow_message));
+    m->long_delays = g_array_new(FALSE, FALSE, sizeof(slow_message));
+    m->long_delay_min = long_delay_min(world_config_of(w));
     m->waiting = histogram_new();
     m->synchronisation = histogram_new();
     m->holding = histogram_new();
@@ -508,6 +534,7 @@ void metrics_free(metrics *m)
     metric_clear_own(m);
     recovery_free(m->recovery);
     g_array_free(m->slow_messages, TRUE);
+    g_array_free(m->long_delays, TRUE);
     responses_free(m->responses);
     measured_work_free(m);
     accesses_free(m->accesses);

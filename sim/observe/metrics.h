@@ -109,6 +109,8 @@ typedef struct metrics {
     bool follows_idle;        /* the election is idle, and needs every record */
     GArray *slow_messages;    /* those that were slower than all that arrived before them */
     int64_t slowest;          /* the delay of the last of them */
+    GArray *long_delays;      /* see metrics_long_delays() */
+    int64_t long_delay_min;   /* INT64_MAX: none is kept */
     delay_range warm_up_delays; /* min > max: no message of the warm-up has arrived */
     int64_t disagreed_at;       /* -1: all live nodes name the same live node, or none is up */
     int64_t agreed_at;          /* an agreement that is not counted yet; INT64_MAX: none */
@@ -153,12 +155,16 @@ int64_t metrics_span(const metrics *m);
 const message_count *metrics_messages(const metrics *m, uint32_t *count);
 typedef struct slow_message {
     int64_t sent_at, delay;
+    uint64_t arrival; /* the record */
 } slow_message;
 /* Of the messages in `delay` and those of the warm-up; both 0 if there are none. */
 delay_range metrics_all_delays(const metrics *m);
 /* The slowest of the messages that were sent until this time, in the warm-up too, and have
  * arrived. */
 slow_message metrics_slowest_until(const metrics *m, int64_t until);
+/* The messages that took at least half of the shortest timeout of the stack, as slow_message. NULL:
+ * there are too many, or no timeout is known. */
+const GArray *metrics_long_delays(const metrics *m);
 /* Completed entries of a node. */
 uint64_t metrics_entries_of(const metrics *m, uint32_t node);
 /* Jain's fairness index of the entries per node, in millionths: 10^6 means that all nodes that

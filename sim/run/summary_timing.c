@@ -2,7 +2,8 @@
  * What can have made a timeout wrong? One run cannot prove it. So each pause, step and drift before
  * the violation is a possible cause if it is large enough and its node was not idle. The latest
  * ones are named, and then the slowest message, unless a pause explains its delay. A drift that
- * fits a wrong suspicion comes first.
+ * fits a wrong suspicion comes first. A message, or a pause that has ended, counts only if it
+ * overlaps the wait for a timeout.
  */
 #include "run/summary.h"
 #include "run/summary_internal.h"
@@ -16,6 +17,7 @@
 enum { FAULTS_NAMED_MAX = 3 };
 
 typedef struct timing {
+    uint32_t component;
     int64_t timeout;     /* 0: the declaration of the component shows none */
     int64_t slowest;     /* delay of a message */
     int64_t fastest;     /* the same */
@@ -40,6 +42,9 @@ static int64_t duration_named(const component_config *c, const char *name)
 
 static const char *period_of(const metrics *m, slow_message slowest, int64_t until)
 {
+    if (slowest.delay < metrics_slowest_until(m, until).delay) {
+        return "during the wait for a timeout, ";
+    }
     if (slowest.delay < metrics_slowest_until(m, INT64_MAX).delay) {
         bool was_in_flight = slowest.delay > until - slowest.sent_at;
         return was_in_flight ? "among those sent until the violation, " : "until the violation, ";
@@ -51,10 +56,12 @@ static const char *period_of(const metrics *m, slow_message slowest, int64_t unt
                                         : "after the measured part of the run, ";
 }
 
-static timing timing_of(const component_config *c, const run_result *r, int64_t until)
+static timing timing_of(uint32_t component, const run_result *r, int64_t until)
 {
+    const component_config *c = &world_config_of(r->world)->stack[component];
     const slow_message slowest = metrics_slowest_until(r->metrics, until);
-    timing t = {.timeout = component_timeout(c),
+    timing t = {.component = component,
+                .timeout = component_timeout(c),
                 .slowest = slowest.delay,
                 .fastest = metrics_all_delays(r->metrics).min,
                 .period = period_of(r->metrics, slowest, until)};
@@ -136,6 +143,13 @@ static bool fits_suspicion(const timing_fault *f, const disturbances *d)
            f->node == (f->amount > 0 ? d->suspicion.node : d->suspected);
 }
 
+static bool is_harmless_pause(const timing *t, const timing_fault *f, const breaches *b,
+                              moment_of_run until)
+{
+    return f->kind == TIMING_PAUSE && f->end.record > 0 && f->end.record < until.record &&
+           !breaches_overlaps_timeout(b, t->component, f->since.at, f->end, until.record);
+}
+
 /* Returns the length of the longest pause that is a possible cause and has ended. */
 static int64_t append_faults(GString *text, const timing *t, const breaches *b, moment_of_run until)
 {
@@ -145,7 +159,7 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
     for (uint32_t i = 2 * count; i-- > 0;) { /* two passes: first the faults that fit */
         const timing_fault *f = &all[i % count];
         if (fits_suspicion(f, breaches_disturbances(b)) != (i >= count) || f->since.at > until.at ||
-            !is_possible(t, f)) {
+            !is_possible(t, f) || is_harmless_pause(t, f, b, until)) {
             continue;
         }
         if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {
@@ -163,11 +177,33 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
     return longest;
 }
 
+/* The slowest message that can have caused a timeout. Its delay is 0 if there is none. */
+static slow_message slowest_suspect(const timing *t, const run_result *r, moment_of_run until)
+{
+    const GArray *all = t->timeout > 0 ? metrics_long_delays(r->metrics) : NULL;
+    slow_message slowest = {0};
+    if (all == NULL) { /* then any timeout is enough */
+        const moment_of_run end = {UINT64_MAX, INT64_MAX};
+        return breaches_overlaps_timeout(r->breaches, t->component, 0, end, until.record)
+                   ? metrics_slowest_until(r->metrics, until.at)
+                   : slowest;
+    }
+    for (guint i = 0; i < all->len; i++) {
+        const slow_message *m = &g_array_index(all, slow_message, i);
+        const moment_of_run arrival = {m->arrival, m->sent_at + m->delay};
+        if (m->delay > slowest.delay && m->sent_at <= until.at &&
+            breaches_overlaps_timeout(r->breaches, t->component, m->sent_at, arrival,
+                                      until.record)) {
+            slowest = *m;
+        }
+    }
+    return slowest;
+}
+
 /* Names the last node or disk that became slow, of those that were so while the slowest message was
  * on its way, and not only after the violation. Returns false if there is none. */
-static bool append_slow(GString *text, const run_result *r, int64_t until)
+static bool append_slow(GString *text, const run_result *r, slow_message message, int64_t until)
 {
-    const slow_message message = metrics_slowest_until(r->metrics, until);
     uint32_t count;
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     for (uint32_t i = count; i-- > 0;) {
@@ -188,24 +224,25 @@ static bool append_slow(GString *text, const run_result *r, int64_t until)
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
     const component_config *c = &world_config_of(r->world)->stack[component];
-    const timing t = timing_of(c, r, until.at);
+    const timing t = timing_of(component, r, until.at);
+    const slow_message slowest = slowest_suspect(&t, r, until);
     const disturbances *d = breaches_disturbances(r->breaches);
     GString *text = g_string_new(NULL);
-    int64_t delay = t.slowest - append_faults(text, &t, r->breaches, until);
+    int64_t delay = slowest.delay - append_faults(text, &t, r->breaches, until);
     bool was_in_time = t.timeout > 0 ? delay < t.timeout / 2
                                      : algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
                                            d->suspicion.number == 0;
-    was_in_time |= breaches_had_no_timeout(r->breaches, component, until.record);
     if (delay > 0 && !was_in_time) {
         bool is_alone = text->len == 0;
-        bool can_be_in_time = t.slowest < t.timeout - t.fastest; /* with a fast answer */
+        bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */
         g_string_append_printf(text, "%s%sthe slowest message took %s",
                                !is_alone        ? "; " ALSO_POSSIBLE
                                : can_be_in_time ? POSSIBLE_CAUSE
                                                 : "",
-                               t.period, duration_format(t.slowest).text);
+                               period_of(r->metrics, slowest, until.at),
+                               duration_format(slowest.delay).text);
         append_timeout(text, is_alone ? t.timeout : 0);
-        if (!append_slow(text, r, until.at) && is_alone && t.timeout > 0) {
+        if (!append_slow(text, r, slowest, until.at) && is_alone && t.timeout > 0) {
             g_string_append(text, ": choose a longer one, or shorter delays");
         }
     }
