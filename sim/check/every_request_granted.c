@@ -268,6 +268,35 @@ static bool has_other_cause(const granting *self, const wait_reason *reason, con
            setbacks_has_lost(self->setbacks, oldest->node, oldest->record);
 }
 
+/* The grant need not be the cause of the wait, so the faults close to it are named, too. */
+static void name_unasked(const granting *self, const world *w, const request *oldest,
+                         reason_notes *notes, GString *text)
+{
+    const request *unasked = &self->unasked;
+    const lock_end end = wait_graph_last_end(self->graph, oldest->resource);
+    const endless_wait wait = {oldest->node,
+                               oldest->resource,
+                               {oldest->record, oldest->since},
+                               end.served,
+                               end.crash};
+    closeness closest;
+    setbacks_date(self->setbacks, w, &wait, &closest);
+    if (closest < FAULT_NEAR) {
+        setbacks_name_crash(self->setbacks, w, self->unasked_crash, text);
+    }
+    GString *grant = g_string_new(NULL);
+    g_string_printf(grant,
+                    "node %" PRIu32 " was granted resource %" PRIu32
+                    " at %s without a request, so its client does not release it; ",
+                    unasked->node, unasked->resource, duration_format(unasked->since).text);
+    reason_notes_add(notes, PART_UNREQUESTED, grant, grant->len);
+    g_string_prepend(text, grant->str);
+    g_string_free(grant, TRUE);
+    if (closest >= FAULT_NEAR) {
+        setbacks_find(self->setbacks, w, &wait, text);
+    }
+}
+
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
 static void find_beginning(const granting *self, const world *w, request *oldest,
                            reason_notes *notes, GString *text)
@@ -309,16 +338,11 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         oldest->record = since.record;
         oldest->since = since.at;
     }
-    if (was_unasked) { /* this explains more */
+    if (was_unasked) {
         bool is_later = unasked->record > first.record;
         oldest->record = is_later ? unasked->record : first.record;
         oldest->since = is_later ? unasked->since : first.since;
-        setbacks_name_crash(self->setbacks, w, self->unasked_crash, text);
-        g_string_printf(why,
-                        "node %" PRIu32 " was granted resource %" PRIu32
-                        " at %s without a request, so its client does not release it; ",
-                        unasked->node, unasked->resource, duration_format(unasked->since).text);
-        reason_notes_add(notes, PART_UNREQUESTED, why, why->len);
+        name_unasked(self, w, &first, notes, text);
     } else if (unasked->record > first.record && unasked->node == first.node) {
         g_string_append_printf(why,
                                "node %" PRIu32 " was granted resource %" PRIu32

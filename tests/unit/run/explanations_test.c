@@ -574,3 +574,38 @@ Test (explanations, a_kill_or_timeout_does_not_hide_the_deadlock_that_it_ends) {
                  true);
     expect_words(ENDED("50ms", "1ms", "{ timeout = '5s' }", ""), doubt, true);
 }
+
+#define SPLIT_AFTER(faults)                                                                        \
+    ELECTION("bully { failure_detector = failure_detector.heartbeat {} }",                         \
+             "faults = { " faults ", at('1s', partition({ 0 })) }")
+
+Test (explanations, a_delay_explains_only_a_timeout_whose_wait_it_overlaps) {
+    expect_words(SPLIT_AFTER("delay('HEARTBEAT', nth(1), '60ms')"), "than the timeouts", false);
+    expect_words(SPLIT_AFTER("delay('HEARTBEAT', nth(1), '120ms')"), "than the timeouts", false);
+    expect_words(SPLIT_AFTER("delay('HEARTBEAT', nth(1), '300ms', { from = 2 }), "
+                             "at(0, set_links { latency = '210ms' })"),
+                 "heartbeat assumes that a message and its answer", true);
+}
+
+Test (explanations, a_pause_explains_only_a_timeout_whose_wait_it_overlaps) {
+    expect_words(SPLIT_AFTER("at('200ms', pause(1, { lasts = '120ms' }))"), "than the timeouts",
+                 false);
+    expect_words(SPLIT_AFTER("at('900ms', pause(1, { lasts = '120ms' }))"),
+                 "node 1 was paused from 900 ms to 1.02 s, and a timeout is 200 ms", true);
+}
+
+Test (explanations, a_harmless_slow_message_does_not_hide_the_one_that_causes_a_timeout) {
+    expect_words(ELECTION("bully { failure_detector = failure_detector.heartbeat {} }",
+                          "expect = { one_leader_per_term = 'holds' }, faults = { "
+                          "delay('HEARTBEAT', nth(1), '140ms'), at('1s', elect(1)), "
+                          "delay('ELECTION', each(), '120ms', { from = 1 }) }"),
+                 "during the wait for a timeout, the slowest message took 121 ms", true);
+}
+
+Test (explanations, a_grant_without_a_request_does_not_hide_a_lost_request) {
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator {}, workload = "
+                 "lock_clients { clients = { 1, 2 }, think = '20ms', hold = '5ms', entries = 1 }, "
+                 "faults = { drop('REQUEST', nth(1), { from = 2 }), "
+                 "duplicate('GRANT', nth(1), '15ms') } }",
+                 "the REQUEST from node 2 to node 0 was lost at 20.0 ms; node 1 was granted", true);
+}
