@@ -262,9 +262,9 @@ function whatHappened(run, violation) {
     } else if (property === 'every_request_granted') {
         const spans = endlessWaits(run).filter((span) => span.since <= index || (span.at <= run.about.until && !isServedAfter(run, span, index)));
         if (spans.length > 0) {
-            const because = violation.holder ?? violation.unrequested?.replace(', so its', ', and its');
+            const { holder: because, unrequested } = violation, holder = because ?? unrequested;
             const happened = { ...of(endlessWaitsInWords(run, spans), spans), textAtEnd: endlessWaitsInWords(run, endlessWaits(run)) };
-            return because ? { ...happened, because, nodes: [...nodesNamed(run, because), ...nodesOfProcess(run, because.split(' ')[0])] } : happened; /* the rest is about the holder */
+            return holder ? { ...happened, because, nodes: [...nodesNamed(run, holder), ...nodesOfProcess(run, holder.split(' ')[0])] } : happened; /* the rest is about the holder */
         }
     }
     if (property === 'every_access_completed') {
@@ -276,8 +276,9 @@ function whatHappened(run, violation) {
     return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index] };
 }
 
-/* { what, because, before, isLater, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
- * consists of, such as the waits of a deadlock, or ''. before: the most unusual event before it, or ''. isLater: that event came only
+/* { what, because, fact, before, isLater, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
+ * consists of, such as the waits of a deadlock, or ''. fact: a grant without a request, which need not be the cause, or ''.
+ * before: the most unusual event before the violation, or ''. isLater: that event came only
  * after an endless wait had begun. others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
  * reasons: all of these events, the most unusual first. `index`: the record at which the page shows the explanation. */
 function explain(run, violation, index = violation.index) {
@@ -292,11 +293,9 @@ function explain(run, violation, index = violation.index) {
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
  * For an alternative, see withRecovery(). */
 function otherCauses(reasons, best) {
-    if (best === reasons[0] && reasons[1]?.isAlternative) {
-        return [reasons[1].text];
-    }
+    const alternative = best === reasons[0] && reasons[1]?.isAlternative ? [reasons[1]] : [];
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
-    return all[0] === best ? all.slice(1, CAUSES_MAX).map(({ text }) => text) : [];
+    return [...new Set([...alternative, ...(all[0] === best ? all.slice(1) : [])])].slice(0, CAUSES_MAX - 1).map(({ text }) => text);
 }
 
 /* The fault that the property names, in its own words, if the page has not found it: a part of a run can lack its records. */
@@ -315,5 +314,6 @@ function makeExplanation(run, violation) {
     const isLater = !isSafety(violation) && best !== undefined &&
         (missing ? missing.number > run.number[violation.index] : timeOfReason(run, best) > run.at[violation.index]);
     return { violation, isLater, what: happened.text, whatAtEnd: happened.textAtEnd,
-        because: happened.because ?? '', before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };
+        because: happened.because ?? '', fact: violation.unrequested?.replace(/^node/, 'Node') ?? '',
+        before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };
 }

@@ -117,8 +117,8 @@ function storyEntryAt(run, index) {
 }
 
 /* Only the time of the first reason is compared with that of the violation, so the others have sentences of their own. */
-function explanationInWords({ what, because, before, isLater, others, lasting }) {
-    return [`${what}${because ? `, because ${because}` : ''}`,
+function explanationInWords({ what, because, fact, before, isLater, others, lasting }) {
+    return [`${what}${because ? `, because ${because}` : ''}`, fact,
         before && `${isLater ? 'During the wait' : 'Before that'}, ${before}`,
         others.length > 0 && `${others.length > 1 ? 'Other possible causes' : 'Another possible cause'}: ${others.join('; ')}`,
         lasting && `At the end of the run, ${lasting}`].filter(Boolean).map((sentence) => `${sentence}.`).join(' ');

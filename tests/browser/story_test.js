@@ -31,7 +31,7 @@ const EXPLANATIONS = {
     'lecture/84_two_views_of_one_object': /^No single order explains these accesses: node 1 wrote 1; node 2 wrote 2; node 3 read 1, read 2; node 4 read 2, read 1\./,
     'lecture/85_consistent_but_out_of_date': /^Node 2 read 0 from object 0, although node 1 had already written 1\. Before that, UPDATE/,
     'lecture/86_detect_a_deadlock': /wait for each other, because/,
-    'faults/coordinator_crash_waiting': /never get it, because node 2 was granted resource 0 at 236 ms without a request, .* Before that, node 2 crashed at 20\.0 ms/,
+    'faults/coordinator_crash_waiting': /never get it\. Node 2 was granted resource 0 at 236 ms without a request, .* Before that, node 2 crashed at 20\.0 ms/,
     'faults/coordinator_drift': /at the same time\. Before that, the clock of node 1 has run 10 % too slow since the start\.$/,
     'faults/coordinator_duplicate': /at the same time\. Before that, RELEASE .* from node 1 reached node 0, the coordinator, twice, the second time at 18\.0 ms\.$/,
     'faults/improved_manager_loss': /^The accesses of nodes 1, 2 and 3 to the memory never end\. Before that, PAGE .* from node 0 to node 1 was lost at 1\.00 ms\.$/,
@@ -56,6 +56,7 @@ const CAUSES = {
     clock_and_crash: /never get it\. Before that, node 0, the coordinator, crashed at 20\.0 ms\.$/,
     crash_elsewhere: /^Node 2 reads 0\. Before that, node 0 crashed at 30\.0 ms and recovered at 35\.0 ms without its state\.$/,
     copy_and_delay: /at the same time\. Before that, REPLY .* from node 2 reached node 1 twice, the second time at 10\.0 ms\.$/,
+    copy_and_loss: /^Node 2 waits for the resource and never gets it\. Node 1 was granted .* without a request, .* Before that, REQUEST .* from node 2 .* was lost at 20\.0 ms\.$/,
     cut_off: /^All nodes wait for the resource and never get it\. Before that, all links from node 1 were cut at 6\.00 ms\.$/,
     forgetful_sender: /^Node 0 has 0\. Before that, node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     forgotten_value: /^Node 1 reads 0\. Before that, node 1 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
@@ -90,6 +91,14 @@ function recoveryExplainsItsViolation() {
         workload = lock_clients { think = exponential("20ms"), hold = "3ms", entries = 6 } }`, '--seed', '3', '--chaos', 'all');
     const text = viewer.explanationInWords(viewer.explain(run, run.violations.find(({ property }) => property === 'single_token')));
     claim(/Before that, node 0 crashed at 176 ms and recovered at 176 ms without its state\.$/.test(text), 'a recovery that is the violation is its only reason', text);
+}
+
+/* The copy causes the first violation, and the recovery the second one. */
+function copyHidesNoRecovery() {
+    const run = runOf('../tests/browser/causes/copy_and_recovery');
+    const [first, second] = ['mutual_exclusion', 'fencing_safe'].map((name) => viewer.explanationInWords(viewer.explain(run, run.violations.find(({ property }) => property === name))));
+    claim(/twice, .* Another possible cause: node 0, the coordinator, crashed at 15\.0 ms and recovered/.test(second), 'a duplicate does not hide a recovery', second);
+    claim(!first.includes('crashed'), 'a recovery outside the causal past is not named', first);
 }
 
 /* One property was expected to hold and is violated later; the other one has no expectation. */
@@ -412,7 +421,7 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { recoveryExplainsItsViolation, noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+module.exports = { recoveryExplainsItsViolation, copyHidesNoRecovery, noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
