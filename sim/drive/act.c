@@ -30,6 +30,7 @@ void fault_end_after(faults *f, world *w, int64_t lasts, unsigned kind, uint32_t
     uint64_t data = (uint64_t)kind << 2 * ID_BITS;
     data |= (uint64_t)(a & ID_MASK) << ID_BITS | (b & ID_MASK);
     world_alarm(w, f->driver, at, NOBODY, data);
+    f->newest_end = (planned_end){at, data};
 }
 
 void fault_cancel_end(faults *f, world *w, int64_t until)
@@ -120,9 +121,11 @@ alarm_kind alarm_kind_of(uint64_t data)
 void fault_crashed(faults *f, world *w, uint32_t node)
 {
     node_mark *mark = fault_mark_of(f, w, node);
-    if (mark->in_broadcast > 0) {
+    fault_progress *p =
+        mark->in_broadcast > 0 ? fault_progress_at(f, w, mark->in_broadcast - 1) : NULL;
+    if (p) {
         fault_state_of(f, w)->done++;
-        fault_progress_at(f, w, mark->in_broadcast - 1)->effect = EFFECT_DONE;
+        p->effect = EFFECT_DONE;
     }
     mark->in_broadcast = 0;
     mark->requests = 0; /* the kernel drops their alarms */
@@ -130,6 +133,9 @@ void fault_crashed(faults *f, world *w, uint32_t node)
     mark->leads = false;
     plan_end(f, w, END_PAUSE, node, 0);
     plan_end(f, w, END_CRASH, node, mark->down_for);
+    if (p && mark->down_for > 0) {
+        fault_note_end(p, f->newest_end);
+    }
     mark->down_for = 0;
 }
 
@@ -153,6 +159,14 @@ static bool needs_state(action_kind kind)
 {
     return kind == ACTION_CRASH || kind == ACTION_RECOVER || kind == ACTION_PAUSE ||
            kind == ACTION_RESUME || kind == ACTION_REQUEST || kind == ACTION_MEND;
+}
+
+/* Returns true if the action counts as missed when it changes nothing. Other actions, such as
+ * set_links(), only set values, which can be the present ones. */
+static bool can_be_idle(const action *a)
+{
+    return needs_state(a->kind) || a->kind == ACTION_CUT ||
+           (a->kind == ACTION_SLOW && a->amount == 0);
 }
 
 /* A crash or pause begins, or prolongs one that has a planned end. */
@@ -361,7 +375,7 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
         fault_had_effect(p, EFFECT_NO_LINK);
         return;
     }
-    fault_had_effect(p, needs_state(a->kind) ? EFFECT_NO_CHANGE : EFFECT_DONE);
+    fault_had_effect(p, can_be_idle(a) ? EFFECT_NO_CHANGE : EFFECT_DONE);
     replace_by_node(&a->who, first);
     replace_by_node(&a->whom, second);
     fault_state *state = fault_state_of(f, w);
@@ -413,6 +427,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     if (state->stopped || f->endless) {
         return;
     }
+    f->newest_end.at = 0;
     switch (a->kind) {
     case ACTION_PARTITION:
         if (a->chosen_count == 0 || choose_members(f, w, a, event, p, who)) {
@@ -420,6 +435,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         }
         break;
     case ACTION_HEAL:
+        fault_had_effect(p, EFFECT_NO_CHANGE);
         plan_end(f, w, END_PARTITION, 0, 0);
         world_each_cut(w, cancel_end_of_cut, f);
         world_heal(w);
@@ -440,6 +456,9 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     }
     default:
         act_on_targets(f, w, a, event, p, who);
+    }
+    if (action_has_end(a)) {
+        fault_note_end(p, f->newest_end);
     }
     state->done += world_records(w) != before; /* every change writes a record */
     fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);

@@ -49,6 +49,7 @@ void faults_act(faults *f, world *w, const action *a)
     fault_progress *all = &line->progress;
     all->count++;
     all->requests += now->requests;
+    fault_note_end(all, now->end);
     if (now->effect > all->effect) {
         line->fault.action = *a;
         all->effect = now->effect;

@@ -37,6 +37,12 @@ bool matcher_counts(matcher *m, const faults_config *config, const world *w, con
 /* ----------------------------------------------------------------------------------- the state
  * It contains no pointers, so that it is saved and restored with the world. */
 
+/* An alarm of the driver; act.c describes the data of an end. */
+typedef struct planned_end {
+    int64_t at;
+    uint64_t data;
+} planned_end;
+
 /* The state of a fault or a message rule. */
 typedef struct fault_progress {
     uint64_t count;          /* times that it happened; with a pattern: matching records */
@@ -47,6 +53,8 @@ typedef struct fault_progress {
     uint32_t member;         /* of a partition, for which it has found no node: index in `chosen` */
     uint32_t from, to;       /* the nodes of EFFECT_NO_LINK */
     uint64_t is_left_out;    /* it would have happened after faults_stop() */
+    int64_t first_end;       /* by `lasts`, of its first occurrence; 0: none */
+    planned_end end;         /* the same of its last occurrence */
 } fault_progress;
 
 enum {
@@ -99,12 +107,13 @@ typedef struct action_line {
 struct faults {
     faults_config config;
     world *world;
-    uint32_t driver;      /* ID in the world */
-    uint32_t election;    /* the component; STACK_MAX: none, or no action needs it */
-    uint32_t in_handlers; /* 1 + the index of the fault that has `in_handlers`; 0: none */
-    GArray *requests;     /* kept_request: those that alarms refer to by their index */
-    uint32_t acting;      /* during faults_act(): index in `action_lines` */
-    GArray *action_lines; /* action_line */
+    uint32_t driver;        /* ID in the world */
+    uint32_t election;      /* the component; STACK_MAX: none, or no action needs it */
+    uint32_t in_handlers;   /* 1 + the index of the fault that has `in_handlers`; 0: none */
+    GArray *requests;       /* kept_request: those that alarms refer to by their index */
+    uint32_t acting;        /* during faults_act(): index in `action_lines` */
+    GArray *action_lines;   /* action_line */
+    planned_end newest_end; /* of fault_end_after(); used only during an action */
     late_action late_repair;
     int64_t prolonged_at;      /* see faults_prolonged_at() */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
@@ -200,6 +209,13 @@ bool action_is_on_links(const action *a);
 /* NOBODY is any node. */
 bool fault_has_link(const world *w, uint32_t from, uint32_t to);
 void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to);
+
+/* ------------------------------------------------------------------------------ shortened.c */
+
+/* The fault has planned this end, unless its time is 0. */
+void fault_note_end(fault_progress *p, planned_end end);
+/* Before the stop, after which all ends look as if they were replaced. */
+void fault_forget_replaced_ends(faults *f);
 
 /* ------------------------------------------------------------------------ handler_crashes.c */
 

@@ -106,7 +106,7 @@ bool faults_missed(const faults *f, const world *w, uint32_t *next, missed_fault
     return found;
 }
 
-/* `i` is as for is_missed(). A heal() that finds nothing to heal is neither missed nor done. */
+/* `i` is as for is_missed(). */
 static bool is_done(const faults *f, const world *w, uint32_t i, int *line)
 {
     missed_fault state;

@@ -155,11 +155,6 @@ const fault *faults_next_repair(const faults *f, int64_t recently)
 
 /* ------------------------------------------------------------------------------- the stop */
 
-typedef struct planned_end {
-    int64_t at;
-    uint64_t data;
-} planned_end;
-
 static void collect_alarm(void *context, int64_t at, uint32_t node, uint64_t data)
 {
     (void)node;
@@ -232,6 +227,9 @@ void faults_stop(faults *f, world *w)
     fault_state *s = fault_state_of(f, w);
     GArray *alarms = pending_alarms(f);
     stop_progress stop = {0};
+    if (!s->stopped) {
+        fault_forget_replaced_ends(f);
+    }
     s->stopping = true;
     for (guint i = 0; i < alarms->len && !world_is_interrupted(w);) {
         int64_t again = -1;

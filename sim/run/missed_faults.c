@@ -35,6 +35,9 @@ static const char *wrong_state(action_kind kind)
            : kind == ACTION_RESUME    ? ": the node was not paused"
            : kind == ACTION_REQUEST   ? ": the node was down"
            : kind == ACTION_MEND      ? ": the link was not cut"
+           : kind == ACTION_CUT       ? ": the link was cut already"
+           : kind == ACTION_HEAL      ? ": there was no partition, and no link was cut"
+           : kind == ACTION_SLOW      ? ": the node was not slow"
            : kind == ACTION_PARTITION ? ": all nodes were in one group"
            : kind == ACTION_PAUSE     ? ": the node was down, or paused already"
                                       : ": the node was down already";

@@ -6,6 +6,7 @@
 #include "run/summary_internal.h"
 
 #include "base/plural.h"
+#include "drive/shortened.h"
 #include "check/operations.h"
 #include "drive/chaos.h"
 #include "observe/names.h"
@@ -415,6 +416,31 @@ static void put_harmless(page *p, const char *label, const char *head, char *det
     g_free(details);
 }
 
+/* Without these lines, the verdicts would seem to cover a fault of the planned length. */
+static void put_shortened_faults(page *p, const scenario *s, const run_result *r)
+{
+    const int64_t at = r->stopped_at >= 0 ? r->stopped_at : r->ended_at;
+    if (s->duration < 0 || at < s->duration) {
+        return;
+    }
+    GArray *all = faults_shortened(r->session->faults, at);
+    for (guint i = 0; i < MIN(all->len, MISSED_MAX); i++) {
+        const shortened_fault *f = &g_array_index(all, shortened_fault, i);
+        GString *details = g_string_new(f->is_repair ? ": at " : ": it ended at ");
+        append_duration(details, at);
+        g_string_append(details, " instead of ");
+        append_duration(details, f->planned);
+        g_string_append(details, "; increase `duration`");
+        put_harmless(p, fault_label(f->line).text, f->is_repair ? "came early" : "was cut short",
+                     g_string_free(details, FALSE));
+    }
+    if (all->len > MISSED_MAX) {
+        put(p, YELLOW, "  more faults were cut short");
+        g_string_append_c(p->text, '\n');
+    }
+    g_array_free(all, TRUE);
+}
+
 /* A module without timers, unlike an algorithm of the scenario, has no use for a clock. */
 static bool ignores_steps(const scenario *s)
 {
@@ -534,6 +560,7 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
     if (r->measure_remark) {
         put_remark(p, "cut_measure", "measure()", g_strdup(r->measure_remark));
     }
+    put_shortened_faults(p, s, r);
     put_ignored_step(p, s, r);
     put_harmless_crashes(p, r);
     put_unchecked_promises(p, s, r);

@@ -124,7 +124,8 @@ Test (lasting_faults, actions_of_functions_without_an_effect_are_reported) {
         {"crash(role('holding'))", "no node with the role holding"},
         {"crash(1, { after_sends = 5 })", "it waited for a handler"},
         {"crash(1, { after_sends = 1, immediately = true })", "[]"},
-        {"crash(1), crash(1), heal()", "[]"},
+        {"crash(1), crash(1)", "[]"},
+        {"heal()", "did not happen: there was no partition, and no link was cut"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         char *text = g_strdup_printf("return scenario { nodes = 2, run = mutex.coordinator {}, "

@@ -427,6 +427,66 @@ Test (summary, five_faults_that_did_not_happen_are_named) {
         "ended at 8.00 ms\n  more faults did not happen\n  digest");
 }
 
+Test (summary, an_action_that_finds_nothing_to_change_is_named) {
+    summary_has(LOCK("faults = { at('1ms', heal()), at('2ms', cut(1, 2)) }"),
+                DID_NOT "there was no partition, and no link was cut\n");
+    summary_has(LOCK("faults = { at('1ms', slow(1, 0)) }"), DID_NOT "the node was not slow\n");
+    summary_has(LOCK("faults = { at('1ms', cut(1, 2), cut(1, 2, { lasts = '1ms' })) }"),
+                DID_NOT "the link was cut already\n");
+    cr_assert(
+        all_faults_happen(LOCK("faults = { at('1ms', cut(1, 2, { lasts = '1ms' }), "
+                               "cut(1, 2), slow(1, '1ms')), at('3ms', heal(), slow(1, 0)) }")));
+}
+
+/* `remark` NULL: there is none. */
+static void expect_shortened(const char *faults_text, const char *remark)
+{
+    char *file = g_strdup_printf(
+        "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"
+        "workload = lock_clients { think = '10ms', hold = '5ms' }, faults = { %s } }",
+        faults_text);
+    outcome o = perform(file, 1, NULL);
+    GString *text = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    cr_expect(remark ? strstr(text->str, remark) != NULL
+                     : strstr(text->str, "increase `duration`") == NULL,
+              "%s:\n%s", faults_text, text->str);
+    g_string_free(text, TRUE);
+    outcome_clear(&o);
+    g_free(file);
+}
+
+Test (summary, a_fault_that_duration_cuts_short_is_named) {
+    static const char *const long_faults[] = {
+        "at('100ms', pause(1, { lasts = '5s' }))",
+        "at('100ms', crash(all(), { lasts = '5s' }))",
+        "at('100ms', slow(1, '1ms', { lasts = '5s' }))",
+        "at('100ms', disk(1, { full = true, lasts = '5s' }))",
+        "at('100ms', cut(1, 2, { lasts = '5s', both = true }))",
+        "at('100ms', partition({ 1 }, { lasts = '5s' }))",
+        "at('100ms', set_links({ loss = '1%' }, { lasts = '5s' }))",
+        "at('100ms', call(function() act(pause(1, { lasts = '5s' })) end))",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(long_faults); i++) {
+        expect_shortened(long_faults[i], "fault in line 2         was cut short: it ended at "
+                                         "1.00 s instead of 5.10 s; increase `duration`\n");
+    }
+    expect_shortened("at('100ms', crash(0, { after_sends = 0, lasts = '5s' }))", "was cut short");
+    expect_shortened("every('300ms', pause(1, { lasts = '5s' }))", "was cut short");
+    expect_shortened("at('100ms', pause(1)), at('5s', resume(1))",
+                     "came early: at 1.00 s instead of 5.00 s");
+}
+
+Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
+    expect_shortened("at('100ms', pause(1, { lasts = '900ms' }))", NULL);
+    expect_shortened("at('100ms', pause(1))", NULL);
+    expect_shortened("at('100ms', pause(1, { lasts = '5s' })), at('200ms', resume(1))", NULL);
+    expect_shortened("at('100ms', cut(1, 2, { lasts = '5s' })), at('200ms', heal())", NULL);
+    expect_shortened("at(0, slow(1, '1ms', { lasts = '5s' })), at('1ms', slow(1, '2ms'))", NULL);
+    expect_shortened("every('300ms', pause(1, { lasts = '200ms' }))", NULL);
+    expect_shortened("at('5s', resume(1), crash(1))", NULL);
+}
+
 Test (summary, a_repeated_fault_happens_if_one_repetition_does) {
     cr_assert(all_faults_happen(
         LOCK("faults = { every('500us', pause(role('holding'), { lasts = '1ms' })) }")));
