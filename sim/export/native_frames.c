@@ -142,6 +142,37 @@ static bool read_file(frames *f, const char *file, GError **error)
     return f->file != NULL;
 }
 
+enum { NAME_SIZE = sizeof "dasim trace " - 1, VERSION_DIGITS_MAX = 9 };
+
+/* `bytes` are at least MAGIC_SIZE, and begin with the name of the format. */
+static bool check_version(const char *file, const char *bytes, size_t size, GError **error)
+{
+    const char *version = bytes + NAME_SIZE, newest = NATIVE_MAGIC[NAME_SIZE];
+    size_t digits = 0;
+    while (digits < VERSION_DIGITS_MAX && NAME_SIZE + digits + 1 < size &&
+           g_ascii_isdigit(version[digits])) {
+        digits++;
+    }
+    const bool is_known = digits == 1 && *version >= NATIVE_OLDEST && *version <= newest;
+    const size_t rest = NAME_SIZE + 1;
+    if (is_known && memcmp(bytes + rest, &NATIVE_MAGIC[rest], MAGIC_SIZE - rest) == 0) {
+        return true;
+    }
+    if (!is_known && digits > 0 && version[digits] == '\n') {
+        g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_BAD,
+                    "%s: this trace has version %.*s; this dasim reads versions %c to %c. "
+                    "Record the run again",
+                    file, (int)digits, version, NATIVE_OLDEST, newest);
+    } else {
+        g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_UNREADABLE, "%s: the trace is damaged%s",
+                    file,
+                    version[digits] == '\r'
+                        ? ": its line ends were converted; copy it as a binary file"
+                        : " in its first 16 bytes");
+    }
+    return false;
+}
+
 bool frames_open(frames *f, const char *file, GError **error)
 {
     *f = (frames){.all = g_array_new(FALSE, FALSE, sizeof(frame))};
@@ -154,20 +185,13 @@ bool frames_open(frames *f, const char *file, GError **error)
     }
     size_t size = g_mapped_file_get_length(f->file);
     const char *bytes = g_mapped_file_get_contents(f->file);
-    const size_t name_size = sizeof "dasim trace " - 1;
-    if (size < MAGIC_SIZE || memcmp(bytes, NATIVE_MAGIC, name_size) != 0) {
+    if (size < MAGIC_SIZE || memcmp(bytes, NATIVE_MAGIC, NAME_SIZE) != 0) {
         g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_BAD,
                     "%s is %s; `dasim run SCENARIO --trace FILE.dtrace` writes a trace", file,
                     size == 0 ? "empty" : "not a trace");
         return false;
     }
-    const size_t rest = name_size + 1; /* after the digit of the version */
-    if (bytes[name_size] < NATIVE_OLDEST || bytes[name_size] > NATIVE_MAGIC[name_size] ||
-        memcmp(bytes + rest, &NATIVE_MAGIC[rest], MAGIC_SIZE - rest) != 0) {
-        g_set_error(error, NATIVE_ERROR, NATIVE_ERROR_BAD,
-                    "%s: this trace has another version; this dasim reads versions %c to %c. "
-                    "Record the run again",
-                    file, NATIVE_OLDEST, NATIVE_MAGIC[name_size]);
+    if (!check_version(file, bytes, size, error)) {
         return false;
     }
     take_all(f, (const unsigned char *)bytes + MAGIC_SIZE, size - MAGIC_SIZE);

@@ -18,7 +18,20 @@ typedef struct call {
     bool is_in_any;     /* the handler has returned, and on_any runs */
     guint first_of_any; /* if so: the index of its first effect */
     bool *accepts;      /* not NULL: the handler only says whether it accepts the message */
+    uint32_t type;      /* if so: of that message */
 } call;
+
+/* The result of a function of `accepts` is on top of the stack. */
+static void check_acceptance(lua_State *L, const call *what)
+{
+    if (is_no_condition(L, -1)) {
+        const lua_component *c = what->component;
+        const char *message = c->algorithm.messages[what->type].name;
+        char function[128];
+        g_snprintf(function, sizeof function, "%s.accepts.%s", c->algorithm.name, message);
+        refuse_as_condition(L, algorithm_line(L, c->declaration, "accepts", message), function);
+    }
+}
 
 /* Runs in the protected call. Calls the handler, and then on_any until it does not return true. */
 static int run_functions(lua_State *L)
@@ -37,6 +50,7 @@ static int run_functions(lua_State *L)
         lua_call(L, lua_gettop(L) - 2, what->accepts ? 1 : 0);
     }
     if (what->accepts) {
+        check_acceptance(L, what);
         *what->accepts = lua_toboolean(L, -1);
         return 0;
     }
@@ -252,8 +266,8 @@ static bool accepts(dasim_node *self, const dasim_envelope *message)
     const lua_handler condition = {c->accepts[message->type], c->message[message->type].input};
     bool result = true;
     if (condition.function != LUA_NOREF) {
-        handle_event(self, (call){.handler = condition, .accepts = &result}, message->body,
-                     message->from);
+        handle_event(self, (call){.handler = condition, .accepts = &result, .type = message->type},
+                     message->body, message->from);
     }
     return result;
 }

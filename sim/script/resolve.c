@@ -397,9 +397,38 @@ static void resolve_end(lua_State *L, const pattern_plan *plan, const target *en
     }
 }
 
+static const struct {
+    const char *words, *key;
+} kinds_of_names[] = {
+    [NAMED_MESSAGE] = {"a message", "received"},
+    [NAMED_REQUEST] = {"a request", "request"},
+    [NAMED_INDICATION] = {"an indication", "indication"},
+    [NAMED_TIMER] = {"a timer", "timer"},
+};
+
+/* Fails if the name exists, but not for the kind of record that the pattern selects. */
+static void refuse_other_kind(lua_State *L, const pattern_plan *plan, const name_set *expected)
+{
+    /* The patterns of drop() and the other rules can select nothing but messages. */
+    const bool needs_message = plan->event.kind == RECORD_SEND || plan->event.kind == RECORD_LOST;
+    for (named kind = NAMED_MESSAGE; kind <= NAMED_TIMER; kind++) {
+        name_set other = {.wanted = plan->type};
+        char words[200];
+        collect_names(script_of(L)->out, kind, &other);
+        if (other.found && needs_message) {
+            fail_at(L, plan->line, "%s is %s, not a message; the messages are %s", other.found,
+                    kinds_of_names[kind].words, name_set_words(expected, words));
+        }
+        if (other.found) {
+            fail_at(L, plan->line, "%s is %s, not %s; write { %s = \"%s\" }", other.found,
+                    kinds_of_names[kind].words, kinds_of_names[plan->named].words,
+                    kinds_of_names[kind].key, other.found);
+        }
+    }
+}
+
 void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
 {
-    static const char *const kinds[] = {"", "a message", "a request", "an indication", "a timer"};
     *out = plan->event;
     resolve_end(L, plan, &plan->event.from);
     resolve_end(L, plan, &plan->event.to);
@@ -411,8 +440,10 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
     collect_names(script_of(L)->out, plan->named, &all);
     out->type = all.found;
     if (out->type == NULL) {
-        fail_at(L, plan->line, "no algorithm has %s %.40s; the names are %s%s", kinds[plan->named],
-                plan->type, name_set_words(&all, words), did_you_mean(plan->type, all.list, hint));
+        refuse_other_kind(L, plan, &all);
+        fail_at(L, plan->line, "no algorithm has %s %.40s; the names are %s%s",
+                kinds_of_names[plan->named].words, plan->type, name_set_words(&all, words),
+                did_you_mean(plan->type, all.list, hint));
     }
 }
 

@@ -136,6 +136,21 @@ static bool read_bytes(const scenario *s, char **text, gsize *size, GError **err
     return true;
 }
 
+/* For Lua, each of CR, LF, CR LF and LF CR is one line end. Afterwards each line ends with LF, as
+ * all other readers of the text expect. */
+static void unify_line_ends(char *text, size_t size)
+{
+    for (size_t i = 0; i < size; i++) {
+        if (text[i] != '\r' && text[i] != '\n') {
+            continue;
+        }
+        if (i + 1 < size && text[i + 1] == (text[i] == '\r' ? '\n' : '\r')) {
+            text[i++] = '\r';
+        }
+        text[i] = '\n';
+    }
+}
+
 static bool read_file(script *s, GError **error)
 {
     char *text = NULL;
@@ -151,6 +166,7 @@ static bool read_file(script *s, GError **error)
             scenario_files_add(s->files, s->out->file, text, size);
         }
     }
+    unify_line_ends(text, size);
     digest_add(s->inputs, text, size);
     s->text = (source){text, size, &s->text_budget};
     s->text_budget = SOURCE_BUDGET;

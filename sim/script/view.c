@@ -210,6 +210,29 @@ static uint32_t row_index(lua_State *L, const view *v)
     return v->at * v->shape->count + (uint32_t)node;
 }
 
+bool is_no_condition(lua_State *L, int index)
+{
+    return lua_type(L, index) == LUA_TNUMBER || handle_at(L, index, HANDLE_QUANTITY) ||
+           is_nobody(L, index);
+}
+
+void refuse_as_condition(lua_State *L, int line, const char *function)
+{
+    char found[128];
+    fail_at(L, line, "%s returned %s, but must return true or false; %s", function,
+            is_nobody(L, -1) ? "nobody" : describe(L, -1, found),
+            is_nobody(L, -1) ? "compare it with nobody" : "in Lua every number is true, even 0");
+}
+
+bool count_passes_test(lua_State *L)
+{
+    lua_call(L, 1, 1);
+    if (is_no_condition(L, -1)) {
+        refuse_as_condition(L, line_of_caller(L), "the function of count()");
+    }
+    return lua_toboolean(L, -1);
+}
+
 bool count_has_test(lua_State *L)
 {
     bool has_test = !lua_isnoneornil(L, 2);
@@ -244,8 +267,7 @@ static int row_count(lua_State *L)
         if (has_test) {
             lua_pushvalue(L, 2);
             view_push_part(L, v, bytes, v->shape->parts, at);
-            lua_call(L, 1, 1);
-            count += lua_toboolean(L, -1);
+            count += count_passes_test(L);
             lua_pop(L, 1);
         } else {
             const int64_t value = leaf_get(entry, bytes, at);

@@ -53,6 +53,12 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
 void value_replace(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
                    uint32_t at, uint32_t nodes);
 
+/* Returns true for the values that a reader can take for false, although Lua does not: a number or
+ * a duration, which can be 0, and nobody. */
+bool is_no_condition(lua_State *L, int index);
+/* Fails because a function has returned such a value, which is on top of the stack. */
+G_GNUC_NORETURN void refuse_as_condition(lua_State *L, int line, const char *function);
+
 /* Pushes a table with the number of each member by its name. */
 void names_push(lua_State *L, const shape *of);
 /* "the state has no field 'tiem'; did you mean 'time'?" `key`: index of the wrong name;

@@ -188,8 +188,7 @@ static int count_values(lua_State *L)
         lua_pushvalue(L, 2);
         int type = lua_rawgeti(L, 1, i);
         if (has_test) {
-            lua_call(L, 1, 1);
-            count += lua_toboolean(L, -1);
+            count += count_passes_test(L);
         } else if (has_nodes) {
             count += !is_nobody(L, -1);
         } else if (type == LUA_TNUMBER || type == LUA_TBOOLEAN) {

@@ -45,6 +45,8 @@ int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uin
 int value_as_text(lua_State *L);
 /* Checks the arguments of count(). */
 bool count_has_test(lua_State *L);
+/* Replaces the function of count() and a value, on top of the stack, by the result of the call. */
+bool count_passes_test(lua_State *L);
 
 /* Lists. */
 /* The entries, counted from 0, that the arguments of sub() select from a list with `used`

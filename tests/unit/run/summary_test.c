@@ -487,6 +487,10 @@ Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
     expect_shortened("at('5s', resume(1), crash(1))", NULL);
 }
 
+Test (summary, the_question_ends_with_its_line_whatever_the_line_ends_are) {
+    summary_has("-- Why?\r" LOCK("") "\r", "\n  Why?\n");
+}
+
 Test (summary, a_repeated_fault_happens_if_one_repetition_does) {
     cr_assert(all_faults_happen(
         LOCK("faults = { every('500us', pause(role('holding'), { lasts = '1ms' })) }")));
