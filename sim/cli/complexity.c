@@ -113,7 +113,13 @@ static bool print(task *t, const complexity *c)
     (t->is_short ? complexity_append_line : complexity_append)(c, text);
     bool written = cli_print(text);
     g_string_free(text, TRUE);
-    t->status = !written ? EXIT_FILE : c->holds ? t->status : EXIT_VIOLATED;
+    /* Among all algorithms, some have no formula. */
+    bool is_inconclusive = c->has_unknown_metric || (!c->has_points && !t->is_short);
+    if (!written || !c->holds) {
+        t->status = written ? EXIT_VIOLATED : EXIT_FILE;
+    } else if (is_inconclusive && t->status == EXIT_AS_EXPECTED) {
+        t->status = EXIT_INCONCLUSIVE;
+    }
     return written;
 }
 
@@ -222,7 +228,10 @@ const command command_complexity = {
         "undecided        mean or worst case: only one order of a ring was tried\n"
         "WRONG            the measurement contradicts the formula; exit status 1\n"
         "FAILED           a run failed, or the algorithm does not fit the experiment; exit status "
-        "1",
+        "1\n"
+        "\n"
+        "Otherwise the exit status is 3 if a metric is unknown, or if nothing was measured for a\n"
+        "named algorithm.",
     .access = CONFINES_ITSELF,
     .run = run,
 };

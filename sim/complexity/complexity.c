@@ -304,12 +304,14 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
         return NULL;
     }
     complexity *c = g_new0(complexity, 1);
-    *c = (complexity){a, g_ptr_array_new_with_free_func(row_free), true};
+    *c = (complexity){.algorithm = a,
+                      .rows = g_ptr_array_new_with_free_func(row_free),
+                      .holds = true};
     GHashTable *cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     progress state = CONTINUE;
     for (const dasim_cost *cost = a->costs; cost && cost->metric; cost++) {
         const cost_method *m = method_of(a, cost->metric);
-        bool has_two_loads = m && m->depends_on_load && strcmp(cost->when, "always") == 0;
+        bool has_two_loads = m && m->depends_on_load && cost_is_of_each(cost);
         bool is_saturated = strcmp(cost->when, "saturated") == 0;
         for (int load = 0; load <= has_two_loads && state != INTERRUPTED && !cause; load++) {
             experiment e = {modules, a, cost, is_saturated || load == 1, interrupted, cache, 1};
@@ -317,6 +319,8 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
             g_ptr_array_add(c->rows, row);
             state = m ? measure_row(&e, m, row, nodes, count, &cause) : CONTINUE;
             c->holds &= row->holds;
+            c->has_points |= row->points->len > 0;
+            c->has_unknown_metric |= m == NULL;
             g_prefix_error(&cause, "the cost '%s' is \"%s\": ", cost->metric, cost->formula);
         }
     }

@@ -49,6 +49,8 @@ typedef struct complexity {
     const dasim_algorithm *algorithm;
     GPtrArray *rows; /* cost_row * */
     bool holds;      /* all rows hold */
+    bool has_points; /* something was measured */
+    bool has_unknown_metric;
 } complexity;
 
 /* The default numbers of nodes, from 2 to 64. */

@@ -1,6 +1,6 @@
 /* The gnuplot script of `dasim complexity -o`: for each algorithm one panel with numbers of
  * messages and one with times. Points are measured, dashed lines are the formulas. */
-#include "complexity/complexity.h"
+#include "complexity/internal.h"
 
 #include "text/escape.h"
 
@@ -23,7 +23,7 @@ static void append_series(const complexity *c, const cost_row *row, guint number
     }
     g_string_append_c(rows, ')');
     g_string_printf(title, "%s, %s", row->cost->metric, when);
-    if (row->load && g_str_equal(when, "always")) {
+    if (row->load && cost_is_of_each(row->cost)) {
         g_string_append_printf(title, ", %s", load);
     }
     g_string_append_printf(title, ": %s", row->cost->formula);

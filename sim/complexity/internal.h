@@ -34,7 +34,7 @@ typedef struct cost_method {
     const char *service;
     const char *metric; /* as in dasim_cost; a '*' at the start stands for the name of a message */
     bool is_time;
-    bool depends_on_load; /* "always" is measured both idle and saturated */
+    bool depends_on_load; /* "always", "best" and "worst" are measured both idle and saturated */
     uint32_t min_nodes;
     /* The number of different runs; 0: random runs, as many as needed. NULL: one run. */
     uint64_t (*runs)(const experiment *e, uint32_t n);

@@ -69,6 +69,7 @@ typedef struct totals {
     int64_t handovers; /* releases after which a client waits */
     int64_t delay;     /* ns, sum of the synchronisation delays */
     int64_t delay_min, delay_max;
+    int64_t waited_min, waited_max;
 } totals;
 
 /* Does a run with `entries` entries of each client. */
@@ -94,6 +95,8 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uin
             .delay = (int64_t)histogram_sum(delays),
             .delay_min = histogram_min(delays),
             .delay_max = histogram_max(delays),
+            .waited_min = histogram_min(m->waiting),
+            .waited_max = histogram_max(m->waiting),
         };
         g_hash_table_insert(e->cache, g_strdup(text), g_memdup2(t, sizeof *t));
         measured_run_clear(&run);
@@ -118,7 +121,9 @@ static bool measure_saturated(const experiment *e, uint32_t n, uint32_t partner,
                   whole.handovers - half.handovers,
                   whole.delay - half.delay,
                   whole.delay_min,
-                  whole.delay_max};
+                  whole.delay_max,
+                  whole.waited_min,
+                  whole.waited_max};
     return true;
 }
 
@@ -207,6 +212,11 @@ static bool measure_waiting(const experiment *e, uint32_t n, uint64_t run, cost_
     bool fine = e->is_saturated ? measure_saturated(e, n, ALL_CLIENTS, &t, error)
                                 : measure_idle(e, n, run + 1, &c, error);
     *s = e->is_saturated ? cost_sample_of(t.waited, t.entries) : c.waiting;
+    /* A limit is also about the first entries, which "always" leaves out. */
+    if (e->is_saturated && cost_is_of_each(e->cost) && !g_str_equal(e->cost->when, "always")) {
+        s->min = t.waited_min;
+        s->max = t.waited_max;
+    }
     return fine;
 }
 
@@ -234,6 +244,9 @@ static bool measure_synchronisation(const experiment *e, uint32_t n, uint64_t ru
 const cost_method cost_methods_of_locks[] = {
     {DASIM_MUTEX, "messages per entry", false, true, 2, runs_of, measure_messages},
     {DASIM_MUTEX, "waiting time", true, true, 2, runs_of, measure_waiting},
+    /* for "best" and "worst" */
+    {DASIM_MUTEX, "messages per entry if isolated", false, false, 2, runs_of, measure_messages},
+    {DASIM_MUTEX, "waiting time if isolated", true, false, 2, runs_of, measure_waiting},
     {DASIM_MUTEX, "synchronisation delay", true, false, 2, synchronisation_runs,
      measure_synchronisation},
     {DASIM_MUTEX, "synchronisation delay if saturated", true, false, 2, NULL,
