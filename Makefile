@@ -120,12 +120,13 @@ MODULE_LINK := $(if $(strip $(INSTRUMENTS)),-shared $(INSTRUMENTS),$(MODULE_LDFL
                    -L$(abspath $(BUILD_DIR)) $(MODULE_LIBS))
 
 # ------------------------------------------------------------------------------------- files
-MODULE_MEMORY := sim/plugin/module_memory.c
+MODULE_CANARY := sim/plugin/module_canary.c
+MODULE_SOURCES := sim/plugin/module_memory.c $(MODULE_CANARY)
 MAIN     := sim/cli/main.c
 MPI_MAIN := sim/mpi/main.c
 FOREIGN_END := sim/foreign/after_variables.c
 FOREIGN_SOURCES := $(filter-out $(FOREIGN_END),$(sort $(wildcard sim/foreign/*.c)))
-SOURCES  := $(filter-out $(MAIN) $(MPI_MAIN) $(MODULE_MEMORY) sim/foreign/% sim/live/%,\
+SOURCES  := $(filter-out $(MAIN) $(MPI_MAIN) $(MODULE_SOURCES) sim/foreign/% sim/live/%,\
                 $(sort $(wildcard sim/*/*.c)))
 object    = $(patsubst %.c,$(BUILD_DIR)/obj/%.o,$(1))
 OBJECTS  := $(call object,$(SOURCES)) $(BUILD_DIR)/obj/html_page.o $(BUILD_DIR)/obj/live_sources.o \
@@ -259,7 +260,7 @@ coverage: ## measure the coverage of the tests; fails below 90 % of the lines
 	+$(Q)SKIP_SUITES='determinism install' $(MAKE) test BUILD_DIR='$(BUILD_DIR)/coverage' \
 	    CC=gcc CFLAGS='-O0 -g' COVERAGE=1 SANITIZE=
 	$(Q)gcovr --root . --object-directory '$(BUILD_DIR)/coverage' --filter 'sim/' \
-	    --filter 'algorithms/' --exclude '$(MODULE_MEMORY)' --exclude-unreachable-branches \
+	    --filter 'algorithms/' --exclude 'sim/plugin/module_' --exclude-unreachable-branches \
 	    --sort-percentage --fail-under-line 90 '$(BUILD_DIR)/coverage/obj'
 
 install: all ## copy to DESTDIR/PREFIX (default /usr/local)
@@ -340,9 +341,12 @@ $(BUILD_DIR)/obj/built_in_files.o: $(BUILD_DIR)/built_in_files.c $(STAMP)
 
 # With PKG_CONFIG_PATH=build, modules can be built without an installed dasim.
 # Local variables of users' modules have the same values in each run, also before their first write.
+# A write past their end is found before the function returns (sim/plugin/canary.h).
+USER_CFLAGS = $(MODULE_CFLAGS) $(call accepts,-ftrivial-auto-var-init=pattern) \
+    $(call accepts,-fstack-protector-strong -mstack-protector-guard=global)
 $(BUILD_DIR)/%.pc: include/%.pc.in Makefile $(STAMP)
 	$(Q)sed -e 's|@VERSION@|$(VERSION)|' \
-	    -e 's|@MODULE_CFLAGS@|$(MODULE_CFLAGS) $(call accepts,-ftrivial-auto-var-init=pattern)|' \
+	    -e 's|@MODULE_CFLAGS@|$(USER_CFLAGS)|' \
 	    -e 's|@MODULE_LDFLAGS@|$(MODULE_LDFLAGS)|' -e 's|@MODULE_LIBS@|$(MODULE_LIBS)|' \
 	    -e 's|@FOREIGN_LDFLAGS@|$(FOREIGN_LDFLAGS)|' -e 's|@FOREIGN_LIBS@|$(FOREIGN_LIBS)|' \
 	    -e 's|^includedir=.*|includedir=$(CURDIR)/include|' \
@@ -353,13 +357,13 @@ $(BUILD_DIR)/obj/html_page.o $(BUILD_DIR)/obj/live_sources.o: $(BUILD_DIR)/obj/%
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(COMMON) -c -o $@ $<
 
-$(MODULE_ARCHIVE): $(call object,$(MODULE_MEMORY))
+$(MODULE_ARCHIVE): $(call object,$(MODULE_SOURCES))
 	$(call say,AR,$@)
-	$(Q)rm -f $@ && ar rcsD $@ $<
+	$(Q)rm -f $@ && ar rcsD $@ $^
 
 # The "last calls" before a crash name only those of these functions that a library can call: the
 # static ones have no names, and the others stay on the stack.
-$(FOREIGN_ARCHIVE): $(call object,$(FOREIGN_SOURCES))
+$(FOREIGN_ARCHIVE): $(call object,$(FOREIGN_SOURCES) $(MODULE_CANARY))
 	$(call say,AR,$@)
 	$(Q)rm -f $@ && ar rcsD $@ $^ && strip -D --discard-all $@
 
@@ -374,10 +378,10 @@ $(call object,$(FOREIGN_SOURCES) $(FOREIGN_END)): $(BUILD_DIR)/obj/%.o: %.c $(ST
 
 # The compiler must not turn the loop of memcpy into a call of memcpy. Never instrumented: it goes
 # into modules that are built elsewhere.
-$(call object,$(MODULE_MEMORY)): $(MODULE_MEMORY) $(STAMP)
+$(call object,$(MODULE_SOURCES)): $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffreestanding -MMD -MP \
+	$(Q)$(CC) -std=gnu17 $(WARNINGS) -O2 -fno-builtin -ffreestanding -MMD -MP -Isim \
 	    $(call accepts,-fno-tree-loop-distribute-patterns) $(MODULE_CFLAGS) -c -o $@ $<
 
 $(BUILD_DIR)/obj/algorithms/%.o: algorithms/%.c $(STAMP)
@@ -501,7 +505,7 @@ $(BUILD_DIR)/module-sources: FORCE
 
 FORCE:
 
--include $(patsubst %.o,%.d,$(OBJECTS) $(call object,$(MAIN) $(MODULE_MEMORY) $(FOREIGN_SOURCES) $(FOREIGN_END) \
+-include $(patsubst %.o,%.d,$(OBJECTS) $(call object,$(MAIN) $(MODULE_SOURCES) $(FOREIGN_SOURCES) $(FOREIGN_END) \
     $(ALGORITHMS) $(ALGORITHM_PARTS) $(UNIT_SOURCES) $(BENCH_SOURCES) $(FUZZ_SOURCES) tests/soak/soak.c \
     tests/browser/states.c) \
     $(patsubst $(BUILD_DIR)/bench-modules/%.so,\

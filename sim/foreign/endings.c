@@ -52,13 +52,6 @@ void __assert_fail(const char *condition, const char *file, unsigned line, const
     dasim_leave(node(), text);
 }
 
-/* The compiler has added a check to the function that returns. */
-void __stack_chk_fail(void);
-void __stack_chk_fail(void)
-{
-    dasim_leave(node(), "it wrote past the end of a local variable");
-}
-
 /* DASIM_NEVER_CALLED() has replaced the function with this name. */
 void dasim_unexpected_call(const char *name);
 void dasim_unexpected_call(const char *name)

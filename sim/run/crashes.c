@@ -6,6 +6,7 @@
 #include "base/processor.h"
 #include "confine/confine.h"
 #include "kernel/world.h"
+#include "plugin/canary.h"
 #include "plugin/overwritten.h"
 #include "run/calls.h"
 
@@ -112,6 +113,10 @@ static void describe_access(const siginfo_t *info, void *context, char *text, si
     } else if (is_next_instruction(info->si_addr, context)) {
         snprintf(text, size,
                  "it continued at an address without code; did it write past the end of an "
+                 "array?");
+    } else if (address == CANARY_ADDRESS) {
+        snprintf(text, size,
+                 "it wrote past the end of a local variable; is an index too large for a local "
                  "array?");
     } else if (address < NEAR_NULL) {
         snprintf(text, size, "it used a NULL pointer (address %zu)%s", (size_t)address,
