@@ -4,13 +4,16 @@
 #include "cli/memory_watch.h"
 #include "cli/tracing.h"
 
+#include "base/duration.h"
 #include "drive/chaos.h"
 #include "run/summary.h"
 #include "sandbox/self_test.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 static const option options[] = {
     {"seed", "N", "seed of all random draws (default: that of the scenario, or 1)"},
@@ -49,7 +52,7 @@ typedef struct outputs {
     stop stop; /* record 0: none */
     output json;
     const char *chaos; /* value of --chaos; NULL: none */
-    bool has_json, quiet, is_untrusted;
+    bool has_json, quiet, is_untrusted, shows_progress;
 } outputs;
 
 /* Some options make sense only together with --trace. */
@@ -85,6 +88,7 @@ static bool open_outputs(const arguments *a, const scenario *s, outputs *o, int 
     const char *json = arguments_value(a, "json");
     *status = EXIT_USAGE;
     o->quiet = arguments_value(a, "quiet") != NULL;
+    o->shows_progress = !o->quiet && isatty(STDERR_FILENO);
     if (!has_trace_for_options(a) || !cli_window_fits(&o->window, &s->world) ||
         !writings_open(&o->traces, a, "trace", &o->window, status)) {
         return false;
@@ -134,11 +138,38 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
     return good;
 }
 
+/* On a terminal, a long run prints a line after ten million events, and whenever their number has
+ * doubled. These are whole lines, because the scenario can print at the same time. */
+typedef struct progress_lines {
+    const world *world;
+    uint64_t next; /* number of events */
+} progress_lines;
+
+static void begin_progress(void *self, const scenario *s, const world *w, uint64_t seed)
+{
+    (void)s, (void)seed;
+    *(progress_lines *)self = (progress_lines){w, 10000000};
+}
+
+/* As why_full(), it is called after some thousand events, and costs nothing for each record. */
+static char *show_progress(void *self)
+{
+    progress_lines *lines = self;
+    if (world_events(lines->world) >= lines->next) {
+        complain("still running, at %s after %" PRIu64 " million events; Ctrl-C prints the results "
+                 "so far",
+                 duration_format(world_now(lines->world)).text, lines->next / 1000000);
+        lines->next *= 2;
+    }
+    return NULL;
+}
+
 static int run_with(scenario *s, uint64_t seed, outputs *o)
 {
     GError *error = NULL;
     memory_watch watch = {0};
-    run_observer observers[RUN_OBSERVERS_MAX + 2];
+    progress_lines lines;
+    run_observer observers[RUN_OBSERVERS_MAX + 3];
     run_options choices = {.observers = observers,
                            .observer_count = o->traces.count,
                            .chaos = o->chaos ? chaos_kinds(o->chaos, &s->world) : 0,
@@ -150,6 +181,10 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
         observers[i] = writing_observer(&o->traces.all[i]);
     }
     observers[choices.observer_count++] = memory_watch_observer(&watch);
+    if (o->shows_progress) {
+        observers[choices.observer_count++] =
+            (run_observer){&lines, begin_progress, .why_full = show_progress};
+    }
     if (o->stop.record > 0) {
         observers[choices.observer_count++] = debugger_observer(&o->stop);
         choices.handler_ms = UINT32_MAX; /* a person steps through the handler */

@@ -361,6 +361,24 @@ static int64_t clock_of(const handler *h)
     return UNLIKELY(w->steps_clock != 0) ? w->steps_clock : local_now(w, h->node);
 }
 
+static bool short_timers_go_on(const world *w)
+{
+    return w->g.now - w->short_timers.at <= 2 * SHORT_TIMER_MAX;
+}
+
+static void count_short_timer(world *w, uint32_t timer, int64_t after)
+{
+    uint64_t before = short_timers_go_on(w) ? w->short_timers.count : 0;
+    w->short_timers =
+        (short_timers){before + 1, w->g.now, after, (uint16_t)timer, (uint8_t)w->handler.component};
+}
+
+const short_timers *world_short_timers(const world *w)
+{
+    enum { MANY = 1000 };
+    return short_timers_go_on(w) && w->short_timers.count >= MANY ? &w->short_timers : NULL;
+}
+
 static void api_arm(dasim_node *self, uint32_t timer, int64_t after)
 {
     handler *h = enter(self);
@@ -368,6 +386,9 @@ static void api_arm(dasim_node *self, uint32_t timer, int64_t after)
         int64_t deadline = duration_after(clock_of(h), after > 0 ? after : 0);
         h->in_module = false;
         timer_arm(h->world, h->node, h->core, h->component, timer, deadline, h->world->cause);
+        if (UNLIKELY(after <= SHORT_TIMER_MAX) && after > 0 && h->function == ON_TIMER) {
+            count_short_timer(h->world, timer, after);
+        }
         handler_continue(h);
     }
 }

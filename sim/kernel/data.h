@@ -14,6 +14,7 @@
 #define DASIM_KERNEL_DATA_H
 
 #include "kernel/pack.h"
+#include "kernel/short_timers.h"
 #include "kernel/world.h"
 
 #include "base/duration.h"
@@ -368,6 +369,7 @@ struct world {
     uint64_t long_bytes_max;              /* for `long_bodies` and the lines of services together */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */
+    short_timers short_timers;
     world_mode replays;
     uint64_t compact_at; /* number of stale events at which they are removed */
 

@@ -1,6 +1,8 @@
 #include "run/reasons.h"
 
 #include "base/duration.h"
+#include "base/plural.h"
+#include "kernel/short_timers.h"
 #include "observe/names.h"
 
 #include <inttypes.h>
@@ -98,6 +100,33 @@ static char *busy_words(const session *s)
                                             scenario_process_line(s->scenario, busy));
 }
 
+/* NULL: no short timer repeats now. */
+static char *short_timer_words(const session *s)
+{
+    const short_timers *t = world_short_timers(s->world);
+    if (t == NULL) {
+        return NULL;
+    }
+    const dasim_algorithm *a = s->scenario->world.stack[t->component].algorithm;
+    const record expiry = {.kind = RECORD_TIMER, .component = t->component, .type = t->timer};
+    bool is_module = s->scenario->stack[t->component].file[0] != '\0';
+    return g_strdup_printf("%s arms the timer %s again and again for only %s, which makes the run "
+                           "slow%s",
+                           a->name, record_type_name(s->world, &expiry),
+                           duration_format(t->after).text,
+                           is_module ? "; is a unit such as DASIM_MS missing in dasim_arm()?" : "");
+}
+
+char *event_limit_words(const session *s, const char *advice)
+{
+    uint64_t done = world_events(s->world);
+    char *cause = short_timer_words(s);
+    char *words = g_strdup_printf("stopped after %" PRIu64 " event%s%s%s%s", done, plural_s(done),
+                                  advice, cause ? "; " : "", cause ? cause : "");
+    g_free(cause);
+    return words;
+}
+
 char *instruction_words(void)
 {
     GString *text = g_string_new("the functions of the scenario have used ");
@@ -124,6 +153,7 @@ char *interrupted_words(const session *s, int signal_number)
 {
     const module_failure *failure = world_failure(s->world);
     char *words = failure ? failure_words(s, failure) : busy_words(s);
+    words = words ? words : short_timer_words(s);
     char *all = g_strconcat(limit_words(signal_number), "interrupted before its end",
                             words ? ": " : NULL, words, NULL);
     g_free(words);

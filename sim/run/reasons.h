@@ -9,6 +9,8 @@ char *end_of_time_words(const session *s);
 char *stuck_words(const session *s); /* ten million events at the same time */
 char *flood_words(const session *s); /* too many events are pending */
 char *failure_words(const session *s, const module_failure *f);
+/* `advice` follows the number of events. */
+char *event_limit_words(const session *s, const char *advice);
 char *interrupted_words(const session *s, int signal_number);
 char *interrupted_check_words(int signal_number);
 char *instruction_words(void); /* for scenario_limit_instructions() */

@@ -8,7 +8,6 @@
 #include "run/reasons.h"
 #include "run/summary.h"
 
-#include "base/plural.h"
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
@@ -102,9 +101,7 @@ static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
                          : x->scenario->duration < 0
                              ? ": set `duration`, or a higher limit `events`"
                              : ": set a higher limit `events`";
-    return *left > 0 || execution_end_early(x, RUN_LIMIT,
-                                            g_strdup_printf("stopped after %" PRIu64 " event%s%s",
-                                                            done, plural_s(done), advice));
+    return *left > 0 || execution_end_early(x, RUN_LIMIT, event_limit_words(x->session, advice));
 }
 
 /* A function of the scenario has failed, or has reached a limit of the run. */

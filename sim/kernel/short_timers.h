@@ -1,0 +1,24 @@
+/*
+ * A periodic timer without its unit, 50 instead of 50 * DASIM_MS, makes a run a million times
+ * slower. Such a run can be correct, so the kernel only counts these timers, for the explanation of
+ * a run that ends early. The count is no part of the state of the world.
+ */
+#ifndef DASIM_KERNEL_SHORT_TIMERS_H
+#define DASIM_KERNEL_SHORT_TIMERS_H
+
+#include "kernel/world.h"
+
+enum { SHORT_TIMER_MAX = 10000 }; /* ns */
+
+/* A series of short timers that on_timer has armed, without a longer pause between them. */
+typedef struct short_timers {
+    uint64_t count;
+    int64_t at, after; /* when the last one was armed, and for how long */
+    uint16_t timer;
+    uint8_t component;
+} short_timers;
+
+/* The series that is still going on; NULL: there is none, or it has only a few timers. */
+const short_timers *world_short_timers(const world *w);
+
+#endif
