@@ -526,6 +526,9 @@ static const char *gap_of(const exploration *x)
                ? "with `shuffle_ties`, `service_time`, `accepts`, or a timer or latency of 0, "
                  "events can overtake the messages of a node to itself, and not all these orders "
                  "were searched; --own-first leaves them out"
+           : r->omissions & OMITS_STEP_CRASH
+               ? "a node sends so many messages in one step that not all crashes between them "
+                 "were searched"
            : r->omissions & OMITS_AGES
                ? "a handler divides the age of a stored time, or compares stored times with each "
                  "other, and only some ages were tried; compare an age with a duration, as in "

@@ -164,8 +164,8 @@ static bool has_crash_after(const node_steps *s, uint32_t first, uint32_t count)
     return false;
 }
 
-/* As in a run, a crash counts the messages of one handler, and only of a node that is up. So it
- * cannot separate those of on_boot, or of several requests to a component below. */
+/* As in a run, a crash counts only the messages of a node that is up. So it cannot separate those
+ * of on_boot. */
 static void note_inseparable(node_steps *s, uint32_t node, uint32_t input, uint32_t first)
 {
     const bool boots = input == INPUT_BOOT || input == INPUT_RESTART;

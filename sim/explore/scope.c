@@ -202,7 +202,6 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_OWN_CLIENT, "no client acts between two messages of its node to itself"},
         {OMITS_OWN_DELAY, "no pause or `service_time` delays a message of a node to itself"},
         {OMITS_BOOT_CRASH, "no node crashes within on_boot"},
-        {OMITS_STEP_CRASH, "some crashes between two messages of one step are left out"},
         {OMITS_NO_DISK, "an algorithm that has never synced keeps all its stable storage"},
         {OMITS_TORN, "a crash loses all unsynced writes or none"},
         {OMITS_SYNC_CRASH, "syncs do not fail, and a handler crashes only where it sends"},

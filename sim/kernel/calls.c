@@ -51,6 +51,26 @@ void call_push(world *w, uint32_t node, uint32_t component, bool is_request, uin
     }
 }
 
+static component_call *call_at(world *w, uint32_t index)
+{
+    return &w->calls[(w->call_first + index) & (w->call_capacity - 1)].call;
+}
+
+COLD void call_continue_count(world *w)
+{
+    call_at(w, w->call_count - 1)->crash_after = w->handler.sends_left + 1;
+}
+
+COLD void calls_share_count(world *w)
+{
+    for (uint32_t i = 0; i < w->call_count; i++) {
+        component_call *call = call_at(w, i);
+        if (call->node == w->handler.node && call->crash_after > w->handler.sends_left) {
+            call->crash_after = w->handler.sends_left + 1;
+        }
+    }
+}
+
 /* Removes the first pending call and returns the new address of its argument. */
 static ALWAYS_INLINE const void *call_take(world *w, component_call *call)
 {
@@ -82,13 +102,18 @@ NOINLINE void calls_forget(world *w)
 static void indicate(world *w, core *c, const component_call *call, const void *arg)
 {
     const component_info *l = &w->stack[call->component];
+    uint32_t sends_left = call->crash_after - 1;
     for (uint32_t i = 0; i < l->upper_count && is_running(c, call->incarnation); i++) {
         const component_user *user = &l->upper[i];
         const dasim_algorithm *upper = w->stack[user->component].algorithm;
         if (upper->on_indication && hears(user, call->op)) {
             DECLARE_STACK_GAP(gap);
             handler_begin(w, gap, c, call->node, user->component, ON_INDICATION, arg, call->size);
+            if (UNLIKELY(c->crash_after > 0) && sends_left != UINT32_MAX) {
+                w->handler.sends_left = sends_left;
+            }
             upper->on_indication(&w->view->self, user->use, call->op, arg, call->size);
+            sends_left = w->handler.sends_left;
             handler_end(w);
         }
     }
@@ -113,6 +138,9 @@ static void call_handle(world *w, const component_call *call, const void *arg)
     if (call->is_request) {
         DECLARE_STACK_GAP(gap);
         handler_begin(w, gap, c, call->node, call->component, ON_REQUEST, arg, call->size);
+        if (UNLIKELY(c->crash_after > 0) && call->crash_after > 0) {
+            w->handler.sends_left = call->crash_after - 1;
+        }
         w->handler.info->algorithm->on_request(&w->view->self, call->op, arg, call->size);
         handler_end(w);
     } else {
@@ -217,8 +245,7 @@ void world_planned_request(world *w, uint32_t node, uint32_t component, uint32_t
 {
     if (world_request(w, node, component, op, arg, size) && w->cause > 0 &&
         operation_answers(w->stack[component].algorithm, op) > 0) {
-        uint32_t last = (w->call_first + w->call_count - 1) & (w->call_capacity - 1);
-        w->calls[last].call.reason = REASON_PLANNED;
+        call_at(w, w->call_count - 1)->reason = REASON_PLANNED;
     }
 }
 

@@ -210,6 +210,7 @@ static bool may_send(handler *h)
     }
     bool may = (h->sends_left & SENDS_MAX) > 0;
     h->sends_left -= may;
+    calls_share_count(h->world);
     return may;
 }
 
@@ -494,6 +495,17 @@ __attribute__((cold)) static void refuse_request(dasim_node *self, uint32_t serv
     }
 }
 
+static ALWAYS_INLINE void pass(handler *h, uint32_t component, bool is_request, uint32_t op,
+                               const void *arg, size_t size)
+{
+    h->in_module = false;
+    call_push(h->world, h->node, component, is_request, op, arg, size);
+    if (UNLIKELY(h->sends_left != UINT32_MAX)) {
+        call_continue_count(h->world);
+    }
+    handler_continue(h);
+}
+
 static void api_request(dasim_node *self, uint32_t service, uint32_t op, const void *arg,
                         size_t size)
 {
@@ -508,9 +520,7 @@ static void api_request(dasim_node *self, uint32_t service, uint32_t op, const v
         misuse(self, "it sent a request to the service %s, which takes none",
                l->algorithm->uses[service].service);
     } else if (can_pass(self, l->lower[service], true, op, arg, size)) {
-        h->in_module = false;
-        call_push(h->world, h->node, l->lower[service], true, op, arg, size);
-        handler_continue(h);
+        pass(h, l->lower[service], true, op, arg, size);
     }
 }
 
@@ -518,9 +528,7 @@ static void api_indicate(dasim_node *self, uint32_t op, const void *arg, size_t 
 {
     handler *h = enter(self);
     if (LIKELY(!h->crashes) && can_pass(self, h->component, false, op, arg, size)) {
-        h->in_module = false;
-        call_push(h->world, h->node, h->component, false, op, arg, size);
-        handler_continue(h);
+        pass(h, h->component, false, op, arg, size);
     }
 }
 

@@ -62,7 +62,7 @@ typedef struct core {
     uint64_t sent;   /* messages sent to other nodes: n of the draws of links */
     int64_t service; /* ns per handler, set by world_slow(); 0: as configured */
     uint32_t incarnation;
-    uint32_t crash_after; /* 1 + `sends_left` of a handler; 0: the node does not crash */
+    uint32_t crash_after; /* 1 + `sends_left` when a step begins; 0: the node does not crash */
     uint32_t wait_head;   /* list of events that wait because the node is paused or busy */
     uint32_t wait_tail;
     uint32_t served; /* n of the draws of service times */
@@ -198,6 +198,9 @@ typedef struct component_call {
     uint8_t component; /* the one that provides the service */
     uint8_t is_request;
     uint8_t reason; /* of its record */
+    /* As in `core`, less the messages that the step has sent so far. 0: a client has made the call,
+     * or the node does not crash. */
+    uint32_t crash_after;
 } component_call;
 
 /* A request or indication that waits until the current handler has returned. No call remains after

@@ -4,6 +4,10 @@
  * A crash sets the volatile state of a node to zero. Its timers and alarms stay in the event queue;
  * the kernel ignores them because their generation or incarnation is out of date.
  *
+ * A planned crash counts the messages of a step: the handler of a message, of a timer or of the
+ * request of a client, and all handlers that its requests and indications lead to. These calls
+ * carry the count, so it ends with the step and is no part of an image.
+ *
  * A node that crashes within a handler has first done what the handler did before: its indications
  * reach the components above and the clients, although the kernel handles them after the handler.
  * Requests to components below would begin a handler that the node does not reach.

@@ -21,6 +21,10 @@ void calls_drain(world *w);
 void calls_forget(world *w); /* drops all pending calls */
 void call_push(world *w, uint32_t node, uint32_t component, bool is_request, uint32_t op,
                const void *arg, size_t size);
+/* The running handler counts messages until a crash. The handler of its last call, or those of all
+ * pending calls of its step, will continue with this count. */
+void call_continue_count(world *w);
+void calls_share_count(world *w);
 /* All functions of modules run inside of `work`. Returns false if one of them was abandoned; the
  * failure is then recorded. */
 bool modules_run(world *w, void (*work)(world *w, void *context), void *context);

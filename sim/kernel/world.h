@@ -555,9 +555,10 @@ void world_pause(world *w, uint32_t node);
 void world_resume(world *w, uint32_t node);
 void world_slow(world *w, uint32_t node,
                 int64_t service_ns); /* time per handler; 0: as configured */
-/* The node crashes in the next handler that sends more than `sends` messages, before the next one.
- * `immediately`: in the next handler that sends so many, directly after the last one. Until then,
- * what the handler has stored and indicated has happened. What it does afterwards has no effect. */
+/* The node crashes in the next step that sends more than `sends` messages, before the next one. A
+ * step is a handler with all handlers that its requests and indications lead to on this node.
+ * `immediately`: in the next step that sends so many, directly after the last one. Until then, what
+ * the handlers have stored and indicated has happened. The rest of the handler has no effect. */
 void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately,
                               stable_loss loss);
 /* Takes that back. Both only concern later handlers, so on_record may call them. */

@@ -116,8 +116,7 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
             break;
         }
         sends = missed->action->sends;
-        g_string_append_printf(text,
-                               ": it waited for a handler that sends %s %" PRIu32 " message%s",
+        g_string_append_printf(text, ": it waited for a step that sends %s %" PRIu32 " message%s",
                                missed->action->immediately ? "at least" : "more than", sends,
                                plural_s(sends));
         break;

@@ -26,11 +26,16 @@ static void act(dasim_node *self, uint32_t op, const void *arg, size_t size)
     dasim_indicate(self, 4, NULL, 0);
 }
 
-static void pass_on(dasim_node *self, uint32_t from, uint32_t op, const void *arg, size_t size)
+static void pass_up(dasim_node *self, uint32_t from, uint32_t op, const void *arg, size_t size)
 {
     (void)from, (void)arg, (void)size;
     note("above", op);
     dasim_indicate(self, op + 10, NULL, 0);
+}
+
+static void pass_on(dasim_node *self, uint32_t from, uint32_t op, const void *arg, size_t size)
+{
+    pass_up(self, from, op, arg, size);
     dasim_request(self, 0, 5, NULL, 0);
 }
 
@@ -87,10 +92,23 @@ Test (crash, directly_after_a_message_loses_the_rest_of_the_handler) {
     expect_crash(3, true, "above1 above2 above3 client11 client12 client13 ", 30);
 }
 
-/* Only a handler that sends enough messages ends so. */
-Test (crash, waits_for_a_handler_that_sends_more) {
+/* The requests of pass_on() make the component below send again. */
+Test (crash, counts_the_messages_of_all_handlers_of_a_step) {
     at(5, ask);
     world_config c = two_components();
+    world *w = begin(&c);
+    world_crash_in_broadcast(w, 0, 4, false, STABLE_KEPT);
+    run_all(w);
+    cr_expect_eq(seen_count(RECORD_CRASH, 0), 1);
+    cr_expect_eq(seen_count(RECORD_SEND, 0), 4);
+    world_free(w);
+}
+
+/* Only a step that sends enough messages ends so. */
+Test (crash, waits_for_a_step_that_sends_more) {
+    at(5, ask);
+    world_config c = two_components();
+    algorithms[1].on_indication = pass_up;
     world *w = begin(&c);
     world_crash_in_broadcast(w, 0, 3, false, STABLE_KEPT);
     run_all(w);

@@ -122,7 +122,7 @@ Test (lasting_faults, actions_of_functions_without_an_effect_are_reported) {
     } cases[] = {
         {"recover(1), pause(0)", "the node was up already"},
         {"crash(role('holding'))", "no node with the role holding"},
-        {"crash(1, { after_sends = 5 })", "it waited for a handler"},
+        {"crash(1, { after_sends = 5 })", "it waited for a step"},
         {"crash(1, { after_sends = 1, immediately = true })", "[]"},
         {"crash(1), crash(1), heal()", "[]"},
     };

@@ -335,9 +335,9 @@ Test (summary, a_fault_that_changes_nothing_is_named) {
     summary_has(LOCK("faults = { at('1ms', crash(1), crash(1)) }"),
                 DID_NOT "the node was down already\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 1 })) }"),
-                DID_NOT "it waited for a handler that sends more than 1 message\n");
+                DID_NOT "it waited for a step that sends more than 1 message\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 2, immediately = true })) }"),
-                DID_NOT "it waited for a handler that sends at least 2 messages\n");
+                DID_NOT "it waited for a step that sends at least 2 messages\n");
 }
 
 #define REQUEST_AFTER(fault)                                                                       \
