@@ -199,7 +199,10 @@ static void on_post(void *self, world *w, uint64_t data)
 
 static void change_body(const body_change *c, const record *send, interception *what)
 {
-    if (c->value == NULL || c->component != send->component) {
+    while (c && c->component != send->component) {
+        c = c->next;
+    }
+    if (c == NULL || c->value == NULL) {
         return;
     }
     for (uint32_t i = 0; i < c->size && i < send->size; i++) {

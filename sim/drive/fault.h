@@ -131,6 +131,7 @@ typedef struct fault {
 typedef struct body_change {
     const unsigned char *value, *mask; /* NULL: nothing changes */
     uint32_t size, component;          /* whose messages change */
+    const struct body_change *next;    /* for another component with such a message; NULL: none */
 } body_change;
 
 /* Delays, drops, duplicates or changes the messages that match. With such rules a scenario can

@@ -1,5 +1,8 @@
 #include "observe/stack_name.h"
 
+#include <stdio.h>
+#include <string.h>
+
 typedef struct naming {
     const world *world;
     bool with_services;
@@ -41,4 +44,24 @@ void stack_append_name(const world *w, bool with_services, GString *text)
             append_component(&n, i);
         }
     }
+}
+
+component_name stack_component_name(const world_config *config, uint32_t component)
+{
+    const char *algorithm = config->stack[component].algorithm->name;
+    uint32_t instances = 0, user = component + 1;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        instances += strcmp(config->stack[i].algorithm->name, algorithm) == 0;
+    }
+    component_name name = {"run"};
+    size_t used = 0;
+    if (instances > 1) {
+        while (user < config->stack_size && !(stack_used_by(config, user) >> component & 1)) {
+            user++;
+        }
+        name = user < config->stack_size ? stack_component_name(config, user) : name;
+        used = strlen(name.text);
+    }
+    snprintf(name.text + used, sizeof name.text - used, "%s%s", used > 0 ? "." : "", algorithm);
+    return name;
 }

@@ -12,4 +12,12 @@
  * out "mutex." and the like. */
 void stack_append_name(const world *w, bool with_services, GString *text);
 
+typedef struct component_name {
+    char text[256];
+} component_name;
+
+/* The name of the algorithm. If the stack has it twice, the name of the lowest component that uses
+ * this one comes first, or "run" if there is none: "bully.heartbeat". */
+component_name stack_component_name(const world_config *config, uint32_t component);
+
 #endif

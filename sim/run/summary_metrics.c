@@ -7,8 +7,10 @@
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
 #include "observe/names.h"
+#include "observe/stack_name.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 enum { COLUMN_WIDTH = 10 };
 
@@ -138,6 +140,28 @@ typedef struct message_row {
     const costs *costs;  /* of entries or accesses */
 } message_row;
 
+static const char *message_name(const scenario *s, const message_count *message)
+{
+    return s->world.stack[message->component].algorithm->messages[message->type].name;
+}
+
+/* "GRANT", or "coordinator:GRANT" if another component has sent a message with this name, too. */
+static void append_type(GString *words, const scenario *s, const metrics *m, uint32_t index)
+{
+    uint32_t count;
+    const message_count *all = metrics_messages(m, &count);
+    const char *name = message_name(s, &all[index]);
+    bool is_shared = false;
+    for (uint32_t i = 0; i < count; i++) {
+        is_shared |= i != index && all[i].sent > 0 && strcmp(message_name(s, &all[i]), name) == 0;
+    }
+    if (is_shared) {
+        g_string_append(words, stack_component_name(&s->world, all[index].component).text);
+        g_string_append_c(words, ':');
+    }
+    g_string_append(words, name);
+}
+
 /* Appends "GRANT 1.000, RELEASE 1.000" for put_wrapped(). Returns false if there was no message. */
 static bool append_types(GString *words, const scenario *s, const metrics *m,
                          const message_row *row)
@@ -147,12 +171,13 @@ static bool append_types(GString *words, const scenario *s, const metrics *m,
     const message_count *all = metrics_messages(m, &count);
     bool any = false;
     for (uint32_t i = 0; i < count; i++) {
-        const dasim_algorithm *a = s->world.stack[all[i].component].algorithm;
         uint64_t sent = row->metric ? costs_sent(row->costs, i, all) : all[i].sent;
         if (sent == 0 || !(row->components >> all[i].component & 1)) {
             continue;
         }
-        g_string_append_printf(words, "%s%s" GLUE, any ? ", " : "", a->messages[all[i].type].name);
+        g_string_append(words, any ? ", " : "");
+        append_type(words, s, m, i);
+        g_string_append(words, GLUE);
         if (row->metric) {
             metric_append_value(words, &average,
                                 (metric_value){(int64_t)sent, (int64_t)costs_completed(row->costs),

@@ -216,21 +216,15 @@ static int make_change(lua_State *L)
     return 1;
 }
 
-/* Finds the fields that change in the message of the highest component that has it. */
-static void resolve_changes(lua_State *L, const rule_plan *rule, body_change *out)
+/* The change for one message of a component. If the message lacks one of the fields, `value` of the
+ * result is NULL, or with `must_fit` this is an error. */
+static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t component, uint32_t type,
+                             bool must_fit)
 {
     const scenario *of = script_of(L)->out;
-    uint32_t component = of->world.stack_size, type = 0;
-    const dasim_message *m = NULL;
-    while (m == NULL && component-- > 0) {
-        m = of->world.stack[component].algorithm->messages;
-        for (type = 0; m && m->name && strcmp(m->name, rule->pattern.type) != 0; type++) {
-            m++;
-        }
-        m = m && m->name ? m : NULL;
-    }
+    const uint32_t size = of->world.stack[component].algorithm->messages[type].size;
     const shape *s = message_shape(L, component, type);
-    unsigned char *value = script_allocate(L, m->size), *mask = script_allocate(L, m->size);
+    unsigned char *value = script_allocate(L, size), *mask = script_allocate(L, size);
     lua_rawgeti(L, LUA_REGISTRYINDEX, rule->changes);
     int table = lua_gettop(L);
     size_t count = sandbox_keys(L, table);
@@ -238,8 +232,12 @@ static void resolve_changes(lua_State *L, const rule_plan *rule, body_change *ou
         lua_rawgeti(L, table + 1, (lua_Integer)i);
         const shape *part =
             shape_member(s, lua_type(L, -1) == LUA_TSTRING ? lua_tostring(L, -1) : "");
-        if (part == NULL) {
+        if (part == NULL && must_fit) {
             record_fail(L, s, lua_gettop(L), NULL);
+        }
+        if (part == NULL) {
+            value = NULL;
+            break;
         }
         lua_rawget(L, table);
         value_store(L, lua_gettop(L), part->name, part, value, 0, of->world.nodes);
@@ -247,7 +245,30 @@ static void resolve_changes(lua_State *L, const rule_plan *rule, body_change *ou
         lua_pop(L, 1);
     }
     lua_settop(L, table - 1);
-    *out = (body_change){value, mask, m->size, component};
+    return (body_change){value, mask, size, component, NULL};
+}
+
+/* Finds the fields that change, for each component that has the message with these fields. */
+static void resolve_changes(lua_State *L, const rule_plan *rule, body_change *out)
+{
+    const world_config *config = &script_of(L)->out->world;
+    body_change *first = NULL;
+    uint32_t last_component = 0, last_type = 0;
+    for (uint32_t component = 0; component < config->stack_size; component++) {
+        const dasim_message *m = config->stack[component].algorithm->messages;
+        for (uint32_t type = 0; m && m[type].name; type++) {
+            if (strcmp(m[type].name, rule->pattern.type) != 0) {
+                continue;
+            }
+            last_component = component;
+            last_type = type;
+            body_change *change = script_allocate(L, sizeof *change);
+            *change = change_of(L, rule, component, type, false);
+            change->next = first;
+            first = change->value ? change : first;
+        }
+    }
+    *out = first ? *first : change_of(L, rule, last_component, last_type, true);
 }
 
 /* -------------------------------------------------------------------------------------- chaos */

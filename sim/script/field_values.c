@@ -1,4 +1,5 @@
 /* Declared fields as the functions for property(), on() and call() see them. */
+#include "observe/stack_name.h"
 #include "sandbox/sandbox.h"
 #include "script/script.h"
 #include "script/view.h"
@@ -17,22 +18,34 @@ const char *name_as_written(lua_State *L, const char *algorithm)
     return algorithm;
 }
 
-/* "holder" and "coordinator.holder" are both names of that field. */
-static bool is_called(const char *algorithm, const dasim_field *field, const char *name)
+/* The field in `name` if that is "OWNER.FIELD"; otherwise NULL. */
+static const char *after_owner(const char *owner, const char *name)
 {
-    size_t size = strlen(algorithm);
-    bool is_full = strncmp(name, algorithm, size) == 0 && name[size] == '.';
-    return strcmp(field->name, is_full ? name + size + 1 : name) == 0;
+    size_t size = strlen(owner);
+    bool fits = strncmp(name, owner, size) == 0 && name[size] == '.';
+    return fits && strchr(name + size + 1, '.') == NULL ? name + size + 1 : NULL;
 }
 
-static state_field find_in(lua_State *L, const dasim_algorithm *a, uint32_t component,
-                           const char *name)
+/* "holder" and "coordinator.holder" are both names of that field. */
+static const char *without_owner(lua_State *L, const world_config *config, uint32_t component,
+                                 const char *name)
+{
+    if (strchr(name, '.') == NULL) {
+        return name;
+    }
+    const char *algorithm = config->stack[component].algorithm->name;
+    const char *field = after_owner(algorithm, name);
+    field = field ? field : after_owner(name_as_written(L, algorithm), name);
+    field = field ? field : after_owner(stack_component_name(config, component).text, name);
+    return field ? field : name;
+}
+
+static state_field find_in(const dasim_algorithm *a, uint32_t component, const char *name)
 {
     const dasim_field *const lists[] = {a->state, a->stable};
     for (int k = 0; k < 2; k++) {
         for (uint32_t i = 0; lists[k] && lists[k][i].name; i++) {
-            if (is_called(a->name, &lists[k][i], name) ||
-                is_called(name_as_written(L, a->name), &lists[k][i], name)) {
+            if (strcmp(lists[k][i].name, name) == 0) {
                 return (state_field){lists[k], i, component, .is_stable = k == 1};
             }
         }
@@ -43,19 +56,19 @@ static state_field find_in(lua_State *L, const dasim_algorithm *a, uint32_t comp
 state_field state_field_find(lua_State *L, const world_config *config, const char *name)
 {
     state_field found = {NULL};
-    const char *owner = NULL;
     for (uint32_t c = config->stack_size; c-- > 0;) {
-        const dasim_algorithm *a = config->stack[c].algorithm;
-        state_field here = find_in(L, a, c, name);
-        if (here.fields && owner == NULL) {
-            found = here;
-            owner = a->name;
-        } else if (here.fields && strcmp(owner, a->name) != 0) {
+        const char *field = without_owner(L, config, c, name);
+        state_field here = find_in(config->stack[c].algorithm, c, field);
+        if (here.fields && found.fields) {
+            const component_name upper = stack_component_name(config, found.component),
+                                 lower = stack_component_name(config, c);
             fail_at(L, line_of_caller(L),
                     "`%s` is ambiguous: %s and %s both have a field with this name; write "
                     "\"%s.%s\" or \"%s.%s\", for example run.nodes[0][\"%s.%s\"]",
-                    name, owner, a->name, owner, name, a->name, name, owner, name);
+                    name, upper.text, lower.text, upper.text, field, lower.text, field, upper.text,
+                    field);
         }
+        found = here.fields ? here : found;
     }
     return found;
 }

@@ -552,8 +552,8 @@ typedef struct state_field {
 const void *state_field_block(lua_State *L, const world *w, uint32_t node, state_field f);
 /* The name of an algorithm of the stack without OWN_PREFIX, if dasim has added that. */
 const char *name_as_written(lua_State *L, const char *algorithm);
-/* `name` is "FIELD" or "ALGORITHM.FIELD". Fails if two algorithms have the field. If the stack has
- * one algorithm twice, the higher component counts. */
+/* `name` is "FIELD", "ALGORITHM.FIELD", or has a stack_component_name() before the field. Fails if
+ * it fits the fields of two components. */
 state_field state_field_find(lua_State *L, const world_config *config, const char *name);
 /* A function of property(), measure() or `reach` reads this field. Raises an error if a trace or a
  * search does not know its value. */

@@ -758,3 +758,13 @@ Test (summary, says_from_when_messages_are_not_counted) {
     summary_has(ELECTION_AT("100ms"), "messages after the end of `duration`");
     summary_has(ELECTION_AT("950ms"), "after 1.13 s, when work from the `duration` had ended");
 }
+
+Test (summary, messages_with_the_same_name_show_their_component) {
+    summary_has("local function make(name, own) return algorithm {\n"
+                "  name = name, provides = name, messages = { M = 'm', [own] = 'own' },\n"
+                "  on_boot = function(me) me:broadcast('M') me:broadcast(own) end,\n"
+                "  on_message = { M = function() end, [own] = function() end } } {} end\n"
+                "return scenario { nodes = 2, duration = '1s',\n"
+                "  run = { make('a', 'A'), make('b', 'B') } }",
+                "A 2, a:M 2, B 2, b:M 2");
+}
