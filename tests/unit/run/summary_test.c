@@ -335,9 +335,9 @@ Test (summary, a_fault_that_changes_nothing_is_named) {
     summary_has(LOCK("faults = { at('1ms', crash(1), crash(1)) }"),
                 DID_NOT "the node was down already\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 1 })) }"),
-                DID_NOT "it waited for a handler that sends more than 1 message\n");
+                DID_NOT "it waited for a step that sends more than 1 message\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 2, immediately = true })) }"),
-                DID_NOT "it waited for a handler that sends at least 2 messages\n");
+                DID_NOT "it waited for a step that sends at least 2 messages\n");
 }
 
 #define REQUEST_AFTER(fault)                                                                       \
@@ -821,4 +821,14 @@ Test (summary, says_that_counts_do_not_cover_the_epilogue) {
 Test (summary, says_from_when_messages_are_not_counted) {
     summary_has(ELECTION_AT("100ms"), "messages after the end of `duration`");
     summary_has(ELECTION_AT("950ms"), "after 1.13 s, when work from the `duration` had ended");
+}
+
+Test (summary, messages_with_the_same_name_show_their_component) {
+    summary_has("local function make(name, own) return algorithm {\n"
+                "  name = name, provides = name, messages = { M = 'm', [own] = 'own' },\n"
+                "  on_boot = function(me) me:broadcast('M') me:broadcast(own) end,\n"
+                "  on_message = { M = function() end, [own] = function() end } } {} end\n"
+                "return scenario { nodes = 2, duration = '1s',\n"
+                "  run = { make('a', 'A'), make('b', 'B') } }",
+                "A 2, a:M 2, B 2, b:M 2");
 }
