@@ -6,6 +6,7 @@
  * The message that is being sent does not wait. So a transmitter must know when the transmission of
  * each waiting message begins. It forgets these messages when it receives the next one.
  */
+#include "kernel/backlogs.h"
 #include "kernel/internal.h"
 
 static const int64_t second = 1000000000;
@@ -71,4 +72,24 @@ int64_t transmit(world *w, uint64_t key, uint64_t rate, const link_quality *qual
     t->spare = begins > at ? t->spare : 0;
     t->busy_until = duration_after(begins, transmission_time(t, bytes, rate));
     return t->busy_until;
+}
+
+typedef struct backlog_search {
+    const world *w;
+    map *lengths;
+} backlog_search;
+
+static void note_backlog(void *context, uint64_t key, int64_t unused)
+{
+    (void)unused;
+    const backlog_search *s = context;
+    const transmitter *t = map_find(&s->w->transmitters, key);
+    if (t->busy_until > s->w->g.now) {
+        map_put(s->lengths, key, t->busy_until - s->w->g.now);
+    }
+}
+
+void world_link_backlogs(const world *w, map *lengths)
+{
+    map_each(&w->transmitters, note_backlog, &(backlog_search){w, lengths});
 }

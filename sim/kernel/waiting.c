@@ -6,6 +6,7 @@
  * Until then, the answers cannot change. So if the first event of the list is a message, its
  * `last_refused` is the slot after which the next search begins; SLAB_NONE: at the beginning.
  */
+#include "kernel/backlogs.h"
 #include "kernel/events.h"
 
 static bool is_message(const event *e)
@@ -98,18 +99,35 @@ int64_t world_service_tour(const world *w)
     return sum;
 }
 
+static int64_t backlog_of(const world *w, uint32_t node, int64_t configured)
+{
+    int64_t sum = 0, each = time_per_event(w, node, configured);
+    uint32_t slot = each > 0 ? core_of(w, node)->wait_head : SLAB_NONE;
+    for (; slot != SLAB_NONE; slot = event_at(w, slot)->next) {
+        sum = duration_after(sum, each);
+    }
+    return sum;
+}
+
 int64_t world_backlog(const world *w)
 {
     int64_t longest = 0, configured = configured_service(w);
     for (uint32_t node = 0; node < w->node_count; node++) {
-        int64_t sum = 0, each = time_per_event(w, node, configured);
-        uint32_t slot = each > 0 ? core_of(w, node)->wait_head : SLAB_NONE;
-        for (; slot != SLAB_NONE; slot = event_at(w, slot)->next) {
-            sum = duration_after(sum, each);
-        }
-        longest = sum > longest ? sum : longest;
+        int64_t length = backlog_of(w, node, configured);
+        longest = length > longest ? length : longest;
     }
     return longest;
+}
+
+void world_node_backlogs(const world *w, map *lengths)
+{
+    const int64_t configured = configured_service(w);
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        int64_t length = core_of(w, node)->wake_pending ? backlog_of(w, node, configured) : 0;
+        if (length > 0) {
+            map_put(lengths, node, length);
+        }
+    }
 }
 
 void wait_put(world *w, core *c, uint32_t slot)

@@ -3,6 +3,7 @@
 #define DASIM_RUN_EXECUTION_H
 
 #include "run/blocked.h"
+#include "run/marks.h"
 #include "run/process_report.h"
 #include "run/repetition.h"
 #include "run/run.h"
@@ -30,10 +31,6 @@ typedef enum horizon {
 
 enum { ROUNDS_AFTER_CLIENTS = 30 };
 
-/* A message is slow if it needs more than one of SLOW_PARTS parts of the default `settle`. Events
- * do not store when they were sent. So the run sets MARKS_PER_PART marks in each part. */
-enum { SLOW_PARTS = 4, MARKS_PER_PART = 8, MARKS = MARKS_PER_PART + 2 };
-
 typedef struct execution {
     scenario *scenario;
     const run_options *options;
@@ -48,16 +45,16 @@ typedef struct execution {
     progress_watch progress;
     map *stages; /* see progress_watch_gives_up() */
     horizon horizon;
-    int64_t settles_until;      /* the latest end of the second phase, if that has begun */
-    moment_of_run marks[MARKS]; /* the latest one first */
-    bool was_complete;          /* the workload, when the world stopped the last time */
-    int64_t completed_at;       /* when the workload became complete, the last time */
-    bool is_blocked;            /* the first phase ended because the clients seemed to be blocked */
-    bool leaves_servers;        /* it ended while only servers were still at work */
-    bool cuts_measures;         /* a limit has ended an epilogue that only measure() needs */
-    unseen unseen;              /* when the first phase ended */
-    bool is_at_rest;            /* clients have sent no new requests for a while */
+    int64_t settles_until; /* the latest end of the second phase, if that has begun */
+    bool was_complete;     /* the workload, when the world stopped the last time */
+    int64_t completed_at;  /* when the workload became complete, the last time */
+    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
+    bool leaves_servers;   /* it ended while only servers were still at work */
+    bool cuts_measures;    /* a limit has ended an epilogue that only measure() needs */
+    unseen unseen;         /* when the first phase ended */
+    bool is_at_rest;       /* clients have sent no new requests for a while */
     repetition repetition;
+    marks marks;
 } execution;
 
 /* Takes `explanation`. Always returns false. */
@@ -98,8 +95,8 @@ uint32_t execution_node_in_election(const execution *x, bool with_detector);
 /* As execution_run_until(), for a round after the clients. It sets the marks. */
 bool execution_run_round(execution *x, int64_t limit, world_status *status);
 /* At the end of `settle`: runs on until it is known when the messages that are pending now will be
- * delivered. If one of them is slow, sets `why` to an explanation, to be freed. Returns false if
- * the run must end now. */
+ * delivered. If one of them is slow, or a queue still grows, sets `why` to an explanation, to be
+ * freed. Returns false if the run must end now. */
 bool execution_find_slow_message(execution *x, char **why);
 /* Runs to HORIZON_CLIENTS or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.
  * Returns false if the run must end now. */

@@ -4,8 +4,6 @@
 #include "base/duration.h"
 #include "drive/request_clients.h"
 
-#include <string.h>
-
 bool has_election(const scenario *s)
 {
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
@@ -163,17 +161,10 @@ static bool slow_messages_matter(const execution *x)
     return !x->scenario->has_settle && (x->horizon >= HORIZON_ROUNDS || election_matters(x));
 }
 
-static void set_mark(execution *x)
-{
-    memmove(x->marks + 1, x->marks, sizeof x->marks - sizeof x->marks[0]);
-    x->marks[0] = (moment_of_run){world_records(x->session->world), world_now(x->session->world)};
-}
-
 bool execution_run_round(execution *x, int64_t limit, world_status *status)
 {
-    const int64_t step = MAX(x->scenario->settle / SLOW_PARTS / MARKS_PER_PART, 1);
     while (slow_messages_matter(x)) {
-        int64_t next = MAX(duration_after(x->marks[0].at, step), limit - step * MARKS);
+        int64_t next = marks_next(&x->marks, x->scenario->settle, limit);
         if (next >= limit) {
             break;
         }
@@ -183,19 +174,26 @@ bool execution_run_round(execution *x, int64_t limit, world_status *status)
                 return goes_on;
             }
         }
-        set_mark(x);
+        marks_set(&x->marks, x->session->world);
     }
     return execution_run_until(x, limit, status);
 }
 
 static bool has_slow_message(const execution *x)
 {
-    bool has = false;
-    for (size_t i = 0; i < MARKS && !has; i++) {
-        int64_t until = world_deliveries(x->session->world, x->marks[i].record).until;
-        has = until - x->marks[i].at > x->scenario->settle / SLOW_PARTS;
-    }
-    return has;
+    return marks_show_slow_message(&x->marks, x->session->world, x->scenario->settle);
+}
+
+/* To be freed; NULL: no queue grows. */
+static char *growth_words(const execution *x)
+{
+    char *queue = marks_growing_queue(&x->marks, x->scenario->settle);
+    char *words = queue ? g_strdup_printf("stopped after the default `settle` of %s, but %s still "
+                                          "grows: set a much longer `settle`",
+                                          duration_format(x->scenario->settle).text, queue)
+                        : NULL;
+    g_free(queue);
+    return words;
 }
 
 static char *slow_words(const execution *x, deliveries left)
@@ -217,8 +215,8 @@ bool execution_find_slow_message(execution *x, char **why)
     if (!slow_messages_matter(x)) {
         return true;
     }
-    set_mark(x);
-    const moment_of_run end = x->marks[0];
+    marks_set(&x->marks, x->session->world);
+    const moment_of_run end = x->marks.all[0].moment;
     deliveries left = world_deliveries(x->session->world, end.record);
     bool is_slow = left.until >= 0 && has_slow_message(x);
     while (left.can_grow && (left.until - end.at) / SETTLES <= x->scenario->settle) {
@@ -236,7 +234,7 @@ bool execution_find_slow_message(execution *x, char **why)
         left = world_deliveries(x->session->world, end.record);
         is_slow = is_slow || has_slow_message(x);
     }
-    *why = is_slow ? slow_words(x, left) : NULL;
+    *why = is_slow ? slow_words(x, left) : growth_words(x);
     return true;
 }
 

@@ -493,6 +493,7 @@ static void finish(execution *x)
     const world *w = x->session->world;
     unseen_clear(&x->unseen);
     map_free(x->stages);
+    marks_clear(&x->marks);
     repetition_clear(&x->repetition);
     /* Servers have no events only because they were stopped. They can still do what is missing. */
     r->no_events_left &= !x->leaves_servers;

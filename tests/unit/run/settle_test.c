@@ -654,6 +654,45 @@ Test (settle, a_leader_that_is_lost_again_and_again_does_not_hold_after_a_short_
     outcome_clear(&o);
 }
 
+#define BUSY(world)                                                                                \
+    "return scenario { nodes = 3, duration = '5s', run = election.bully { timeout = '3s', "        \
+    "failure_detector = failure_detector.heartbeat { interval = '100ms', timeout = '3s' } "        \
+    "}, " world " }"
+
+Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
+    static const struct {
+        const char *text, *words;
+    } cases[] = {
+        {BUSY("faults = { at('1s', slow(2, '52ms')) }"), "the queue of node 2 still grows"},
+        {BUSY("links = { header = '1000B', uplink = '19.7kB/s' }"), "the uplink of node 0 still"},
+        {BUSY("links = { header = '1000B', downlink = '19.7kB/s' }"),
+         "the downlink of node 0 still"},
+        {BUSY("links = { header = '1000B', bandwidth = '9.8kB/s' }"),
+         "from node 0 to node 1 still"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        const char *why = o.result->explanation;
+        cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE, "%s", cases[i].text);
+        cr_expect(why && strstr(why, cases[i].words), "%s: %s", cases[i].text, why);
+        outcome_clear(&o);
+    }
+}
+
+Test (settle, a_queue_that_is_busy_but_does_not_grow_leaves_no_doubt) {
+    static const char *const cases[] = {
+        BUSY("faults = { at('1s', slow(2, '33ms')) }"),
+        BUSY("faults = { at('1s', slow(2, '40ms')) }"),
+        BUSY("faults = { at('1s', slow(2, '33ms')), at('3s', pause(2, { lasts = '1s' })) }"),
+        BUSY("links = { header = '1000B', uplink = '20.5kB/s' }, clocks = { drift = '-0.1%' }"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i], 1, NULL);
+        cr_expect_eq(agreement_in(&o), VERDICT_HOLDS, "%s", cases[i]);
+        outcome_clear(&o);
+    }
+}
+
 Test (settle, the_timer_of_the_right_leader_leaves_no_doubt) {
     outcome o = perform("return scenario { nodes = 3, duration = '1s', settle = '50ms', "
                         "run = election.bully { announce_every = '10ms' }, "

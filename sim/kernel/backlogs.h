@@ -1,0 +1,14 @@
+/* The queues of nodes and links: how long do they need for what waits in them now? */
+#ifndef DASIM_KERNEL_BACKLOGS_H
+#define DASIM_KERNEL_BACKLOGS_H
+
+#include "base/map.h"
+#include "kernel/world.h"
+
+/* Both add the queues that are at work to `lengths`, in ns. The key of a node is its ID, and the
+ * length is an estimate, as in world_backlog(). The key of a link is from << 32 | to; `to` is
+ * NOBODY for an uplink, and `from` for a downlink. */
+void world_node_backlogs(const world *w, map *lengths);
+void world_link_backlogs(const world *w, map *lengths);
+
+#endif

@@ -1,0 +1,40 @@
+/*
+ * Marks: what a run notes at short distances during the last `settle` before its end. They show
+ * whether messages are slow, or become slower and slower. Events do not store when they were sent,
+ * and queues do not store how long they were.
+ */
+#ifndef DASIM_RUN_MARKS_H
+#define DASIM_RUN_MARKS_H
+
+#include "base/map.h"
+#include "kernel/world.h"
+#include "observe/moment.h"
+
+/* The distance between two marks is between a half and a whole of `settle` / MARK_STEPS. */
+enum { MARK_STEPS = 32, MARKS = 2 * MARK_STEPS + 2 };
+
+typedef enum queue_kind { QUEUE_OF_NODE, QUEUE_OF_LINK, QUEUE_KINDS } queue_kind;
+
+typedef struct mark {
+    moment_of_run moment;
+    map *lengths[QUEUE_KINDS]; /* see kernel/backlogs.h */
+} mark;
+
+/* Starts as zeros. */
+typedef struct marks {
+    mark all[MARKS]; /* the latest one first */
+    uint64_t count;  /* including those that are forgotten */
+} marks;
+
+void marks_clear(marks *m);
+void marks_set(marks *m, const world *w);
+/* The time for the next mark, if the run can end at `limit` or later. */
+int64_t marks_next(const marks *m, int64_t settle, int64_t limit);
+
+/* Is a message pending that needs more than a quarter of `settle`? */
+bool marks_show_slow_message(const marks *m, const world *w, int64_t settle);
+/* A queue that has grown during the `settle` before the latest mark, and still grows: "the queue of
+ * node 2", to be freed. NULL: there is none. */
+char *marks_growing_queue(const marks *m, int64_t settle);
+
+#endif
