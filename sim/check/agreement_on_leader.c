@@ -7,9 +7,11 @@
  *
  * The agreement must last. A run can end at a good instant although it does not: so the property is
  * also violated if a node leaves the right leader again and again without a fault, until the end.
- * If such changes are regular, but too few come after faults have stopped, it is inconclusive.
+ * It is inconclusive if an earlier agreement has ended without a cause, and the present one has not
+ * lasted longer yet.
  * A run can also end at a bad instant: a disagreement that has just begun without a fault can pass.
  */
+#include "check/agreement_spans.h"
 #include "check/property.h"
 #include "check/setbacks.h"
 
@@ -17,7 +19,7 @@
 #include "observe/leadership.h"
 #include "observe/paused_requests.h"
 
-enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3, REGULAR_MIN = 8 };
+enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
 
 /* A node named the highest live node, and now names another one. */
 typedef struct relapse {
@@ -41,6 +43,9 @@ typedef struct leader_agreement {
     relapse breach;   /* the last one that has ended an agreement of all nodes; record 0: none */
     uint64_t active;  /* the last record of a call, a message or a result of the election */
     record unnoticed; /* the last start or crash; number 0: the election has been active since */
+    uint32_t highest; /* leadership_highest(), which is too slow for each record */
+    agreement_spans spans;
+    int64_t agreed_at; /* the last time at which all nodes began to name the right leader */
 } leader_agreement;
 
 static void *make(const property *p, const world *w)
@@ -52,6 +57,8 @@ static void *make(const property *p, const world *w)
     waiting_requests_init(&self->deferred, self->component);
     self->changed = g_new0(node_changes, world_nodes(w));
     self->relapses = g_array_new(FALSE, FALSE, sizeof(relapse));
+    self->highest = NOBODY;
+    agreement_spans_init(&self->spans);
     return self;
 }
 
@@ -68,6 +75,23 @@ static void note_change(leader_agreement *self, const record *r, const dasim_lea
         (named->leader != node->right && named->leader == leadership_highest(self->history))) {
         node->right = named ? named->leader : NOBODY;
         self->last = node->last;
+    }
+}
+
+static void forget_relapses(leader_agreement *self, int64_t at)
+{
+    g_array_set_size(self->relapses, 0);
+    self->breach = (relapse){0};
+    agreement_spans_forget(&self->spans, at);
+}
+
+static void note_relapse(leader_agreement *self, const record *r, bool ends_agreement)
+{
+    const relapse new = {{r->number, r->at}, r->node};
+    g_array_append_val(self->relapses, new);
+    if (ends_agreement) {
+        self->breach = new;
+        agreement_spans_end(&self->spans, r);
     }
 }
 
@@ -92,16 +116,20 @@ static void on_record(void *state, const world *w, const record *r)
     } else if (step != LEADER_OTHER) {
         self->unnoticed = *r;
     }
-    if (self->relapses->len > 0 &&
-        (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0))) {
-        g_array_set_size(self->relapses, 0);
-        self->breach = (relapse){0};
+    self->highest = step == LEADER_OTHER ? self->highest : leadership_highest(self->history);
+    const uint32_t highest = self->highest;
+    agreement_spans_record(&self->spans, r, highest);
+    if (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0)) {
+        forget_relapses(self, r->at);
+    } else if (is_call) {
+        agreement_spans_begin(&self->spans, r->at);
     }
-    if (step == LEADER_NAMED && named.leader != before &&
-        before == leadership_highest(self->history)) {
-        const relapse new = {{r->number, r->at}, r->node};
-        g_array_append_val(self->relapses, new);
-        self->breach = agreed == before ? new : self->breach;
+    if (step == LEADER_NAMED && named.leader != before && before == highest) {
+        note_relapse(self, r, agreed == highest);
+    } else if (step != LEADER_OTHER && agreed != highest &&
+               leadership_agreed(self->history) == highest) {
+        self->agreed_at = r->at;
+        agreement_spans_begin(&self->spans, r->at);
     }
     if (step != LEADER_OTHER && (step != LEADER_NAMED || named.leader != before)) {
         note_change(self, r, step == LEADER_NAMED ? &named : NULL);
@@ -162,56 +190,49 @@ static int64_t calm_since(const world *w)
     return world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
 }
 
-typedef struct relapse_series {
-    uint32_t count;
-    moment_of_run first;
-    int64_t longest_gap;
-} relapse_series;
-
-/* The relapses after this time of the node that has had the last one. */
-static relapse_series series_after(const leader_agreement *self, int64_t from)
-{
-    const relapse *all = (const relapse *)(const void *)self->relapses->data;
-    const relapse *last = &all[self->relapses->len - 1];
-    relapse_series series = {.first = last->moment};
-    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > from;) {
-        if (all[i].node == last->node) {
-            series.longest_gap = MAX(series.longest_gap, series.first.at - all[i].moment.at);
-            series.first = all[i].moment;
-            series.count++;
-        }
-    }
-    return series;
-}
-
 /* Judges the node with the last relapse, from the time on when faults stop. It has come to rest if
  * it has kept its leader for more than twice as long as between any two of them. */
 static void judge_relapses(const leader_agreement *self, const world *w, run_end end,
                            finding *result)
 {
-    const relapse *last = &g_array_index(self->relapses, relapse, self->relapses->len - 1);
-    const int64_t calm = calm_since(w), quiet = world_now(w) - last->moment.at;
-    relapse_series series = series_after(self, calm);
-    const bool is_certain = series.count >= RELAPSES_MIN && quiet / 2 <= series.longest_gap;
-    series = is_certain ? series : series_after(self, 0);
-    /* Relapses by chance, as from random delays, have very different gaps. */
-    const bool is_regular =
-        series.count >= REGULAR_MIN &&
-        series.longest_gap / 3 * 2 <= (last->moment.at - series.first.at) / (series.count - 1);
-    if (!is_certain && (!is_regular || quiet > series.longest_gap)) {
-        return;
+    const relapse *all = (const relapse *)(const void *)self->relapses->data;
+    const relapse *last = &all[self->relapses->len - 1], *first = last;
+    int64_t from = calm_since(w), longest = 0;
+    uint32_t count = 0;
+    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > from;) {
+        if (all[i].node == last->node) {
+            longest = MAX(longest, first->moment.at - all[i].moment.at);
+            first = &all[i];
+            count++;
+        }
     }
-    GString *reason =
-        g_string_new(is_certain ? "the leader does not last" : "the leader may not last");
-    g_string_append_printf(reason,
-                           ": node %" PRIu32 " changes from node %" PRIu32
-                           " to another leader %" PRIu32 " times%s, first at %s and last at %s",
-                           last->node, leadership_highest(self->history), series.count,
-                           is_certain ? " after faults have stopped" : "",
-                           duration_format(series.first.at).text,
-                           duration_format(last->moment.at).text);
-    end.is_short |= !is_certain;
-    *result = finding_at_end(end, series.first.record, series.first.at, reason);
+    if (count >= RELAPSES_MIN && (world_now(w) - last->moment.at) / 2 <= longest) {
+        GString *reason = g_string_new(NULL);
+        g_string_printf(reason,
+                        "the leader does not last: node %" PRIu32 " changes from node %" PRIu32
+                        " to another leader %" PRIu32 " times after faults have stopped, first at "
+                        "%s and last at %s",
+                        last->node, leadership_highest(self->history), count,
+                        duration_format(first->moment.at).text,
+                        duration_format(last->moment.at).text);
+        *result = finding_at_end(end, first->moment.record, first->moment.at, reason);
+    }
+}
+
+/* The present agreement can end in the same way as an earlier one, until it has lasted longer. */
+static void judge_young_agreement(const leader_agreement *self, const world *w, finding *result)
+{
+    const agreement_span span = agreement_spans_longest(&self->spans);
+    const int64_t age = world_now(w) - self->agreed_at;
+    if (result->verdict == VERDICT_HOLDS && span.end.record > 0 && age <= span.length) {
+        char *reason = g_strdup_printf(
+            "the leader may not last: node %" PRIu32 " changed from node %" PRIu32
+            " to another leader at %s, after %s without a fault, and the nodes have agreed again "
+            "for only %s: a longer `settle` shows whether this repeats",
+            span.node, leadership_highest(self->history), duration_format(span.end.at).text,
+            duration_format(span.length).text, duration_format(age).text);
+        *result = (finding){VERDICT_INCONCLUSIVE, span.end.record, span.end.at, reason};
+    }
 }
 
 static void note_separation(void *leader, outage found)
@@ -315,6 +336,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     if (highest == NOBODY || leadership_agreed(self->history) == highest) {
         if (end.has_events && self->relapses->len > 0) {
             judge_relapses(self, w, end, result);
+            judge_young_agreement(self, w, result);
         }
         if (end.is_short && highest != NOBODY) {
             judge_unnoticed(w, highest, result);
@@ -360,6 +382,7 @@ static void destroy(void *state)
     leadership_free(self->history);
     setbacks_free(self->setbacks);
     waiting_requests_clear(&self->deferred);
+    agreement_spans_clear(&self->spans);
     g_free(self->changed);
     g_array_free(self->relapses, TRUE);
     g_free(self);
@@ -383,7 +406,8 @@ const property agreement_on_leader = {
     .fits = fits,
     .make = make,
     .on_record = on_record,
-    .records = SETBACK_RECORDS | LEADER_RECORDS | DISTURBANCES | WAITING_REQUEST_RECORDS,
+    .records = SETBACK_RECORDS | LEADER_RECORDS | DISTURBANCES | WAITING_REQUEST_RECORDS |
+               AGREEMENT_SPAN_RECORDS,
     .judge = judge,
     .destroy = destroy,
 };

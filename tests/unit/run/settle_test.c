@@ -693,6 +693,43 @@ Test (settle, a_queue_that_is_busy_but_does_not_grow_leaves_no_doubt) {
     }
 }
 
+/* Node 1 sends a heartbeat each second. Node 0 looks for one every 900 ms, and finds none at 9 s.
+ * Then it makes its period longer by `growth`. */
+#define HASTY_CHECK(growth, rest)                                                                  \
+    "local function name(me, leader) me:indicate('LEADER', { leader = leader }) end "              \
+    "local omega = algorithm { name = 'omega', provides = 'election', messages = { BEAT = {} }, "  \
+    "promises = { 'agreement_on_leader' }, state = { seen = false, period = 900 * ms }, "          \
+    "on_request = { ELECT = function() end }, on_boot = function(me) name(me, 1) "                 \
+    "if me.id == 1 then me:arm('beat', 1 * ms) else me:arm('check', me.period) end end, "          \
+    "on_message = { BEAT = function(me) me.seen = true name(me, 1) end }, on_timer = { "           \
+    "beat = function(me) me:send(0, 'BEAT') me:arm('beat', '1s') end, check = function(me) "       \
+    "if not me.seen then name(me, 0) me.period = me.period + " growth " end "                      \
+    "me.seen = false me:arm('check', me.period) end } } "                                          \
+    "return scenario { nodes = 2, run = omega {}, duration = '5s', " rest " }"
+
+Test (settle, an_agreement_must_last_longer_than_one_that_has_ended_without_a_cause) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {HASTY_CHECK("0 * ms", ""), VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("0 * ms", "links = { latency = uniform('1ms', '5ms') }"),
+         VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("0 * ms", "settle = '20s'"), VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("0 * ms", "settle = '30s'"), VERDICT_VIOLATED},
+        {HASTY_CHECK("200 * ms", "settle = '10s'"), VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("200 * ms", "settle = '14s'"), VERDICT_HOLDS},
+        /* A fault explains the change of the leader. */
+        {HASTY_CHECK("200 * ms", "settle = '3s', faults = { drop('BEAT', nth(5)) }"),
+         VERDICT_HOLDS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(agreement_in(&o), cases[i].expected, "case %zu", i);
+        outcome_clear(&o);
+    }
+}
+
 Test (settle, the_timer_of_the_right_leader_leaves_no_doubt) {
     outcome o = perform("return scenario { nodes = 3, duration = '1s', settle = '50ms', "
                         "run = election.bully { announce_every = '10ms' }, "
