@@ -654,6 +654,82 @@ Test (settle, a_leader_that_is_lost_again_and_again_does_not_hold_after_a_short_
     outcome_clear(&o);
 }
 
+#define BUSY(world)                                                                                \
+    "return scenario { nodes = 3, duration = '5s', run = election.bully { timeout = '3s', "        \
+    "failure_detector = failure_detector.heartbeat { interval = '100ms', timeout = '3s' } "        \
+    "}, " world " }"
+
+Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
+    static const struct {
+        const char *text, *words;
+    } cases[] = {
+        {BUSY("faults = { at('1s', slow(2, '52ms')) }"), "the queue of node 2 still grows"},
+        {BUSY("links = { header = '1000B', uplink = '19.7kB/s' }"), "the uplink of node 0 still"},
+        {BUSY("links = { header = '1000B', downlink = '19.7kB/s' }"),
+         "the downlink of node 0 still"},
+        {BUSY("links = { header = '1000B', bandwidth = '9.8kB/s' }"),
+         "from node 0 to node 1 still"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        const char *why = o.result->explanation;
+        cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE, "%s", cases[i].text);
+        cr_expect(why && strstr(why, cases[i].words), "%s: %s", cases[i].text, why);
+        outcome_clear(&o);
+    }
+}
+
+Test (settle, a_queue_that_is_busy_but_does_not_grow_leaves_no_doubt) {
+    static const char *const cases[] = {
+        BUSY("faults = { at('1s', slow(2, '33ms')) }"),
+        BUSY("faults = { at('1s', slow(2, '40ms')) }"),
+        BUSY("faults = { at('1s', slow(2, '33ms')), at('3s', pause(2, { lasts = '1s' })) }"),
+        BUSY("links = { header = '1000B', uplink = '20.5kB/s' }, clocks = { drift = '-0.1%' }"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i], 1, NULL);
+        cr_expect_eq(agreement_in(&o), VERDICT_HOLDS, "%s", cases[i]);
+        outcome_clear(&o);
+    }
+}
+
+/* Node 1 sends a heartbeat each second. Node 0 looks for one every 900 ms, and finds none at 9 s.
+ * Then it makes its period longer by `growth`. */
+#define HASTY_CHECK(growth, rest)                                                                  \
+    "local function name(me, leader) me:indicate('LEADER', { leader = leader }) end "              \
+    "local omega = algorithm { name = 'omega', provides = 'election', messages = { BEAT = {} }, "  \
+    "promises = { 'agreement_on_leader' }, state = { seen = false, period = 900 * ms }, "          \
+    "on_request = { ELECT = function() end }, on_boot = function(me) name(me, 1) "                 \
+    "if me.id == 1 then me:arm('beat', 1 * ms) else me:arm('check', me.period) end end, "          \
+    "on_message = { BEAT = function(me) me.seen = true name(me, 1) end }, on_timer = { "           \
+    "beat = function(me) me:send(0, 'BEAT') me:arm('beat', '1s') end, check = function(me) "       \
+    "if not me.seen then name(me, 0) me.period = me.period + " growth " end "                      \
+    "me.seen = false me:arm('check', me.period) end } } "                                          \
+    "return scenario { nodes = 2, run = omega {}, duration = '5s', " rest " }"
+
+Test (settle, an_agreement_must_last_longer_than_one_that_has_ended_without_a_cause) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {HASTY_CHECK("0 * ms", ""), VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("0 * ms", "links = { latency = uniform('1ms', '5ms') }"),
+         VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("0 * ms", "settle = '20s'"), VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("0 * ms", "settle = '30s'"), VERDICT_VIOLATED},
+        {HASTY_CHECK("200 * ms", "settle = '10s'"), VERDICT_INCONCLUSIVE},
+        {HASTY_CHECK("200 * ms", "settle = '14s'"), VERDICT_HOLDS},
+        /* A fault explains the change of the leader. */
+        {HASTY_CHECK("200 * ms", "settle = '3s', faults = { drop('BEAT', nth(5)) }"),
+         VERDICT_HOLDS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(agreement_in(&o), cases[i].expected, "case %zu", i);
+        outcome_clear(&o);
+    }
+}
+
 Test (settle, the_timer_of_the_right_leader_leaves_no_doubt) {
     outcome o = perform("return scenario { nodes = 3, duration = '1s', settle = '50ms', "
                         "run = election.bully { announce_every = '10ms' }, "
