@@ -110,6 +110,12 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
         g_string_append(text, "  no warm-up is needed (MSER-5)\n");
         return;
     }
+    if (r->hidden > 0) {
+        g_string_append(text, "  a warm-up would hide a wait of ");
+        append_duration(text, r->hidden);
+        g_string_append(text, " that goes on long after it: does a client starve?\n");
+        return;
+    }
     char *setting = duration_setting(r->until);
     append_mean(text, "after the warm-up", r->rest);
     g_string_append_printf(text, "  exclude the first %zu request%s (MSER-5): warm_up = \"%s\"\n",
@@ -155,9 +161,9 @@ static int find_warm_up(const arguments *a, const grid *g)
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
         append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
-        status = !cli_print(text)                   ? EXIT_FILE
-                 : r.cut == r.requests || r.changes ? EXIT_INCONCLUSIVE
-                                                    : EXIT_AS_EXPECTED;
+        status = !cli_print(text)                                   ? EXIT_FILE
+                 : r.cut == r.requests || r.changes || r.hidden > 0 ? EXIT_INCONCLUSIVE
+                                                                    : EXIT_AS_EXPECTED;
         g_string_free(text, TRUE);
     }
     warm_up_free(w);
@@ -200,7 +206,7 @@ const command command_warmup = {
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
         "`warm_up`. As in `waiting_ns`, an entry that needs several resources is one request.\n"
         "\n"
-        "Exit status: 0 found; 1 a module or an assertion failed; 3 the runs are too short, or\n"
-        "the times do not become stable.",
+        "Exit status: 0 found; 1 a module or an assertion failed; 3 the runs are too short, the\n"
+        "times do not become stable, or a warm-up would hide a long wait.",
     .run = run,
 };

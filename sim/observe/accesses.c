@@ -8,6 +8,7 @@
 
 #include "base/map.h"
 #include "base/recent.h"
+#include "observe/early_waits.h"
 #include "observe/paused_requests.h"
 
 #include <dasim.h>
@@ -31,7 +32,9 @@ typedef struct cause {
 /* The accesses that a node has in progress. */
 typedef struct node_accesses {
     int64_t count;
-    int64_t origins; /* the sum: of a single access, its origin */
+    int64_t origins;     /* the sum: of a single access, its origin */
+    int64_t early;       /* how many of them were requested in the warm-up */
+    int64_t early_until; /* the last access from the warm-up has ended */
 } node_accesses;
 
 struct accesses {
@@ -100,6 +103,14 @@ static void count_open(accesses *a, uint32_t node, int64_t origin, int64_t chang
     a->of_node[node].origins += change * origin;
 }
 
+static void end_early(node_accesses *of_node, int64_t count, int64_t at)
+{
+    if (count > 0) {
+        of_node->early -= count;
+        of_node->early_until = at;
+    }
+}
+
 static void on_send(accesses *a, const record *r)
 {
     int64_t origin = origin_of(a, r->cause);
@@ -144,6 +155,7 @@ static bool close_access(accesses *a, const record *r, access_kind kind, int64_t
                     map_take(a->origins[kind], open_key(r), origin);
     if (was_open) {
         count_open(a, r->node, *origin, -1);
+        end_early(&a->of_node[r->node], *since < a->warm_up, r->at);
         early_messages_end(a->early, r->node, a->component, open_key(r));
     }
     return was_open;
@@ -160,6 +172,7 @@ static access_event on_request(accesses *a, const record *r, int64_t made_at)
     map_put(a->open[kind], open_key(r), made_at);
     map_put(a->origins[kind], open_key(r), origin);
     count_open(a, r->node, origin, 1);
+    a->of_node[r->node].early += !counts;
     early_messages_request(a->early, r, open_key(r), made_at);
     if (counts) {
         map_put(a->unfinished, (uint64_t)origin, 0);
@@ -197,13 +210,15 @@ static bool is_of_node(const void *node, uint64_t access, int64_t since)
 }
 
 /* The accesses of the node will not complete. */
-static void on_crash(accesses *a, uint32_t node)
+static void on_crash(accesses *a, uint32_t node, int64_t at)
 {
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
         map_remove_if(a->open[kind], is_of_node, &node);
         map_remove_if(a->origins[kind], is_of_node, &node);
     }
-    a->of_node[node] = (node_accesses){0};
+    node_accesses *of_node = &a->of_node[node];
+    end_early(of_node, of_node->early, at);
+    *of_node = (node_accesses){.early_until = of_node->early_until};
 }
 
 access_event accesses_on_record(accesses *a, const record *r)
@@ -234,7 +249,7 @@ access_event accesses_on_record(accesses *a, const record *r)
         }
         break;
     case RECORD_CRASH:
-        on_crash(a, r->node);
+        on_crash(a, r->node, r->at);
         break;
     default:
         break;
@@ -312,6 +327,15 @@ void accesses_free(accesses *a)
 uint64_t accesses_open(const accesses *a)
 {
     return map_count(a->open[ACCESS_READ]) + map_count(a->open[ACCESS_WRITE]);
+}
+
+uint64_t accesses_early_waits(const accesses *a, int64_t limit)
+{
+    uint64_t count = 0;
+    for (uint32_t node = 0; node < a->nodes; node++) {
+        count += (a->of_node[node].early > 0 ? INT64_MAX : a->of_node[node].early_until) > limit;
+    }
+    return count;
 }
 
 uint64_t accesses_asked(const accesses *a, access_kind kind)

@@ -1,6 +1,7 @@
 /* The order of the table is the order in which metrics are printed and stored. */
 #include "observe/metric_table.h"
 
+#include "observe/early_waits.h"
 #include "observe/measured_work.h"
 
 #include <inttypes.h>
@@ -111,6 +112,8 @@ READ_OF_MEMORY(read_time, times_of(accesses_time(m->accesses, ACCESS_READ)))
 READ_OF_MEMORY(write_time, times_of(accesses_time(m->accesses, ACCESS_WRITE)))
 READ(response, m->responses != NULL, times_of(m->response))
 READ(unanswered, m->responses != NULL, count_of(responses_unanswered(m->responses, m->warm_up)))
+READ(long_early_waits, m->warm_up > 0 && (m->has_lock || m->accesses || m->responses),
+     count_of(early_waits_long(m)))
 READ(time_to_recover, true, times_of(recovery_time(m->recovery)))
 READ(not_recovered, true, count_of(recovery_missing(m->recovery)))
 READ_OF_ELECTION(leaders_declared, count_of(m->leaders))
@@ -126,6 +129,10 @@ READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
 #define SHARE .unit = "ppm", .decimals = 6
 #define DURATION .unit = "ns", .has_histogram = true
 #define LESS .less_is_better = true
+
+#define RATE_TIME                                                                                  \
+    "; without a `warm_up`, this includes the time in which the last requests complete after the " \
+    "`duration`"
 
 /* Those of scenarios are added at the end. */
 enum { BUILT_IN_MAX = 64 };
@@ -147,9 +154,12 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "messages of the lock per completed entry; without a `duration`, messages for clients that "
      "still wait after the last entry do not count",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_entry},
-    {"entries_per_second", "entries per second", "completed entries per second of simulated time",
-     PER_SECOND, .line = LINE_WITH_OTHERS, .read = entries_per_second},
-    {"fairness", "Jain's fairness", "1 if all nodes that request have the same number of entries",
+    {"entries_per_second", "entries per second",
+     "completed entries per second of simulated time" RATE_TIME, PER_SECOND,
+     .line = LINE_WITH_OTHERS, .read = entries_per_second},
+    {"fairness", "Jain's fairness",
+     "1 if all nodes that request have the same number of entries; a node also counts if a wait "
+     "from the warm-up fills more than a tenth of the measured time",
      SHARE, .line = LINE_WITH_OTHERS, .read = fairness},
     {"waiting_ns", "waiting time",
      "from the request of an entry to its grant, even if the entry is not completed", DURATION,
@@ -184,8 +194,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "writes that ended with WRITE_UNCERTAIN; the time of a write leaves them out", COUNT, LESS,
      .line = LINE_WITH_OTHERS, .read = writes_given_up},
     {"accesses_per_second", "accesses per second",
-     "completed accesses per second of simulated time", PER_SECOND, .line = LINE_WITH_OTHERS,
-     .read = accesses_per_second},
+     "completed accesses per second of simulated time" RATE_TIME, PER_SECOND,
+     .line = LINE_WITH_OTHERS, .read = accesses_per_second},
     {"messages_per_access", "messages per access",
      "messages of the memory per completed access; without a `duration`, messages for clients that "
      "still wait after the last access do not count",
@@ -226,6 +236,11 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"unanswered", "unanswered requests",
      "requests that have no answer at the end of the run; the response time leaves them out", COUNT,
      LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
+    {"long_early_waits", "long waits from the warm-up",
+     "waits that began before `warm_up`, so that the times leave them out, but went on for more "
+     "than a tenth of the measured time and twice the longest counted time, or for more than half "
+     "of the measured time and ten times the mean; at most one for each node and service",
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = long_early_waits},
 };
 
 static metric_kind *kinds = usual_kinds;

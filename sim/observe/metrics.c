@@ -4,6 +4,7 @@
  */
 #include "observe/metrics_locks.h"
 
+#include "observe/early_waits.h"
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
 #include "plugin/plugin.h"
@@ -292,7 +293,12 @@ static void on_access(metrics *m, const record *r)
 static void on_response(metrics *m, const record *r)
 {
     int64_t since;
-    if (responses_on_record(m->responses, r, &since) && since >= m->warm_up) {
+    if (!responses_on_record(m->responses, r, &since)) {
+        return;
+    }
+    if (since < m->warm_up) {
+        responses_note_early_answer(m->responses, r);
+    } else {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
         m->uncertain += responses_last_is_uncertain(m->responses);

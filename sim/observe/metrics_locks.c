@@ -2,6 +2,7 @@
  * requests, only a counter of entries is stored for each node. */
 #include "observe/metrics_locks.h"
 
+#include "observe/early_waits.h"
 #include "observe/paused_requests.h"
 #include "plugin/plugin.h"
 
@@ -13,6 +14,7 @@ typedef struct node_requests {
     int64_t since;       /* the first of them was requested */
     int64_t granted_at;  /* the last of them was granted */
     bool is_counted;     /* their entry, as completed or as lost */
+    int64_t early_until; /* the end of the last wait that began in the warm-up */
 } node_requests;
 
 /* What a node does with a resource, from its request to its release. */
@@ -34,6 +36,20 @@ static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
 static int64_t entry_requested_at(const metrics *m, uint32_t node, const lock_use *use)
 {
     return m->together > 1 ? m->requests_of[node].since : use->requested_at;
+}
+
+static bool waits_since_warm_up(const metrics *m, uint32_t node, const lock_use *use)
+{
+    return use && use->granted_at < 0 && !use->is_abandoned &&
+           entry_requested_at(m, node, use) < m->warm_up;
+}
+
+/* To be called before a wait ends, with or without a grant. */
+static void note_early_wait(metrics *m, uint32_t node, const lock_use *use, int64_t until)
+{
+    if (waits_since_warm_up(m, node, use)) {
+        m->requests_of[node].early_until = until;
+    }
 }
 
 /* A time in which no client waits is no part of a synchronisation delay. */
@@ -141,6 +157,7 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
         note_ignored(m, r, resource);
         return; /* a grant without a request is no entry */
     }
+    note_early_wait(m, r->node, use, r->at);
     use->granted_at = r->at;
     m->requests_of[r->node].held++;
     m->requests_of[r->node].granted_at = r->at;
@@ -256,10 +273,12 @@ static void on_refused(metrics *m, uint32_t node, uint32_t resource)
     m->handed_over_from = -1;
 }
 
-static void on_crash(metrics *m, uint32_t node)
+static void on_crash(metrics *m, uint32_t node, int64_t at)
 {
     for (uint32_t r = 0; map_count(&m->uses) + map_count(m->queued) > 0 && r < m->resources; r++) {
-        count_waiting(m, node, map_find(&m->uses, client_of(m, node, r)));
+        const lock_use *use = map_find(&m->uses, client_of(m, node, r));
+        note_early_wait(m, node, use, at);
+        count_waiting(m, node, use);
         cancel(m, node, r);
         int64_t queued;
         if (map_take(m->queued, client_of(m, node, r), &queued)) {
@@ -290,6 +309,8 @@ static void on_client(metrics *m, const record *r)
     case CLIENT_QUITS:
         map_take(m->waits, client, NULL);
         count_queued(m, r->node, body, -1);
+        note_early_wait(m, r->node, map_find(&m->uses, client_of(m, r->node, body->resource)),
+                        r->at);
         set_abandoned(m, r->node, body->resource, true);
         m->waits_given_up += r->at >= m->warm_up;
         break;
@@ -333,7 +354,7 @@ void metrics_lock_record(metrics *m, const record *r)
     } else if (r->kind == RECORD_CLIENT) {
         on_client(m, r);
     } else if (r->kind == RECORD_CRASH) {
-        on_crash(m, r->node);
+        on_crash(m, r->node, r->at);
     }
 }
 
@@ -379,6 +400,11 @@ void metrics_lock_end(metrics *m)
     count_handover(m);
     for (uint32_t node = 0; node < m->nodes; node++) {
         count_waiting_of_holder(m, node);
+        const node_requests *of_node = &m->requests_of[node];
+        for (uint32_t r = 0; m->warm_up > 0 && of_node->open > of_node->held && r < m->resources;
+             r++) {
+            note_early_wait(m, node, map_find(&m->uses, client_of(m, node, r)), INT64_MAX);
+        }
     }
 }
 
@@ -402,17 +428,28 @@ uint64_t metrics_entries_of(const metrics *m, uint32_t node)
     return m->has_lock && node < m->nodes && m->entries_of[node] > 0 ? m->entries_of[node] - 1 : 0;
 }
 
+uint64_t metrics_lock_early_waits(const metrics *m, int64_t limit)
+{
+    uint64_t count = 0;
+    for (uint32_t node = 0; node < m->nodes; node++) {
+        count += m->requests_of[node].early_until > limit;
+    }
+    return count;
+}
+
 int64_t metrics_fairness(const metrics *m)
 {
     unsigned __int128 squares = 0, askers = 0;
     if (m->entries == 0) {
         return -1;
     }
+    int64_t limit = early_waits_limit(m->warm_up, metrics_span(m), 0, 0);
     for (uint32_t node = 0; node < m->nodes; node++) {
         unsigned __int128 entries = metrics_entries_of(m, node);
         squares += entries * entries;
-        /* A node can wait since the warm-up. */
-        askers += m->entries_of[node] > 0 || m->requests_of[node].open > 0;
+        /* A node can wait since the warm-up: still, or for a large part of the measured time. */
+        const node_requests *of_node = &m->requests_of[node];
+        askers += m->entries_of[node] > 0 || of_node->open > 0 || of_node->early_until > limit;
     }
     unsigned __int128 top = (unsigned __int128)m->entries * m->entries * 1000000;
     unsigned __int128 bottom = askers * squares;

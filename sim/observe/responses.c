@@ -1,6 +1,7 @@
 #include "observe/responses.h"
 
 #include "base/map.h"
+#include "observe/early_waits.h"
 #include "observe/pairing.h"
 #include "observe/paused_requests.h"
 #include "plugin/plugin.h"
@@ -10,6 +11,8 @@
 struct responses {
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     uint32_t *open_counts;                        /* by node */
+    int64_t *early_until; /* by node: the last answer to a request from the warm-up */
+    uint32_t nodes;
     uint64_t open_count, stray_answers;
     uint64_t last_ended;
     bool is_uncertain; /* the last answer */
@@ -40,6 +43,8 @@ responses *responses_new(const world *w)
     }
     if (x) {
         x->open_counts = g_new0(uint32_t, config->nodes);
+        x->early_until = g_new0(int64_t, config->nodes);
+        x->nodes = config->nodes;
         x->work_ends_at = INT64_MAX;
         x->pairing = pairing_new(w, true);
         map_init(&x->waiting, sizeof(int64_t));
@@ -55,6 +60,7 @@ void responses_free(responses *x)
         map_clear(&x->unanswered);
         pairing_free(x->pairing);
         g_free(x->open_counts);
+        g_free(x->early_until);
         g_free(x);
     }
 }
@@ -117,6 +123,20 @@ uint64_t responses_open(const responses *x)
 uint64_t responses_stray_answers(const responses *x)
 {
     return x->stray_answers;
+}
+
+void responses_note_early_answer(responses *x, const record *r)
+{
+    x->early_until[r->node] = r->at;
+}
+
+uint64_t responses_early_waits(const responses *x, int64_t limit)
+{
+    uint64_t count = 0;
+    for (uint32_t node = 0; node < x->nodes; node++) {
+        count += x->early_until[node] > limit;
+    }
+    return count;
 }
 
 void responses_end_work(responses *x, int64_t at)

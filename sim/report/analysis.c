@@ -168,6 +168,7 @@ static void take_metric(void *into, guint cell, sqlite3_stmt *row)
     m->is_notable |= value.numerator != 0 || (metric_is_own(m->kind) && value.denominator > 0);
     c->waits_given_up += value.numerator > 0 && g_str_equal(m->kind->name, "waits_given_up");
     c->writes_given_up += value.numerator > 0 && g_str_equal(m->kind->name, "writes_given_up");
+    c->long_early_waits += value.numerator > 0 && g_str_equal(m->kind->name, "long_early_waits");
     c->unanswered += value.numerator > 0 && g_str_equal(m->kind->name, "unanswered");
     c->not_agreed += value.numerator > 0 && g_str_equal(m->kind->name, "not_agreed");
     c->not_recovered += value.numerator > 0 && g_str_equal(m->kind->name, "not_recovered");

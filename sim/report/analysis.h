@@ -41,7 +41,8 @@ typedef struct analysis_cell {
     uint64_t limited;                   /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
-    uint64_t waits_given_up, writes_given_up; /* runs in which these metrics are not 0 */
+    uint64_t waits_given_up, writes_given_up,
+        long_early_waits; /* runs in which these metrics are not 0 */
 } analysis_cell;
 
 enum { ANALYSIS_QUANTILES = 3 };
@@ -119,9 +120,9 @@ void analysis_explain_equal_cells(const analysis *a, GString *out);
 /* The number of runs that ended during a time that `m` measures, so its values lack that time. */
 uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m);
 /* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete", "unfinished"
- * or "undecided" runs, or "unanswered" or "given up" requests, so its means can look too good.
- * NULL: it does. `m` is the compared metric, or NULL for any: the number of unanswered requests
- * itself can be compared. */
+ * or "undecided" runs, "unanswered" or "given up" requests, or "long waits" from the warm-up, so
+ * its means can look too good. NULL: it does. `m` is the compared metric, or NULL for any: the
+ * number of unanswered requests itself can be compared. */
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m);
 
 typedef struct analysis_comparison {

@@ -108,6 +108,12 @@ static bool lacks_work(const analysis_cell *c, const char *metric)
            (c->writes_given_up > 0 && (is_total || g_strv_contains(of_writes, metric)));
 }
 
+static bool is_time_of_request(const char *metric)
+{
+    static const char *const times[] = {"waiting_ns", "read_ns", "write_ns", "response_ns", NULL};
+    return g_strv_contains(times, metric);
+}
+
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
 {
     bool counts_requests = m && g_str_equal(m->kind->name, "unanswered");
@@ -115,6 +121,7 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
     bool hides_waits = c->undecided > 0 && !counts_requests;
     bool hides_times = m && analysis_unfinished(c, m) > 0;
     bool hides_work = m && lacks_work(c, m->kind->name);
+    bool hides_long_waits = m && c->long_early_waits > 0 && is_time_of_request(m->kind->name);
     return c->stalled > 0      ? "stalled"
            : c->unexpected > 0 ? "unexpected"
            : c->failed > 0     ? "failed"
@@ -123,6 +130,7 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
            : hides_times       ? "unfinished"
            : hides_waits       ? "undecided"
            : hides_work        ? "given up"
+           : hides_long_waits  ? "long waits"
                                : NULL;
 }
 

@@ -154,6 +154,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
 {
     uint64_t stalled = 0, undecided = 0, unexpected = 0, failed = 0, limited = 0, runs = 0;
     uint64_t not_agreed = 0, not_recovered = 0, unanswered = 0, waits = 0, writes = 0, missing = 0;
+    uint64_t long_waits = 0;
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < f->cells->len; i++) {
         guint cell = g_array_index(f->cells, guint, i);
@@ -162,6 +163,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
         unanswered += c->unanswered;
         waits += c->waits_given_up;
         writes += c->writes_given_up;
+        long_waits += c->long_early_waits;
         stalled += c->stalled;
         undecided += c->undecided;
         unexpected += c->unexpected;
@@ -186,6 +188,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
     append_share(text, unanswered, runs, "left requests unanswered");
     append_share(text, waits, runs, "gave up waits");
     append_share(text, writes, runs, "gave up writes");
+    append_share(text, long_waits, runs, "left out long waits from the warm-up");
     append_share(text, missing, runs, "had no value");
     return g_string_free(text, FALSE);
 }

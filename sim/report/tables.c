@@ -154,9 +154,9 @@ GPtrArray *report_choose_metrics(const analysis *a, const char *const *names)
         }
     }
     /* No verdict shows these requests, and the other metrics leave them out. */
-    static const char *const given_up[] = {"waits_given_up", "writes_given_up"};
-    for (size_t i = 0; names == NULL && i < G_N_ELEMENTS(given_up); i++) {
-        const analysis_metric *m = find_metric(a, given_up[i]);
+    static const char *const left_out[] = {"waits_given_up", "writes_given_up", "long_early_waits"};
+    for (size_t i = 0; names == NULL && i < G_N_ELEMENTS(left_out); i++) {
+        const analysis_metric *m = find_metric(a, left_out[i]);
         if (m && m->is_notable) {
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
@@ -505,6 +505,11 @@ void report_explain_missing(const analysis *a, GString *out)
         g_string_append(
             out, "\ngiven up: the cell has given up waits or writes. Values that can look better "
                  "for this reason\ntake no part in comparisons.\n");
+    }
+    if (total(a, "long_early_waits") > 0) {
+        g_string_append(out, "\nlong waits: waits that began before `warm_up` fill a large part of "
+                             "the measured time. The times of\nrequests leave them out, so these "
+                             "times take no part in comparisons.\n");
     }
     if (report_has_excluded(a, "unanswered")) {
         g_string_append(out, "\nunanswered: cells with unanswered requests take no part in "

@@ -2,6 +2,7 @@
 #include "report/warm_up.h"
 
 #include "base/exit_status.h"
+#include "observe/early_waits.h"
 #include "observe/metrics.h"
 
 #include <inttypes.h>
@@ -200,6 +201,28 @@ static int64_t time_after(const warm_up *w, size_t cut)
     return rounded_up(until);
 }
 
+/* The longest of the long waits that a warm-up until this time leaves out of a run; 0: none. */
+static int64_t hidden_wait(const GArray *requests, int64_t until)
+{
+    int64_t end = until, longest = 0, hidden = 0, count = 0;
+    __int128 sum = 0;
+    for (guint k = 0; k < requests->len; k++) {
+        const timed_request *r = &g_array_index(requests, timed_request, k);
+        end = MAX(end, r->at + r->took);
+        if (r->at >= until) {
+            longest = MAX(longest, r->took);
+            sum += r->took;
+            count++;
+        }
+    }
+    int64_t limit = early_waits_limit(until, end - until, longest, (int64_t)(sum / MAX(count, 1)));
+    for (guint k = 0; k < requests->len; k++) {
+        const timed_request *r = &g_array_index(requests, timed_request, k);
+        hidden = MAX(hidden, r->at < until && r->at + r->took > limit ? r->took : 0);
+    }
+    return hidden;
+}
+
 void warm_up_find(const warm_up *w, warm_up_result *result)
 {
     *result = (warm_up_result){.runs = w->runs->len,
@@ -221,6 +244,10 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
         find_change(w, result);
         result->until = time_after(w, result->cut);
         result->rest = mean_from(w, result->until);
+        for (guint i = 0; i < w->runs->len; i++) {
+            int64_t hidden = hidden_wait(w->runs->pdata[i], result->until);
+            result->hidden = MAX(result->hidden, hidden);
+        }
         if (result->rest.runs < result->runs) {
             result->cut = result->requests;
         }

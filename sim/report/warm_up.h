@@ -36,6 +36,7 @@ typedef struct warm_up_result {
     size_t cut;      /* number of requests to exclude; == requests: too short, or not stable */
     int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
     estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
+    int64_t hidden;     /* ns: the longest long wait (early_waits.h) that `until` hides; 0: none */
     bool changes;       /* the times still change after `cut`, which MSER-5 does not notice */
     estimate parts[WARM_UP_PARTS]; /* mean times, ns, of equal parts of the requests after `cut` */
     size_t inconclusive;      /* runs with such a verdict, for example because a limit ended them */

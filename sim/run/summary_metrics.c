@@ -4,6 +4,7 @@
 
 #include "base/duration.h"
 #include "base/plural.h"
+#include "observe/early_waits.h"
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
 #include "observe/names.h"
@@ -88,6 +89,17 @@ static void put_unanswered(page *p, const metrics *m)
         g_string_append(p->text, " of ");
         append_count(p->text, count + histogram_count(m->response), "request", "requests");
         g_string_append(p->text, ", which the response time leaves out\n");
+    }
+}
+
+/* Without this line, a service that starves some clients would seem to be fast. */
+static void put_early_waits(page *p, const metrics *m)
+{
+    uint64_t count = early_waits_long(m);
+    if (count > 0) {
+        put_label(p, "left out");
+        append_count(p->text, count, "long wait", "long waits");
+        g_string_append(p->text, " from before `warm_up`: the times look too good\n");
     }
 }
 
@@ -413,6 +425,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_uncertain(p, m);
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
+    put_early_waits(p, m);
     put_messages(p, s, m);
     put_precision(p, &m->lock_costs, "entry");
     put_precision(p, &m->memory_costs, "access");
