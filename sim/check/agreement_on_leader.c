@@ -21,7 +21,7 @@
 
 enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
 
-/* A node named the highest live node, and now names another one. */
+/* A node named the highest live node, and now names another one, or nobody. */
 typedef struct relapse {
     moment_of_run moment;
     uint32_t node;
@@ -209,8 +209,8 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
     if (count >= RELAPSES_MIN && (world_now(w) - last->moment.at) / 2 <= longest) {
         GString *reason = g_string_new(NULL);
         g_string_printf(reason,
-                        "the leader does not last: node %" PRIu32 " changes from node %" PRIu32
-                        " to another leader %" PRIu32 " times after faults have stopped, first at "
+                        "the leader does not last: node %" PRIu32 " stops naming node %" PRIu32
+                        " as its leader %" PRIu32 " times after faults have stopped, first at "
                         "%s and last at %s",
                         last->node, leadership_highest(self->history), count,
                         duration_format(first->moment.at).text,
@@ -226,8 +226,8 @@ static void judge_young_agreement(const leader_agreement *self, const world *w, 
     const int64_t age = world_now(w) - self->agreed_at;
     if (result->verdict == VERDICT_HOLDS && span.end.record > 0 && age <= span.length) {
         char *reason = g_strdup_printf(
-            "the leader may not last: node %" PRIu32 " changed from node %" PRIu32
-            " to another leader at %s, after %s without a fault, and the nodes have agreed again "
+            "the leader may not last: node %" PRIu32 " stopped naming node %" PRIu32
+            " as its leader at %s, after %s without a fault, and the nodes have agreed again "
             "for only %s: a longer `settle` shows whether this repeats",
             span.node, leadership_highest(self->history), duration_format(span.end.at).text,
             duration_format(span.length).text, duration_format(age).text);
@@ -263,8 +263,8 @@ static bool judge_late_breach(const leader_agreement *self, const world *w, run_
     judge_relapses(self, w, end, result);
     if (result->verdict == VERDICT_HOLDS) {
         char *reason =
-            g_strdup_printf("node %" PRIu32 " has changed from node %" PRIu32
-                            " to another leader at %s, just "
+            g_strdup_printf("node %" PRIu32 " stopped naming node %" PRIu32
+                            " as its leader at %s, just "
                             "before the end: a longer `settle` shows whether the nodes agree again",
                             self->breach.node, leadership_highest(self->history),
                             duration_format(at.at).text);

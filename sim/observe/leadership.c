@@ -11,7 +11,7 @@ struct leadership {
     uint32_t agreed;
     uint32_t naming;   /* live nodes that name a leader */
     uint32_t campaign; /* the request CAMPAIGN; OPERATIONS_MAX: there is none */
-    bool is_called;    /* an election, since the nodes last agreed */
+    bool is_called;    /* an election, since the nodes last agreed; or a node has lost its leader */
     bool is_idle;
     uint8_t component;
     bool *lives;      /* by node */
@@ -107,6 +107,7 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
     if ((named->leader >= l->nodes && named->leader != NOBODY) || !l->lives[r->node]) {
         return LEADER_OTHER;
     }
+    l->is_called |= named->leader == NOBODY && l->leader[r->node] != NOBODY;
     name(l, r->node, named->leader);
     l->agreed = find_agreed(l, r->node);
     l->is_called &= l->agreed == NOBODY;

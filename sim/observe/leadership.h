@@ -36,7 +36,8 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
 /* Is the record a request for an election: ELECT, or the CAMPAIGN of a log? */
 bool leadership_is_call(const leadership *l, const record *r);
 /* Is the record the first request for an election while no live node names a leader, or the first
- * message of an idle election? Then nobody has waited for a leader before. */
+ * message of an idle election? Then nobody has waited for a leader before. A node that has given up
+ * its leader, and names nobody, already waits. */
 bool leadership_begins(leadership *l, const record *r);
 /* The election has had no request, message, timeout or leader yet. A log is never idle: it needs a
  * leader from its start. */

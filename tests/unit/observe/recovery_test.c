@@ -312,6 +312,8 @@ Test (recovery, of_a_memory_is_not_shown_by_accesses_to_local_copies) {
 
 Test (recovery, of_an_election_ends_when_all_live_nodes_name_the_same_live_node) {
 #define AGREED "0B0 0B1 0B2 0B3 0B4 1N0.4 1N1.4 1N2.4 1N3.4 1N4.4 "
+#define NO_LEADER "7N0.4294967295 7N1.4294967295 7N2.4294967295 7N3.4294967295 "
+#define ALL_NAME_3 "12N3.3 12N0.3 12N1.3 12N2.3"
     static const expected all[] = {
         {"the leader crashes", AGREED "5X4 9N3.3 10N0.3 11N1.3 12N2.3", 1, 0, 7, 7},
         {"the leader crashes, and two are elected", AGREED "5X4 9N3.3 9N2.2 10N0.3 11N1.3", 0, 1, 0,
@@ -325,6 +327,8 @@ Test (recovery, of_an_election_ends_when_all_live_nodes_name_the_same_live_node)
         {"nobody needs a leader yet", "0B0 0B1 0B2 5X2 90A0 95N0.1 97N1.1", 1, 0, 7, 7},
         {"they agree only between two events of one instant",
          AGREED "5X4 9N3.3 9N0.3 9N1.3 9N2.3 9N2.2 20N2.3", 1, 0, 15, 15},
+        {"a call after all have given up the leader", AGREED "5X4 " NO_LEADER "9A0 " ALL_NAME_3, 1,
+         0, 7, 7},
         {"a pause has ended before links become bad", AGREED "5P0 6U0 30q0 40N1.1", 0, 0, 0, 0},
         {"or before the leader becomes slow", AGREED "5P0 6U0 30s4 40N1.1 50N1.4", 0, 0, 0, 0},
         {"the pause still lasts then", AGREED "5P4 30q0 40N1.1 45U4 50N1.4", 1, 0, 10, 10},
