@@ -3,6 +3,8 @@
 #include "explore/judge.h"
 #include "run/verdicts.h"
 
+#include <string.h>
+
 bool explore_allows_violation(const scenario *s, const char *name)
 {
     const expectation *e =
@@ -18,11 +20,15 @@ static bool is_expected(const exploration *x, const property *p)
 
 bool properties_concern_clients(const exploration *x, const property *p)
 {
-    uint32_t component = p->service ? world_component(x->world, p->service) : STACK_MAX;
+    if (p->service == NULL) {
+        return true;
+    }
+    /* Clients use one component of a service, but all channels. */
+    const uint32_t judged = property_component(world_config_of(x->world), p);
+    const uint32_t used =
+        strcmp(p->service, DASIM_CHANNEL) == 0 ? judged : world_component(x->world, p->service);
     /* A search sees the state of every component, but only the operations of the clients. */
-    return p->service == NULL ||
-           (component < STACK_MAX && world_is_heard(x->world, component) &&
-            (p->reads_state || property_component(world_config_of(x->world), p) == component));
+    return used < STACK_MAX && world_is_heard(x->world, used) && (p->reads_state || judged == used);
 }
 
 static bool has_endless_client(const exploration *x)

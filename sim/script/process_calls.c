@@ -209,7 +209,7 @@ static bool is_usual(int64_t value)
 
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or
  * only for reading, a lock that the process does not hold, a socket that does not listen, or an
- * address that does not fit the descriptor. */
+ * address that does not fit the descriptor, or that no transport can reach. */
 static bool is_wrong_call(uint32_t call, int64_t error)
 {
     if (error == -DASIM_EACCES) {
@@ -219,7 +219,7 @@ static bool is_wrong_call(uint32_t call, int64_t error)
         return call == DASIM_ACCEPT;
     }
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT ||
-           error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK;
+           error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK || error == -DASIM_ENETUNREACH;
 }
 
 /* A table or the memory of the module is full. A real system has far more room. */
@@ -245,6 +245,10 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
     }
     if (a->descriptor && error == -DASIM_EAFNOSUPPORT) {
         return ": a \"unix\" socket needs a name in quotes, an \"internet\" socket needs numbers";
+    }
+    if (error == -DASIM_ENETUNREACH) {
+        return ": another node must exist, and needs channel.socket { transport = "
+               "transport.sliding_window {} }";
     }
     if (error == -DASIM_EMFILE) {
         return a->form->call == DASIM_ATTACH
