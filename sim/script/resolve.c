@@ -4,6 +4,7 @@
 
 #include "base/access_tags.h"
 #include "base/service.h"
+#include "observe/stack_name.h"
 
 #include <dasim_channel.h>
 #include <inttypes.h>
@@ -52,6 +53,35 @@ static void collect_roles(const scenario *out, name_set *roles)
     }
 }
 
+static bool has_role(const dasim_algorithm *a, const char *role)
+{
+    name_set roles = {.wanted = role};
+    add_roles(a->state, &roles);
+    add_roles(a->stable, &roles);
+    return roles.found != NULL;
+}
+
+/* The role of a component counts before that of one below it (world_role()). Between other
+ * components, only the order of the lists in the scenario would decide. */
+static void refuse_shared_role(lua_State *L, const action_plan *plan, const char *role)
+{
+    const world_config *config = &script_of(L)->out->world;
+    uint32_t highest = STACK_MAX, below = 0;
+    for (uint32_t i = config->stack_size; i-- > 0;) {
+        if (has_role(config->stack[i].algorithm, role) && !(below >> i & 1)) {
+            if (highest < STACK_MAX) {
+                fail_at(L, plan->line,
+                        "%s(): the role %s is ambiguous, because %s and %s both have it; rename "
+                        "one, or find the node with state() in a function for call()",
+                        plan->name, role, stack_component_name(config, i).text,
+                        stack_component_name(config, highest).text);
+            }
+            highest = i;
+        }
+        below |= i == highest || (below >> i & 1) ? stack_used_by(config, i) : 0;
+    }
+}
+
 static void resolve_role(lua_State *L, const action_plan *plan, const target_plan *from, target *to)
 {
     name_set roles = {.wanted = from->role};
@@ -74,6 +104,7 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
                 plan->name, from->role, name_set_words(&roles, words),
                 did_you_mean(from->role, roles.list, hint));
     }
+    refuse_shared_role(L, plan, to->role);
     uint32_t count = MAX(MAX(config->resources, 1), world_role_values(config, to->role));
     if (to->number >= count) {
         fail_at(L, plan->line,

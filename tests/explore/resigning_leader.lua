@@ -25,4 +25,6 @@ local handover = algorithm {
   },
 }
 
-return scenario { nodes = 3, run = handover {}, duration = "1s", faults = { at("100ms", elect(1)) } }
+return scenario {
+  nodes = 3, run = handover {}, duration = "1s", faults = { at("100ms", elect(1)) },
+}
