@@ -54,6 +54,7 @@ typedef struct fault_progress {
     uint32_t from, to;       /* the nodes of EFFECT_NO_LINK */
     uint64_t is_left_out;    /* it would have happened after faults_stop() */
     int64_t first_end;       /* by `lasts`, of its first occurrence; 0: none */
+    int64_t early_repair;    /* planned time of its first occurrence, if that was at the stop */
     planned_end end;         /* the same of its last occurrence */
 } fault_progress;
 

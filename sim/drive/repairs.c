@@ -207,7 +207,9 @@ static int64_t repair_now(faults *f, world *w, planned_end planned, stop_progres
         p->is_left_out = stop->has_left_out = true;
         return -1;
     }
-    p->count++;
+    if (p->count++ == 0) {
+        p->early_repair = planned.at;
+    }
     fault_act(f, w, a, &no_occasion, p, planned.data);
     return repeats && is_needed(f, a) ? fault_repeats_at(f, w, i, planned.at, p->count) : -1;
 }

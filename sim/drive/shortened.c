@@ -48,11 +48,11 @@ static bool is_shortened(const faults *f, uint32_t i, int64_t at, shortened_faul
     if (t == NULL || t->line == 0 || p->effect != EFFECT_DONE) {
         return false;
     }
-    if (t->trigger == TRIGGER_AT && t->at > at) { /* only repairs happen before their time */
-        *out = (shortened_fault){.line = t->line, .is_repair = true, .planned = t->at};
+    if (p->early_repair > at) {
+        *out = (shortened_fault){.line = t->line, .is_repair = true, .planned = p->early_repair};
         return true;
     }
-    *out = (shortened_fault){.line = t->line, .planned = p->end.at};
+    *out = (shortened_fault){.line = t->line};
     return p->first_end > at && p->end.at > at &&
            (fault_state_of(f, f->world)->stopped || is_valid(f, p->end));
 }

@@ -7,7 +7,7 @@
 typedef struct shortened_fault {
     int line;
     bool is_repair;  /* such as recover(), which has happened earlier; else a fault with `lasts` */
-    int64_t planned; /* time of the end, or of the repair */
+    int64_t planned; /* time of the repair */
 } shortened_fault;
 
 /* `at` is the time of faults_stop() or, without one, of the end of the run. A fault that repeats

@@ -428,8 +428,12 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
         const shortened_fault *f = &g_array_index(all, shortened_fault, i);
         GString *details = g_string_new(f->is_repair ? ": at " : ": it ended at ");
         append_duration(details, at);
-        g_string_append(details, " instead of ");
-        append_duration(details, f->planned);
+        if (f->is_repair) {
+            g_string_append(details, " instead of ");
+            append_duration(details, f->planned);
+        } else {
+            g_string_append(details, ", before `lasts` had passed");
+        }
         g_string_append(details, "; increase `duration`");
         put_harmless(p, fault_label(f->line).text, f->is_repair ? "came early" : "was cut short",
                      g_string_free(details, FALSE));

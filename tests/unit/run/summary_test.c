@@ -469,12 +469,16 @@ Test (summary, a_fault_that_duration_cuts_short_is_named) {
     };
     for (size_t i = 0; i < G_N_ELEMENTS(long_faults); i++) {
         expect_shortened(long_faults[i], "fault in line 2         was cut short: it ended at "
-                                         "1.00 s instead of 5.10 s; increase `duration`\n");
+                                         "1.00 s, before `lasts` had passed;");
     }
     expect_shortened("at('100ms', crash(0, { after_sends = 0, lasts = '5s' }))", "was cut short");
     expect_shortened("every('300ms', pause(1, { lasts = '5s' }))", "was cut short");
     expect_shortened("at('100ms', pause(1)), at('5s', resume(1))",
                      "came early: at 1.00 s instead of 5.00 s");
+    expect_shortened("at('100ms', crash(1)), every('5s', recover(random_node()))",
+                     "came early: at 1.00 s instead of 5.00 s");
+    expect_shortened("at('100ms', crash(1, { lasts = '5s' })), at('2s', recover(1))",
+                     "it ended at 1.00 s, before `lasts` had passed;");
 }
 
 Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
@@ -485,6 +489,7 @@ Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
     expect_shortened("at(0, slow(1, '1ms', { lasts = '5s' })), at('1ms', slow(1, '2ms'))", NULL);
     expect_shortened("every('300ms', pause(1, { lasts = '200ms' }))", NULL);
     expect_shortened("at('5s', resume(1), crash(1))", NULL);
+    expect_shortened("at('950ms', crash(1)), every('300ms', recover(1))", NULL);
 }
 
 Test (summary, the_question_ends_with_its_line_whatever_the_line_ends_are) {
