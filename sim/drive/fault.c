@@ -197,12 +197,19 @@ static void on_post(void *self, world *w, uint64_t data)
               f->numbers[p.fault]);
 }
 
-static void change_body(const body_change *c, const record *send, interception *what)
+/* NULL: the rule is a change() that does not fit the messages of this component. */
+static const body_change *change_for(const message_rule *rule, uint32_t component)
 {
-    while (c && c->component != send->component) {
+    const body_change *c = &rule->change;
+    while (c && c->value && c->component != component) {
         c = c->next;
     }
-    if (c == NULL || c->value == NULL) {
+    return c;
+}
+
+static void change_body(const body_change *c, const record *send, interception *what)
+{
+    if (c->value == NULL) {
         return;
     }
     for (uint32_t i = 0; i < c->size && i < send->size; i++) {
@@ -217,10 +224,11 @@ static void on_send(void *self, world *w, const record *send, interception *what
     world_allows_effort(w, f->config.rule_count);
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
-        if (is_triggered(f, w, f->config.fault_count + i, send)) {
+        const body_change *change = change_for(rule, send->component);
+        if (change && is_triggered(f, w, f->config.fault_count + i, send)) {
             fault_note_time(f, w);
             interception_add(what, &rule->what);
-            change_body(&rule->change, send, what);
+            change_body(change, send, what);
         }
     }
 }

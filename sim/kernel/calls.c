@@ -98,6 +98,12 @@ NOINLINE void calls_forget(world *w)
     w->posts_done = w->post_count = 0;
 }
 
+/* Returns true if the node is crashing, and this component runs no more handlers; see faults.c. */
+static bool has_stopped(const world *w, const core *c, uint32_t node, uint32_t component)
+{
+    return UNLIKELY(c->flags & CORE_CRASHING) && !(w->still_running[node] >> component & 1);
+}
+
 /* Calls the components that use this one, and the drivers if clients receive its indications. */
 static void indicate(world *w, core *c, const component_call *call, const void *arg)
 {
@@ -106,7 +112,8 @@ static void indicate(world *w, core *c, const component_call *call, const void *
     for (uint32_t i = 0; i < l->upper_count && is_running(c, call->incarnation); i++) {
         const component_user *user = &l->upper[i];
         const dasim_algorithm *upper = w->stack[user->component].algorithm;
-        if (upper->on_indication && hears(user, call->op)) {
+        if (upper->on_indication && hears(user, call->op) &&
+            !has_stopped(w, c, call->node, user->component)) {
             DECLARE_STACK_GAP(gap);
             handler_begin(w, gap, c, call->node, user->component, ON_INDICATION, arg, call->size);
             if (UNLIKELY(c->crash_after > 0) && sends_left != UINT32_MAX) {
@@ -129,7 +136,11 @@ static void indicate(world *w, core *c, const component_call *call, const void *
 static void call_handle(world *w, const component_call *call, const void *arg)
 {
     core *c = core_of(w, call->node);
-    if (!is_running(c, call->incarnation) || ((c->flags & CORE_CRASHING) && call->is_request)) {
+    if (!is_running(c, call->incarnation)) {
+        return;
+    }
+    if (UNLIKELY(c->flags & CORE_CRASHING) && call->is_request) {
+        w->still_running[call->node] &= (uint8_t) ~(1u << call->component);
         return;
     }
     w->cause =

@@ -450,6 +450,7 @@ struct world {
 
     unsigned char *changed_body; /* of a message that a driver can change */
     unsigned char *stable_copy;  /* of the node that crashes in the running handler */
+    uint8_t *still_running;      /* for a node with CORE_CRASHING: a bit for each component */
     world_config config;
 };
 

@@ -11,6 +11,10 @@
  * A node that crashes within a handler has first done what the handler did before: its indications
  * reach the components above and the clients, although the kernel handles them after the handler.
  * Requests to components below would begin a handler that the node does not reach.
+ *
+ * So only the components above that handler go on, and each of them only until it loses something:
+ * the rest of a handler, or a request. No component skips work and then runs another handler.
+ * Indications of earlier handlers are recorded even if no component handles them any more.
  */
 #include "kernel/events.h"
 
@@ -96,6 +100,19 @@ void crash_after_indications(world *w, uint32_t node)
     }
 }
 
+/* A bit for each component that uses this one, directly or through others. */
+static uint8_t components_above(const world *w, uint32_t component)
+{
+    _Static_assert(STACK_MAX <= 8, "a component needs a bit");
+    uint32_t reached = 1u << component;
+    for (uint32_t i = component; i < w->config.stack_size; i++) {
+        for (uint32_t k = 0; (reached >> i & 1) && k < w->stack[i].upper_count; k++) {
+            reached |= 1u << w->stack[i].upper[k].component;
+        }
+    }
+    return (uint8_t)(reached & ~(1u << component));
+}
+
 void handler_crash(world *w)
 {
     handler *h = &w->handler;
@@ -106,6 +123,9 @@ void handler_crash(world *w)
     if (h->function == ON_BOOT) { /* nobody hears it yet */
         world_crash(w, h->node, disk_planned_loss(w, h->node));
     } else {
+        uint8_t *components = &w->still_running[h->node];
+        *components = h->core->flags & CORE_CRASHING ? *components : UINT8_MAX;
+        *components &= components_above(w, h->component);
         crash_after_indications(w, h->node);
     }
 }

@@ -364,6 +364,7 @@ static void allocate_blocks(world *w)
     w->is_large = nodes_bytes(w) > CACHED_BYTES;
     w->stable = block_new(stable_bytes(w));
     w->stable_copy = kernel_allocate(w->stable_stride);
+    w->still_running = kernel_allocate(w->node_count);
     for (uint32_t i = 0; i < w->node_count; i++) {
         core_of(w, i)->wait_head = core_of(w, i)->wait_tail = SLAB_NONE;
     }

@@ -248,27 +248,59 @@ static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t compo
     return (body_change){value, mask, size, component, NULL};
 }
 
-/* Finds the fields that change, for each component that has the message with these fields. */
+typedef struct change_trial {
+    const rule_plan *rule;
+    uint32_t component, type;
+    body_change *result;
+} change_trial;
+
+static int try_change(lua_State *L)
+{
+    const change_trial *t = lua_touserdata(L, 1);
+    *t->result = change_of(L, t->rule, t->component, t->type, false);
+    return 0;
+}
+
+/* Returns false if the message has the fields, but one of them cannot have its new value. */
+static bool has_right_values(lua_State *L, change_trial *trial)
+{
+    const int top = lua_gettop(L);
+    lua_pushcfunction(L, try_change);
+    lua_pushlightuserdata(L, trial);
+    const int status = lua_pcall(L, 1, 0, 0);
+    if (status == LUA_ERRMEM) {
+        lua_error(L);
+    }
+    lua_settop(L, top);
+    sandbox_charge(L, 1); /* fails if the error was a limit of the sandbox */
+    return status == LUA_OK;
+}
+
+/* Finds the fields that change, for each component whose message the change fits. If there is none,
+ * the error is about the highest message with these fields, or else about the highest of all. */
 static void resolve_changes(lua_State *L, const rule_plan *rule, body_change *out)
 {
     const world_config *config = &script_of(L)->out->world;
     body_change *first = NULL;
-    uint32_t last_component = 0, last_type = 0;
+    change_trial nearest = {0};
+    bool has_fields = false;
     for (uint32_t component = 0; component < config->stack_size; component++) {
         const dasim_message *m = config->stack[component].algorithm->messages;
         for (uint32_t type = 0; m && m[type].name; type++) {
             if (strcmp(m[type].name, rule->pattern.type) != 0) {
                 continue;
             }
-            last_component = component;
-            last_type = type;
             body_change *change = script_allocate(L, sizeof *change);
-            *change = change_of(L, rule, component, type, false);
+            change_trial trial = {rule, component, type, change};
+            *change = (body_change){0};
+            const bool is_refused = !has_right_values(L, &trial);
+            nearest = is_refused || !has_fields ? trial : nearest;
+            has_fields |= is_refused;
             change->next = first;
             first = change->value ? change : first;
         }
     }
-    *out = first ? *first : change_of(L, rule, last_component, last_type, true);
+    *out = first ? *first : change_of(L, rule, nearest.component, nearest.type, true);
 }
 
 /* -------------------------------------------------------------------------------------- chaos */

@@ -42,6 +42,76 @@ Test (layers, a_change_applies_to_each_component_that_has_the_message_with_the_f
     expect_notes(STACK("change('M', nth(1, 2), { n = 9 })"), "9;9;2;3;");
 }
 
+/* Both components have a message M. That of `top` is sent first. */
+#define TWO_MESSAGES(fields_of_top)                                                                \
+    "local function show(me, m) me:note(tostring(m.a)) end\n"                                      \
+    "local low = algorithm { name = 'low', provides = 'low', messages = { M = { a = 0 } },\n"      \
+    "  requests = { GO = {} }, on_request = { GO = function(me) me:send(1, 'M', {}) end },\n"      \
+    "  on_message = { M = show } }\n"                                                              \
+    "local top = algorithm { name = 'top', provides = 'app', uses = { 'low' },\n"                  \
+    "  messages = { M = { " fields_of_top " } }, on_message = { M = function() end },\n"           \
+    "  requests = { GO = {} }, on_request = { GO = function(me)\n"                                 \
+    "    me:send(1, 'M', {}) me:request('low', 'GO') end } }\n"                                    \
+    "return scenario { nodes = 2, run = top { low = low {} }, duration = '1s',\n"                  \
+    "  faults = { at('1ms', request(0, 'GO')), change('M', nth(1), { a = 5 }) } }"
+
+Test (layers, a_change_counts_only_the_messages_that_it_fits) {
+    expect_notes(TWO_MESSAGES("b = 0"), "5;");
+    expect_notes(TWO_MESSAGES("a = false"), "5;");
+    expect_notes(TWO_MESSAGES("a = 0"), "0;");
+}
+
+/* The request GO of `low` indicates entries 1 to 3. `mid` passes them on to `top`. The
+ * arguments run before a component notes or indicates entry n. */
+#define ENTRIES(of_low, of_mid, of_top)                                                            \
+    "local function layer(name, below, first) return algorithm { name = name, provides = name,\n"  \
+    "  uses = below, messages = { M = {} }, on_message = { M = function() end },\n"                \
+    "  requests = { GO = {} }, on_request = { GO = function(me)\n"                                 \
+    "    if name == 'top' then me:request('mid', 'GO') end\n"                                      \
+    "    if name == 'mid' then me:request('low', 'GO') end end },\n"                               \
+    "  indications = { E = { n = 0 } }, on_indication = { E = function(me, m) first(me, m.n)\n"    \
+    "    me:note(name .. m.n) me:indicate('E', m) end } } end\n"                                   \
+    "local low = algorithm { name = 'low', provides = 'low', requests = { GO = {} },\n"            \
+    "  messages = { M = {} }, on_message = { M = function() end },\n"                              \
+    "  indications = { E = { n = 0 } }, on_request = { GO = function(me)\n"                        \
+    "    for n = 1, 3 do " of_low " me:indicate('E', { n = n }) end end } }\n"                     \
+    "local mid = layer('mid', { 'low' }, function(me, n) " of_mid " end)\n"                        \
+    "local top = layer('top', { 'mid' }, function(me, n) " of_top " end)\n"                        \
+    "return scenario { nodes = 2, run = top { mid = mid { low = low {} } }, duration = '1s',\n"    \
+    "  faults = { at(0, crash(0, { after_sends = 0 })), at('1ms', request(0, 'GO')) } }"
+#define SENDS_AT(n) "if n == " #n " then me:send(1, 'M') end"
+
+Test (layers, a_component_runs_no_handler_after_the_one_in_which_it_crashes) {
+    expect_notes(ENTRIES("", SENDS_AT(1), ""), "");
+    expect_notes(ENTRIES("", SENDS_AT(2), ""), "mid1;top1;");
+}
+
+Test (layers, a_component_above_the_crash_stops_at_its_first_message) {
+    expect_notes(ENTRIES(SENDS_AT(3), "", ""), "mid1;mid2;top1;top2;");
+    expect_notes(ENTRIES(SENDS_AT(3), SENDS_AT(1), ""), "");
+    expect_notes(ENTRIES(SENDS_AT(3), "", SENDS_AT(1)), "mid1;mid2;");
+}
+
+/* `top` requests GO of `low` and then of `mid`, which therefore handles it before E. */
+Test (layers, a_component_that_loses_a_request_in_a_crash_handles_no_later_indication) {
+    expect_notes(
+        "local low = algorithm { name = 'low', provides = 'low', requests = { GO = {} },\n"
+        "  messages = { M = {} }, on_message = { M = function() end }, indications = { E = {} },\n"
+        "  on_request = { GO = function(me) me:note('low') me:indicate('E') me:send(1, 'M')\n"
+        "  end } }\n"
+        "local mid = algorithm { name = 'mid', provides = 'mid', uses = { 'low' },\n"
+        "  requests = { GO = {} }, on_request = { GO = function(me) me:note('GO') end },\n"
+        "  on_indication = { E = function(me) me:note('E') end } }\n"
+        "local top = algorithm { name = 'top', provides = 'app', uses = { 'low', 'mid' },\n"
+        "  requests = { START = {} }, on_indication = { E = function() end }, on_request = {\n"
+        "  START = function(me) me:request('low', 'GO') me:request('mid', 'GO') end } }\n"
+        "local shared = low {}\n"
+        "return scenario { nodes = 2, run = top { low = shared, mid = mid { low = shared } },\n"
+        "  duration = '1s',\n"
+        "  faults = { at(0, crash(0, { after_sends = 0 })), at('1ms', request(0, 'START')) } }",
+        "low;");
+}
+
 Test (layers, the_user_of_an_instance_is_a_part_of_its_name) {
     outcome o = perform("property('counts', 'each link has its count', function(run)\n"
                         "  local node = run.nodes[0]\n"
