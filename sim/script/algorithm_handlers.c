@@ -24,7 +24,7 @@ typedef struct call {
 /* The result of a function of `accepts` is on top of the stack. */
 static void check_acceptance(lua_State *L, const call *what)
 {
-    if (is_no_condition(L, -1)) {
+    if (!lua_isboolean(L, -1) && !lua_isnil(L, -1)) {
         const lua_component *c = what->component;
         const char *message = c->algorithm.messages[what->type].name;
         char function[128];

@@ -376,6 +376,10 @@ static int me_check(lua_State *L)
                 "it, for example me.count > 0 or entry ~= nil",
                 describe(L, 2, found));
     }
+    if (lua_iscfunction(L, 2)) { /* a function of the scenario can be an entry of a table */
+        fail_at(L, line_of_caller(L),
+                "argument 1 of me:check() is a function, which is always true; call it");
+    }
     if (is_nobody(L, 2)) {
         fail_at(L, line_of_caller(L),
                 "argument 1 of me:check() is nobody, which counts as true; compare it, for example "

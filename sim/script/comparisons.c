@@ -77,8 +77,15 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     }
 }
 
-/* Stands for me.votes.count, which has no declaration. */
-static const shape count_method = {.kind = SHAPE_RECORD};
+/* Stands for a method such as me.votes.count, which has no declaration. */
+static const shape any_method = {.kind = SHAPE_RECORD};
+
+static bool is_method(const shape *of, const char *name)
+{
+    static const char *const of_list[] = {"add", "remove", "sub", "find", NULL};
+    return of->kind == SHAPE_ROW ? strcmp(name, "count") == 0
+                                 : of->kind == SHAPE_LIST && g_strv_contains(of_list, name);
+}
 
 /* A copy has a field for each leaf: log_term for log = list(9, { term = 0 }). Returns the leaf in
  * `of` that has this name, or NULL. Sets `is_table` if the field has several values. */
@@ -112,9 +119,10 @@ static void judge(judgement *j, const shape *value, int first)
         } else if (value->kind == SHAPE_RECORD) {
             sandbox_charge(j->L, 1 + value->count);
             value = shape_member(value, path->steps[i]);
-        } else if (value->kind == SHAPE_ROW && strcmp(path->steps[i], "count") == 0 &&
-                   j->fact->with == COMPARED_NUMBER) {
-            value = &count_method;
+        } else if (is_method(value, path->steps[i]) &&
+                   (j->fact->with == COMPARED_NUMBER || j->fact->purpose == PURPOSE_ASSERTION)) {
+            value = &any_method;
+            can_be_nil = false;
         } else if (shape_is_leaf(value) || path->steps[i][0]) {
             value = NULL;
         } else {
@@ -211,8 +219,9 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
                 "%s is %s, so it is never nobody; only a field with the default nobody can be",
                 name, kinds[value->kind]);
     }
-    if (value == &count_method) {
-        fail_at(L, f->line, "%s is a method, so it is never a number; write :count()", name);
+    if (value == &any_method) {
+        fail_at(L, f->line, "%s is a method, %s; write :%s()", name, results[f->with],
+                f->path->steps[f->path->count - 1]);
     }
     if (value->kind == SHAPE_ROW && f->with == COMPARED_NUMBER) {
         fail_at(L, f->line, "%s is %s, %s; to count, write %s:count()", name, kinds[value->kind],

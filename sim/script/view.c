@@ -213,15 +213,18 @@ static uint32_t row_index(lua_State *L, const view *v)
 bool is_no_condition(lua_State *L, int index)
 {
     return lua_type(L, index) == LUA_TNUMBER || handle_at(L, index, HANDLE_QUANTITY) ||
-           is_nobody(L, index);
+           is_nobody(L, index) || lua_iscfunction(L, index);
 }
 
 void refuse_as_condition(lua_State *L, int line, const char *function)
 {
     char found[128];
+    const char *advice = is_nobody(L, -1)         ? "compare it with nobody"
+                         : lua_isfunction(L, -1)  ? "call it"
+                         : is_no_condition(L, -1) ? "in Lua every number is true, even 0"
+                                                  : "in Lua this value is always true";
     fail_at(L, line, "%s returned %s, but must return true or false; %s", function,
-            is_nobody(L, -1) ? "nobody" : describe(L, -1, found),
-            is_nobody(L, -1) ? "compare it with nobody" : "in Lua every number is true, even 0");
+            is_nobody(L, -1) ? "nobody" : describe(L, -1, found), advice);
 }
 
 bool count_passes_test(lua_State *L)

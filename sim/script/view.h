@@ -54,9 +54,9 @@ void value_replace(lua_State *L, int index, const char *name, const shape *s, un
                    uint32_t at, uint32_t nodes);
 
 /* Returns true for the values that a reader can take for false, although Lua does not: a number or
- * a duration, which can be 0, and nobody. */
+ * a duration, which can be 0, nobody, and a method that is not called. */
 bool is_no_condition(lua_State *L, int index);
-/* Fails because a function has returned such a value, which is on top of the stack. */
+/* Fails because a function has returned the value on top of the stack instead of true or false. */
 G_GNUC_NORETURN void refuse_as_condition(lua_State *L, int line, const char *function);
 
 /* Pushes a table with the number of each member by its name. */
