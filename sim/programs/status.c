@@ -31,9 +31,17 @@ uint64_t status_number(pid_t id, const char *key)
     return g_ascii_strtoull(text_after(id, "status", key), NULL, 10);
 }
 
-bool status_is_blocked(pid_t id)
+static bool sleeps(pid_t id)
 {
     return *text_after(id, "status", "State:\t") == 'S';
+}
+
+/* A call such as wait() marks its thread as sleeping before it looks whether it must sleep. On a
+ * busy machine, the thread can wait for a processor with this mark. Linux answers a read of
+ * "syscall" only when the thread has really stopped, or no longer has the mark. */
+bool status_is_blocked(pid_t id)
+{
+    return sleeps(id) && !g_str_has_prefix(text_after(id, "syscall", ""), "running") && sleeps(id);
 }
 
 static uint64_t signals_of(pid_t id, const char *key)
