@@ -3,6 +3,7 @@
 
 #include "base/plural.h"
 
+#include <math.h>
 #include <string.h>
 
 static const char *const findings[] = {
@@ -12,11 +13,29 @@ static const char *const findings[] = {
     [COST_UNDECIDED] = "undecided",
 };
 
-/* Up to three decimals, without zeros at the end; times in ms. */
-static void append_number(GString *text, double value, bool is_time)
+enum { DECIMALS_USUAL = 3, DECIMALS_MAX = 6 }; /* for times: 1 us and 1 ns */
+
+/* If a finding says that the values differ from the formula, rounding must not hide that. */
+static int decimals_of(const cost_point *p, bool is_time)
+{
+    if (p->finding != COST_NOT_REACHED && p->finding != COST_WRONG) {
+        return DECIMALS_USUAL;
+    }
+    const double values[] = {p->measured, p->low, p->high};
+    for (size_t i = 0; i < G_N_ELEMENTS(values); i++) {
+        double millionths = fabs(values[i] - p->formula) * (is_time ? 1 : 1000000);
+        if (millionths >= 0.5 && millionths < 1000) {
+            return DECIMALS_MAX;
+        }
+    }
+    return DECIMALS_USUAL;
+}
+
+/* Without zeros at the end; times in ms. */
+static void append_number(GString *text, double value, bool is_time, int decimals)
 {
     char digits[64];
-    g_snprintf(digits, sizeof digits, "%.3f", is_time ? value / 1000000 : value);
+    g_snprintf(digits, sizeof digits, "%.*f", decimals, is_time ? value / 1000000 : value);
     size_t length = strlen(digits);
     while (digits[length - 1] == '0') {
         length--;
@@ -25,29 +44,30 @@ static void append_number(GString *text, double value, bool is_time)
     g_string_append_len(text, digits, (gssize)length);
 }
 
-static void append_cell(GString *text, double value, bool is_time, int width)
+static void append_cell(GString *text, double value, bool is_time, int decimals)
 {
     GString *cell = g_string_new(NULL);
-    append_number(cell, value, is_time);
-    g_string_append_printf(text, "%*s", width, cell->str);
+    append_number(cell, value, is_time, decimals);
+    g_string_append_printf(text, " %11s", cell->str);
     g_string_free(cell, TRUE);
 }
 
 static void append_point(const cost_row *row, const cost_point *p, GString *text)
 {
+    int decimals = decimals_of(p, row->is_time);
     g_string_append_printf(text, "  %5u", p->n);
     if (p->finding == COST_FAILED) {
         g_string_append_printf(text, "%*s", 12, "-");
     } else {
-        append_cell(text, p->measured, row->is_time, 12);
+        append_cell(text, p->measured, row->is_time, decimals);
     }
-    append_cell(text, p->formula, row->is_time, 12);
+    append_cell(text, p->formula, row->is_time, decimals);
     g_string_append_printf(text, "  %s", findings[p->finding]);
     if (p->finding == COST_IN_INTERVAL || (p->finding == COST_WRONG && p->low < p->high)) {
         g_string_append(text, ", ");
-        append_number(text, p->low, row->is_time);
+        append_number(text, p->low, row->is_time, decimals);
         g_string_append(text, " .. ");
-        append_number(text, p->high, row->is_time);
+        append_number(text, p->high, row->is_time, decimals);
     }
     g_string_append(text, "\n");
 }
@@ -150,7 +170,7 @@ void complexity_append_data(const complexity *c, GString *text, bool with_head)
                                    p->runs);
             for (size_t v = 0; v < G_N_ELEMENTS(values); v++) {
                 g_string_append_c(text, '\t');
-                append_number(text, values[v], row->is_time);
+                append_number(text, values[v], row->is_time, decimals_of(p, row->is_time));
             }
             g_string_append_printf(text, "\t%s\n", findings[p->finding]);
         }
