@@ -100,6 +100,19 @@ static char *busy_words(const session *s)
                                             scenario_process_line(s->scenario, busy));
 }
 
+/* Where the short time of a timer can come from; "" if nothing is known. The caller frees it. */
+static char *short_time_source(const scenario_layer *layer, int64_t time)
+{
+    const dasim_param *params = layer->algorithm->params;
+    for (uint32_t i = 0; params && params[i].name; i++) {
+        if (params[i].unit == DASIM_DURATION && layer->params[i] == time && time > 0) {
+            return g_strdup_printf("; its parameter `%s` has this value", params[i].name);
+        }
+    }
+    bool is_c_of_user = layer->is_of_user && layer->file[0] != '\0';
+    return g_strdup(is_c_of_user ? "; is a unit such as DASIM_MS missing in dasim_arm()?" : "");
+}
+
 /* NULL: no short timer repeats now. */
 static char *short_timer_words(const session *s)
 {
@@ -109,12 +122,14 @@ static char *short_timer_words(const session *s)
     }
     const dasim_algorithm *a = s->scenario->world.stack[t->component].algorithm;
     const record expiry = {.kind = RECORD_TIMER, .component = t->component, .type = t->timer};
-    bool is_module = s->scenario->stack[t->component].file[0] != '\0';
-    return g_strdup_printf("%s arms the timer %s again and again for only %s, which makes the run "
-                           "slow%s",
-                           a->name, record_type_name(s->world, &expiry),
-                           duration_format(t->after).text,
-                           is_module ? "; is a unit such as DASIM_MS missing in dasim_arm()?" : "");
+    char *source = short_time_source(&s->scenario->stack[t->component], t->after);
+    char *words =
+        g_strdup_printf("%s arms the timer %s again and again for only %s, which makes the run "
+                        "slow%s",
+                        a->name, record_type_name(s->world, &expiry),
+                        duration_format(t->after).text, source);
+    g_free(source);
+    return words;
 }
 
 char *event_limit_words(const session *s, const char *advice)
