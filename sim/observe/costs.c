@@ -133,7 +133,7 @@ bool costs_messages_are_estimate(const costs *c)
 
 bool costs_rate_is_estimate(const costs *c)
 {
-    return c->completed > 0 && (c->is_steady || c->ended > c->completed);
+    return c->ended > c->completed || (c->is_steady && c->completed > 0);
 }
 
 costs_rate costs_rate_of(const costs *c, int64_t total)

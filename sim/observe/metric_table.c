@@ -132,7 +132,8 @@ READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
 
 #define RATE_TIME                                                                                  \
     "; without a `warm_up`, this includes the time in which the last requests complete after the " \
-    "`duration`"
+    "`duration`; with one, it also counts those that were requested in the warm-up and end after " \
+    "it"
 
 /* Those of scenarios are added at the end. */
 enum { BUILT_IN_MAX = 64 };

@@ -27,6 +27,14 @@ typedef struct lock_use {
     bool is_abandoned; /* a client has quit; only `queued` can say that others wait for it */
 } lock_use;
 
+/* The processes of a node that wait for a resource, if the node has several. They take turns in the
+ * order of their calls, so the early ones are first. */
+typedef struct node_queue {
+    uint32_t count;
+    uint32_t early;      /* of `count`: they began to wait in the warm-up */
+    int64_t early_since; /* when one of those began */
+} node_queue;
+
 static uint64_t client_of(const metrics *m, uint32_t node, uint32_t resource)
 {
     return (uint64_t)node * m->resources + resource;
@@ -61,6 +69,26 @@ static void count_waiters(metrics *m, uint32_t resource, int64_t change)
     }
 }
 
+/* Identifies the client in a RECORD_CLIENT. */
+static uint64_t only_client_of(uint32_t node)
+{
+    return UINT64_C(1) << 32 | node;
+}
+
+/* A request belongs to the warm-up if the process for which the node makes it has waited since
+ * then: behind another process, or behind a request that it could not use. */
+static int64_t request_begins_at(const metrics *m, uint32_t node, uint32_t resource,
+                                 int64_t made_at)
+{
+    if (made_at < m->warm_up || map_count(m->waits) == 0) {
+        return made_at;
+    }
+    const node_queue *queue = map_find(m->queued, client_of(m, node, resource));
+    int64_t since = queue && queue->early > 0 ? queue->early_since : made_at;
+    map_get(m->waits, only_client_of(node), &since);
+    return since < m->warm_up ? since : made_at;
+}
+
 static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t made_at)
 {
     uint64_t client = client_of(m, r->node, resource);
@@ -86,38 +114,65 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t m
     }
 }
 
-/* Identifies the client in a RECORD_CLIENT. */
-static uint64_t only_client_of(uint32_t node)
-{
-    return UINT64_C(1) << 32 | node;
-}
-
-/* A client that has waited since a RECORD_CLIENT now holds the resource of its node. Returns
- * false if there was no such record. */
-static bool take_wait(metrics *m, lock_use *held, uint64_t client)
+/* A client no longer waits; `held`: what it now holds, or NULL. Returns the time of the
+ * RECORD_CLIENT with which it began to wait; -1: there was no such record. */
+static int64_t take_wait(metrics *m, lock_use *held, uint64_t client)
 {
     int64_t since;
     bool has_waited = map_count(m->waits) > 0 && map_take(m->waits, client, &since);
     if (has_waited && held) {
         held->waiting_from = since;
     }
-    return has_waited;
+    return has_waited ? since : -1;
 }
 
 /* A process that waits behind the holder on the same node has no request yet. */
-static void count_queued(metrics *m, uint32_t node, const client_body *body, int change)
+static void enqueue(metrics *m, const record *r, const client_body *body)
 {
     if (body->client < 0) {
         return;
     }
-    uint64_t key = client_of(m, node, body->resource);
-    int64_t *count = map_at(m->queued, key);
-    if (*count + change >= 0) {
-        *count += change;
-        count_waiters(m, body->resource, change);
+    node_queue *queue = map_at(m->queued, client_of(m, r->node, body->resource));
+    queue->count++;
+    count_waiters(m, body->resource, 1);
+    if (r->at < m->warm_up) {
+        queue->early++;
+        queue->early_since = r->at;
+        early_messages_expect(m->early, 1);
     }
-    if (*count == 0) {
+}
+
+static void end_early_waits(metrics *m, uint32_t node, node_queue *queue, uint32_t count,
+                            int64_t until)
+{
+    if (count > 0) {
+        queue->early -= count;
+        early_messages_expect(m->early, -(int64_t)count);
+        m->requests_of[node].early_until = until;
+    }
+}
+
+/* `since`: the result of take_wait(). */
+static void dequeue(metrics *m, const record *r, const client_body *body, int64_t since)
+{
+    uint64_t key = client_of(m, r->node, body->resource);
+    node_queue *queue = body->client < 0 || since < 0 ? NULL : map_find(m->queued, key);
+    if (queue == NULL) {
+        return;
+    }
+    end_early_waits(m, r->node, queue, since < m->warm_up && queue->early > 0, r->at);
+    count_waiters(m, body->resource, -1);
+    if (--queue->count == 0) {
         map_take(m->queued, key, NULL);
+    }
+}
+
+static void drop_queue(metrics *m, uint32_t node, uint32_t resource, int64_t at)
+{
+    node_queue queue;
+    if (map_take(m->queued, client_of(m, node, resource), &queue)) {
+        end_early_waits(m, node, &queue, queue.early, at);
+        count_waiters(m, resource, -(int64_t)queue.count);
     }
 }
 
@@ -280,10 +335,7 @@ static void on_crash(metrics *m, uint32_t node, int64_t at)
         note_early_wait(m, node, use, at);
         count_waiting(m, node, use);
         cancel(m, node, r);
-        int64_t queued;
-        if (map_take(m->queued, client_of(m, node, r), &queued)) {
-            count_waiters(m, r, -queued);
-        }
+        drop_queue(m, node, r, at);
     }
     map_take(m->waits, only_client_of(node), NULL);
 }
@@ -295,22 +347,19 @@ static void on_client(metrics *m, const record *r)
         return;
     }
     uint64_t client = body->client < 0 ? only_client_of(r->node) : (uint64_t)body->client;
+    lock_use *use = map_find(&m->uses, client_of(m, r->node, body->resource));
     switch (r->type) {
     case CLIENT_WAITS:
         map_put(m->waits, client, r->at);
-        count_queued(m, r->node, body, 1);
+        enqueue(m, r, body);
         set_abandoned(m, r->node, body->resource, false);
         break;
     case CLIENT_HOLDS:
-        if (take_wait(m, map_find(&m->uses, client_of(m, r->node, body->resource)), client)) {
-            count_queued(m, r->node, body, -1);
-        }
+        dequeue(m, r, body, take_wait(m, use, client));
         break;
     case CLIENT_QUITS:
-        map_take(m->waits, client, NULL);
-        count_queued(m, r->node, body, -1);
-        note_early_wait(m, r->node, map_find(&m->uses, client_of(m, r->node, body->resource)),
-                        r->at);
+        dequeue(m, r, body, take_wait(m, NULL, client));
+        note_early_wait(m, r->node, use, r->at);
         set_abandoned(m, r->node, body->resource, true);
         m->waits_given_up += r->at >= m->warm_up;
         break;
@@ -339,7 +388,7 @@ static void on_lock(metrics *m, const record *r, int64_t made_at)
         }
     } else if (request_acquires(r->type)) {
         m->is_of_timer = false;
-        on_acquire(m, r, resource, made_at);
+        on_acquire(m, r, resource, request_begins_at(m, r->node, resource, made_at));
     } else if (r->type == DASIM_RELEASE) {
         m->is_of_timer = false;
         on_release(m, r, resource);
@@ -382,6 +431,7 @@ void metrics_lock_begin(metrics *m, const world *w, uint32_t component)
     m->waits = map_new();
     m->paused = map_new();
     m->queued = map_new();
+    map_init(m->queued, sizeof(node_queue));
 }
 
 /* Several resources that a client acquires together are one entry. */
@@ -401,9 +451,9 @@ void metrics_lock_end(metrics *m)
     for (uint32_t node = 0; node < m->nodes; node++) {
         count_waiting_of_holder(m, node);
         const node_requests *of_node = &m->requests_of[node];
-        for (uint32_t r = 0; m->warm_up > 0 && of_node->open > of_node->held && r < m->resources;
-             r++) {
+        for (uint32_t r = 0; m->warm_up > 0 && of_node->open > 0 && r < m->resources; r++) {
             note_early_wait(m, node, map_find(&m->uses, client_of(m, node, r)), INT64_MAX);
+            drop_queue(m, node, r, INT64_MAX);
         }
     }
 }

@@ -29,15 +29,17 @@ static void append_metric(GString *text, const char *name, const metrics *m)
     metric_append_value(text, kind, metric_read(kind, m));
 }
 
-/* ", 24.390 per second", unless no time has passed. */
-static void put_rate(page *p, const metrics *m, const char *name)
+/* ", 24.390 per second", unless no time has passed or nothing was completed. `completed` leaves out
+ * the requests from the warm-up, but the rate does not. */
+static void put_rate(page *p, const metrics *m, const char *name, uint64_t completed)
 {
     const metric_kind *kind = metric_find(name);
     metric_value rate = metric_read(kind, m);
-    if (rate.denominator > 0) {
+    if (rate.denominator > 0 && (completed > 0 || rate.numerator > 0)) {
         g_string_append(p->text, ", ");
         metric_append_value(p->text, kind, rate);
         g_string_append(p->text, " per second");
+        g_string_append(p->text, completed > 0 ? "" : " with those from before `warm_up`");
     }
 }
 
@@ -60,9 +62,7 @@ static void put_entries(page *p, const metrics *m)
     append_failures(p, m->entries_lost, " lost");
     append_failures(p, m->waits_given_up,
                     m->waits_given_up == 1 ? " wait given up" : " waits given up");
-    if (m->entries > 0) {
-        put_rate(p, m, "entries_per_second");
-    }
+    put_rate(p, m, "entries_per_second", m->entries);
     if (m->entries > 0) {
         metric_kind fairness = *metric_find("fairness");
         fairness.decimals = 3;
@@ -94,6 +94,16 @@ static void put_unanswered(page *p, const metrics *m)
     }
 }
 
+static bool has_times_of_requests(const metrics *m)
+{
+    static const char *const names[] = {"waiting_ns", "read_ns", "write_ns", "response_ns"};
+    bool has_times = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        has_times |= metric_read(metric_find(names[i]), m).denominator > 0;
+    }
+    return has_times;
+}
+
 /* Without this line, a service that starves some clients would seem to be fast. */
 static void put_early_waits(page *p, const metrics *m)
 {
@@ -101,7 +111,8 @@ static void put_early_waits(page *p, const metrics *m)
     if (count > 0) {
         put_label(p, "left out");
         append_count(p->text, count, "long wait", "long waits");
-        g_string_append(p->text, " from before `warm_up`: the times look too good\n");
+        g_string_append_printf(p->text, " from before `warm_up`%s\n",
+                               has_times_of_requests(m) ? ": the times look too good" : "");
     }
 }
 
@@ -130,9 +141,7 @@ static void put_accesses(page *p, const metrics *m)
     g_string_append(p->text, ", ");
     append_count(p->text, reads, "read and ", "reads and ");
     append_count(p->text, writes, "write", "writes");
-    if (reads + writes > 0) {
-        put_rate(p, m, "accesses_per_second");
-    }
+    put_rate(p, m, "accesses_per_second", reads + writes);
     g_string_append_c(p->text, '\n');
     if (accesses_given_up(a) > 0) {
         put_label(p, "given up");
