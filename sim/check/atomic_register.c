@@ -8,7 +8,8 @@
  * That includes a request with another key, if it led to the answer and never gets one of its own.
  * After a declared answer with an unknown name, the operation can take effect or not; if there is
  * no violation then, the verdict is inconclusive.
- * A READ_OK without such a request is a violation, unless it repeats the last one, or a READ of
+ * So it is if a register has a violation after an unknown request with its key, such as DELETE.
+ * A READ_OK without a request is a violation, unless it repeats the last one, or a READ of
  * the node has ended without a result. If a READ with another key waits, it is inconclusive.
  */
 #include "check/register_orders.h"
@@ -59,12 +60,19 @@ typedef struct doubt {
     uint64_t suspect;   /* if not 0, the doubt counts only while this request is in `suspects` */
 } doubt;
 
+/* The operations with one key. */
+typedef struct one_register {
+    register_orders *orders;
+    unknown_request unknown; /* the first one */
+} one_register;
+
 typedef struct registers {
+    operation_reader change; /* WRITE, or else CAS */
     operation_reader readers[KINDS];
     value_texts texts, key_texts;
     instant *instant;
-    GPtrArray *all; /* register_orders * */
-    map by_key;     /* key -> register_orders * */
+    GPtrArray *all; /* one_register * */
+    map by_key;     /* key -> one_register * */
     GArray *open;   /* open_request, the oldest first */
     pairing *pairing;
     batch **batches; /* [node][register_kind]: the last one, or NULL */
@@ -89,14 +97,14 @@ static bool find_reader(const world_config *config, uint32_t kind, operation_rea
 }
 
 /* Another field of READ and WRITE than `key` could select a register, or only name the request. */
-static bool are_alike(const operation_reader *read, const operation_reader *write)
+static bool share_only_key(const operation_reader *read, const operation_reader *write)
 {
-    bool are = operations_are_alike(write, read);
+    bool only = true;
     for (const dasim_field *f = read->request->fields; f && f->name; f++) {
-        are &= !operations_has_field(write->request, f->name) || strcmp(f->name, "key") == 0 ||
-               strcmp(f->name, "key_count") == 0;
+        only &= !operations_has_field(write->request, f->name) || strcmp(f->name, "key") == 0 ||
+                strcmp(f->name, "key_count") == 0;
     }
-    return are;
+    return only;
 }
 
 /* What the algorithm would have to declare; NULL: nothing. */
@@ -124,9 +132,17 @@ static const char *missing(const world_config *config)
                    ? "the answer to READ must have the name READ_OK"
                    : NULL;
     }
-    if (!operations_find_value(read.indication, &result) ||
-        (find_reader(config, WRITE, &write) && !are_alike(&read, &write))) {
-        return "the property does not apply to the algorithms of this run";
+    if (!operations_find_value(read.indication, &result)) {
+        return "READ_OK has several fields, so one of them needs the name `value`";
+    }
+    if (find_reader(config, WRITE, &write) && !share_only_key(&read, &write)) {
+        return "READ and WRITE have a field in common; if it selects a register, it needs the name "
+               "`key`, otherwise two different names";
+    }
+    if (find_reader(config, WRITE, &write) && result.parts != 0 &&
+        !operations_are_alike(&write, &read)) {
+        return "the property cannot compare the values of WRITE and READ_OK; each needs a field "
+               "`value` of the same kind";
     }
     if (operations_has_field(read.request, "key") != operations_has_field(change.request, "key")) {
         return keys_differ;
@@ -139,15 +155,21 @@ static bool applies(const world_config *config)
     return missing(config) == NULL;
 }
 
+static void free_register(void *each)
+{
+    register_orders_free(((one_register *)each)->orders);
+    g_free(each);
+}
+
 static void *make(const property *p, const world *w)
 {
     registers *self = g_new0(registers, 1);
-    (void)p;
+    operations_find(world_config_of(w), p, &self->change);
     for (uint32_t kind = READ; kind < KINDS; kind++) {
         find_reader(world_config_of(w), kind, &self->readers[kind]);
     }
     self->instant = instant_new(world_nodes(w));
-    self->all = g_ptr_array_new_with_free_func(register_orders_free);
+    self->all = g_ptr_array_new_with_free_func(free_register);
     map_init(&self->by_key, sizeof(uint64_t));
     self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
     self->pairing = pairing_new(w, false);
@@ -202,6 +224,32 @@ static open_request end_request(registers *self, uint64_t number, const record *
     return request;
 }
 
+static one_register *register_of(registers *self, const operation_reader *reader, const record *r)
+{
+    bool has_key = operations_has_field(self->change.request, "key");
+    int64_t key = has_key ? operations_field(reader, r, "key", &self->key_texts) : 0;
+    one_register **known = map_at(&self->by_key, operation_key(key));
+    if (*known == NULL) {
+        const operation_reader *reads = &self->readers[READ];
+        int64_t zero = reads->indication ? operations_zero(reads) : 0;
+        shown_value name = value_text_of(&self->key_texts, key);
+        *known = g_new0(one_register, 1);
+        (*known)->orders = register_orders_new(&self->texts, zero, has_key ? name.text : NULL);
+        g_ptr_array_add(self->all, *known);
+    }
+    return *known;
+}
+
+static void on_unknown_request(registers *self, const world *w, const record *r)
+{
+    operation_reader reader = self->change;
+    reader.request = operation_of(world_config_of(w)->stack[r->component].algorithm, true, r->type);
+    if (operations_has_field(reader.request, "key") ||
+        !operations_has_field(self->change.request, "key")) {
+        operations_keep_unknown(w, r, &register_of(self, &reader, r)->unknown);
+    }
+}
+
 static void on_request(registers *self, const record *r, register_kind kind, int64_t value)
 {
     uint64_t given_up = pairing_request(self->pairing, r);
@@ -211,20 +259,11 @@ static void on_request(registers *self, const record *r, register_kind kind, int
         end_request(self, given_up, r, true, 0);
     }
     const operation_reader *reader = &self->readers[kind];
-    int64_t key = operations_field(reader, r, "key", &self->key_texts);
-    bool has_key = operations_has_field(reader->request, "key");
-    register_orders **known = map_at(&self->by_key, operation_key(key));
-    if (*known == NULL) {
-        const operation_reader *reads = &self->readers[READ];
-        int64_t zero = reads->indication ? operations_zero(reads) : 0;
-        shown_value name = value_text_of(&self->key_texts, key);
-        *known = register_orders_new(&self->texts, zero, has_key ? name.text : NULL);
-        g_ptr_array_add(self->all, *known);
-    }
+    register_orders *orders = register_of(self, reader, r)->orders;
     int64_t from = operations_field(reader, r, "from", &self->texts);
     int64_t to = kind == CAS ? operations_field(reader, r, "to", &self->texts) : value;
-    uint32_t operation = register_orders_begin(*known, r, self->instant, call, kind, from, to);
-    const open_request new = {*known, {r->number, r->at}, kind, r->node, operation};
+    uint32_t operation = register_orders_begin(orders, r, self->instant, call, kind, from, to);
+    const open_request new = {orders, {r->number, r->at}, kind, r->node, operation};
     g_array_append_val(self->open, new);
 }
 
@@ -362,6 +401,7 @@ static void on_crash(registers *self, const record *r)
 
 static void on_operation(registers *self, const world *w, const record *r)
 {
+    static const char *const known[] = {"READ", "WRITE", "CAS", NULL};
     for (uint32_t kind = READ; kind < KINDS; kind++) {
         operation_step s = operations_read(&self->readers[kind], r, &self->texts);
         if (s.direction == DIRECTION_REQUEST && kind <= CAS) {
@@ -373,6 +413,8 @@ static void on_operation(registers *self, const world *w, const record *r)
     }
     if (r->kind == RECORD_INDICATION) {
         on_other_indication(self, w, r);
+    } else if (operations_is_unknown(w, &self->change, r, known)) {
+        on_unknown_request(self, w, r);
     }
 }
 
@@ -409,6 +451,14 @@ static finding confirm(const registers *self, const world *w, const register_ord
     return found;
 }
 
+/* A violation counts before an inconclusive finding, and an earlier one before a later one. */
+static bool is_worse(const finding *a, const finding *b)
+{
+    return a->record > 0 &&
+           (b->record == 0 ||
+            (a->verdict == b->verdict ? a->record < b->record : a->verdict == VERDICT_VIOLATED));
+}
+
 static void judge(void *state, const world *w, run_end run, finding *result)
 {
     registers *self = state;
@@ -419,12 +469,14 @@ static void judge(void *state, const world *w, run_end run, finding *result)
     result->reason = g_strdup(result->reason);
     const finding *likely = NULL;
     for (guint i = 0; i < self->all->len; i++) {
-        const finding *wrong = register_orders_judge(self->all->pdata[i], w, &is_too_large);
+        const one_register *each = self->all->pdata[i];
+        const finding *wrong = register_orders_judge(each->orders, w, &is_too_large);
         bool confirms = wrong && world_allows_check(w, self->doubts->len);
-        finding sure = confirms ? confirm(self, w, self->all->pdata[i]) : (finding){0};
+        finding sure = confirms ? confirm(self, w, each->orders) : (finding){0};
         likely = likely ? likely : wrong;
         is_too_large |= sure.verdict == VERDICT_INCONCLUSIVE;
-        if (sure.record > 0 && (result->record == 0 || sure.record < result->record)) {
+        operations_apply_unknown(&each->unknown, &sure);
+        if (is_worse(&sure, result)) {
             finding_clear(result);
             *result = sure;
         } else {

@@ -35,6 +35,12 @@ static bool applies(const world_config *config)
     return config->answering > 0;
 }
 
+static const char *missing(const world_config *config)
+{
+    (void)config;
+    return "the property needs workload = request_clients { ... }";
+}
+
 static void *make(const property *p, const world *w)
 {
     (void)p;
@@ -136,6 +142,7 @@ const property every_request_answered = {
     .reference = CACHIN "section 4.2, termination",
     .liveness = true,
     .applies = applies,
+    .missing = missing,
     .make = make,
     .on_record = on_record,
     .records = SETBACK_RECORDS | WAITING_REQUEST_RECORDS | RECORDS(RECORD_INDICATION),

@@ -66,6 +66,7 @@ typedef struct final_reads {
     uint64_t any_began;  /* the highest `last_began` that a node has ever had */
     node_state *of_node; /* [node] */
     finding unjudged;    /* see operations_check_answer() */
+    unknown_request unknown;
 
     /* Unless an acknowledgement has shown that it does not repeat the added value. */
     bool names_values;
@@ -252,6 +253,8 @@ static void on_record(void *state, const world *w, const record *r)
     } else if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         node_state *n = &self->of_node[r->node];
         *n = (node_state){.up = r->kind == RECORD_BOOT, .values = n->values};
+    } else if (operations_is_unknown(w, &self->reader, r, (const char *const[]){"READ", NULL})) {
+        operations_keep_unknown(w, r, &self->unknown);
     } else if (r->component == self->reader.component && r->kind == RECORD_REQUEST) {
         on_request(self, r);
     } else if (r->component == self->reader.component && r->kind == RECORD_INDICATION) {
@@ -520,6 +523,7 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
         }
     }
     judge_reads(self, end, judge_set, result);
+    operations_apply_unknown(&self->unknown, result);
     g_hash_table_destroy(self->known);
     g_ptr_array_free(self->batches, TRUE);
 }
@@ -530,6 +534,7 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     self->world = w;
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
+    operations_apply_unknown(&self->unknown, result);
     map_clear(&self->sums);
     /* The value in ADD_OK can be something else, such as the new sum, and be equal by chance. */
     if (result->verdict == VERDICT_VIOLATED && self->names_values && self->has_mixed_batch) {
@@ -554,7 +559,7 @@ static const char *missing_of(const world_config *config, const property *p)
     operation_reader found;
     value_fields result;
     if (!operations_find(config, p, &found) || found.request_value.is_list) {
-        return "the property does not apply to the algorithms of this run";
+        return "the request must add one value, not a list";
     }
     const dasim_algorithm *a = config->stack[found.component].algorithm;
     bool is_set = p == &every_value_read, is_acknowledged = false;

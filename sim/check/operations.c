@@ -495,3 +495,48 @@ void operations_apply_doubt(const finding *doubt, finding *result)
             (finding){VERDICT_INCONCLUSIVE, doubt->record, doubt->at, g_strdup(doubt->reason)};
     }
 }
+
+static const dasim_message *request_of(const world *w, const record *r)
+{
+    return operation_of(world_config_of(w)->stack[r->component].algorithm, true, r->type);
+}
+
+bool operations_is_unknown(const world *w, const operation_reader *reader, const record *r,
+                           const char *const *known)
+{
+    bool is_other = r->kind == RECORD_REQUEST && r->component == reader->component &&
+                    r->type != reader->request_op;
+    const dasim_message *o = is_other ? request_of(w, r) : NULL;
+    if (o == NULL || g_strv_contains(known, o->name)) {
+        return false;
+    }
+    bool has_data = false;
+    for (const dasim_field *f = o->fields; f && f->name; f++) {
+        has_data |= strcmp(f->name, "key") == 0 || operations_has_field(reader->request, f->name);
+    }
+    return has_data;
+}
+
+void operations_keep_unknown(const world *w, const record *request, unknown_request *first)
+{
+    if (first->name == NULL) {
+        *first = (unknown_request){request_of(w, request)->name,
+                                   request->node,
+                                   {request->number, request->at}};
+    }
+}
+
+void operations_apply_unknown(const unknown_request *request, finding *result)
+{
+    if (request->name && result->verdict == VERDICT_VIOLATED &&
+        request->made.record < result->record) {
+        const finding doubt = {
+            VERDICT_INCONCLUSIVE, result->record, result->at,
+            g_strdup_printf("%s; but the property does not know the request %s, which node %" PRIu32
+                            " got at %s and which can have changed the data",
+                            result->reason, request->name, request->node,
+                            duration_format(request->made.at).text)};
+        finding_clear(result);
+        *result = doubt;
+    }
+}

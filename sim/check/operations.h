@@ -112,4 +112,20 @@ void operations_check_answer(const world *w, const record *indication, const cha
 /* A property that holds becomes inconclusive if `doubt` has a record. */
 void operations_apply_doubt(const finding *doubt, finding *result);
 
+/* A request that the property does not know, but that can change the data: DELETE, INCREMENT. */
+typedef struct unknown_request {
+    const char *name; /* NULL: there was none */
+    uint32_t node;
+    moment_of_run made;
+} unknown_request;
+
+/* Is the record such a request? It is not that of the reader, nor one of `known`, which ends with
+ * NULL. It has a field `key`, or one of the reader's request: CAMPAIGN and ADD_MEMBER have none. */
+bool operations_is_unknown(const world *w, const operation_reader *reader, const record *r,
+                           const char *const *known);
+/* Stores the request in `first`, unless that has one already. */
+void operations_keep_unknown(const world *w, const record *request, unknown_request *first);
+/* A violation after this request becomes inconclusive. */
+void operations_apply_unknown(const unknown_request *request, finding *result);
+
 #endif

@@ -72,7 +72,8 @@ typedef struct streams {
     stragglers *stragglers;
     finding wrong;
     finding unjudged; /* see operations_check_answer() */
-    bool has_polled;  /* a poll has returned a message */
+    unknown_request unknown;
+    bool has_polled; /* a poll has returned a message */
 } streams;
 
 #define MESSAGE(self, index) (&g_array_index((self)->messages, message, index))
@@ -284,6 +285,7 @@ static void on_indication(streams *self, const world *w, const record *r, const 
 
 static void on_record(void *state, const world *w, const record *r)
 {
+    static const char *const known[] = {"POLL", "COMMIT", "COMMITTED", NULL};
     streams *self = state;
     stragglers_record(self->stragglers, r);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
@@ -291,6 +293,8 @@ static void on_record(void *state, const world *w, const record *r)
     } else if (r->kind == RECORD_CRASH) {
         self->last[r->node].send_waits = self->last[r->node].poll_waits = false;
         self->last[r->node].empty_answer.record = 0;
+    } else if (operations_is_unknown(w, &self->reader, r, known)) {
+        operations_keep_unknown(w, r, &self->unknown);
     } else if (r->component == self->reader.component &&
                (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION)) {
         GArray *list = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -533,6 +537,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = !self->has_polled;
+    operations_apply_unknown(&self->unknown, result);
     operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }
@@ -591,6 +596,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
                 : "after the last acknowledgement, no client has polled until its node returned "
                   "nothing");
     }
+    operations_apply_unknown(&self->unknown, result);
     operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }

@@ -81,6 +81,8 @@ void transactions_record(transaction_history *h, const world *w, const record *r
         instant_record(h->instant, r);
     } else if (r->kind == RECORD_CRASH) {
         h->open[r->node] = 0;
+    } else if (operations_is_unknown(w, reader, r, (const char *const[]){NULL})) {
+        operations_keep_unknown(w, r, &h->unknown);
     } else if (r->component == reader->component && r->kind == RECORD_REQUEST &&
                r->type == reader->request_op) {
         guint open = h->open[r->node];

@@ -35,6 +35,7 @@ typedef struct transaction_history {
     instant *instant;
     record overlap;   /* see operations_doubt() */
     finding unjudged; /* see operations_check_answer() */
+    unknown_request unknown;
 } transaction_history;
 
 void transactions_init(transaction_history *h, const property *p, const world *w);

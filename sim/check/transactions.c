@@ -510,6 +510,7 @@ static void judge(transactions *self, const world *w, unsigned kinds, finding *r
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->is_empty = !has_read;
+    operations_apply_unknown(&self->history.unknown, result);
     operations_apply_doubt(&self->history.unjudged, result);
     operations_doubt(&self->history.overlap, result);
 }

@@ -266,3 +266,64 @@ Test (unusual_histories, an_uncertain_answer_is_known) {
     judge("serializable", "TXN = v(list(8, 0))", "TXN_OK = v(list(8, 0)), TXN_UNCERTAIN = {}",
           ANSWERED("TXN", "v{ 1, 1 }", "TXN_UNCERTAIN"), VERDICT_HOLDS, NULL);
 }
+
+#define DONE(request, fields, answer)                                                              \
+    "step(0, '" request "', " fields ") step(0, '" request "_OK', " answer ") "
+#define STORE                                                                                      \
+    "WRITE = { key = 0, value = 0 }, READ = { key = 0 }, DELETE = { key = 0 }, TUNE = v(0)",       \
+        "WRITE_OK = {}, READ_OK = v(0)"
+#define WRITES(key) DONE("WRITE", "{ key = " #key ", value = 5 }", "{}")
+#define MISSES(key) DONE("READ", "{ key = " #key " }", "v(0)")
+#define DELETES(key) "step(0, 'DELETE', { key = " #key " }) "
+
+Test (unusual_histories, an_unknown_request_can_explain_a_violation) {
+    judge("atomic_register", STORE, WRITES(1) DELETES(1) MISSES(1), VERDICT_INCONCLUSIVE,
+          "does not know the request DELETE, which node 0 got at 3.00 ms");
+    judge("atomic_register", "WRITE = v(0), READ = {}, RAISE = v(0)",
+          "WRITE_OK = {}, READ_OK = v(0)", "step(0, 'RAISE', v(3)) " DONE("READ", "{}", "v(3)"),
+          VERDICT_INCONCLUSIVE, "the request RAISE");
+    judge("exact_sum", "ADD = v(0), READ = {}, SUBTRACT = v(0)", "ADD_OK = {}, READ_OK = v(0)",
+          DONE("ADD", "v(5)", "{}") "step(0, 'SUBTRACT', v(3)) " DONE("READ", "{}", "v(2)"),
+          VERDICT_INCONCLUSIVE, "the request SUBTRACT");
+    judge("every_value_read", "INSERT = v(0), READ = {}, REMOVE = v(0)",
+          "INSERT_OK = {}, READ_OK = v(list(8, 0))",
+          DONE("INSERT", "v(5)", "{}") "step(0, 'REMOVE', v(5)) " DONE("READ", "{}", "{}"),
+          VERDICT_INCONCLUSIVE, "the request REMOVE");
+    judge("strictly_serializable", "TXN = v(list(8, 0)), DELETE = { key = 0 }",
+          "TXN_OK = v(list(8, 0))",
+          DONE("TXN", "v{ 1, 5 }", "{}") DELETES(1) DONE("TXN", "v{ 1, 0 }", "v{ 0 }"),
+          VERDICT_INCONCLUSIVE, "the request DELETE");
+    judge("polls_catch_up", "TRUNCATE = { stream = 0 }, " STREAMS,
+          DONE("SEND", "v(5)", "v(0)") "step(0, 'TRUNCATE', {}) " DONE("POLL", "v{ 0 }", "{}"),
+          VERDICT_INCONCLUSIVE, "the request TRUNCATE");
+}
+
+Test (unusual_histories, an_unknown_request_hides_no_violation_that_it_cannot_explain) {
+    judge("atomic_register", STORE, WRITES(1) DELETES(2) MISSES(1), VERDICT_VIOLATED, NULL);
+    judge("atomic_register", STORE, WRITES(1) MISSES(1) DELETES(1), VERDICT_VIOLATED, NULL);
+    judge("atomic_register", STORE, WRITES(0) "step(0, 'TUNE', v(0)) " MISSES(0), VERDICT_VIOLATED,
+          NULL);
+    judge("atomic_register", STORE, WRITES(1) DELETES(1) MISSES(1) WRITES(2) MISSES(2),
+          VERDICT_VIOLATED, "for key 2");
+    judge("exact_sum", "ADD = v(0), READ = {}, ADD_MEMBER = { member = 0 }",
+          "ADD_OK = {}, READ_OK = v(0)",
+          DONE("ADD", "v(5)", "{}") "step(0, 'ADD_MEMBER', {}) " DONE("READ", "{}", "v(2)"),
+          VERDICT_VIOLATED, NULL);
+}
+
+Test (unusual_histories, the_reason_says_which_declaration_does_not_fit) {
+    judge("atomic_register", "WRITE = { object = 0, value = 0 }, READ = { object = 0 }",
+          "WRITE_OK = {}, READ_OK = v(0)", "", VERDICT_INCONCLUSIVE, "it needs the name `key`");
+    judge("atomic_register", "WRITE = v(0), READ = {}", "WRITE_OK = {}, READ_OK = { a = 0, b = 0 }",
+          "", VERDICT_INCONCLUSIVE, "READ_OK has several fields");
+    judge("atomic_register", "WRITE = v(0), READ = {}", "WRITE_OK = {}, READ_OK = v(list(8, 0))",
+          "", VERDICT_INCONCLUSIVE, "cannot compare the values of WRITE and READ_OK");
+    judge("exact_sum", "ADD = v(list(8, 0)), READ = {}", "ADD_OK = {}, READ_OK = v(0)", "",
+          VERDICT_INCONCLUSIVE, "one value, not a list");
+    outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, duration = '1s', "
+                        "expect = { every_request_answered = 'holds' } }",
+                        1, NULL);
+    cr_expect_str_eq(verdict_of(&o, "every_request_answered")->finding.reason,
+                     "the property needs workload = request_clients { ... }");
+    outcome_clear(&o);
+}
