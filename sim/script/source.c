@@ -572,7 +572,8 @@ size_t source_inside_call(const source *s, size_t offset)
 {
     token t;
     bool found = offset != SOURCE_NOWHERE && next(s, offset, &t);
-    while (found && (t.is_name || is(s, &t, ".") || is(s, &t, "("))) {
+    while (found && (t.is_name || is(s, &t, ".") || is(s, &t, "(")) && !is(s, &t, "and") &&
+           !is(s, &t, "or")) {
         found = next(s, t.at + t.size, &t);
     }
     return found && is(s, &t, "{") ? t.at + 1 : SOURCE_NOWHERE;

@@ -15,6 +15,8 @@ static source source_of(const char *text)
 }
 
 #define CHOSEN "--[[ dasim shrink has changed this one: ]] "
+/* Before the '{' of the alternative that runs. Only drafts have it, the result does not. */
+#define IN_USE "--[[ dasim shrink: in use ]]"
 
 /* Offset after the '{' of the scenario: the one that draft_choose() has marked, or the first. */
 static size_t scenario_table(const source *s)
@@ -65,6 +67,25 @@ static spot find_in_table(const source *s, size_t inside, const char *key)
     return found;
 }
 
+/* Can the table be the value of the entry? It cannot in `f { ... } and x` or `({ ... })[x]`. */
+static bool can_be_value(const source *s, const spot *entry, size_t inside)
+{
+    size_t at = find_in_table(s, inside, "").closing, next = at, end;
+    do { /* skips closing brackets and comments */
+        at = next + 1;
+    } while (at < entry->end && !source_next_entry(s, &at, &next, &end));
+    return next + 1 >= entry->end || g_str_has_prefix(s->text + next, "or");
+}
+
+/* Offset after the '{' of the table that is the value of the entry, or the argument of its call. */
+static size_t table_of(const source *s, const spot *entry)
+{
+    const char *mark =
+        g_strstr_len(s->text + entry->value, (gssize)(entry->end - entry->value), IN_USE);
+    size_t inside = source_inside_call(s, mark ? (size_t)(mark - s->text) : entry->value);
+    return inside != SOURCE_NOWHERE && can_be_value(s, entry, inside) ? inside : SOURCE_NOWHERE;
+}
+
 static spot find(const source *s, const char *path)
 {
     char **keys = g_strsplit(path, ".", -1);
@@ -75,7 +96,7 @@ static spot find(const source *s, const char *path)
         if (inside != SOURCE_NOWHERE) {
             found = find_in_table(s, inside, *key);
         }
-        inside = found.has_key ? source_inside_call(s, found.value) : SOURCE_NOWHERE;
+        inside = found.has_key ? table_of(s, &found) : SOURCE_NOWHERE;
     }
     g_strfreev(keys);
     return found;
@@ -124,6 +145,30 @@ char *draft_choose(const char *text, int line)
         g_string_insert(out, name - s.text, CHOSEN);
     }
     return g_string_free(out, !is_there);
+}
+
+char *draft_mark_alternative(const char *text, const char *key, draft_loads loads, void *context)
+{
+    source s = source_of(text);
+    const spot entry = find(&s, key);
+    bool is_open = entry.has_key && table_of(&s, &entry) == SOURCE_NOWHERE;
+    for (size_t at = entry.value; is_open && (at += strcspn(text + at, "{")) < entry.end;) {
+        char *probe = replaced(text, at + 1, at + 1, "(nil)(),"); /* fails if Lua evaluates it */
+        bool is_used = can_be_value(&s, &entry, at + 1) && !loads(context, probe);
+        g_free(probe);
+        if (is_used) {
+            return replaced(text, at, at, IN_USE);
+        }
+        at = MIN(find_in_table(&s, at + 1, "").closing, entry.end);
+    }
+    return g_strdup(text);
+}
+
+char *draft_without_marks(const char *text)
+{
+    GString *out = g_string_new(text);
+    g_string_replace(out, IN_USE, "", 0);
+    return g_string_free(out, FALSE);
 }
 
 bool draft_can_set(const char *text, const char *path)

@@ -45,6 +45,12 @@ bool draft_has_several(const char *text);
 /* ... or the one in this line, which gets a comment before it. */
 char *draft_choose(const char *text, int line);
 
+/* In `key = x and { ... } or { ... }`, other functions see no table, until this one has marked the
+ * table that the scenario uses. It finds that table by loading variants of the text. Never NULL. */
+typedef bool (*draft_loads)(void *context, const char *text);
+char *draft_mark_alternative(const char *text, const char *key, draft_loads loads, void *context);
+char *draft_without_marks(const char *text);
+
 /* Returns true if the key can be changed, or added. */
 bool draft_can_set(const char *text, const char *path);
 

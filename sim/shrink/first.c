@@ -221,6 +221,26 @@ static void refuse_without_keys(const shrink_options *o, GError **error)
                 o->file);
 }
 
+static bool loads(void *t, const char *text)
+{
+    scenario *s = trial_load(t, text, NULL);
+    bool is_valid = s != NULL;
+    scenario_free(s);
+    return is_valid;
+}
+
+/* Frees `text`. These are the keys in whose tables the search changes single values. */
+static char *with_marked_alternatives(trial *t, char *text)
+{
+    static const char *const keys[] = {"workload", "links", "expect"};
+    for (size_t i = 0; text && i < G_N_ELEMENTS(keys); i++) {
+        char *marked = draft_mark_alternative(text, keys[i], loads, t);
+        g_free(text);
+        text = marked;
+    }
+    return text;
+}
+
 /* The file with the values of --set as defaults. */
 static char *text_with_settings(const shrink_options *o, trial *t, GError **error)
 {
@@ -437,7 +457,7 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
 bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candidate *out,
                      GError **error)
 {
-    char *text = text_with_settings(o, t, error);
+    char *text = with_marked_alternatives(t, text_with_settings(o, t, error));
     first_run run = {.text = text, .log = g_array_new(FALSE, FALSE, sizeof(fault))};
     bool found = text && find_candidate(o, t, text, &run, pool, out, error);
     if (run.entries) {

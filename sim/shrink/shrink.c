@@ -566,7 +566,9 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         shrink_all(&s);
         result->after = size_of(&s);
         result->is_minimal = !is_over(&s);
-        result->text = finished_text(&s);
+        char *text = finished_text(&s);
+        result->text = draft_without_marks(text);
+        g_free(text);
         g_array_unref(s.permanent);
         candidate_clear(&s.best);
     }

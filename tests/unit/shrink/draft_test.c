@@ -79,6 +79,15 @@ Test (draft, a_table_that_is_not_in_the_text_cannot_change) {
     cr_expect(draft_can_set("return scenario { workload = clients }", "workload"));
 }
 
+Test (draft, a_table_that_may_not_be_the_value_does_not_change) {
+    cr_expect_not(draft_can_set("scenario { links = x and {} or {} }", "links.loss"));
+    cr_expect_not(draft_can_set("scenario { links = x or f {} }", "links.loss"));
+    cr_expect_not(draft_can_set("scenario { links = ({ a = {} })[x] }", "links.loss"));
+    cr_expect_not(draft_can_set("scenario { links = f({}).a, nodes = 1 }", "links.loss"));
+    cr_expect(draft_can_set("scenario { links = (f({} --[[ c ]] )), nodes = 1 }", "links.loss"));
+    cr_expect(draft_can_set("scenario { links = f {} or x }", "links.loss"));
+}
+
 Test (draft, entries_are_as_the_user_has_written_them) {
     GArray *entries = draft_entries(text, "faults");
     cr_assert_eq(entries->len, 2);
