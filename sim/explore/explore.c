@@ -34,7 +34,9 @@ static int line_of(const scenario *s, const char *key)
 {
     const source_file *file = &g_array_index(s->sources, source_file, 0);
     char *text = g_strndup(file->bytes, file->size);
-    int line = draft_line(text, key);
+    char *chosen = draft_has_several(text) ? draft_choose(text, s->line) : g_strdup(text);
+    int line = chosen ? draft_line(chosen, key) : 0;
+    g_free(chosen);
     g_free(text);
     return line;
 }
