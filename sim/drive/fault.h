@@ -264,6 +264,7 @@ typedef struct missed_fault {
     uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;
     bool has_no_time;     /* its first period ends after `until` */
+    bool is_change;       /* it has seen only the messages that it fits, see body_change */
     const action *action; /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */
 } missed_fault;

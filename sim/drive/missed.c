@@ -6,7 +6,10 @@
 
 static bool rule_is_missed(const message_rule *rule, const fault_progress *p, missed_fault *out)
 {
-    *out = (missed_fault){.line = rule->line, .event = &rule->event, .seen = p->count};
+    *out = (missed_fault){.line = rule->line,
+                          .event = &rule->event,
+                          .seen = p->count,
+                          .is_change = rule->change.value != NULL};
     return p->count < rule->event.nth;
 }
 

@@ -126,6 +126,9 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
     default:
         append_missed_trigger(text, missed, worked_until,
                               r->stopped_at < r->ended_at ? r->stopped_at : -1);
+        if (missed->is_change && world_config_of(r->world)->stack_size > 1) {
+            g_string_append(text, "; it counts only messages whose fields can hold its values");
+        }
     }
 }
 

@@ -71,8 +71,8 @@ static void refuse_shared_role(lua_State *L, const action_plan *plan, const char
         if (has_role(config->stack[i].algorithm, role) && !(below >> i & 1)) {
             if (highest < STACK_MAX) {
                 fail_at(L, plan->line,
-                        "%s(): the role %s is ambiguous, because %s and %s both have it; rename "
-                        "one, or find the node with state() in a function for call()",
+                        "%s(): the role %s is ambiguous, because %s and %s both have it; give "
+                        "the number of the node, or find it with state() in a function for call()",
                         plan->name, role, stack_component_name(config, i).text,
                         stack_component_name(config, highest).text);
             }

@@ -222,7 +222,7 @@ void refuse_as_condition(lua_State *L, int line, const char *function)
     const char *advice = is_nobody(L, -1)         ? "compare it with nobody"
                          : lua_isfunction(L, -1)  ? "call it"
                          : is_no_condition(L, -1) ? "in Lua every number is true, even 0"
-                                                  : "in Lua this value is always true";
+                                                  : "to test whether it exists, add ~= nil";
     fail_at(L, line, "%s returned %s, but must return true or false; %s", function,
             is_nobody(L, -1) ? "nobody" : describe(L, -1, found), advice);
 }

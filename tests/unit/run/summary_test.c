@@ -564,6 +564,19 @@ static char *summary_of(const char *source)
     return g_string_free(text, FALSE);
 }
 
+Test (summary, a_change_says_that_it_has_skipped_messages) {
+    char *text =
+        summary_of("local function layer(name, below, owner) return algorithm { name = name,\n"
+                   "  provides = name, uses = below, messages = { ACK = { owner = owner } },\n"
+                   "  on_boot = function(me) if below then me:send(1, 'ACK') end end,\n"
+                   "  on_message = { ACK = function() end } } end\n"
+                   "return scenario { nodes = 2, duration = '1s',\n"
+                   "  run = layer('top', { 'low' }, nobody) { low = layer('low', nil, 0) {} },\n"
+                   "  faults = { change('ACK', nth(1), { owner = 7 }) } }");
+    cr_expect(strstr(text, "it counts only messages whose fields can hold its values"), "%s", text);
+    g_free(text);
+}
+
 #define LOCK_SCENARIO(more)                                                                        \
     "return scenario { nodes = 3, run = mutex.lamport {}, duration = '1s', "                       \
     "workload = lock_clients { think = '3ms', hold = '2ms', entries = 5 }, " more " }"
