@@ -10,7 +10,7 @@
  *   node that was overtaken, is the only such origin of a message that is missing.
  * - A message that has only queued behind another reason on its link comes after that one.
  * - A message whose fields name another resource or object does not count.
- * - One run cannot show whether a recovery or another reason is the cause, so the page names both.
+ * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
@@ -451,12 +451,12 @@ function wrongSuspicions(run, scene, faults) {
 /* The time that the sentence of the reason names. */
 const timeOfReason = (run, { kind, m, at, arrivals }) => arrivals?.at(-1) ?? (kind === 'dropped' ? run.at[run.messageEnd[m]] : at);
 
-/* Many algorithms do not survive a recovery, so it stands beside the best reason, unless the property names that one, or that is
- * a crash, too, an earlier violation, or a loss after the recovery. Correct algorithms survive slow messages, so the recovery comes
+/* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message, unless the property
+ * names it, or it was lost after the recovery. Correct algorithms survive slow messages, so the recovery comes
  * before one that had arrived before the crash. The second of the two gets `isAlternative`. */
 function withRecovery(run, scene, reasons) {
     const [best] = reasons, recovery = reasons.find(({ kind, fault }) => kind === 'crash' && !fault.isLate && !fault.lasts && fault.to <= scene.index);
-    if (!recovery || ['crash', 'violation'].includes(best.kind) || best.weight >= WEIGHTS.named || (best.kind === 'dropped' && best.index > recovery.fault.to)) {
+    if (!recovery || best.m === undefined || best.weight >= WEIGHTS.named || (best.kind === 'dropped' && best.index > recovery.fault.to)) {
         return reasons;
     }
     const end = ['late', 'inFlight'].includes(best.kind) ? run.messageEnd[best.m] : -1;

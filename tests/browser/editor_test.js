@@ -224,6 +224,8 @@ async function deadSlidersClaimNothing(browser, name) {
     }
     claim(/^as expected: 3 to .*; not as expected: 1 to 2$/.test(await words('BOUND')), `${name}: a value that changes only a verdict has an effect`, await words('BOUND'));
     claim(/^as expected: .*; replaced by --set: 10ms$/.test(await words('hold')), `${name}: a default that --set replaces has no verdict`, await words('hold'));
+    const heights = await page.evaluate('[...document.querySelectorAll("#sliders .strip i")].map((part) => part.getBoundingClientRect().height)');
+    claim(heights.length > 0 && heights.every((height) => height >= 5), `${name}: the parts of a strip are visible`, heights);
     claim((await page.text('#strip-legend')).includes('no effect'), `${name}: the legend explains such a strip`);
     await page.close();
 }

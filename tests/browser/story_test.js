@@ -101,6 +101,12 @@ function copyHidesNoRecovery() {
     claim(!first.includes('crashed'), 'a recovery outside the causal past is not named', first);
 }
 
+function oldRecoveryIsNoCause() {
+    const run = runOf('../tests/browser/causes/old_recovery');
+    const words = viewer.explanationInWords(viewer.explain(run, run.violations.find(({ property }) => property === 'agreement_on_leader')));
+    claim(words.includes('split') && !words.includes('crashed'), 'an old recovery does not stand beside a partition', words);
+}
+
 /* One property was expected to hold and is violated later; the other one has no expectation. */
 function surprisesComeFirst() {
     const run = runOf('../tests/browser/causes/two_violations'), found = viewer.placesOfViolations(run).map((index) => run.violations.find((v) => v.index === index).property);
@@ -421,7 +427,7 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { recoveryExplainsItsViolation, copyHidesNoRecovery, noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+module.exports = { recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
