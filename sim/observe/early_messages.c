@@ -31,7 +31,7 @@ struct early_messages {
     GArray **open; /* by node: open_request, the oldest first; NULL: there is no warm-up */
     map in_flight; /* number of a SEND -> purpose */
     map paused;    /* early requests that have not reached their node, see paused_requests.h */
-    uint64_t early_count; /* of `open`, `in_flight` and early_messages_expect() */
+    uint64_t early_count; /* of `open` and `in_flight` */
     uint32_t uncertain;
     bool is_over;
     purpose handler; /* that runs now */
@@ -76,11 +76,6 @@ static void remove_request(early_messages *e, uint32_t node, guint index)
         e->early_count -= ended->purpose.owner == OWNER_EARLY;
         g_array_remove_index(e->open[node], index);
     }
-}
-
-void early_messages_expect(early_messages *e, int64_t change)
-{
-    e->early_count += (uint64_t)change;
 }
 
 void early_messages_request(early_messages *e, const record *r, uint64_t key, int64_t made_at)

@@ -35,8 +35,6 @@ message_owner early_messages_send(early_messages *e, const record *r, uint32_t r
  * than that of its owner by rule 4. Such a message can serve any request. */
 uint32_t early_messages_uncertain(const early_messages *e);
 
-/* `change` more clients wait since the warm-up, so their node can still make an early request. */
-void early_messages_expect(early_messages *e, int64_t change);
 /* `key` distinguishes the requests of one node to one component. */
 void early_messages_request(early_messages *e, const record *r, uint64_t key, int64_t made_at);
 void early_messages_release(early_messages *e, const record *r, uint64_t key);

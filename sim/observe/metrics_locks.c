@@ -12,6 +12,7 @@
 typedef struct node_requests {
     uint32_t open, held; /* requested, and those of them that are granted */
     int64_t since;       /* the first of them was requested */
+    int64_t made_at;     /* the same for costs, see lock_use */
     int64_t granted_at;  /* the last of them was granted */
     bool is_counted;     /* their entry, as completed or as lost */
     int64_t early_until; /* the end of the last wait that began in the warm-up */
@@ -19,7 +20,8 @@ typedef struct node_requests {
 
 /* What a node does with a resource, from its request to its release. */
 typedef struct lock_use {
-    int64_t requested_at;
+    int64_t requested_at; /* see request_begins_at() */
+    int64_t made_at;      /* the node made the first request of the entry; for costs */
     int64_t granted_at;   /* -1: it waits */
     int64_t waiting_from; /* of the process that holds it, if that is known; otherwise -1 */
     uint64_t token;       /* for fencing */
@@ -76,7 +78,8 @@ static uint64_t only_client_of(uint32_t node)
 }
 
 /* A request belongs to the warm-up if the process for which the node makes it has waited since
- * then: behind another process, or behind a request that it could not use. */
+ * then: behind another process, or behind a request that it could not use. That does not hold
+ * for costs and rates: their cuts need every request that a node makes after the warm-up. */
 static int64_t request_begins_at(const metrics *m, uint32_t node, uint32_t resource,
                                  int64_t made_at)
 {
@@ -92,23 +95,30 @@ static int64_t request_begins_at(const metrics *m, uint32_t node, uint32_t resou
 static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t made_at)
 {
     uint64_t client = client_of(m, r->node, resource);
-    if (made_at >= m->warm_up) {
+    int64_t requested_at = request_begins_at(m, r->node, resource, made_at);
+    if (requested_at >= m->warm_up) {
         m->requests++;
         m->entries_of[r->node] += m->entries_of[r->node] == 0;
     }
     uint64_t others = map_count(&m->uses);
     lock_use *use = map_at(&m->uses, client);
     if (map_count(&m->uses) > others) { /* it has no request yet */
-        bool begins = m->together == 1 || m->requests_of[r->node].open == 0;
+        node_requests *of_node = &m->requests_of[r->node];
+        bool begins = m->together == 1 || of_node->open == 0;
         if (made_at >= m->warm_up && begins) {
             costs_request(&m->lock_costs, r->at, others, m->messages);
         }
-        if (m->requests_of[r->node].open++ == 0) {
-            m->requests_of[r->node].since = made_at;
-            m->requests_of[r->node].is_counted = false;
+        if (of_node->open++ == 0) {
+            of_node->since = requested_at;
+            of_node->made_at = made_at;
+            of_node->is_counted = false;
         }
-        *use = (lock_use){made_at, -1, -1, 0, r->type == DASIM_ACQUIRE_SHARED, false};
-        early_messages_request(m->early, r, resource, entry_requested_at(m, r->node, use));
+        *use = (lock_use){.requested_at = requested_at,
+                          .made_at = begins ? made_at : of_node->made_at,
+                          .granted_at = -1,
+                          .waiting_from = -1,
+                          .is_shared = r->type == DASIM_ACQUIRE_SHARED};
+        early_messages_request(m->early, r, resource, use->made_at);
         m->waiters[resource]++;
         m->all_waiters++;
     }
@@ -138,7 +148,6 @@ static void enqueue(metrics *m, const record *r, const client_body *body)
     if (r->at < m->warm_up) {
         queue->early++;
         queue->early_since = r->at;
-        early_messages_expect(m->early, 1);
     }
 }
 
@@ -147,7 +156,6 @@ static void end_early_waits(metrics *m, uint32_t node, node_queue *queue, uint32
 {
     if (count > 0) {
         queue->early -= count;
-        early_messages_expect(m->early, -(int64_t)count);
         m->requests_of[node].early_until = until;
     }
 }
@@ -302,10 +310,9 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     m->freed_by_reader[resource] = use.is_shared;
     node_requests *of_node = &m->requests_of[r->node];
     if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
-        bool is_early = entry_requested_at(m, r->node, &use) < m->warm_up;
         of_node->is_counted = true;
-        metrics_complete(m, &m->lock_costs, r->at, is_early);
-        if (!is_early) {
+        metrics_complete(m, &m->lock_costs, r->at, use.made_at < m->warm_up);
+        if (entry_requested_at(m, r->node, &use) >= m->warm_up) {
             m->entries++;
             m->entries_of[r->node]++;
             histogram_add(m->holding, r->at - count_waiting(m, r->node, &use));
@@ -388,7 +395,7 @@ static void on_lock(metrics *m, const record *r, int64_t made_at)
         }
     } else if (request_acquires(r->type)) {
         m->is_of_timer = false;
-        on_acquire(m, r, resource, request_begins_at(m, r->node, resource, made_at));
+        on_acquire(m, r, resource, made_at);
     } else if (r->type == DASIM_RELEASE) {
         m->is_of_timer = false;
         on_release(m, r, resource);
