@@ -261,18 +261,39 @@ static char *text_with_settings(const shrink_options *o, trial *t, GError **erro
 
 /* ---------------------------------------------------------------------------------------- steps */
 
+/* The inconclusive verdict of the property `wanted`. If that is NULL, the first one that is not as
+ * expected. Returns NULL if there is none. */
+static const run_verdict *find_inconclusive(const GArray *verdicts, const char *wanted)
+{
+    for (guint i = 0; i < verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
+        if (v->finding.verdict == VERDICT_INCONCLUSIVE &&
+            (wanted ? strcmp(v->property->name, wanted) == 0 : !v->as_expected)) {
+            return v;
+        }
+    }
+    return NULL;
+}
+
 /* Why is there nothing to shrink? */
 static void explain_success(const shrink_options *o, const run_result *result, GError **error)
 {
+    const run_verdict *open = find_inconclusive(result->verdicts, o->property);
+    bool has_failed = run_status_outcome(result->status) == OUTCOME_VIOLATED;
     if (result->status == RUN_CALLBACK) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD, "%s", result->explanation);
-    } else if (o->property) {
+    } else if (o->property && (open == NULL || has_failed)) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_NO_FAILURE,
                     "%s with seed %" PRIu64 " does not violate %s", o->file, o->seed, o->property);
     } else if (result->status != RUN_DONE) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_INCONCLUSIVE,
                     "%s with seed %" PRIu64 " is inconclusive: %s", o->file, o->seed,
                     result->explanation);
+    } else if (open) {
+        const char *reason = open->finding.reason;
+        g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_INCONCLUSIVE,
+                    "%s with seed %" PRIu64 " is inconclusive: %s%s%s", o->file, o->seed,
+                    open->property->name, reason ? ": " : "", reason ? reason : "");
     } else {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_NO_FAILURE,
                     "%s with seed %" PRIu64 " does not fail: it has no violation", o->file,

@@ -16,7 +16,7 @@
 typedef enum shrink_error {
     SHRINK_ERROR_BAD,          /* the scenario cannot be changed, or one of its functions fails */
     SHRINK_ERROR_NO_FAILURE,   /* no property is violated */
-    SHRINK_ERROR_INCONCLUSIVE, /* the run ended too early to tell */
+    SHRINK_ERROR_INCONCLUSIVE, /* the run ended too early, or a verdict is inconclusive */
 } shrink_error;
 GQuark shrink_error_quark(void);
 
