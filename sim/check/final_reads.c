@@ -328,6 +328,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
             finding found = can_lag ? stragglers_judge(self->stragglers, self->world, end, node,
                                                        read, answer, text)
                                     : finding_at_end(end, answer.record, answer.at, text);
+            operations_apply_unknown(&self->unknown, &found);
             if (stragglers_keep_worse(result, found)) {
                 return;
             }
@@ -523,7 +524,6 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
         }
     }
     judge_reads(self, end, judge_set, result);
-    operations_apply_unknown(&self->unknown, result);
     g_hash_table_destroy(self->known);
     g_ptr_array_free(self->batches, TRUE);
 }
@@ -534,7 +534,6 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     self->world = w;
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
-    operations_apply_unknown(&self->unknown, result);
     map_clear(&self->sums);
     /* The value in ADD_OK can be something else, such as the new sum, and be equal by chance. */
     if (result->verdict == VERDICT_VIOLATED && self->names_values && self->has_mixed_batch) {

@@ -125,7 +125,9 @@ bool operations_is_unknown(const world *w, const operation_reader *reader, const
                            const char *const *known);
 /* Stores the request in `first`, unless that has one already. */
 void operations_keep_unknown(const world *w, const record *request, unknown_request *first);
-/* A violation after this request becomes inconclusive. */
+/* A violation becomes inconclusive, and its reason names the request, if there was one. */
+void operations_name_unknown(const unknown_request *request, finding *result);
+/* The same, but only after the request. Later records must not be needed to show the violation. */
 void operations_apply_unknown(const unknown_request *request, finding *result);
 
 #endif

@@ -517,27 +517,46 @@ static void check_origins(streams *self)
     }
 }
 
-static void judge(void *state, const world *w, run_end end, finding *result)
+/* Do the messages that were known before this record show a violation before it? */
+static bool check_before(streams *self, uint64_t number)
 {
-    streams *self = state;
-    (void)w, (void)end;
+    guint count = self->messages->len;
+    while (count > 0 && MESSAGE(self, count - 1)->record >= number) {
+        count--;
+    }
     GArray *all = g_array_new(FALSE, FALSE, sizeof(message));
-    g_array_append_vals(all, self->messages->data, self->messages->len);
+    g_array_append_vals(all, self->messages->data, count);
     remove_repetitions(all);
     check_committed(self);
     check_duplicates(self, all);
     check_offsets(self, all);
-    for (guint i = 0; i < self->polls->len; i++) {
+    for (guint i = 0; i < self->polls->len && g_array_index(self->polls, poll, i).first < count;
+         i++) {
         check_order(self, &g_array_index(self->polls, poll, i));
         check_omissions(self, all, &g_array_index(self->polls, poll, i));
     }
     check_origins(self);
     g_array_free(all, TRUE);
+    return self->wrong.record > 0 && self->wrong.record < number;
+}
+
+/* A message can show that a much earlier poll has omitted it. So after an unknown request, a
+ * violation is certain only if the history before this request has one. */
+static void judge(void *state, const world *w, run_end end, finding *result)
+{
+    streams *self = state;
+    (void)w, (void)end;
+    bool is_certain = self->unknown.name && check_before(self, self->unknown.made.record);
+    if (!is_certain) {
+        check_before(self, UINT64_MAX);
+    }
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = !self->has_polled;
-    operations_apply_unknown(&self->unknown, result);
+    if (!is_certain) {
+        operations_name_unknown(&self->unknown, result);
+    }
     operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }
@@ -582,6 +601,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
             const moment_of_run began = {self->last[node].poll_began,
                                          self->last[node].poll_began_at};
             finding found = stragglers_judge(self->stragglers, w, end, node, began, answer, text);
+            operations_apply_unknown(&self->unknown, &found);
             if (stragglers_keep_worse(result, found)) {
                 break;
             }
@@ -596,7 +616,6 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
                 : "after the last acknowledgement, no client has polled until its node returned "
                   "nothing");
     }
-    operations_apply_unknown(&self->unknown, result);
     operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }

@@ -233,9 +233,11 @@ static verdict try_moves(search *self, const world *w, uint64_t states_max,
                    (self->now.taken == best->taken && best->written <= self->now.written)) {
             *best = (visit){self->now.written + 1, self->now.taken};
             states++;
-            if (self->entries[due].end > furthest && self->entries[due].operation->kind != WRITE) {
-                furthest = self->entries[due].end;
-                *unexplained = self->entries[due].operation;
+            /* By records, because an order can explain the first answers of an instant. */
+            const register_operation *o = self->entries[due].operation;
+            if (o->answer.record > furthest && o->kind != WRITE) {
+                furthest = o->answer.record;
+                *unexplained = o;
             }
             add_moves(self, due);
         }

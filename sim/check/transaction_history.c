@@ -99,3 +99,28 @@ void transactions_record(transaction_history *h, const world *w, const record *r
         }
     }
 }
+
+void transactions_cut(transaction_history *h, uint64_t number)
+{
+    while (h->ended->len > 0) {
+        transaction *t = transaction_at(h, g_array_index(h->ended, guint, h->ended->len - 1));
+        if (t->end < number) {
+            break;
+        }
+        t->end = t->surplus = 0;
+        t->end_at = 0;
+        for (guint i = t->first; i < t->first + t->count; i++) {
+            part_at(h, i)->has_result = false;
+        }
+        g_array_set_size(h->ended, h->ended->len - 1);
+    }
+    while (h->all->len > 0 && transaction_at(h, h->all->len - 1)->begin >= number) {
+        const transaction *t = transaction_at(h, h->all->len - 1);
+        instant_past_drop(t->call.past);
+        g_array_set_size(h->parts, t->first);
+        g_array_set_size(h->all, h->all->len - 1);
+    }
+    for (guint i = 0; i < h->all->len; i++) {
+        transaction_at(h, i)->is_committed = transaction_at(h, i)->end > 0;
+    }
+}

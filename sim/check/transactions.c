@@ -463,11 +463,10 @@ static void check_surplus(transactions *self, const transaction *t)
 }
 
 /* `kinds`: which dependencies must have no cycle. */
-static void judge(transactions *self, const world *w, unsigned kinds, finding *result)
+static finding find_anomaly(transactions *self, unsigned kinds)
 {
     static const unsigned worst_first[] = {WW, WW | WR, WW | WR | RW};
     bool has_read = false;
-    self->world = w;
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         if (PART(self, i)->has_result) {
@@ -507,10 +506,30 @@ static void judge(transactions *self, const world *w, unsigned kinds, finding *r
     if (self->wrong.record == 0 && is_given_up(self)) {
         finding_interrupt(&self->wrong);
     }
-    *result = self->wrong;
-    self->wrong.reason = NULL;
-    result->is_empty = !has_read;
-    operations_apply_unknown(&self->history.unknown, result);
+    finding found = self->wrong;
+    self->wrong = (finding){0};
+    found.is_empty = !has_read;
+    return found;
+}
+
+/* The record of an anomaly can be earlier than the read that shows it. So after an unknown request,
+ * a violation is certain only if the history before this request has one. */
+static void judge(transactions *self, const world *w, unsigned kinds, finding *result)
+{
+    const unknown_request *unknown = &self->history.unknown;
+    self->world = w;
+    *result = find_anomaly(self, kinds);
+    if (unknown->name && result->record > 0) {
+        transactions_cut(&self->history, unknown->made.record);
+        finding before = find_anomaly(self, kinds);
+        if (before.verdict == VERDICT_VIOLATED || before.is_interrupted) {
+            finding_clear(result);
+            *result = before;
+        } else {
+            finding_clear(&before);
+            operations_name_unknown(unknown, result);
+        }
+    }
     operations_apply_doubt(&self->history.unjudged, result);
     operations_doubt(&self->history.overlap, result);
 }

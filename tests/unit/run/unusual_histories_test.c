@@ -311,6 +311,61 @@ Test (unusual_histories, an_unknown_request_hides_no_violation_that_it_cannot_ex
           VERDICT_VIOLATED, NULL);
 }
 
+#define DELETABLE_LISTS "TXN = v(list(8, 0)), DELETE = { key = 0 }", "TXN_OK = v(list(8, 0))"
+#define TXN(parts, results) DONE("TXN", "v{ " parts " }", "v{ " results " }")
+#define TRUNCATES "step(0, 'TRUNCATE', {}) "
+#define SENDS(value, offset) DONE("SEND", "v(" #value ")", "v(" #offset ")")
+#define POLLS(messages) DONE("POLL", "v{ 0 }", "v{ " messages " }")
+
+Test (unusual_histories, what_follows_an_unknown_request_does_not_make_an_earlier_answer_wrong) {
+    judge("read_committed", DELETABLE_LISTS,
+          TXN("1, 5, 1, 0", "1, 5") DELETES(1) TXN("1, 6, 1, 7, 1, 0", "2, 6, 7"),
+          VERDICT_INCONCLUSIVE, "the request DELETE");
+    /* Only the last read gives the first two transactions a cycle. */
+    judge("strictly_serializable", DELETABLE_LISTS,
+          TXN("1, 5", "") TXN("1, 6", "") DELETES(1) TXN("1, 0", "1, 6"), VERDICT_INCONCLUSIVE,
+          "the request DELETE");
+    judge("polls_in_order", "TRUNCATE = { stream = 0 }, " STREAMS,
+          SENDS(5, 3) POLLS("0, 3, 5") TRUNCATES SENDS(6, 1), VERDICT_INCONCLUSIVE,
+          "the request TRUNCATE");
+}
+
+/* With so many uncertain writes, register_search() judges the history. */
+Test (unusual_histories, a_right_answer_at_the_instant_of_an_unknown_request_is_not_blamed) {
+    expect_verdict(
+        "local a = algorithm { name = 'a', promises = { 'atomic_register' }, requests = { "
+        "WRITE = { value = 0 }, READ = {}, CAS = { from = 0, to = 0 }, RESET = { value = 0 } }, "
+        "indications = { WRITE_OK = {}, WRITE_UNCERTAIN = {}, READ_OK = { value = 0 }, "
+        "CAS_OK = {} }, on_request = { RESET = function() end, "
+        "WRITE = function(me) me:indicate('WRITE_UNCERTAIN') end, "
+        "READ = function(me) me:indicate('READ_OK', { value = 0 }) end, "
+        "CAS = function(me) me:indicate('CAS_OK') end } }\n"
+        "local faults = { at('1ms', request(0, 'CAS', { from = 0, to = 5 })), "
+        "at('2ms', request(0, 'CAS', { from = 5, to = 6 })), at('2ms', request(0, 'RESET')), "
+        "at('2ms', request(0, 'READ')) }\n"
+        "for i = 1, 70 do faults[4 + i] = at(i * us, request(0, 'WRITE', { value = 9 })) end\n"
+        "return scenario { nodes = 1, run = a {}, duration = '1s', faults = faults }",
+        "atomic_register", VERDICT_INCONCLUSIVE);
+}
+
+Test (unusual_histories, a_violation_before_an_unknown_request_counts_despite_a_later_one) {
+    judge("strictly_serializable", DELETABLE_LISTS,
+          TXN("1, 5", "") TXN("1, 0", "0") DELETES(1) TXN("1, 0", "1, 9"), VERDICT_VIOLATED,
+          "G-single-realtime");
+    judge("serializable", DELETABLE_LISTS, TXN("1, 5, 1, 0", "0") DELETES(1) TXN("1, 5", ""),
+          VERDICT_VIOLATED, "without its own 5");
+    judge("polls_in_order", "TRUNCATE = { stream = 0 }, " STREAMS,
+          SENDS(5, 3) POLLS("0, 3, 5") SENDS(7, 3) TRUNCATES SENDS(6, 1), VERDICT_VIOLATED,
+          "has the messages 5 and 7");
+    judge("exact_sum", "ADD = v(0), READ = {}, SUBTRACT = v(0)", "ADD_OK = {}, READ_OK = v(0)",
+          DONE("ADD", "v(5)", "{}")
+              READS(9) " step(0, 'SUBTRACT', v(3)) " DONE("READ", "{}", "v(2)"),
+          VERDICT_VIOLATED, "node 1 reads 9");
+    judge("polls_catch_up", "TRUNCATE = { stream = 0 }, " STREAMS,
+          SENDS(5, 0) "step(1, 'POLL', v{ 0 }) step(1, 'POLL_OK', {}) " TRUNCATES POLLS(""),
+          VERDICT_VIOLATED, "node 1 returns nothing");
+}
+
 Test (unusual_histories, the_reason_says_which_declaration_does_not_fit) {
     judge("atomic_register", "WRITE = { object = 0, value = 0 }, READ = { object = 0 }",
           "WRITE_OK = {}, READ_OK = v(0)", "", VERDICT_INCONCLUSIVE, "it needs the name `key`");
