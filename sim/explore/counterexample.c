@@ -142,9 +142,10 @@ static int64_t latency_of(const exploration *x, const schedule *t, uint32_t from
 static int64_t delay_of(const exploration *x, const schedule *t, const search_message *m)
 {
     const int64_t after = t->at[x->result.steps->len - 1] + t->gap;
-    const int64_t latency = schedule_is_overdue(x, m) ? schedule_latency_before_wait(x, t, m)
-                                                      : (m->arrived ? t->at[m->arrived] : after) -
-                                                            schedule_handled_at(x, t, m->sent);
+    const int64_t latency =
+        schedule_is_overdue(x, m)
+            ? schedule_latency_before_wait(x, t, m)
+            : (m->arrived ? schedule_arrival(x, t, m) : after) - schedule_handled_at(x, t, m->sent);
     return MAX(latency - latency_of(x, t, m->from, m->to), 0);
 }
 

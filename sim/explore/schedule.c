@@ -346,6 +346,25 @@ int64_t schedule_latency_before_wait(const exploration *x, const schedule *t,
     return t->seed > 0 && times_have_latency(&x->times, link, drawn) ? drawn : max;
 }
 
+/* A node that resumes first handles what has waited longest. So a message can overtake a timer that
+ * has expired during the pause only if it arrives before. Some attempts try that. */
+int64_t schedule_arrival(const exploration *x, const schedule *t, const search_message *m)
+{
+    guint pause = 0, resume = 0;
+    for (guint i = 0; i < m->arrived; i++) {
+        if (step_at(x, i)->node == m->to && is_pause(step_at(x, i))) {
+            *(step_at(x, i)->input == INPUT_PAUSE ? &pause : &resume) = i;
+        }
+    }
+    if (t->seed % 3 != 1 || resume <= pause || m->sent > resume ||
+        step_at(x, resume)->at != step_at(x, m->arrived)->at) {
+        return t->at[m->arrived];
+    }
+    const int64_t earliest = schedule_handled_at(x, t, m->sent) +
+                             times_shortest_latency(&x->times, m->from * x->config.nodes + m->to);
+    return MIN(MAX(earliest, t->at[pause] + t->gap), t->at[m->arrived]);
+}
+
 /* Does the message wait for ever, while its node sends itself messages again and again? A step
  * includes their handlers, but a run offers the message before each of them. */
 static bool waits_among_own(const exploration *x, const search_message *m)

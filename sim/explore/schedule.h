@@ -27,6 +27,8 @@ static inline bool step_is_timer(const search_step *s)
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt);
 /* Does a step come before a timer of 0, or before a message of its node to itself? */
 bool schedule_has_ties(const exploration *x);
+/* When the message arrives at its node. It must have a step in which it arrives. */
+int64_t schedule_arrival(const exploration *x, const schedule *t, const search_message *m);
 /* With `accepts`: does the message wait at its node, because no latency of its link is so long? The
  * search lets other steps pass it even if it is accepted, but a run does not. */
 bool schedule_is_overdue(const exploration *x, const search_message *m);
