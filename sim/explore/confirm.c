@@ -541,7 +541,11 @@ static const char *gap_of(const exploration *x)
                ? "a process waits in p:flock() to change the kind of its lock, and the runs in "
                  "which others overtake it then were not searched; unlock the file first"
            : r->is_partial ? "not all random numbers were tried, but they matter"
-                           : NULL;
+           : x->rests_on_ties
+               ? "a handler compares times that are equal in the search, but can differ a little "
+                 "in a run, and the search cannot exclude a violation then; add a margin to the "
+                 "comparison"
+               : NULL;
 }
 
 /* Without the request that starts it, even a right algorithm does not reach its goal. So such a

@@ -12,6 +12,7 @@
 #include "run/crashes.h"
 #include "run/module_watch.h"
 #include "run/verdicts.h"
+#include "script/time_watch.h"
 #include "shrink/draft.h"
 
 #include <inttypes.h>
@@ -290,6 +291,8 @@ static bool apply_times(exploration *x, GError **error)
     }
     static const char fraction[] = "; no step is short enough for a fraction of a measured time, "
                                    "so use dasim sweep if a handler calculates one";
+    static const char drawn[] = "; a search cannot try all durations of a timer that is drawn from "
+                                "a distribution, so give it a fixed one, or use dasim sweep";
     const step_problem problem = x->result.problem;
     char text[360];
     if (problem == STEP_COMPARES) {
@@ -300,7 +303,9 @@ static bool apply_times(exploration *x, GError **error)
         g_snprintf(text, sizeof text,
                    "its times differ too much: %s is not a multiple of a longer step than %s%s",
                    x->times.reason, duration_format(x->times.tick).text,
-                   problem == STEP_NEEDS_TICK || problem == STEP_DIVIDES_AGE ? fraction : "");
+                   problem == STEP_NEEDS_DRAWN                                 ? drawn
+                   : problem == STEP_NEEDS_TICK || problem == STEP_DIVIDES_AGE ? fraction
+                                                                               : "");
     }
     return refuse_at(x->scenario, error, 0, text);
 }
@@ -345,6 +350,7 @@ static bool adapt_times(exploration *x, GError **error)
         }
         break;
     case STEP_NEEDS_TICK:
+    case STEP_NEEDS_DRAWN:
         times_add(&x->times, r->need, "a timer of");
         break;
     case STEP_COMPARES:
@@ -420,6 +426,8 @@ static void search_again(exploration *x)
     const char *message;
     do {
         search_clear(&x->result);
+        close_lines *lines = &x->options.times.watch->lines;
+        *lines = (close_lines){.reversible = lines->reversible};
         world_free(x->world);
         x->world = world_new(&x->config, &message);
         search_run(x->world, x->component, &x->options, &x->result);
@@ -560,12 +568,104 @@ bool explore_less(const exploration *x, times_allowed allowed, exploration *less
     return search_with(less, allowed, NULL);
 }
 
+/* Can a handler run between two ticks? */
+static bool has_free_times(const exploration *x)
+{
+    const search_options *o = &x->options;
+    bool has = o->pauses > 0 || o->restarts > 0 || o->keeps || o->calls_elections;
+    return has || times_vary(&x->times, x->clients);
+}
+
+/* Is the search complete, and does it see no case of `reach` that `before` has not seen? */
+static bool finds_no_more(const search_result *r, const search_result *before)
+{
+    bool is_same = r->end == SEARCH_COMPLETE && (r->omissions & OMITS_TIES) == 0;
+    for (guint i = 0; is_same && i < r->cases->len; i++) {
+        is_same = g_array_index(r->cases, uint32_t, i) == 0 ||
+                  g_array_index(before->cases, uint32_t, i) > 0;
+    }
+    return is_same;
+}
+
+/* One way to round a run keeps the result of any single comparison. So rounding first changes a
+ * result in a line for which the search has seen both. Returns those not yet reversible. */
+static uint64_t doubtful_lines(const exploration *x)
+{
+    const close_lines *lines = &x->options.times.watch->lines;
+    return lines->with_result[false] & lines->with_result[true] & ~lines->reversible;
+}
+
+/* Allows a little more than can happen. Returns true if it finds no more than `before`. */
+static bool holds_with_reversed_ties(exploration *x, const search_result *before)
+{
+    close_lines *lines = &x->options.times.watch->lines;
+    bool holds = true;
+    while (holds && doubtful_lines(x) != 0) {
+        lines->reversible |= doubtful_lines(x);
+        holds = search_with(x, ALLOWS_MORE, NULL) && finds_no_more(&x->result, before);
+    }
+    lines->reversible = 0;
+    return holds;
+}
+
+/* Returns true if a search with shorter ticks finds a violation. */
+static bool is_violated_between_ticks(exploration *x)
+{
+    enum { HALVINGS = 3 };
+    for (int i = 0; i < HALVINGS && x->times.tick % 2 == 0; i++) {
+        times_add(&x->times, x->times.tick / 2, "compared times that can differ by");
+        if (!search_with(x, ALLOWS_MORE, NULL) || !check_violation(x, NULL)) {
+            return false;
+        }
+        if (x->result.end != SEARCH_COMPLETE) {
+            return explore_verdict_of(x) == EXPLORE_VIOLATED;
+        }
+    }
+    return false;
+}
+
+/* Nothing is violated at whole ticks. But `a < b` is also true if `a` is less than a tick earlier,
+ * and the search has seen equal times instead. If nothing is violated with both results of each
+ * such tie, this is a proof. Otherwise only a violation with shorter ticks changes the result. */
+static void check_ties(exploration *x)
+{
+    enum { MORE_STATES = 16, FEW_STATES = 500000 };
+    if (x->result.end != SEARCH_COMPLETE || doubtful_lines(x) == 0 || x->doubt[0] != '\0' ||
+        !has_free_times(x)) {
+        return;
+    }
+    search_result before = x->result;
+    const search_options options = x->options;
+    const times usual = x->times;
+    const uint64_t most = MAX(before.states * MORE_STATES, FEW_STATES);
+    x->result = (search_result){0};
+    x->options.states = MIN(most, options.states > 0 ? options.states : UINT32_MAX - 1);
+    const bool is_proof = holds_with_reversed_ties(x, &before);
+    x->options.times = options.times;
+    x->times = usual;
+    if (!is_proof && is_violated_between_ticks(x)) {
+        x->options.states = options.states;
+        search_clear(&before);
+        return;
+    }
+    search_clear(&x->result);
+    x->result = before;
+    x->options = options;
+    x->times = usual;
+    x->doubt[0] = '\0';
+    x->rests_on_ties |= !is_proof;
+    apply_times(x, NULL);
+}
+
 /* Searches until the times fit. `e`: gets how far it came. */
 static bool search_once(exploration *x, search_extent *e, GError **error)
 {
     gint64 begin = g_get_monotonic_time();
     search_again(x);
     bool fine = finish_search(x, error) && check_violation(x, error);
+    if (fine) {
+        check_ties(x);
+    }
     const search_result *r = &x->result;
     double seconds = (double)(g_get_monotonic_time() - begin) / G_USEC_PER_SEC;
     *e = (search_extent){true, r->end, r->states, r->seen, r->may_repeat, seconds};

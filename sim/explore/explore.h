@@ -52,8 +52,9 @@ typedef struct exploration {
     latency_range latency[SEARCH_NODES_MAX * SEARCH_NODES_MAX];
     bool leaves_out_faults;   /* of the scenario: they have a time */
     bool leaves_out_requests; /* among them */
-    GPtrArray *expected;      /* const property *: they should hold */
-    GPtrArray *inapplicable;  /* so should these, but they do not apply to the algorithms */
+    bool rests_on_ties;  /* nothing is violated at whole ticks, but that may differ between them */
+    GPtrArray *expected; /* const property *: they should hold */
+    GPtrArray *inapplicable; /* so should these, but they do not apply to the algorithms */
     search_result result;
     search_extent first; /* how far the search for most properties came */
     lock_search of_lock[LOCK_SEARCHES];

@@ -10,6 +10,9 @@
 /* Nodes with more bytes than this are packed: they have tables that are mostly empty. */
 enum { PACKED_MIN = 4096 };
 
+/* So many ties of a step can have both results. */
+enum { TIES_MAX = 8 };
+
 /* -------------------------------------------------------------------------------------- clients */
 
 const client_program *node_steps_program(const node_steps *s)
@@ -435,6 +438,10 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
         *answer = node_steps_step_message(s, message, true) ? 2 : 1;
         s->readers_in_c |= steps_clock_readers(s->world) & s->times.in_c;
         const time_watch seen = node_steps_watch_times(s, false);
+        if (seen.ties > 0) { /* a message has only one answer */
+            node_steps_omit(s, OMITS_TIES);
+            *answer = 1; /* its step could not reverse them */
+        }
         if (*answer == 1) { /* there is no step that could be checked */
             if (node_steps_check_start(s, &seen) && seen.divides_time) {
                 node_steps_refuse(s, STEP_DIVIDES_TIME);
@@ -468,18 +475,16 @@ int64_t node_steps_duration(const node_steps *s, const node_result *r, uint32_t 
     return duration;
 }
 
-/* Runs the handler for each combination of its random numbers. */
-static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
+/* Runs the handler for each combination of its random numbers. `ties`: gets the most that a run
+ * has. Returns false if the search cannot go on. */
+static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *ties)
 {
-    uint32_t first = s->results->len;
+    *ties = 0;
     choices_begin(&s->choices);
-    if (input < INPUT_BOOT && !node_steps_accepts(s, node, input)) {
-        return STEP_MUST_WAIT;
-    }
     const bool has_handler = input != INPUT_LET_WAIT && !is_doom(input);
     do {
         if (has_handler && s->must_stop && s->must_stop(s->stop_context)) {
-            return 0;
+            return false;
         }
         node_result r = {.first = s->outputs->len,
                          .first_fact = s->facts->len,
@@ -491,13 +496,14 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         s->lowest = STACK_MAX;
         node_steps_watch_times(s, true);
         bool fine = node_steps_run(s, input);
+        *ties = MAX(*ties, s->times.watch ? s->times.watch->ties : 0);
         const uint32_t readers = steps_clock_readers(s->world) | s->clock_readers;
         const bool has_read = readers != 0;
         s->readers_in_c |= has_handler ? readers & s->times.in_c : 0;
         if (!fine) {
             s->fails_at_random |= s->choices.drawn > 0;
             node_steps_note_failure(s, node, input, has_read);
-            return 0;
+            return false;
         }
         r.has_own = s->has_own;
         r.durations = s->times.is_free ? save_durations(s) : 0;
@@ -515,10 +521,39 @@ static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
         r.node = node_steps_save(s);
         if (has_handler && (!node_steps_check_times(s, node, input, &r, has_read) ||
                             !node_steps_check_numbers(s, node, input, &r))) {
-            return 0;
+            return false;
         }
         g_array_append_val(s->results, r);
     } while (choices_next(&s->choices));
+    return true;
+}
+
+/* Chooses the next results for the ties of a step, depth first. Returns false after the last. */
+static bool reverse_next(node_steps *s, uint32_t ties)
+{
+    uint32_t count = MIN(ties, TIES_MAX);
+    s->omissions |= count < ties ? OMITS_TIES : 0;
+    while (count > 0 && (s->reversed >> (count - 1) & 1)) {
+        count--;
+    }
+    const uint32_t last = 1U << count >> 1;
+    s->reversed = count > 0 ? (s->reversed & (last - 1)) | last : 0;
+    return count > 0;
+}
+
+static uint32_t make_results(node_steps *s, uint32_t node, uint32_t input)
+{
+    uint32_t first = s->results->len, ties;
+    choices_begin(&s->choices);
+    if (input < INPUT_BOOT && !node_steps_accepts(s, node, input)) {
+        return STEP_MUST_WAIT;
+    }
+    do {
+        if (!add_results(s, node, input, &ties)) {
+            s->reversed = 0;
+            return 0;
+        }
+    } while (reverse_next(s, ties));
     for (uint32_t i = first; i + 1 < s->results->len; i++) {
         g_array_index(s->results, node_result, i).next = i + 1;
     }

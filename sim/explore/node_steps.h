@@ -274,6 +274,7 @@ typedef enum step_problem {
     STEP_FAILED,       /* a module has failed, see world_failure() */
     STEP_NEEDS_TIME,   /* `tick` is 0, but it matters how much time has passed */
     STEP_NEEDS_TICK,   /* a timer expires between two ticks: `need` is its time, ns */
+    STEP_NEEDS_DRAWN,  /* the same in a step that has drawn a number with too many values */
     STEP_COMPARES,     /* a handler compares durations that differ by `need` ns: no whole ticks */
     STEP_DIVIDES_AGE,  /* a handler divides an age by `need` ns: no whole ticks */
     STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */

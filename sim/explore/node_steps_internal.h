@@ -60,7 +60,8 @@ struct node_steps {
     uint32_t readers_in_c;    /* see node_steps_readers_in_c() */
     uint32_t with_times;      /* before the present step, see steps_with_times() */
     uint32_t lowest;          /* no component below this one has a record in it, so none has run */
-    uint32_t used;            /* see node_steps_used() */
+    uint32_t reversed; /* the ties of the present step that get the other result, a bit for each */
+    uint32_t used;     /* see node_steps_used() */
     bool fails_at_random;
     bool has_extra_grants; /* in any step so far */
     uint32_t omissions;    /* the same: OMITS_... */

@@ -43,6 +43,8 @@ typedef enum omission {
     OMITS_START = 1 << 22,
     /* It stores a time minus a duration. Early in a run, that is negative. */
     OMITS_BACKDATED = 1 << 23,
+    /* A tie in a reversible line had only one of its results, see script/time_watch.h. */
+    OMITS_TIES = 1 << 24,
 } omission;
 
 #endif

@@ -181,10 +181,12 @@ time_watch node_steps_watch_times(node_steps *s, bool is_on)
     time_watch before = {0};
     if (s->times.watch) {
         before = *s->times.watch;
-        *s->times.watch = (time_watch){.is_on = is_on,
+        *s->times.watch = (time_watch){.lines = before.lines,
+                                       .is_on = is_on,
                                        .tick = s->times.tick,
                                        .oldest = latest_old_time(s),
-                                       .ignores_timers = s->times.is_free};
+                                       .ignores_timers = s->times.is_free,
+                                       .reversed = is_on ? s->reversed : 0};
     }
     return before;
 }
@@ -449,9 +451,15 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
     if (!node_steps_check_start(s, &seen)) {
         return false;
     }
+    if (s->reversed != 0) { /* no trial can repeat this step */
+        s->omissions |= seen.orders > 0 || seen.is_lost ? OMITS_TIES : 0;
+        return has_short_ticks(s, &seen) && knows_ages(s, &seen);
+    }
     if (s->problem == STEP_NEEDS_TICK) { /* a better reason is that no tick is right */
+        const bool is_drawn = s->choices.has_large;
         has_declared_times(s, node, input, r, has_read_clock);
         s->need = need;
+        s->problem = s->problem == STEP_NEEDS_TICK && is_drawn ? STEP_NEEDS_DRAWN : s->problem;
         return false;
     }
     if (s->problem != STEP_FINE) {

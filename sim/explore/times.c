@@ -264,6 +264,23 @@ bool times_have_base(const times *t)
     return has_base;
 }
 
+bool times_vary(const times *t, const client_program *clients)
+{
+    bool vary = false;
+    for (uint32_t i = 0; i < t->links; i++) {
+        const time_bounds latency = latency_in(t, i, ALLOWS_MORE);
+        vary |= i / t->nodes != i % t->nodes && latency.min != latency.max;
+    }
+    for (uint32_t i = 0; i < t->nodes; i++) {
+        vary |= clients[i].start.min != clients[i].start.max;
+        for (uint32_t k = 0; k < clients[i].count; k++) {
+            const client_action *a = &clients[i].actions[k];
+            vary |= a->time.min != a->time.max || a->gap.max > 0;
+        }
+    }
+    return vary;
+}
+
 const char *times_excess(const times *t, const client_program *clients)
 {
     const char *reason = times_have_base(t)

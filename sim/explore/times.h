@@ -2,7 +2,8 @@
  * The times of a scenario as a search needs them. Of each distribution only the bounds matter,
  * but `reorder` can leave a gap among the latencies of a link. A
  * tick divides all of them, and all durations among the parameters of the algorithms. So if events
- * happen only at whole ticks, no order of events is left out.
+ * happen only at whole ticks, no order of events is left out. For comparisons of times, see
+ * check_ties() in explore.c.
  */
 #ifndef DASIM_EXPLORE_TIMES_H
 #define DASIM_EXPLORE_TIMES_H
@@ -48,6 +49,8 @@ int64_t times_longest_latency(const times *t, uint32_t link);
 bool times_have_latency(const times *t, uint32_t link, int64_t latency);
 /* Do links have a `base` that is not always the same? */
 bool times_have_base(const times *t);
+/* Does a link or a client have a time that is not always the same? */
+bool times_vary(const times *t, const client_program *clients);
 /* Why ALLOWS_MORE contains runs that the scenario does not have; NULL: it contains none. */
 const char *times_excess(const times *t, const client_program *clients);
 /* Makes ticks shorter if there are then fewer such runs. Returns false if it does not. */

@@ -100,17 +100,21 @@ static void note_start(lua_State *L)
     w->start_line = w->start_line > 0 ? w->start_line : line_of_caller(L);
 }
 
-/* `terms`: of a - b. */
-static void watch_comparison(lua_State *L, time_relation relation, int64_t a, int64_t b,
+/* `terms`: of a - b. Returns the result of the comparison. */
+static bool watch_comparison(lua_State *L, time_relation relation, int64_t a, int64_t b,
                              time_terms terms)
 {
     int64_t difference; /* a field can contain any value */
     if (__builtin_sub_overflow(a, b, &difference) || difference == INT64_MIN) {
         difference = a > b ? INT64_MAX : -INT64_MAX;
     }
-    if (!time_watch_compare(&script_of(L)->time_watch, relation, difference, terms)) {
+    time_watch *w = &script_of(L)->time_watch;
+    if (!time_watch_compare(w, relation, difference, terms)) {
         note_start(L);
     }
+    return time_watch_is_close(w, difference, terms)
+               ? time_watch_decide(w, relation, difference, terms, line_of_caller(L))
+               : time_relation_holds(relation, a, b);
 }
 
 static time_terms stored_terms(const time_watch *w, int64_t value)
@@ -119,13 +123,12 @@ static time_terms stored_terms(const time_watch *w, int64_t value)
                                 : (time_terms){.constant = (double)value};
 }
 
-void time_compare_stored(lua_State *L, time_relation relation, int64_t a, int64_t b)
+bool time_compare_stored(lua_State *L, time_relation relation, int64_t a, int64_t b)
 {
     const time_watch *w = &script_of(L)->time_watch;
-    if (w->is_on) {
-        watch_comparison(L, relation, a, b,
-                         time_terms_add(stored_terms(w, a), -1, stored_terms(w, b)));
-    }
+    return w->is_on ? watch_comparison(L, relation, a, b,
+                                       time_terms_add(stored_terms(w, a), -1, stored_terms(w, b)))
+                    : time_relation_holds(relation, a, b);
 }
 
 void time_use(lua_State *L, int index, time_purpose purpose)
@@ -363,32 +366,32 @@ static int remainder_of(lua_State *L)
     return push_checked(L, (quantity){d, a.value - floored(a.value, b.value) * b.value}, NULL);
 }
 
-/* -1, 0 or 1: the first operand is less than the second one, equal, or greater. */
-static int compare(lua_State *L, time_relation relation)
+/* Does the first operand have this relation to the second one? */
+static bool compare(lua_State *L, time_relation relation)
 {
     quantity a, b;
     if (operands(L, &a, &b) == DIMENSION_DURATION && script_of(L)->time_watch.is_on) {
-        watch_comparison(L, relation, a.value, b.value,
-                         time_terms_add(terms_of(L, 1, a), -1, terms_of(L, 2, b)));
+        return watch_comparison(L, relation, a.value, b.value,
+                                time_terms_add(terms_of(L, 1, a), -1, terms_of(L, 2, b)));
     }
-    return (a.value > b.value) - (a.value < b.value);
+    return time_relation_holds(relation, a.value, b.value);
 }
 
 static int is_equal(lua_State *L)
 {
-    lua_pushboolean(L, compare(L, TIME_EQUAL) == 0);
+    lua_pushboolean(L, compare(L, TIME_EQUAL));
     return 1;
 }
 
 static int is_less(lua_State *L)
 {
-    lua_pushboolean(L, compare(L, TIME_LESS) < 0);
+    lua_pushboolean(L, compare(L, TIME_LESS));
     return 1;
 }
 
 static int is_at_most(lua_State *L)
 {
-    lua_pushboolean(L, compare(L, TIME_AT_MOST) <= 0);
+    lua_pushboolean(L, compare(L, TIME_AT_MOST));
     return 1;
 }
 

@@ -27,8 +27,9 @@ void time_push(lua_State *L, int64_t value, bool is_stored);
 /* A handler passes on the value at `index`. A search must know this if the value contains times. */
 typedef enum time_purpose { TIME_FOR_TIMER, TIME_FOR_FIELD } time_purpose;
 void time_use(lua_State *L, int index, time_purpose purpose);
-/* The same if it compares the values of two fields without pushing them. */
-void time_compare_stored(lua_State *L, time_relation relation, int64_t a, int64_t b);
+/* The same if it compares the values of two fields without pushing them.
+ * Returns the result of the comparison. */
+bool time_compare_stored(lua_State *L, time_relation relation, int64_t a, int64_t b);
 
 /* Allocates zeroed bytes that live as long as the scenario. Raises an error if the scenario needs
  * more than 512 MiB in total. */

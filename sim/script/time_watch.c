@@ -18,7 +18,8 @@ time_terms time_watch_read(const time_watch *w, int64_t time, bool is_stored)
     return (time_terms){.all = 1,
                         .added = is_stored && time <= w->oldest,
                         .aged = age,
-                        .max_age = MAX(age, 0)};
+                        .max_age = MAX(age, 0),
+                        .weight = 1};
 }
 
 time_terms time_terms_add(time_terms a, double factor, time_terms b)
@@ -31,7 +32,8 @@ time_terms time_terms_add(time_terms a, double factor, time_terms b)
                         a.subtracted + fabs(factor) * (factor > 0 ? b.subtracted : b.added),
                         a.aged + factor * b.aged,
                         MAX(a.max_age, b.max_age),
-                        a.fraction > 0 || is_whole ? a.fraction : scaled};
+                        a.fraction > 0 || is_whole ? a.fraction : scaled,
+                        a.weight + fabs(factor) * b.weight};
 }
 
 /* Does a comparison get another result if its difference grows, or shrinks, without a limit? */
@@ -133,6 +135,38 @@ bool time_watch_compare(time_watch *w, time_relation relation, int64_t differenc
         }
     }
     return true;
+}
+
+/* If the times of a run are rounded to ticks, all errors lie in one interval that is a tick long.
+ * Half of the weight is added and half is subtracted, so the error of a difference is less. */
+static double rounding_error(const time_watch *w, time_terms terms)
+{
+    return terms.weight / 2 * (double)w->tick;
+}
+
+/* Two ways to round a run differ by less than twice the error. Old times on both sides are tried in
+ * all orders anyway. */
+bool time_watch_is_close(const time_watch *w, int64_t difference, time_terms terms)
+{
+    return is_zero(terms.all) && !(terms.added > 0 && terms.subtracted > 0) &&
+           fabs((double)difference) + 0.5 < 2 * rounding_error(w, terms);
+}
+
+bool time_watch_decide(time_watch *w, time_relation relation, int64_t difference, time_terms terms,
+                       int line)
+{
+    const uint64_t bit = UINT64_C(1) << ((unsigned)line % 64);
+    const bool holds = time_relation_holds(relation, difference, 0);
+    w->lines.with_result[holds] |= bit;
+    if (relation == TIME_EQUAL && terms.weight > 2) { /* each way to round can make them differ */
+        w->lines.with_result[true] |= bit;
+    }
+    if (!(w->lines.reversible & bit) ||
+        fabs((double)difference) + 0.5 >= rounding_error(w, terms)) {
+        return holds;
+    }
+    const uint32_t tie = w->ties++;
+    return holds != (tie < 32 && (w->reversed >> tie & 1));
 }
 
 void time_watch_divide(time_watch *w, time_terms terms, int64_t divisor)

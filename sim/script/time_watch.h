@@ -20,13 +20,23 @@ typedef struct time_terms {
     double aged;              /* ns; the same sum of all factors, each times the age of its time */
     double max_age;           /* ns; of these times. No run has an earlier clock */
     double fraction;          /* the size of a factor that is no integer; 0: there is none */
+    double weight;            /* the sum of the sizes of all factors */
 } time_terms;
 
+/* Lines of the scenario with a comparison of times that is close: a tick can change its result.
+ * Each member has a bit for each line, modulo 64. */
+typedef struct close_lines {
+    uint64_t with_result[2]; /* false, true */
+    uint64_t reversible;     /* the search tries both results of their ties */
+} close_lines;
+
 typedef struct time_watch {
+    close_lines lines; /* of the whole search */
     bool is_on;
     int64_t tick;        /* ns; 0: the search has no times */
     int64_t oldest;      /* a stored time up to this one is old: it can be any earlier time, too */
     bool ignores_timers; /* they expire at any moment, whatever their durations are */
+    uint32_t reversed;   /* bit i: tie i gets the other result, see time_watch_decide() */
 
     /* What handlers have done since the search has set the members above: */
     int64_t uneven;    /* the smallest value of a comparison that is no multiple of `tick`, or 0 */
@@ -38,6 +48,7 @@ typedef struct time_watch {
     bool backdates;    /* a time was made earlier and stored: it can be before the start */
     bool needs_age;    /* a comparison has another result if an old time is older */
     uint32_t orders;   /* comparisons of one old time with another one */
+    uint32_t ties;     /* in reversible lines */
     bool is_lost;      /* an age of old times was divided, or their distance was compared */
 } time_watch;
 
@@ -47,6 +58,11 @@ time_terms time_watch_read(const time_watch *w, int64_t time, bool is_stored);
 time_terms time_terms_add(time_terms a, double factor, time_terms b);
 
 typedef enum time_relation { TIME_EQUAL, TIME_LESS, TIME_AT_MOST } time_relation;
+
+static inline bool time_relation_holds(time_relation relation, int64_t a, int64_t b)
+{
+    return a == b ? relation != TIME_LESS : a < b && relation != TIME_EQUAL;
+}
 
 /* The next three functions return false if the result depends on the start of the run. Then the
  * caller sets `start_line`. */
@@ -58,6 +74,12 @@ bool time_watch_store(time_watch *w, int64_t value, time_terms terms);
 /* A handler compares two durations. `difference` and `terms`: of the first minus the second one. */
 bool time_watch_compare(time_watch *w, time_relation relation, int64_t difference,
                         time_terms terms);
+/* Must the caller pass this comparison to time_watch_decide()? */
+bool time_watch_is_close(const time_watch *w, int64_t difference, time_terms terms);
+/* Notes a close comparison, and returns the result that it must get. It is a tie if it can have the
+ * other result in a run whose times are less than a tick earlier or later. */
+bool time_watch_decide(time_watch *w, time_relation relation, int64_t difference, time_terms terms,
+                       int line);
 /* A duration with these terms is an operand of /, // or % with two durations. */
 void time_watch_divide(time_watch *w, time_terms terms, int64_t divisor);
 

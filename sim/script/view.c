@@ -274,10 +274,8 @@ static int row_count(lua_State *L)
             lua_pop(L, 1);
         } else {
             const int64_t value = leaf_get(entry, bytes, at);
-            count += value != none;
-            if (entry->kind == SHAPE_TIME) {
-                time_compare_stored(L, TIME_EQUAL, value, none);
-            }
+            count += entry->kind == SHAPE_TIME ? !time_compare_stored(L, TIME_EQUAL, value, none)
+                                               : value != none;
         }
     }
     lua_pushinteger(L, count);
@@ -327,10 +325,9 @@ static int row_is_at_most(lua_State *L)
     for (uint32_t i = 0; i < a->shape->count && holds; i++) {
         const int64_t first = leaf_get(a->shape->parts, left, a->at * a->shape->count + i);
         const int64_t second = leaf_get(b->shape->parts, right, b->at * b->shape->count + i);
-        holds = first <= second;
-        if (a->shape->parts->kind == SHAPE_TIME) {
-            time_compare_stored(L, TIME_AT_MOST, first, second);
-        }
+        holds = a->shape->parts->kind == SHAPE_TIME
+                    ? time_compare_stored(L, TIME_AT_MOST, first, second)
+                    : first <= second;
     }
     lua_pushboolean(L, holds);
     return 1;

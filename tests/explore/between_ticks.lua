@@ -1,5 +1,5 @@
--- An assertion fails only strictly between two ticks. The result says that it has not looked there.
--- explore | 0 | clocks are read only at whole ticks
+-- An assertion fails only strictly between two ticks, so the search needs shorter ones.
+-- explore | 1 | 2.50 ms +node . receives HELLO
 local waiter = algorithm {
   name = "waiter", messages = { HELLO = "hello" }, state = { since = 0 * ms },
   on_boot = function(me) me.since = me:clock() me:broadcast("HELLO") end,
