@@ -232,8 +232,8 @@ static void append_cases(const exploration *x, GString *text)
         } else if (g_array_index(cases, uint32_t, i) > 0) {
             g_string_append(text, "not reached in a run, but the search cannot exclude it\n");
         } else {
-            bool is_sure =
-                x->result.end == SEARCH_COMPLETE && !x->doubt[0] && !x->result.is_sampled;
+            bool is_sure = x->result.end == SEARCH_COMPLETE && !x->doubt[0] &&
+                           !x->result.is_sampled && !x->has_tied_case;
             g_string_append(text, is_sure           ? "unreachable\n"
                                   : x->result.steps ? "not reached before the violation\n"
                                                     : "not reached\n");

@@ -576,15 +576,15 @@ static bool has_free_times(const exploration *x)
     return has || times_vary(&x->times, x->clients);
 }
 
-/* Is the search complete, and does it see no case of `reach` that `before` has not seen? */
-static bool finds_no_more(const search_result *r, const search_result *before)
+/* Has the search seen a case of `reach` that `before` has not seen? */
+static bool has_new_case(const search_result *r, const search_result *before)
 {
-    bool is_same = r->end == SEARCH_COMPLETE && (r->omissions & OMITS_TIES) == 0;
-    for (guint i = 0; is_same && i < r->cases->len; i++) {
-        is_same = g_array_index(r->cases, uint32_t, i) == 0 ||
-                  g_array_index(before->cases, uint32_t, i) > 0;
+    bool has = false;
+    for (guint i = 0; i < r->cases->len; i++) {
+        has |= g_array_index(r->cases, uint32_t, i) > 0 &&
+               g_array_index(before->cases, uint32_t, i) == 0;
     }
-    return is_same;
+    return has;
 }
 
 /* One way to round a run keeps the result of any single comparison. So rounding first changes a
@@ -595,14 +595,16 @@ static uint64_t doubtful_lines(const exploration *x)
     return lines->with_result[false] & lines->with_result[true] & ~lines->reversible;
 }
 
-/* Allows a little more than can happen. Returns true if it finds no more than `before`. */
+/* Allows a little more than can happen. Returns true if nothing is violated then. */
 static bool holds_with_reversed_ties(exploration *x, const search_result *before)
 {
     close_lines *lines = &x->options.times.watch->lines;
     bool holds = true;
     while (holds && doubtful_lines(x) != 0) {
         lines->reversible |= doubtful_lines(x);
-        holds = search_with(x, ALLOWS_MORE, NULL) && finds_no_more(&x->result, before);
+        holds = search_with(x, ALLOWS_MORE, NULL) && x->result.end == SEARCH_COMPLETE &&
+                (x->result.omissions & OMITS_TIES) == 0;
+        x->has_tied_case |= holds && has_new_case(&x->result, before);
     }
     lines->reversible = 0;
     return holds;

@@ -53,6 +53,7 @@ typedef struct exploration {
     bool leaves_out_faults;   /* of the scenario: they have a time */
     bool leaves_out_requests; /* among them */
     bool rests_on_ties;  /* nothing is violated at whole ticks, but that may differ between them */
+    bool has_tied_case;  /* between ticks, a run can perhaps reach another case of `reach` */
     GPtrArray *expected; /* const property *: they should hold */
     GPtrArray *inapplicable; /* so should these, but they do not apply to the algorithms */
     search_result result;
