@@ -136,8 +136,14 @@ char *cli_writes(const char *file);
 /* Returns false, and prints an error, if the extension of a new output promises a table or a page,
  * although the command writes `format`. */
 bool cli_extension_fits(const char *file, const char *format);
-/* A scenario replaces only a scenario. No other kind replaces a scenario or a .dtrace file. */
-typedef enum output_kind { OUTPUT_OTHER, OUTPUT_SCENARIO, OUTPUT_DTRACE } output_kind;
+/* A scenario replaces only a scenario, and a report only a report. No other kind replaces a
+ * scenario or a .dtrace file. */
+typedef enum output_kind {
+    OUTPUT_OTHER,
+    OUTPUT_SCENARIO,
+    OUTPUT_DTRACE,
+    OUTPUT_REPORT
+} output_kind;
 /* Can this output be written without destroying the work of a user? It changes nothing, so call it
  * before long work. Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */
 int cli_check_output(const char *file, output_kind kind);

@@ -9,6 +9,7 @@
 #include "cli/launcher.h"
 #include "cli/page.h"
 #include "cli/seal.h"
+#include "report/report.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -269,6 +270,19 @@ static bool has_source_extension(const char *file)
     return extension && g_strv_contains(extensions, extension);
 }
 
+/* A report begins with its heading, the question of the scenario, and the table of runs. */
+static bool is_report(const char *file)
+{
+    enum { HEAD_BYTES = 1 << 16 };
+    char *head = g_malloc0(HEAD_BYTES + 1);
+    FILE *f = fopen(file, "rb");
+    bool is = f && fread(head, 1, HEAD_BYTES, f) > 0 && g_str_has_prefix(head, "# ") &&
+              strstr(head, "\n" REPORT_RUNS_HEADING);
+    g_clear_pointer(&f, fclose);
+    g_free(head);
+    return is;
+}
+
 /* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
  * of the output was forgotten. A scenario can read other data files with other parameters, so no
  * list of inputs is complete for a command that changes parameters. */
@@ -298,7 +312,11 @@ static const char *work_in(const char *file, output_kind kind)
         return "is a scenario, which would be lost";
     }
     bool is_program = begins_with(file, "#!", 2) || begins_with(file, "\177ELF", 4);
-    return is_program ? "is a program, which would be lost" : NULL;
+    if (is_program) {
+        return "is a program, which would be lost";
+    }
+    bool is_other = kind == OUTPUT_REPORT && status.st_size > 0 && !is_report(file);
+    return is_other ? "is not a report, and would be lost" : NULL;
 }
 
 /* In a folder that all users share, only the owner of a file can replace it. */

@@ -56,7 +56,7 @@ static int write_report(const GString *text, const char *file)
         return cli_print(text) ? EXIT_AS_EXPECTED : EXIT_FILE;
     }
     cli_catch_signals(); /* otherwise a signal would leave the unfinished file */
-    int status = output_open(&o, file);
+    int status = output_open_as(&o, file, OUTPUT_REPORT);
     if (status != EXIT_AS_EXPECTED) {
         return status;
     }
