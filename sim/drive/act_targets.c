@@ -23,11 +23,25 @@ void fault_elected(faults *f, world *w, const record *r)
     }
 }
 
+static uint32_t lowest_with_role(const world *w, const target *t)
+{
+    if (t->owner == NULL) {
+        return world_role(w, t->role, t->number);
+    }
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (world_plays_role(w, node, t->component, t->role, t->number)) {
+            return node;
+        }
+    }
+    return NOBODY;
+}
+
 /* An old leader that is paused or cut off still has its role, so the highest term decides. */
 static uint32_t node_with_role(const faults *f, world *w, const target *t)
 {
-    uint32_t found = world_role(w, t->role, t->number);
-    if (f->election == STACK_MAX || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
+    uint32_t found = lowest_with_role(w, t);
+    bool has_terms = f->election != STACK_MAX && (t->owner == NULL || t->component == f->election);
+    if (!has_terms || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
         return found;
     }
     bool has_field = !faults_follow_election(world_config_of(w));

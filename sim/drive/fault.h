@@ -31,6 +31,8 @@ typedef struct target {
     target_kind kind;
     uint32_t number;
     const char *role;
+    const char *owner;  /* the name of the only component whose role counts; NULL: all count */
+    uint32_t component; /* the index of the owner */
 } target;
 
 typedef enum action_kind {

@@ -26,9 +26,8 @@ static const char *after_owner(const char *owner, const char *name)
     return fits && strchr(name + size + 1, '.') == NULL ? name + size + 1 : NULL;
 }
 
-/* "holder" and "coordinator.holder" are both names of that field. */
-static const char *without_owner(lua_State *L, const world_config *config, uint32_t component,
-                                 const char *name)
+const char *name_without_owner(lua_State *L, const world_config *config, uint32_t component,
+                               const char *name)
 {
     if (strchr(name, '.') == NULL) {
         return name;
@@ -57,7 +56,7 @@ state_field state_field_find(lua_State *L, const world_config *config, const cha
 {
     state_field found = {NULL};
     for (uint32_t c = config->stack_size; c-- > 0;) {
-        const char *field = without_owner(L, config, c, name);
+        const char *field = name_without_owner(L, config, c, name);
         state_field here = find_in(config->stack[c].algorithm, c, field);
         if (here.fields && found.fields) {
             const component_name upper = stack_component_name(config, found.component),

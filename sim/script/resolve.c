@@ -53,32 +53,58 @@ static void collect_roles(const scenario *out, name_set *roles)
     }
 }
 
-static bool has_role(const dasim_algorithm *a, const char *role)
+/* The algorithm's own string for the role; NULL: it has no such role. */
+static const char *role_of(const dasim_algorithm *a, const char *role)
 {
     name_set roles = {.wanted = role};
     add_roles(a->state, &roles);
     add_roles(a->stable, &roles);
-    return roles.found != NULL;
+    return roles.found;
 }
 
-/* The role of a component counts before that of one below it (world_role()). Between other
- * components, only the order of the lists in the scenario would decide. */
-static void refuse_shared_role(lua_State *L, const action_plan *plan, const char *role)
+static void refuse_shared_role(lua_State *L, const action_plan *plan, const char *name,
+                               const char *role, uint32_t lower, uint32_t upper)
 {
     const world_config *config = &script_of(L)->out->world;
-    uint32_t highest = STACK_MAX, below = 0;
+    const component_name first = stack_component_name(config, lower),
+                         second = stack_component_name(config, upper);
+    fail_at(L, plan->line,
+            "%s(): the role %s is ambiguous, because %s and %s both have it; write "
+            "role(\"%s.%s\") or role(\"%s.%s\")",
+            plan->name, name, first.text, second.text, first.text, role, second.text, role);
+}
+
+static const char *owner_name(lua_State *L, uint32_t component)
+{
+    script *s = script_of(L);
+    if (s->role_owners[component] == NULL) {
+        s->role_owners[component] =
+            script_keep(L, stack_component_name(&s->out->world, component).text);
+    }
+    return s->role_owners[component];
+}
+
+/* Finds the role among the fields of the components. The role of a component counts before that of
+ * one below it (world_role()). Between other components, only the order of the lists in the
+ * scenario would decide, so the role needs the name of one of them. */
+static void find_role(lua_State *L, const action_plan *plan, const char *name, target *to)
+{
+    const world_config *config = &script_of(L)->out->world;
+    uint32_t below = 0;
+    to->role = NULL;
     for (uint32_t i = config->stack_size; i-- > 0;) {
-        if (has_role(config->stack[i].algorithm, role) && !(below >> i & 1)) {
-            if (highest < STACK_MAX) {
-                fail_at(L, plan->line,
-                        "%s(): the role %s is ambiguous, because %s and %s both have it; give "
-                        "the number of the node, or find it with state() in a function for call()",
-                        plan->name, role, stack_component_name(config, i).text,
-                        stack_component_name(config, highest).text);
-            }
-            highest = i;
+        const char *plain = name_without_owner(L, config, i, name);
+        const char *role = role_of(config->stack[i].algorithm, plain);
+        bool is_below = below >> i & 1, counts = role && (!is_below || plain != name);
+        if (counts && to->role) {
+            refuse_shared_role(L, plan, name, role, i, to->component);
         }
-        below |= i == highest || (below >> i & 1) ? stack_used_by(config, i) : 0;
+        if (counts) {
+            to->role = role;
+            to->component = i;
+            to->owner = plain == name ? NULL : owner_name(L, i);
+        }
+        below |= counts || is_below ? stack_used_by(config, i) : 0;
     }
 }
 
@@ -91,7 +117,8 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
     if (faults_follow_election(config)) {
         name_set_add(&roles, ROLE_LEADER);
     }
-    to->role = roles.found;
+    find_role(L, plan, from->role, to);
+    to->role = to->role ? to->role : roles.found;
     if (to->role == NULL && script_of(L)->components->len > 0 && target_role(from->role)) {
         fail_at(L, plan->line,
                 "%s(): no algorithm has a role %s; a node has it while a field %s = false of "
@@ -104,7 +131,6 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
                 plan->name, from->role, name_set_words(&roles, words),
                 did_you_mean(from->role, roles.list, hint));
     }
-    refuse_shared_role(L, plan, to->role);
     uint32_t count = MAX(MAX(config->resources, 1), world_role_values(config, to->role));
     if (to->number >= count) {
         fail_at(L, plan->line,

@@ -43,7 +43,7 @@ void script_adopt(lua_State *L, void *block, size_t size);
 
 typedef struct target_plan {
     target target;
-    char role[NAME_SIZE];
+    char role[3 * NAME_SIZE]; /* it can have the name of a component before it */
 } target_plan;
 
 typedef struct member_plan {
@@ -227,7 +227,8 @@ struct script {
     source text;
     size_t text_budget; /* `text` points to it */
     GPtrArray *pool;
-    size_t kept_bytes; /* of the texts of script_keep() */
+    size_t kept_bytes;                  /* of the texts of script_keep() */
+    const char *role_owners[STACK_MAX]; /* names of components, kept once for all calls of act() */
     size_t pool_bytes;
     GPtrArray *sets;          /* of script_new_set() */
     GArray *settings;         /* scenario_setting, from --set; used until the file has run */
@@ -553,6 +554,9 @@ typedef struct state_field {
 const void *state_field_block(lua_State *L, const world *w, uint32_t node, state_field f);
 /* The name of an algorithm of the stack without OWN_PREFIX, if dasim has added that. */
 const char *name_as_written(lua_State *L, const char *algorithm);
+/* "holder" for "coordinator.holder" if that is a name of this component; otherwise `name`. */
+const char *name_without_owner(lua_State *L, const world_config *config, uint32_t component,
+                               const char *name);
 /* `name` is "FIELD", "ALGORITHM.FIELD", or has a stack_component_name() before the field. Fails if
  * it fits the fields of two components. */
 state_field state_field_find(lua_State *L, const world_config *config, const char *name);

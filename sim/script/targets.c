@@ -114,15 +114,16 @@ void write_target(GString *out, const target *t)
         return;
     }
     size_t i = 0;
-    while (i < G_N_ELEMENTS(plain) &&
-           (plain[i].kind != t->kind || (t->role && strcmp(plain[i].role, t->role) != 0))) {
+    while (i < G_N_ELEMENTS(plain) && (plain[i].kind != t->kind || t->owner ||
+                                       (t->role && strcmp(plain[i].role, t->role) != 0))) {
         i++;
     }
     bool has_name = i < G_N_ELEMENTS(plain);
     if (has_name) {
         g_string_append_printf(out, "%s(", plain[i].name);
     } else {
-        g_string_append_printf(out, "role(\"%s\"", t->role);
+        g_string_append_printf(out, "role(\"%s%s%s\"", t->owner ? t->owner : "",
+                               t->owner ? "." : "", t->role);
     }
     if (t->kind == TARGET_ROLE && t->number > 0) {
         g_string_append_printf(out, "%s%u", has_name ? "" : ", ", t->number);

@@ -153,6 +153,25 @@ Test (own_algorithms, a_register_of_nodes_is_nobody_at_first) {
                  "atomic_register");
 }
 
+/* In a, node 1 is the leader; in b, node 2. */
+Test (own_algorithms, a_role_with_the_name_of_a_component_is_that_of_this_component) {
+    static const char *const cases[][3] = {{"a.leader", " n1 CRASH", " n2 CRASH"},
+                                           {"b.leader", " n2 CRASH", " n1 CRASH"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local function led(name, by) return algorithm { name = name, provides = name, "
+            "state = { leader = false }, on_boot = function(me) me.leader = me.id == by end } {} "
+            "end "
+            "return scenario { nodes = 3, duration = '9ms', run = { led('a', 1), led('b', 2) }, "
+            "faults = { at('1ms', crash(role('%s'))) } }",
+            cases[i][0]);
+        char *trace = trace_of(text, TRACE_TEXT, 0);
+        cr_expect(strstr(trace, cases[i][1]) && !strstr(trace, cases[i][2]), "%s", trace);
+        free(trace);
+        g_free(text);
+    }
+}
+
 /* Node 1 leads from 1 ms and node 2 from 3 ms; node 1 learns that at 4 ms. */
 Test (own_algorithms, an_election_without_a_role_field_has_the_leader_that_it_indicates) {
     static const char text[] =

@@ -13,6 +13,7 @@ static const char *const texts[] = {
     "at(\"1s\", pause(coordinator(), { lasts = \"300ms\" }))",
     "at(\"1s\", pause(coordinator(2)))",
     "at(\"1s\", pause(role(\"waiting\", 1)))",
+    "at(\"1s\", pause(role(\"coordinator.coordinator\", 1)))",
     "at(\"1s\", resume(4))",
     "at(\"1s\", slow(1, \"1.5us\", { lasts = \"1s\" }))",
     "at(\"1s\", slow(1, 0))",
