@@ -141,20 +141,6 @@ static const struct {
     {"WRITE_DONE", "p:write(0, 7)"},
 };
 
-/* A process waits for one component. Requests are unique among those that clients use (stack.c). */
-static void refuse_shared_indication(lua_State *L, const char *name, uint32_t highest)
-{
-    const world_config *w = &script_of(L)->out->world;
-    for (uint32_t i = 0; i < highest; i++) {
-        const dasim_algorithm *a = w->stack[i].algorithm;
-        if (w->stack[i].offered && operation_find(a, false, name) < OPERATIONS_MAX) {
-            fail_at(L, line_of_caller(L),
-                    "p:await(): %s and %s in run have the same indication %s; rename one", a->name,
-                    w->stack[highest].algorithm->name, name);
-        }
-    }
-}
-
 /* Argument 2 is the name of the operation. Processes can await some indications of known services,
  * such as LEADER or SUSPECT, but not those that belong to another method. */
 static operation take_operation(lua_State *L, const char *method, bool is_request)
@@ -175,8 +161,8 @@ static operation take_operation(lua_State *L, const char *method, bool is_reques
     g_snprintf(words, sizeof words, "%s()", method);
     o.object = operation_take(L, line_of_caller(L), words, is_request, name, &o.call);
     if (o.call >= DASIM_OWN) {
-        if (!is_request) {
-            refuse_shared_indication(L, name, o.object);
+        if (!is_request) { /* p:ask() cannot mean a request of a known service */
+            operation_refuse_shared(L, line_of_caller(L), words, false, o.object, o.call);
         }
         return o;
     }

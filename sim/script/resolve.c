@@ -237,13 +237,34 @@ static void collect_operations(const dasim_algorithm *a, named what, name_set *a
 
 uint32_t scenario_operation(const scenario *out, bool is_request, const char *name, uint32_t *op)
 {
+    uint32_t component = STACK_MAX;
+    *op = OPERATIONS_MAX;
     for (uint32_t i = out->world.stack_size; i-- > 0;) {
-        *op = operation_find(out->world.stack[i].algorithm, is_request, name);
-        if (out->world.stack[i].offered && *op < OPERATIONS_MAX) {
-            return i;
+        uint32_t here = operation_find(out->world.stack[i].algorithm, is_request, name);
+        bool is_better = component == STACK_MAX || (here >= DASIM_OWN && *op < DASIM_OWN);
+        if (out->world.stack[i].offered && here < OPERATIONS_MAX && is_better) {
+            component = i;
+            *op = here;
         }
     }
-    return STACK_MAX;
+    return component;
+}
+
+void operation_refuse_shared(lua_State *L, int line, const char *method, bool is_request,
+                             uint32_t component, uint32_t op)
+{
+    const world_config *w = &script_of(L)->out->world;
+    const char *name = operation_name(w->stack[component].algorithm, is_request, op);
+    for (uint32_t i = 0; op >= DASIM_OWN && i < w->stack_size; i++) {
+        const dasim_algorithm *a = w->stack[i].algorithm;
+        bool is_for_processes = is_request && algorithm_provides(a, DASIM_CHANNEL);
+        if (i != component && w->stack[i].offered && !is_for_processes &&
+            operation_find(a, is_request, name) < OPERATIONS_MAX) {
+            fail_at(L, line, "%s: %s and %s in run have the same %s %s; rename one", method,
+                    a->name, w->stack[component].algorithm->name,
+                    is_request ? "request" : "indication", name);
+        }
+    }
 }
 
 uint32_t operation_take(lua_State *L, int line, const char *method, bool is_request,
@@ -327,6 +348,7 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
                 "{ ... }");
     }
     uint32_t component = operation_take(L, plan->line, "request()", true, plan->request, &op);
+    operation_refuse_shared(L, plan->line, "request()", true, component, op);
     const dasim_algorithm *a = of->world.stack[component].algorithm;
     const dasim_message *o = operation_of(a, true, op);
     bool is_frame = op == DASIM_OUTPUT && algorithm_provides(a, DASIM_TRANSPORT);

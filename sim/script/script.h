@@ -397,9 +397,13 @@ void preempt_read(const reader *r, scenario *out);
 void faults_read(const reader *r, scenario *out);
 void reach_read(const reader *r, scenario *out);
 
-/* The highest component that clients can use and that has the operation; sets its number. STACK_MAX
- * if there is none. */
+/* The component that clients can use and that has the operation; sets its number. An operation that
+ * an algorithm declares itself comes before one of a known service. STACK_MAX if there is none. */
 uint32_t scenario_operation(const scenario *out, bool is_request, const char *name, uint32_t *op);
+/* Raises an error if the component declares the operation itself, and clients can use another
+ * component that has an operation with this name. */
+void operation_refuse_shared(lua_State *L, int line, const char *method, bool is_request,
+                             uint32_t component, uint32_t op);
 /* The same, but fails if there is none. `method`: "request()". */
 uint32_t operation_take(lua_State *L, int line, const char *method, bool is_request,
                         const char *name, uint32_t *op);

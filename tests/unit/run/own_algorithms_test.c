@@ -153,6 +153,24 @@ Test (own_algorithms, a_register_of_nodes_is_nobody_at_first) {
                  "atomic_register");
 }
 
+Test (own_algorithms, a_process_asks_the_own_algorithm_wherever_a_memory_stands_in_run) {
+    static const char *const runs[] = {"a {}, memory.write_update {}",
+                                       "memory.write_update {}, a {}"};
+    for (size_t i = 0; i < G_N_ELEMENTS(runs); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', requests = { READ = {} }, "
+            "indications = { HAS = { value = 0 } }, answers = { READ = 'HAS' }, "
+            "on_request = { READ = function(me) me:indicate('HAS', { value = 99 }) end } } "
+            "return scenario { nodes = 2, run = { %s }, processes = { process(0, function(p) "
+            "p:note('sum ' .. p:ask('READ').value + p:read(0)) end) } }",
+            runs[i]);
+        char *trace = trace_of(text, TRACE_TEXT, 0);
+        cr_expect(strstr(trace, "sum 99"), "%s", trace);
+        free(trace);
+        g_free(text);
+    }
+}
+
 /* In a, node 1 is the leader; in b, node 2. */
 Test (own_algorithms, a_role_with_the_name_of_a_component_is_that_of_this_component) {
     static const char *const cases[][3] = {{"a.leader", " n1 CRASH", " n2 CRASH"},
