@@ -12,7 +12,7 @@
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
- * - A fault counts if it is in the causal past of the violation, or kept such a message away.
+ * - A fault counts if it is in the causal past of the violation, or kept such a message away. A pause must have delayed something.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
  *   has forgotten the request that is granted later, and a crash whose recovery is the violation.
  * - A fault counts if the property says that it still lasts, because it can be the true reason.
@@ -152,12 +152,17 @@ function isForgotten(run, scene, m) {
         run.faults.some((fault) => fault.what === 'down' && fault.node === node && fault.from > end && !fault.lasts && fault.to <= scene.index);
 }
 
-/* Has the receiver handled a later message of the same kind from the same sender instead of this lost one? */
-function isReplaced(run, scene, m) {
+/* Has the receiver handled a message of the same kind from the same sender until this record? `isWanted` gets its SEND. */
+function hasHandledAlike(run, m, index, isWanted) {
     const sent = run.messageSend[m];
     const isAlike = (other) => run.whatOf[other] === run.whatOf[sent] && run.node[other] === run.node[sent] && run.peer[other] === run.peer[sent];
-    return !scene.isWaiting && run.messageEnd[m] !== scene.named && run.messageSend.some((other, i) =>
-        other > sent && isAlike(other) && run.messageEnd[i] >= 0 && run.messageEnd[i] <= scene.index && run.kind[run.messageEnd[i]] === KIND.RECEIVE);
+    return run.messageSend.some((other, i) =>
+        isWanted(other) && isAlike(other) && run.messageEnd[i] >= 0 && run.messageEnd[i] <= index && run.kind[run.messageEnd[i]] === KIND.RECEIVE);
+}
+
+/* Has the receiver handled a later message of the same kind from the same sender instead of this lost one? */
+function isReplaced(run, scene, m) {
+    return !scene.isWaiting && run.messageEnd[m] !== scene.named && hasHandledAlike(run, m, scene.index, (other) => other > run.messageSend[m]);
 }
 
 /* Does the fault cut the link? An end of -1 stands for any node. */
@@ -187,13 +192,24 @@ function keepsAway(run, scene, fault) {
     return false;
 }
 
+/* Do the records show that no event has waited for the end of this pause? The record of a message or timer comes only after its
+ * service time, and not every step of a process has one. */
+function isIdlePause(run, { what, node, to, lasts }) {
+    if (what !== 'paused' || lasts || run.kind[to] !== KIND.RESUME || isPartOfRun(run) || run.processNames.size > 0) {
+        return false;
+    }
+    const next = run.events.subarray(run.eventStart[node], run.eventStart[node + 1])[run.ordinal[to]];
+    const hasNoServiceTime = () => run.about.latencies.some((latency) => latency > 0) && !run.kind.includes(KIND.SLOW);
+    return next !== undefined && run.at[next] > run.at[to] && (run.kind[next] === KIND.REQUEST || hasNoServiceTime());
+}
+
 /* Can the fault have influenced the violation? A node that had done nothing before it crashed has lost nothing. */
 function matters(run, scene, fault) {
     const { reach, nodes } = scene, { node, what, from } = fault;
     if (isNamedBy(run, scene.named, fault) || keepsAway(run, scene, fault)) {
         return true;
     }
-    if (node < 0 || what === 'cut' || (what === 'down' && run.ordinal[from] <= 2)) {
+    if (node < 0 || what === 'cut' || (what === 'down' && run.ordinal[from] <= 2) || isIdlePause(run, fault)) {
         return false;
     }
     const isOver = !fault.lasts && fault.to <= scene.index;
@@ -206,7 +222,7 @@ function matters(run, scene, fault) {
 
 /* ----------------------------------------------------------------------------- what was unusual */
 
-const isPausedBetween = (run, node, from, to) => run.faults.some((f) => f.what === 'paused' && f.node === node && f.from <= to && f.to >= from);
+const isPausedBetween = (run, node, from, to) => run.faults.some((f) => f.what === 'paused' && f.node === node && f.from <= to && f.to >= from && !isIdlePause(run, f));
 
 /* The latency from which on a message is late, ns. If latencies vary, it is far above all values of a uniform
  * distribution. Late messages themselves hardly change it, because it depends only on the lower half. */
@@ -499,24 +515,26 @@ function markOfReason(run, { kind, m, latency }) {
 function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
     const { message, receiver } = messageInWords(run, m), sent = run.messageSend[m], end = run.messageEnd[m];
     const usual = usualOnLink(run, m); /* without it, the message can have waited at the receiver, too */
+    /* The message can be a repetition, so the sentence must not deny that others of its kind have arrived. */
+    const missing = hasHandledAlike(run, m, violation.index, (other) => other !== sent) ? `the ${message.replace(/ from (node \d+)$/, ' that $1')} sent ${timeInWords(run.at[sent])}` : message;
     switch (kind) {
     case 'late': {
         const to = receiver.replace(/,$/, ''), slow = slowReceiver(run, m);
         if (slow < 0 && usual === 0 && sent <= violation.index && end > violation.index) {
-            return `${receiver} had not handled ${message} yet; it did so ${timeInWords(run.at[end])}`;
+            return `${receiver} had not handled ${missing} yet; it did so ${timeInWords(run.at[end])}`;
         }
         if (slow >= 0 || usual === 0) {
             const became = slow >= 0 ? `became slow ${timeInWords(run.at[slow])}, and ` : '';
-            return `${receiver} ${became}${end < 0 ? `has not handled ${message}` : `handled ${message} only after ${formatDuration(latency)}`}`;
+            return `${receiver} ${became}${end < 0 ? `has not handled ${missing}` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
-        return end < 0 ? `${message} has not reached ${to}`
+        return end < 0 ? `${missing} has not reached ${to}`
             : isDelayed(run, m, latency) ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}`;
     }
     case 'dropped': return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}`;
     case 'changed': return `${message} to ${receiver} was changed on its way`;
     case 'twice': return `${message} reached ${receiver} ${arrivals.length === 2 ? 'twice, the second' : `${arrivals.length} times, the last`} time ${timeInWords(arrivals.at(-1))}`;
     case 'overtaken': return `${run.what[run.whatOf[run.messageSend[by]]].label} from node ${run.node[sent]} overtook its ${message.replace(/ from node \d+$/, '')} on the way to ${receiver.replace(/,$/, '')}`;
-    default: return usual > 0 ? `${message} had not reached ${receiver} yet` : `${receiver} had not handled ${message} yet`;
+    default: return usual > 0 ? `${missing} had not reached ${receiver} yet` : `${receiver} had not handled ${missing} yet`;
     }
 }
 

@@ -83,6 +83,26 @@ function clocksAreNamedIfTheyMatter() {
         ['the clock of node 1 has run 20 % too slow since the start', 'the clock of node 1 jumped back by 50.0 ms at 20.0 ms'], 'the clock that makes a lease too long is named');
 }
 
+function idlePausesAreNoCauses() {
+    const causes = (pause, keys = '') => causesOf(runOfText('idle_pause', `return scenario { nodes = 4, duration = "300ms", ${keys}
+        run = mutex.coordinator { lease = "30ms", request_timeout = "10ms" }, workload = lock_clients { think = "20ms", hold = "5ms" },
+        faults = { ${pause}, when({ indication = "GRANTED", node = 1 }, nth(2), pause(self(), { lasts = "100ms" })) } }`));
+    const early = 'at("5ms", pause(3, { lasts = "1ms" }))', busy = 'at("20.5ms", pause(0, { lasts = "1ms" }))', service = 'service_time = "100us",';
+    equal([causes(early), causes(early, service)].map((text) => text.match(/node \d was paused/g)), Array(2).fill(['node 1 was paused']),
+        'a pause for whose end nothing has waited is no cause');
+    equal([causes(busy), causes(busy, service)].map((text) => text.includes('node 0 was paused')), [true, true], 'a pause that has delayed a message can be one');
+}
+
+function repetitionsDenyNoArrival() {
+    const run = runOfText('repetition', `local function name(leader, term) return function(me) me:indicate("LEADER", { leader = leader, term = term }) end end
+        local resigning = algorithm { name = "resigning", provides = "election", on_request = { ELECT = function() end },
+            on_boot = function(me) name(2, 1)(me) me:arm("resign", "30ms") me:arm("lead", "70ms") end, on_timer = { resign = name(nobody, 1), lead = name(2, 2) } }
+        return scenario { nodes = 3, run = mutex.coordinator { election = resigning {}, request_timeout = "10ms" }, duration = "150ms",
+            workload = lock_clients { think = "20ms", hold = "5ms" } }`);
+    const { before } = viewer.explain(run, run.violations.find(({ property }) => property === 'granted_in_order'));
+    claim(/^the REQUEST .* that node 1 sent at 71\.0 ms had not reached node 2/.test(before), 'the page says which of several requests is still in flight', before);
+}
+
 function memoriesAreShownAsInTheSummary() {
     const run = runOfText('fourth_object', `return scenario { nodes = 3, objects = 4, run = memory.write_invalidate { acknowledge = false },
         workload = programs { [1] = { read(3) }, [2] = { wait("5ms"), write(3, 7) } }, faults = { delay("INVALIDATE", nth(1), "9ms") } }`);
@@ -323,7 +343,8 @@ function servicesAreNotWithinNodes() {
     equal(['external', 'a'].map(wordsOf), ['1 message and 1 to services', '1 message and 1 within nodes'], 'requests of programs to services are counted separately');
 }
 
-module.exports = { servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
+module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
+    servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
