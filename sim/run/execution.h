@@ -95,7 +95,7 @@ uint32_t execution_node_in_election(const execution *x, bool with_detector);
 /* As execution_run_until(), for a round after the clients. It sets the marks. */
 bool execution_run_round(execution *x, int64_t limit, world_status *status);
 /* At the end of `settle`: runs on until it is known when the messages that are pending now will be
- * delivered. If one of them is slow, or a queue still grows, sets `why` to an explanation, to be
+ * delivered. If one of them is slow, or a queue has grown, sets `why` to an explanation, to be
  * freed. Returns false if the run must end now. */
 bool execution_find_slow_message(execution *x, char **why);
 /* Runs to HORIZON_CLIENTS or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.

@@ -184,12 +184,12 @@ static bool has_slow_message(const execution *x)
     return marks_show_slow_message(&x->marks, x->session->world, x->scenario->settle);
 }
 
-/* To be freed; NULL: no queue grows. */
+/* To be freed; NULL: no queue has grown. */
 static char *growth_words(const execution *x)
 {
     char *queue = marks_growing_queue(&x->marks, x->scenario->settle);
-    char *words = queue ? g_strdup_printf("stopped after the default `settle` of %s, but %s still "
-                                          "grows: set a much longer `settle`",
+    char *words = queue ? g_strdup_printf("stopped after the default `settle` of %s, but %s has "
+                                          "grown during this time: set a much longer `settle`",
                                           duration_format(x->scenario->settle).text, queue)
                         : NULL;
     g_free(queue);

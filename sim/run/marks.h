@@ -33,8 +33,8 @@ int64_t marks_next(const marks *m, int64_t settle, int64_t limit);
 
 /* Is a message pending that needs more than a quarter of `settle`? */
 bool marks_show_slow_message(const marks *m, const world *w, int64_t settle);
-/* A queue that has grown during the `settle` before the latest mark, and still grows: "the queue of
- * node 2", to be freed. NULL: there is none. */
+/* A queue that has grown during the `settle` before the latest mark: "the queue of node 2", to be
+ * freed. NULL: there is none. The marks do not show whether it has levelled off at the end. */
 char *marks_growing_queue(const marks *m, int64_t settle);
 
 #endif

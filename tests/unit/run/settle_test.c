@@ -663,12 +663,13 @@ Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
     static const struct {
         const char *text, *words;
     } cases[] = {
-        {BUSY("faults = { at('1s', slow(2, '52ms')) }"), "the queue of node 2 still grows"},
-        {BUSY("links = { header = '1000B', uplink = '19.7kB/s' }"), "the uplink of node 0 still"},
+        {BUSY("faults = { at('1s', slow(2, '52ms')) }"), "the queue of node 2 has grown"},
+        {BUSY("links = { header = '1000B', uplink = '19.7kB/s' }"),
+         "the uplink of node 0 has grown"},
         {BUSY("links = { header = '1000B', downlink = '19.7kB/s' }"),
-         "the downlink of node 0 still"},
+         "the downlink of node 0 has grown"},
         {BUSY("links = { header = '1000B', bandwidth = '9.8kB/s' }"),
-         "from node 0 to node 1 still"},
+         "from node 0 to node 1 has grown"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         outcome o = perform(cases[i].text, 1, NULL);
@@ -677,6 +678,18 @@ Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
         cr_expect(why && strstr(why, cases[i].words), "%s: %s", cases[i].text, why);
         outcome_clear(&o);
     }
+}
+
+/* This queue has its final length after about 8 s, and the run ends at 12 s. */
+Test (settle, a_queue_that_has_levelled_off_is_not_said_to_grow_still) {
+    outcome o = perform("return scenario { nodes = 3, duration = '2s', run = election.bully { "
+                        "terms = true, contest = true, failure_detector = "
+                        "failure_detector.heartbeat {} }, "
+                        "faults = { at(0, elect(0)), at('100ms', slow(0, '22ms')) } }",
+                        1, NULL);
+    const char *why = o.result->explanation;
+    cr_expect(why && strstr(why, "the queue of node 0 has grown during this time"), "%s", why);
+    outcome_clear(&o);
 }
 
 Test (settle, a_queue_that_is_busy_but_does_not_grow_leaves_no_doubt) {
