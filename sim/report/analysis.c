@@ -166,9 +166,9 @@ static void take_metric(void *into, guint cell, sqlite3_stmt *row)
     observation value = {sqlite3_column_int64(row, 2), sqlite3_column_int64(row, 3)};
     g_array_index(v->runs, observation, run) = value;
     m->is_notable |= value.numerator != 0 || (metric_is_own(m->kind) && value.denominator > 0);
-    c->waits_given_up += value.numerator > 0 && g_str_equal(m->kind->name, "waits_given_up");
-    c->writes_given_up += value.numerator > 0 && g_str_equal(m->kind->name, "writes_given_up");
-    c->long_early_waits += value.numerator > 0 && g_str_equal(m->kind->name, "long_early_waits");
+    for (size_t i = 0; i < ANALYSIS_GAPS; i++) {
+        c->gaps[i] += value.numerator > 0 && g_str_equal(m->kind->name, analysis_gaps[i].metric);
+    }
     c->unanswered += value.numerator > 0 && g_str_equal(m->kind->name, "unanswered");
     c->not_agreed += value.numerator > 0 && g_str_equal(m->kind->name, "not_agreed");
     c->not_recovered += value.numerator > 0 && g_str_equal(m->kind->name, "not_recovered");

@@ -12,6 +12,15 @@
 #define ANALYSIS_CHAOS "--chaos"
 #define ANALYSIS_MODULES "modules"
 
+/* A metric that counts requests which other metrics leave out, and which no verdict shows. */
+typedef struct analysis_gap {
+    const char *metric, *words;     /* "3 of 10 runs WORDS" in a figure */
+    const char *mark, *explanation; /* of a cell that takes no part in comparisons of `affected` */
+    const char *affected[9];
+} analysis_gap;
+enum { ANALYSIS_GAPS = 3 };
+extern const analysis_gap analysis_gaps[ANALYSIS_GAPS];
+
 typedef struct analysis_cell {
     int64_t id;  /* in the database */
     char *label; /* "nodes=4 loss=1%": in what it differs from other cells; "" for a single one */
@@ -41,8 +50,7 @@ typedef struct analysis_cell {
     uint64_t limited;                   /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
-    uint64_t waits_given_up, writes_given_up,
-        long_early_waits; /* runs in which these metrics are not 0 */
+    uint64_t gaps[ANALYSIS_GAPS];       /* runs in which the metric of each gap is not 0 */
 } analysis_cell;
 
 enum { ANALYSIS_QUANTILES = 3 };
@@ -120,9 +128,9 @@ void analysis_explain_equal_cells(const analysis *a, GString *out);
 /* The number of runs that ended during a time that `m` measures, so its values lack that time. */
 uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m);
 /* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete", "unfinished"
- * or "undecided" runs, "unanswered" or "given up" requests, or "long waits" from the warm-up, so
- * its means can look too good. NULL: it does. `m` is the compared metric, or NULL for any: the
- * number of unanswered requests itself can be compared. */
+ * or "undecided" runs, "unanswered" requests, or one of analysis_gaps[], so its means can look too
+ * good. NULL: it does. `m` is the compared metric, or NULL for any: the number of unanswered
+ * requests itself can be compared. */
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m);
 
 typedef struct analysis_comparison {

@@ -96,23 +96,20 @@ uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m)
                                                               : 0;
 }
 
-/* Returns true if the metric looks better because the cell has given up a part of its work. */
-static bool lacks_work(const analysis_cell *c, const char *metric)
-{
-    static const char *const totals[] = {"messages_sent", "messages_received", "messages_lost",
-                                         "bytes_sent", NULL};
-    static const char *const of_writes[] = {"write_ns", "messages_per_write", "messages_per_access",
-                                            "accesses_per_second", NULL};
-    bool is_total = g_strv_contains(totals, metric);
-    return (c->waits_given_up > 0 && (is_total || g_str_equal(metric, "waiting_ns"))) ||
-           (c->writes_given_up > 0 && (is_total || g_strv_contains(of_writes, metric)));
-}
+#define TOTALS "messages_sent", "messages_received", "messages_lost", "bytes_sent"
+static const char given_up[] = "the cell has given up waits or writes. Values that can look better "
+                               "for this reason\ntake no part in comparisons.";
 
-static bool is_time_of_request(const char *metric)
-{
-    static const char *const times[] = {"waiting_ns", "read_ns", "write_ns", "response_ns", NULL};
-    return g_strv_contains(times, metric);
-}
+const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
+    {"waits_given_up", "gave up waits", "given up", given_up, {TOTALS, "waiting_ns"}},
+    {"writes_given_up", "gave up writes", "given up", given_up,
+     .affected = {TOTALS, "write_ns", "messages_per_write", "messages_per_access",
+                  "accesses_per_second"}},
+    {"long_early_waits", "left out long waits from the warm-up", "long waits",
+     "waits that began before `warm_up` fill a large part of the measured time. The times of\n"
+     "requests leave them out, so these times take no part in comparisons.",
+     .affected = {"waiting_ns", "read_ns", "write_ns", "response_ns"}},
+};
 
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
 {
@@ -120,8 +117,11 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
     bool hides_requests = c->unanswered > 0 && !counts_requests;
     bool hides_waits = c->undecided > 0 && !counts_requests;
     bool hides_times = m && analysis_unfinished(c, m) > 0;
-    bool hides_work = m && lacks_work(c, m->kind->name);
-    bool hides_long_waits = m && c->long_early_waits > 0 && is_time_of_request(m->kind->name);
+    const char *gap = NULL;
+    for (size_t i = 0; m && gap == NULL && i < ANALYSIS_GAPS; i++) {
+        bool affects = g_strv_contains(analysis_gaps[i].affected, m->kind->name);
+        gap = affects && c->gaps[i] > 0 ? analysis_gaps[i].mark : NULL;
+    }
     return c->stalled > 0      ? "stalled"
            : c->unexpected > 0 ? "unexpected"
            : c->failed > 0     ? "failed"
@@ -129,9 +129,7 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
            : hides_requests    ? "unanswered"
            : hides_times       ? "unfinished"
            : hides_waits       ? "undecided"
-           : hides_work        ? "given up"
-           : hides_long_waits  ? "long waits"
-                               : NULL;
+                               : gap;
 }
 
 bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell)

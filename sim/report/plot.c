@@ -152,43 +152,42 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
 /* The line below the title; "" if all runs of the chosen cells are as expected. */
 static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
 {
-    uint64_t stalled = 0, undecided = 0, unexpected = 0, failed = 0, limited = 0, runs = 0;
-    uint64_t not_agreed = 0, not_recovered = 0, unanswered = 0, waits = 0, writes = 0, missing = 0;
-    uint64_t long_waits = 0;
+    analysis_cell sum = {0};
+    uint64_t runs = 0, missing = 0;
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < f->cells->len; i++) {
         guint cell = g_array_index(f->cells, guint, i);
         const analysis_cell *c = f->analysis->cells->pdata[cell];
         missing += c->seeds->len - analysis_mean(&m->cells[cell]).runs;
-        unanswered += c->unanswered;
-        waits += c->waits_given_up;
-        writes += c->writes_given_up;
-        long_waits += c->long_early_waits;
-        stalled += c->stalled;
-        undecided += c->undecided;
-        unexpected += c->unexpected;
-        failed += c->failed;
-        limited += c->limited;
-        not_agreed += c->not_agreed;
-        not_recovered += c->not_recovered;
+        sum.unanswered += c->unanswered;
+        for (size_t k = 0; k < ANALYSIS_GAPS; k++) {
+            sum.gaps[k] += c->gaps[k];
+        }
+        sum.stalled += c->stalled;
+        sum.undecided += c->undecided;
+        sum.unexpected += c->unexpected;
+        sum.failed += c->failed;
+        sum.limited += c->limited;
+        sum.not_agreed += c->not_agreed;
+        sum.not_recovered += c->not_recovered;
         runs += c->seeds->len + c->failed;
     }
-    append_share(text, stalled, runs,
+    append_share(text, sum.stalled, runs,
                  "stalled: what never happened, such as a grant, is not in the values");
-    append_share(text, undecided, runs,
+    append_share(text, sum.undecided, runs,
                  "ended undecided: what was still pending, such as a grant, is not in the values");
-    append_share(text, unexpected, runs,
-                 plural_of(unexpected, "has unexpected verdicts", "have unexpected verdicts"));
-    append_share(text, failed, runs,
-                 plural_of(failed, "failed and is not in the values",
+    append_share(text, sum.unexpected, runs,
+                 plural_of(sum.unexpected, "has unexpected verdicts", "have unexpected verdicts"));
+    append_share(text, sum.failed, runs,
+                 plural_of(sum.failed, "failed and is not in the values",
                            "failed and are not in the values"));
-    append_share(text, not_agreed, runs, "ended without an agreed leader");
-    append_share(text, not_recovered, runs, "did not recover from a fault");
-    append_share(text, limited, runs, "ended early, at a limit");
-    append_share(text, unanswered, runs, "left requests unanswered");
-    append_share(text, waits, runs, "gave up waits");
-    append_share(text, writes, runs, "gave up writes");
-    append_share(text, long_waits, runs, "left out long waits from the warm-up");
+    append_share(text, sum.not_agreed, runs, "ended without an agreed leader");
+    append_share(text, sum.not_recovered, runs, "did not recover from a fault");
+    append_share(text, sum.limited, runs, "ended early, at a limit");
+    append_share(text, sum.unanswered, runs, "left requests unanswered");
+    for (size_t k = 0; k < ANALYSIS_GAPS; k++) {
+        append_share(text, sum.gaps[k], runs, analysis_gaps[k].words);
+    }
     append_share(text, missing, runs, "had no value");
     return g_string_free(text, FALSE);
 }

@@ -153,10 +153,8 @@ GPtrArray *report_choose_metrics(const analysis *a, const char *const *names)
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
     }
-    /* No verdict shows these requests, and the other metrics leave them out. */
-    static const char *const left_out[] = {"waits_given_up", "writes_given_up", "long_early_waits"};
-    for (size_t i = 0; names == NULL && i < G_N_ELEMENTS(left_out); i++) {
-        const analysis_metric *m = find_metric(a, left_out[i]);
+    for (size_t i = 0; names == NULL && i < ANALYSIS_GAPS; i++) {
+        const analysis_metric *m = find_metric(a, analysis_gaps[i].metric);
         if (m && m->is_notable) {
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
@@ -501,15 +499,12 @@ void report_explain_missing(const analysis *a, GString *out)
                              "was still pending, for example\na grant. The means leave it out, so "
                              "the cell takes no part in comparisons. Try a longer `settle`.\n");
     }
-    if (total(a, "waits_given_up") + total(a, "writes_given_up") > 0) {
-        g_string_append(
-            out, "\ngiven up: the cell has given up waits or writes. Values that can look better "
-                 "for this reason\ntake no part in comparisons.\n");
-    }
-    if (total(a, "long_early_waits") > 0) {
-        g_string_append(out, "\nlong waits: waits that began before `warm_up` fill a large part of "
-                             "the measured time. The times of\nrequests leave them out, so these "
-                             "times take no part in comparisons.\n");
+    const char *explained = NULL; /* neighbours in the table can share an explanation */
+    for (const analysis_gap *gap = analysis_gaps; gap < analysis_gaps + ANALYSIS_GAPS; gap++) {
+        if (total(a, gap->metric) > 0 && gap->explanation != explained) {
+            g_string_append_printf(out, "\n%s: %s\n", gap->mark, gap->explanation);
+            explained = gap->explanation;
+        }
     }
     if (report_has_excluded(a, "unanswered")) {
         g_string_append(out, "\nunanswered: cells with unanswered requests take no part in "
