@@ -147,15 +147,13 @@ static NOINLINE void add_slow(metrics *m, const record *arrival, int64_t delay)
 {
     enum { SLOW_MESSAGES_MAX = 1 << 16, LONG_DELAYS_MAX = 1 << 12 };
     slow_message message = {arrival->at - delay, delay, arrival->number};
-    if (delay > m->slowest) {
-        m->slowest = delay;
+    if (delay < m->long_delay_min) {
         g_array_set_size(m->slow_messages, MIN(m->slow_messages->len, SLOW_MESSAGES_MAX));
-        g_array_append_val(m->slow_messages, message);
+    } else if (++m->long_delays == LONG_DELAYS_MAX) {
+        m->long_delay_min = INT64_MAX;
     }
-    if (delay >= m->long_delay_min) {
-        g_array_append_val(m->long_delays, message);
-        m->long_delay_min = m->long_delays->len < LONG_DELAYS_MAX ? m->long_delay_min : INT64_MAX;
-    }
+    m->slowest = MAX(m->slowest, delay);
+    g_array_append_val(m->slow_messages, message);
 }
 
 static ALWAYS_INLINE void note_if_slow(metrics *m, const record *arrival, int64_t delay)
@@ -177,7 +175,7 @@ static int64_t long_delay_min(const world_config *config)
 
 const GArray *metrics_long_delays(const metrics *m)
 {
-    return m->long_delay_min < INT64_MAX ? m->long_delays : NULL;
+    return m->long_delay_min < INT64_MAX ? m->slow_messages : NULL;
 }
 
 slow_message metrics_slowest_until(const metrics *m, int64_t until)
@@ -185,7 +183,7 @@ slow_message metrics_slowest_until(const metrics *m, int64_t until)
     slow_message slowest = {0};
     for (guint i = 0; i < m->slow_messages->len; i++) {
         const slow_message *each = &g_array_index(m->slow_messages, slow_message, i);
-        slowest = each->sent_at <= until ? *each : slowest;
+        slowest = each->sent_at <= until && each->delay > slowest.delay ? *each : slowest;
     }
     return slowest;
 }
@@ -502,7 +500,6 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     measured_work_begin(m);
     m->warm_up_delays.min = INT64_MAX;
     m->slow_messages = g_array_new(FALSE, FALSE, sizeof(slow_message));
-    m->long_delays = g_array_new(FALSE, FALSE, sizeof(slow_message));
     m->long_delay_min = long_delay_min(world_config_of(w));
     m->waiting = histogram_new();
     m->synchronisation = histogram_new();
@@ -540,7 +537,6 @@ void metrics_free(metrics *m)
     metric_clear_own(m);
     recovery_free(m->recovery);
     g_array_free(m->slow_messages, TRUE);
-    g_array_free(m->long_delays, TRUE);
     responses_free(m->responses);
     measured_work_free(m);
     accesses_free(m->accesses);

@@ -107,9 +107,9 @@ typedef struct metrics {
     int64_t duration;         /* of the scenario */
     leadership *election;     /* NULL: none */
     bool follows_idle;        /* the election is idle, and needs every record */
-    GArray *slow_messages;    /* those that were slower than all that arrived before them */
-    int64_t slowest;          /* the delay of the last of them */
-    GArray *long_delays;      /* see metrics_long_delays() */
+    GArray *slow_messages;    /* each long delay, and each that is longer than all before it */
+    int64_t slowest;          /* the longest of these delays */
+    uint32_t long_delays;     /* their count; see metrics_long_delays() */
     int64_t long_delay_min;   /* INT64_MAX: none is kept */
     delay_range warm_up_delays; /* min > max: no message of the warm-up has arrived */
     int64_t disagreed_at;       /* -1: all live nodes name the same live node, or none is up */
@@ -162,8 +162,8 @@ delay_range metrics_all_delays(const metrics *m);
 /* The slowest of the messages that were sent until this time, in the warm-up too, and have
  * arrived. */
 slow_message metrics_slowest_until(const metrics *m, int64_t until);
-/* The messages that took at least half of the shortest timeout of the stack, as slow_message. NULL:
- * there are too many, or no timeout is known. */
+/* All messages that took at least half of the shortest timeout of the stack, and some faster ones,
+ * as slow_message. NULL: there are too many, or no timeout is known. */
 const GArray *metrics_long_delays(const metrics *m);
 /* Completed entries of a node. */
 uint64_t metrics_entries_of(const metrics *m, uint32_t node);

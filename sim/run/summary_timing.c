@@ -177,7 +177,8 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
     return longest;
 }
 
-/* The slowest message that can have caused a timeout. Its delay is 0 if there is none. */
+/* The slowest message that can have caused a timeout. If there is none, its delay is less than half
+ * of the timeout. */
 static slow_message slowest_suspect(const timing *t, const run_result *r, moment_of_run until)
 {
     const GArray *all = t->timeout > 0 ? metrics_long_delays(r->metrics) : NULL;
