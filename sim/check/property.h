@@ -10,6 +10,7 @@
 #define DASIM_CHECK_PROPERTY_H
 
 #include "base/duration.h"
+#include "kernel/unrecorded.h"
 #include "kernel/world.h"
 #include "observe/moment.h"
 #include "observe/verdict.h"
@@ -51,9 +52,7 @@ typedef struct run_end {
                     * has cut the run while the nodes could still change */
     bool has_events; /* the run would have gone on */
     bool cuts_event; /* the last event can be incomplete: states and records need not fit */
-    /* The last time that a crash, pause or cut made an earlier one last longer; 0: never. No record
-     * shows this. */
-    int64_t prolonged_at;
+    unrecorded_faults unrecorded;
     struct reason_notes *notes; /* see lasting_faults.h; can be NULL */
 } run_end;
 

@@ -40,8 +40,8 @@ struct setbacks {
     uint64_t
         *missed; /* by node: the last record of a message, of any component, that found it down */
     followups *followups;
-    reason_notes *notes;  /* only during judge() */
-    int64_t prolonged_at; /* the same; see run_end */
+    reason_notes *notes;   /* only during judge() */
+    prolonging prolonging; /* the same */
 };
 
 /* Some faults have no record in the run. A record of one of these kinds stands for them. */

@@ -38,6 +38,25 @@ static char *words_of_silence(const world *w, const record *r)
     return g_string_free(text, FALSE);
 }
 
+static char *words_of_prolonging(prolonging last)
+{
+    GString *text = g_string_new("a fault prolonged an earlier one, most recently");
+    if (last.kind == PROLONGED_CUT) {
+        g_string_append(text, last.node == NOBODY || last.peer == NOBODY ? " a cut of all links"
+                                                                         : " a cut of the link");
+        if (last.node != NOBODY) {
+            g_string_append_printf(text, " from node %" PRIu32, last.node);
+        }
+        if (last.peer != NOBODY) {
+            g_string_append_printf(text, " to node %" PRIu32, last.peer);
+        }
+    } else if (last.kind != PROLONGED_UNKNOWN) {
+        g_string_append_printf(text, " a %s of node %" PRIu32,
+                               last.kind == PROLONGED_CRASH ? "crash" : "pause", last.node);
+    }
+    return g_string_free(text, FALSE);
+}
+
 /* "node 3 crashed" */
 static char *words_of(const world *w, const record *r)
 {
@@ -50,9 +69,6 @@ static char *words_of(const world *w, const record *r)
     }
     if (r->kind == FAULT_NOT_JOINED) {
         return g_strdup_printf("node %" PRIu32 " had not joined and missed a message", r->node);
-    }
-    if (r->kind == FAULT_PROLONGING) {
-        return g_strdup("a crash, pause or cut prolonged an earlier one, most recently");
     }
     if (r->kind != RECORD_RECEIVE && record_passes_service(w, r)) {
         return g_strdup_printf(r->kind == RECORD_LOST
@@ -91,7 +107,7 @@ static const char *fault_of(const world *w, const record *r)
 void setbacks_begin_reason(setbacks *s, run_end end)
 {
     s->notes = end.notes;
-    s->prolonged_at = end.prolonged_at;
+    s->prolonging = end.unrecorded.last_prolonging;
 }
 
 void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node)
@@ -104,7 +120,7 @@ static void prepend_with(const setbacks *s, const world *w, const record *r, con
                          GString *text)
 {
     lasting_faults_note_record(s->notes, r);
-    char *what = words_of(w, r);
+    char *what = r->kind == FAULT_PROLONGING ? words_of_prolonging(s->prolonging) : words_of(w, r);
     char hop[48] = "";
     if (record_has_hop(r)) {
         g_snprintf(hop, sizeof hop, " on the link from node %u to node %u", r->hop.from, r->hop.to);

@@ -174,8 +174,8 @@ static void rank_reserve(void *context, uint64_t fault, int64_t unused)
 static void rank_reserves(ranking *k, const world *w)
 {
     map_each(&k->of->faults, rank_reserve, &(reserves){k, w});
-    if (k->of->prolonged_at > 0) {
-        rank(k, &(setback){.record = {k->of->prolonged_at, .kind = FAULT_PROLONGING}}, NO_FAULT);
+    if (k->of->prolonging.at > 0) {
+        rank(k, &(setback){.record = {k->of->prolonging.at, .kind = FAULT_PROLONGING}}, NO_FAULT);
     }
 }
 

@@ -129,7 +129,7 @@ static bool is_incomplete(const export_end *end)
 static void on_epilogue(void *context)
 {
     checking *c = context;
-    checker_begin_epilogue(c->checker, c->world, native_end(c->trace)->prolonged_at);
+    checker_begin_epilogue(c->checker, c->world, native_end(c->trace)->unrecorded);
     world_remove_observers(c->world);
     checker_observe(c->checker, c->world);
 }
@@ -139,7 +139,7 @@ static void judge(checking *c)
     const export_end *end = native_end(c->trace);
     run_end how = end_of_status(export_last_status(end));
     how.has_events = end->has_events;
-    how.prolonged_at = end->prolonged_at;
+    how.unrecorded = end->unrecorded;
     how.cuts_event |= is_incomplete(end); /* a frame can end with any record */
     checker_finish(c->checker, c->world, how, c->verdicts);
     withdraw_contradictions(c);

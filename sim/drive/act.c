@@ -179,7 +179,8 @@ static void last_until(faults *f, world *w, const action *a, uint32_t node, bool
         if (!begins && kind == END_PAUSE && a->lasts > 0) {
             fault_state_of(f, w)->done++; /* a pause with an end blocks nobody for ever */
         } else if (!begins) {
-            fault_note_prolonging(f, w);
+            fault_note_prolonging(f, w, kind == END_CRASH ? PROLONGED_CRASH : PROLONGED_PAUSE, node,
+                                  NOBODY);
         }
     }
 }

@@ -110,10 +110,10 @@ void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uin
     } else if (a->kind == ACTION_CUT) {
         int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;
         if (cut(f, w, from, to, until)) {
-            fault_note_prolonging(f, w);
+            fault_note_prolonging(f, w, PROLONGED_CUT, from, to);
         }
         if (back && cut(f, w, to, from, until)) {
-            fault_note_prolonging(f, w);
+            fault_note_prolonging(f, w, PROLONGED_CUT, to, from);
         }
     } else {
         mend(f, w, (link_set){from, to});

@@ -64,7 +64,7 @@ static uint32_t keep_request(const faults *f, const kept_request *kept)
 void faults_continue(faults *f, const faults *before)
 {
     f->late_repair = before->late_repair;
-    f->prolonged_at = before->prolonged_at;
+    f->last_prolonging = before->last_prolonging;
     g_array_append_vals(f->action_lines, before->action_lines->data, before->action_lines->len);
     for (guint i = 0; i < before->requests->len; i++) {
         keep_request(f, &g_array_index(before->requests, kept_request, i));

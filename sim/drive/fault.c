@@ -562,15 +562,29 @@ int64_t faults_first(const faults *f)
     return first > 0 ? (int64_t)(first - 1) : -1;
 }
 
-void fault_note_prolonging(faults *f, const world *w)
+void fault_note_prolonging(faults *f, const world *w, prolonged_kind kind, uint32_t node,
+                           uint32_t peer)
 {
     fault_state_of(f, w)->done++;
-    f->prolonged_at = world_now(w);
+    f->last_prolonging = (prolonging){world_now(w), kind, node, peer};
 }
 
-int64_t faults_prolonged_at(const faults *f)
+static void note_total_loss(void *is_found, outage found)
 {
-    return f->prolonged_at;
+    *(bool *)is_found |= found.kind == OUTAGE_QUALITY;
+}
+
+unrecorded_faults faults_unrecorded(const faults *f)
+{
+    const fault_progress *p = &fault_state_of(f, f->world)->progress[f->config.fault_count];
+    bool fail = false;
+    world_each_outage(f->world, note_total_loss, &fail);
+    for (uint32_t i = 0; i < f->config.rule_count; i++) {
+        const message_rule *rule = &f->config.rules[i];
+        fail |= (rule->what.drop || rule->what.delay > 0) && rule->event.times == UINT64_MAX &&
+                p[i].count >= rule->event.nth;
+    }
+    return (unrecorded_faults){f->last_prolonging, fail};
 }
 
 uint64_t faults_done(const faults *f, const world *w)

@@ -9,6 +9,7 @@
 #define DASIM_DRIVE_FAULT_H
 
 #include "drive/load.h"
+#include "kernel/unrecorded.h"
 #include "kernel/world.h"
 
 #include <glib.h>
@@ -235,8 +236,7 @@ const fault *faults_endless(const faults *f);
  * count. */
 uint64_t faults_done(const faults *f, const world *w);
 
-/* The last time that a crash, pause or cut made an earlier one last longer; 0: never. */
-int64_t faults_prolonged_at(const faults *f);
+unrecorded_faults faults_unrecorded(const faults *f);
 
 /* When an action or a message rule first had an effect, or made a request; -1: never. */
 int64_t faults_first(const faults *f);

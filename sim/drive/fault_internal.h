@@ -116,7 +116,7 @@ struct faults {
     GArray *action_lines;   /* action_line */
     planned_end newest_end; /* of fault_end_after(); used only during an action */
     late_action late_repair;
-    int64_t prolonged_at;      /* see faults_prolonged_at() */
+    prolonging last_prolonging;
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
     /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
      * have the last numbers, so that a function that only watches changes no draw of a fault. */
@@ -134,7 +134,8 @@ struct faults {
 
 fault_state *fault_state_of(const faults *f, const world *w);
 /* Counts a fault that only makes an earlier one last longer, because it writes no record. */
-void fault_note_prolonging(faults *f, const world *w);
+void fault_note_prolonging(faults *f, const world *w, prolonged_kind kind, uint32_t node,
+                           uint32_t peer);
 void fault_note_time(const faults *f, const world *w); /* for faults_first() */
 int64_t fault_first_time(const faults *f, uint32_t i); /* can be after its `until` */
 /* Time of repetition `n` = 0, 1, ... of fault `i`, if the one before is at `from`; -1: none. */

@@ -9,6 +9,7 @@
 #define DASIM_EXPORT_EXPORT_H
 
 #include "base/source_file.h"
+#include "kernel/unrecorded.h"
 #include "kernel/world.h"
 #include "observe/moment.h"
 #include "observe/verdict.h"
@@ -103,17 +104,17 @@ typedef struct export_end {
     uint64_t events;
     const char *digest; /* 32 hexadecimal digits; "" if unknown */
     run_status status;
-    bool has_late_error;      /* after the last record: an error, or an interrupted check */
-    run_status status_before; /* that error; the verdicts depend on this status */
-    const char *explanation;  /* why the run ended before its workload was complete; or NULL */
-    bool settled;             /* the run lasted long enough to check liveness */
-    bool has_events;          /* events were pending at the end */
-    int64_t worked_until;     /* ns, see metrics_end() */
-    bool has_fault;           /* before the epilogue */
-    int64_t first_fault_at;   /* ns, see metrics_note_fault() */
-    int64_t prolonged_at;     /* ns, see faults_prolonged_at(); before the epilogue */
-    record_range faults_stop; /* what dasim did when it ended the faults for `settle` */
-    moment_of_run epilogue;   /* it begins after this record, at this time; record 0: none */
+    bool has_late_error;          /* after the last record: an error, or an interrupted check */
+    run_status status_before;     /* that error; the verdicts depend on this status */
+    const char *explanation;      /* why the run ended before its workload was complete; or NULL */
+    bool settled;                 /* the run lasted long enough to check liveness */
+    bool has_events;              /* events were pending at the end */
+    int64_t worked_until;         /* ns, see metrics_end() */
+    bool has_fault;               /* before the epilogue */
+    int64_t first_fault_at;       /* ns, see metrics_note_fault() */
+    unrecorded_faults unrecorded; /* before the epilogue */
+    record_range faults_stop;     /* what dasim did when it ended the faults for `settle` */
+    moment_of_run epilogue;       /* it begins after this record, at this time; record 0: none */
     const export_verdict *verdicts;
     size_t verdict_count;
     const export_case *cases;

@@ -472,6 +472,20 @@ static bool has_more(const coder *c)
     return c->out || c->in.at != c->in.end;
 }
 
+static void code_unrecorded(coder *c, unrecorded_faults *faults)
+{
+    prolonging *last = &faults->last_prolonging;
+    if (has_more(c)) {
+        last->at = (int64_t)code_number(c, (uint64_t)last->at, INT64_MAX);
+    }
+    if (has_more(c)) {
+        last->kind = (prolonged_kind)code_number(c, last->kind, PROLONGED_CUT);
+        last->node = (uint32_t)code_number(c, last->node, UINT32_MAX);
+        last->peer = (uint32_t)code_number(c, last->peer, UINT32_MAX);
+        faults->messages_fail_for_ever = code_bool(c, faults->messages_fail_for_ever);
+    }
+}
+
 /* A trace of an older version can end before each of these parts. */
 static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts)
 {
@@ -521,9 +535,7 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
         end->remarks =
             code_list(c, end->remarks, &end->remark_count, sizeof(export_remark), code_remark);
     }
-    if (has_more(c)) {
-        end->prolonged_at = (int64_t)code_number(c, (uint64_t)end->prolonged_at, INT64_MAX);
-    }
+    code_unrecorded(c, &end->unrecorded);
 }
 
 static void code_end(coder *c, export_end *end)

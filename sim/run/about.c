@@ -123,7 +123,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .worked_until = r->worked_until,
         .has_fault = r->has_fault,
         .first_fault_at = r->first_fault_at,
-        .prolonged_at = r->prolonged_at,
+        .unrecorded = r->unrecorded,
         .faults_stop = {r->stop_from, r->stop_until},
         .epilogue = r->epilogue,
         .verdicts = all,

@@ -329,7 +329,7 @@ static void run_both_phases(execution *x)
         execution_settle(x);
     }
     r->first_fault_at = faults_first(x->session->faults);
-    r->prolonged_at = faults_prolonged_at(x->session->faults);
+    r->unrecorded = faults_unrecorded(x->session->faults);
     r->has_fault = r->first_fault_at >= 0;
     if (r->metrics) {
         if (r->has_fault) {
@@ -359,7 +359,7 @@ static void begin_epilogue(execution *x)
     x->horizon = has_own_property(x->scenario) ? HORIZON_ENDLESS_FAULTS : HORIZON_QUIET;
     world_begin_epilogue(w);
     if (x->checker) {
-        checker_begin_epilogue(x->checker, w, x->result->prolonged_at);
+        checker_begin_epilogue(x->checker, w, x->result->unrecorded);
     }
     world_remove_observers(w);
     observers_attach(x);
@@ -500,7 +500,7 @@ static void finish(execution *x)
         r->status = cuts_servers ? RUN_SHORT : r->status;
         run_end end = end_of_status(r->status);
         end.has_events = !r->no_events_left;
-        end.prolonged_at = r->prolonged_at;
+        end.unrecorded = r->unrecorded;
         end.cuts_event |= world_is_halted(w);
         /* The result has the failed assertion. As after one of a handler, the functions of
          * properties and measures can still be called. */

@@ -77,7 +77,7 @@ typedef struct run_result {
     int64_t worked_until;           /* ns; for metrics_end() */
     bool has_fault;                 /* before the epilogue */
     int64_t first_fault_at;         /* ns; for metrics_note_fault() */
-    int64_t prolonged_at;           /* ns; see faults_prolonged_at() */
+    unrecorded_faults unrecorded;   /* before the epilogue */
     uint64_t stop_from, stop_until; /* the first and the last record of faults_stop(); 0: none */
     int64_t stopped_at;             /* ns: the time of that call; -1: there was none */
     moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */

@@ -372,9 +372,9 @@ static void judge_once(check *c, const world *w, run_end end)
     }
 }
 
-void checker_begin_epilogue(checker *c, const world *w, int64_t prolonged_at)
+void checker_begin_epilogue(checker *c, const world *w, unrecorded_faults unrecorded)
 {
-    const run_end end = {.settled = true, .has_events = true, .prolonged_at = prolonged_at};
+    const run_end end = {.settled = true, .has_events = true, .unrecorded = unrecorded};
     for (guint i = 0; i < c->checks->len; i++) {
         check *each = &g_array_index(c->checks, check, i);
         if (!scenario_owns(each->property)) {

@@ -50,9 +50,8 @@ void checker_free(checker *c); /* may be NULL */
  * one that was restored. */
 void checker_observe(checker *c, world *w);
 /* Judges the properties of dasim now; only those of the scenario go on. Before the next record,
- * remove the observers of the world and call checker_observe() again.
- * `prolonged_at`: see run_end. */
-void checker_begin_epilogue(checker *c, const world *w, int64_t prolonged_at);
+ * remove the observers of the world and call checker_observe() again. */
+void checker_begin_epilogue(checker *c, const world *w, unrecorded_faults unrecorded);
 /* Once, at the end: appends to `verdicts`, sorted by name. A property that does not apply to this
  * world, but is expected to hold or to be violated, is inconclusive. */
 void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts);

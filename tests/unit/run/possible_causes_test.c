@@ -183,20 +183,23 @@ Test (possible_causes, are_not_certain_if_no_message_follows_a_crash) {
     "workload = lock_clients { think = exponential('30ms'), hold = '3ms', entries = 8 }, "
 #define REPEATING_LOCK                                                                             \
     "nodes = 3, run = mutex.coordinator { request_timeout = '20ms' }, " LOCK_CLIENTS
-#define PROLONGED                                                                                  \
-    "; also possible: a crash, pause or cut prolonged an earlier one, most recently at 10.0 ms; "
+#define PROLONGED(fault)                                                                           \
+    "; also possible: a fault prolonged an earlier one, most recently " fault " at 10.0 ms; "
 
 Test (possible_causes, include_a_fault_that_only_prolongs_another_one) {
     expect_cause(REPEATING_LOCK
                  "faults = { at('5ms', cut(2, 0, { lasts = '15ms' })), at('10ms', cut(2, 0)) }",
                  "every_request_granted",
-                 "possible cause: the link from node 2 to node 0 was cut at 5.00 ms" PROLONGED);
+                 "possible cause: the link from node 2 to node 0 was cut at 5.00 ms" PROLONGED(
+                     "a cut of the link from node 2 to node 0"));
     expect_cause(REPEATING_LOCK
                  "faults = { at('5ms', crash(0, { lasts = '7ms' })), at('10ms', crash(0)) }",
-                 "every_request_granted", "possible cause: node 0 crashed at 5.00 ms" PROLONGED);
+                 "every_request_granted",
+                 "possible cause: node 0 crashed at 5.00 ms" PROLONGED("a crash of node 0"));
     expect_cause(REPEATING_LOCK
                  "faults = { at('5ms', pause(0, { lasts = '7ms' })), at('10ms', pause(0)) }",
-                 "every_request_granted", "possible cause: node 0 was paused at 5.00 ms" PROLONGED);
+                 "every_request_granted",
+                 "possible cause: node 0 was paused at 5.00 ms" PROLONGED("a pause of node 0"));
 }
 
 Test (possible_causes, leave_out_a_pause_that_prolongs_another_one_but_ends) {
