@@ -21,12 +21,6 @@
 
 enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
 
-/* A node named the highest live node, and now names another one, or nobody. */
-typedef struct relapse {
-    moment_of_run moment;
-    uint32_t node;
-} relapse;
-
 typedef struct node_changes {
     moment_of_run last; /* it changed its leader, started or crashed */
     uint32_t right;     /* the last right leader that it has named since its start, or NOBODY */
@@ -39,8 +33,6 @@ typedef struct leader_agreement {
     waiting_requests deferred; /* calls of an election */
     moment_of_run last;        /* a node started, crashed or found a new right leader */
     node_changes *changed;     /* by node */
-    GArray *relapses;          /* relapse, since the last fault or call of an election */
-    relapse breach;   /* the last one that has ended an agreement of all nodes; record 0: none */
     uint64_t active;  /* the last record of a call, a message or a result of the election */
     record unnoticed; /* the last start or crash; number 0: the election has been active since */
     uint32_t highest; /* leadership_highest(), which is too slow for each record */
@@ -56,7 +48,6 @@ static void *make(const property *p, const world *w)
     self->setbacks = setbacks_new(w, p);
     waiting_requests_init(&self->deferred, self->component);
     self->changed = g_new0(node_changes, world_nodes(w));
-    self->relapses = g_array_new(FALSE, FALSE, sizeof(relapse));
     self->highest = NOBODY;
     agreement_spans_init(&self->spans);
     return self;
@@ -75,23 +66,6 @@ static void note_change(leader_agreement *self, const record *r, const dasim_lea
         (named->leader != node->right && named->leader == leadership_highest(self->history))) {
         node->right = named ? named->leader : NOBODY;
         self->last = node->last;
-    }
-}
-
-static void forget_relapses(leader_agreement *self, int64_t at)
-{
-    g_array_set_size(self->relapses, 0);
-    self->breach = (relapse){0};
-    agreement_spans_forget(&self->spans, at);
-}
-
-static void note_relapse(leader_agreement *self, const record *r, bool ends_agreement)
-{
-    const relapse new = {{r->number, r->at}, r->node};
-    g_array_append_val(self->relapses, new);
-    if (ends_agreement) {
-        self->breach = new;
-        agreement_spans_end(&self->spans, r);
     }
 }
 
@@ -120,12 +94,12 @@ static void on_record(void *state, const world *w, const record *r)
     const uint32_t highest = self->highest;
     agreement_spans_record(&self->spans, r, highest);
     if (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0)) {
-        forget_relapses(self, r->at);
+        agreement_spans_forget(&self->spans, r->at);
     } else if (is_call) {
         agreement_spans_begin(&self->spans, r->at);
     }
     if (step == LEADER_NAMED && named.leader != before && before == highest) {
-        note_relapse(self, r, agreed == highest);
+        agreement_spans_relapse(&self->spans, r, agreed == highest);
     } else if (step != LEADER_OTHER && agreed != highest &&
                leadership_agreed(self->history) == highest) {
         self->agreed_at = r->at;
@@ -195,11 +169,11 @@ static int64_t calm_since(const world *w)
 static void judge_relapses(const leader_agreement *self, const world *w, run_end end,
                            finding *result)
 {
-    const relapse *all = (const relapse *)(const void *)self->relapses->data;
-    const relapse *last = &all[self->relapses->len - 1], *first = last;
+    const relapse *all = (const relapse *)(const void *)self->spans.relapses->data;
+    const relapse *last = &all[self->spans.relapses->len - 1], *first = last;
     int64_t from = calm_since(w), longest = 0;
     uint32_t count = 0;
-    for (guint i = self->relapses->len; i-- > 0 && all[i].moment.at > from;) {
+    for (guint i = self->spans.relapses->len; i-- > 0 && all[i].moment.at > from;) {
         if (all[i].node == last->node) {
             longest = MAX(longest, first->moment.at - all[i].moment.at);
             first = &all[i];
@@ -220,18 +194,27 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
 }
 
 /* The present agreement can end in the same way as an earlier one, until it has lasted longer. */
-static void judge_young_agreement(const leader_agreement *self, const world *w, finding *result)
+static void judge_young_agreement(const leader_agreement *self, const world *w, run_end end,
+                                  finding *result)
 {
-    const agreement_span span = agreement_spans_longest(&self->spans);
-    const int64_t age = world_now(w) - self->agreed_at;
-    if (result->verdict == VERDICT_HOLDS && span.end.record > 0 && age <= span.length) {
-        char *reason = g_strdup_printf(
-            "the leader may not last: node %" PRIu32 " stopped naming node %" PRIu32
-            " as its leader at %s, after %s without a fault, and the nodes have agreed again "
-            "for only %s: a longer `settle` shows whether this repeats",
-            span.node, leadership_highest(self->history), duration_format(span.end.at).text,
-            duration_format(span.length).text, duration_format(age).text);
-        *result = (finding){VERDICT_INCONCLUSIVE, span.end.record, span.end.at, reason};
+    const span_kind kind =
+        end.unrecorded.messages_fail_for_ever ? MESSAGES_FAIL_FOR_EVER : MESSAGES_EXPLAIN;
+    const relapse *all = (const relapse *)(const void *)self->spans.relapses->data, *longest = all;
+    for (guint i = 1; i < self->spans.relapses->len; i++) {
+        longest = all[i].span[kind] > longest->span[kind] ? &all[i] : longest;
+    }
+    const int64_t span = longest->span[kind], age = world_now(w) - self->agreed_at;
+    if (result->verdict == VERDICT_HOLDS && span > 0 && age <= span) {
+        const moment_of_run at = longest->moment;
+        char *reason =
+            g_strdup_printf("the leader may not last: node %" PRIu32 " stopped naming node %" PRIu32
+                            " as its leader at %s, after %s %s, and the nodes have agreed again "
+                            "for only %s: a longer `settle` shows whether this repeats",
+                            longest->node, leadership_highest(self->history),
+                            duration_format(at.at).text, duration_format(span).text,
+                            kind == MESSAGES_EXPLAIN ? "without a fault" : "of agreement",
+                            duration_format(age).text);
+        *result = (finding){VERDICT_INCONCLUSIVE, at.record, at.at, reason};
     }
 }
 
@@ -255,8 +238,9 @@ static bool is_separated(const world *w, uint32_t leader)
 static bool judge_late_breach(const leader_agreement *self, const world *w, run_end end,
                               finding *result)
 {
-    moment_of_run at = self->breach.moment;
-    if (!end.has_events || at.record == 0 || is_separated(w, leadership_highest(self->history)) ||
+    const relapse *breach = agreement_spans_breach(&self->spans);
+    const moment_of_run at = breach ? breach->moment : (moment_of_run){0};
+    if (!end.has_events || breach == NULL || is_separated(w, leadership_highest(self->history)) ||
         world_now(w) - at.at >= (world_now(w) - calm_since(w)) / 10) {
         return false;
     }
@@ -266,7 +250,7 @@ static bool judge_late_breach(const leader_agreement *self, const world *w, run_
             g_strdup_printf("node %" PRIu32 " stopped naming node %" PRIu32
                             " as its leader at %s, just "
                             "before the end: a longer `settle` shows whether the nodes agree again",
-                            self->breach.node, leadership_highest(self->history),
+                            breach->node, leadership_highest(self->history),
                             duration_format(at.at).text);
         *result = (finding){VERDICT_INCONCLUSIVE, at.record, at.at, reason};
     }
@@ -334,9 +318,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     uint32_t highest = self->history ? leadership_highest(self->history) : NOBODY;
     result->is_empty = highest == NOBODY;
     if (highest == NOBODY || leadership_agreed(self->history) == highest) {
-        if (end.has_events && self->relapses->len > 0) {
+        if (end.has_events && self->spans.relapses->len > 0) {
             judge_relapses(self, w, end, result);
-            judge_young_agreement(self, w, result);
+            judge_young_agreement(self, w, end, result);
         }
         if (end.is_short && highest != NOBODY) {
             judge_unnoticed(w, highest, result);
@@ -384,7 +368,6 @@ static void destroy(void *state)
     waiting_requests_clear(&self->deferred);
     agreement_spans_clear(&self->spans);
     g_free(self->changed);
-    g_array_free(self->relapses, TRUE);
     g_free(self);
 }
 

@@ -743,6 +743,41 @@ Test (settle, an_agreement_must_last_longer_than_one_that_has_ended_without_a_ca
     }
 }
 
+/* Every third heartbeat of node 1 is a THIRD. Without it, node 0 leads itself for 50 ms. */
+#define THIRD_BEAT(settle, fault)                                                                  \
+    "local function name(me, leader) me:indicate('LEADER', { leader = leader }) end "              \
+    "local function follow(me) name(me, 1) me:arm('check', '150ms') end "                          \
+    "local omega = algorithm { name = 'omega', provides = 'election', state = { beats = 0 }, "     \
+    "messages = { BEAT = {}, THIRD = {} }, promises = { 'agreement_on_leader' }, "                 \
+    "on_request = { ELECT = function() end }, on_boot = function(me) name(me, 1) "                 \
+    "if me.id == 1 then me:arm('beat', '1ms') end end, "                                           \
+    "on_message = { BEAT = follow, THIRD = follow }, on_timer = { beat = function(me) "            \
+    "me.beats = (me.beats + 1) % 3 me:send(0, me.beats == 0 and 'THIRD' or 'BEAT') "               \
+    "me:arm('beat', '100ms') end, check = function(me) name(me, 0) end } } "                       \
+    "return scenario { nodes = 2, run = omega {}, duration = '5s', settle = '" settle "', "        \
+    "faults = { " fault " } }"
+
+Test (settle, a_rule_without_an_end_does_not_excuse_the_loss_of_a_leader) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {THIRD_BEAT("20ms", "drop('THIRD', each())"), VERDICT_INCONCLUSIVE},
+        {THIRD_BEAT("500ms", "drop('THIRD', each())"), VERDICT_INCONCLUSIVE},
+        {THIRD_BEAT("500ms", "delay('THIRD', each(), '70ms')"), VERDICT_INCONCLUSIVE},
+        {THIRD_BEAT("1100ms", "drop('THIRD', each())"), VERDICT_VIOLATED},
+        {THIRD_BEAT("200ms", "drop('THIRD', nth(16))"), VERDICT_HOLDS},
+        {THIRD_BEAT("200ms", "drop('THIRD', nth(16)), duplicate('BEAT', each(), '1ms')"),
+         VERDICT_HOLDS},
+        {THIRD_BEAT("200ms", "delay('THIRD', each(), '10ms')"), VERDICT_HOLDS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(agreement_in(&o), cases[i].expected, "case %zu", i);
+        outcome_clear(&o);
+    }
+}
+
 Test (settle, the_timer_of_the_right_leader_leaves_no_doubt) {
     outcome o = perform("return scenario { nodes = 3, duration = '1s', settle = '50ms', "
                         "run = election.bully { announce_every = '10ms' }, "
