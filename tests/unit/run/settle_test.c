@@ -663,12 +663,13 @@ Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
     static const struct {
         const char *text, *words;
     } cases[] = {
-        {BUSY("faults = { at('1s', slow(2, '52ms')) }"), "the queue of node 2 still grows"},
-        {BUSY("links = { header = '1000B', uplink = '19.7kB/s' }"), "the uplink of node 0 still"},
+        {BUSY("faults = { at('1s', slow(2, '52ms')) }"), "the queue of node 2 has grown"},
+        {BUSY("links = { header = '1000B', uplink = '19.7kB/s' }"),
+         "the uplink of node 0 has grown"},
         {BUSY("links = { header = '1000B', downlink = '19.7kB/s' }"),
-         "the downlink of node 0 still"},
+         "the downlink of node 0 has grown"},
         {BUSY("links = { header = '1000B', bandwidth = '9.8kB/s' }"),
-         "from node 0 to node 1 still"},
+         "from node 0 to node 1 has grown"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         outcome o = perform(cases[i].text, 1, NULL);
@@ -677,6 +678,18 @@ Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
         cr_expect(why && strstr(why, cases[i].words), "%s: %s", cases[i].text, why);
         outcome_clear(&o);
     }
+}
+
+/* This queue has its final length after about 8 s, and the run ends at 12 s. */
+Test (settle, a_queue_that_has_levelled_off_is_not_said_to_grow_still) {
+    outcome o = perform("return scenario { nodes = 3, duration = '2s', run = election.bully { "
+                        "terms = true, contest = true, failure_detector = "
+                        "failure_detector.heartbeat {} }, "
+                        "faults = { at(0, elect(0)), at('100ms', slow(0, '22ms')) } }",
+                        1, NULL);
+    const char *why = o.result->explanation;
+    cr_expect(why && strstr(why, "the queue of node 0 has grown during this time"), "%s", why);
+    outcome_clear(&o);
 }
 
 Test (settle, a_queue_that_is_busy_but_does_not_grow_leaves_no_doubt) {
@@ -722,6 +735,41 @@ Test (settle, an_agreement_must_last_longer_than_one_that_has_ended_without_a_ca
         /* A fault explains the change of the leader. */
         {HASTY_CHECK("200 * ms", "settle = '3s', faults = { drop('BEAT', nth(5)) }"),
          VERDICT_HOLDS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(agreement_in(&o), cases[i].expected, "case %zu", i);
+        outcome_clear(&o);
+    }
+}
+
+/* Every third heartbeat of node 1 is a THIRD. Without it, node 0 leads itself for 50 ms. */
+#define THIRD_BEAT(settle, fault)                                                                  \
+    "local function name(me, leader) me:indicate('LEADER', { leader = leader }) end "              \
+    "local function follow(me) name(me, 1) me:arm('check', '150ms') end "                          \
+    "local omega = algorithm { name = 'omega', provides = 'election', state = { beats = 0 }, "     \
+    "messages = { BEAT = {}, THIRD = {} }, promises = { 'agreement_on_leader' }, "                 \
+    "on_request = { ELECT = function() end }, on_boot = function(me) name(me, 1) "                 \
+    "if me.id == 1 then me:arm('beat', '1ms') end end, "                                           \
+    "on_message = { BEAT = follow, THIRD = follow }, on_timer = { beat = function(me) "            \
+    "me.beats = (me.beats + 1) % 3 me:send(0, me.beats == 0 and 'THIRD' or 'BEAT') "               \
+    "me:arm('beat', '100ms') end, check = function(me) name(me, 0) end } } "                       \
+    "return scenario { nodes = 2, run = omega {}, duration = '5s', settle = '" settle "', "        \
+    "faults = { " fault " } }"
+
+Test (settle, a_rule_without_an_end_does_not_excuse_the_loss_of_a_leader) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {THIRD_BEAT("20ms", "drop('THIRD', each())"), VERDICT_INCONCLUSIVE},
+        {THIRD_BEAT("500ms", "drop('THIRD', each())"), VERDICT_INCONCLUSIVE},
+        {THIRD_BEAT("500ms", "delay('THIRD', each(), '70ms')"), VERDICT_INCONCLUSIVE},
+        {THIRD_BEAT("1100ms", "drop('THIRD', each())"), VERDICT_VIOLATED},
+        {THIRD_BEAT("200ms", "drop('THIRD', nth(16))"), VERDICT_HOLDS},
+        {THIRD_BEAT("200ms", "drop('THIRD', nth(16)), duplicate('BEAT', each(), '1ms')"),
+         VERDICT_HOLDS},
+        {THIRD_BEAT("200ms", "delay('THIRD', each(), '10ms')"), VERDICT_HOLDS},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         outcome o = perform(cases[i].text, 1, NULL);
