@@ -544,7 +544,7 @@ static const char *gap_of(const exploration *x)
            : x->rests_on_ties
                ? "a handler compares times that are equal in the search, but can differ a little "
                  "in a run, and the search cannot exclude a violation then; add a margin to the "
-                 "comparison, and make it only once in a handler"
+                 "comparison"
                : NULL;
 }
 

@@ -427,7 +427,8 @@ static void search_again(exploration *x)
     do {
         search_clear(&x->result);
         close_lines *lines = &x->options.times.watch->lines;
-        *lines = (close_lines){.reversible = lines->reversible};
+        *lines =
+            (close_lines){.reversible = lines->reversible, .has_untagged = lines->has_untagged};
         world_free(x->world);
         x->world = world_new(&x->config, &message);
         search_run(x->world, x->component, &x->options, &x->result);
@@ -599,8 +600,9 @@ static uint64_t doubtful_lines(const exploration *x)
 static bool holds_with_reversed_ties(exploration *x, const search_result *before)
 {
     close_lines *lines = &x->options.times.watch->lines;
-    bool holds = true;
-    while (holds && doubtful_lines(x) != 0) {
+    bool holds = true, had_untagged = lines->has_untagged;
+    while (holds && (doubtful_lines(x) != 0 || had_untagged != lines->has_untagged)) {
+        had_untagged = lines->has_untagged; /* steps before the first such duration rely on tags */
         lines->reversible |= doubtful_lines(x);
         holds = search_with(x, ALLOWS_MORE, NULL) && x->result.end == SEARCH_COMPLETE &&
                 (x->result.omissions & OMITS_TIES) == 0;

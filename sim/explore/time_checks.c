@@ -182,6 +182,7 @@ time_watch node_steps_watch_times(node_steps *s, bool is_on)
     if (s->times.watch) {
         before = *s->times.watch;
         *s->times.watch = (time_watch){.lines = before.lines,
+                                       .tables = before.tables,
                                        .is_on = is_on,
                                        .tick = s->times.tick,
                                        .oldest = latest_old_time(s),

@@ -404,7 +404,7 @@ static int me_check(lua_State *L)
 static int me_clock(lua_State *L)
 {
     const lua_component *c = component_at(L, 0, "me:clock()");
-    time_push(L, dasim_clock(c->self), false);
+    time_push(L, dasim_clock(c->self), NULL);
     return 1;
 }
 

@@ -3,6 +3,7 @@
  * */
 #include "script/comparisons.h"
 #include "script/script.h"
+#include "script/shape.h"
 
 #include "kernel/steps.h"
 #include "sandbox/lua_layout.h"
@@ -59,6 +60,7 @@ typedef struct watched_handle {
 
 time_watch *scenario_time_watch(scenario *s)
 {
+    s->script->time_watch.tables = &s->script->time_tables;
     return &s->script->time_watch;
 }
 
@@ -70,11 +72,11 @@ static void push_watched(lua_State *L, int64_t value, time_terms terms)
     lua_setmetatable(L, -2);
 }
 
-void time_push(lua_State *L, int64_t value, bool is_stored)
+void time_push(lua_State *L, int64_t value, const time_field *field)
 {
-    const time_watch *w = &script_of(L)->time_watch;
+    time_watch *w = &script_of(L)->time_watch;
     if (w->is_on && steps_is_time(value)) {
-        push_watched(L, value, time_watch_read(w, value, is_stored));
+        push_watched(L, value, time_watch_read(w, value, field));
     } else {
         quantity_push(L, (quantity){DIMENSION_DURATION, value});
     }
@@ -117,18 +119,44 @@ static bool watch_comparison(lua_State *L, time_relation relation, int64_t a, in
                : time_relation_holds(relation, a, b);
 }
 
-static time_terms stored_terms(const time_watch *w, int64_t value)
+static int64_t stored_value(const time_field *field)
 {
-    return steps_is_time(value) ? time_watch_read(w, value, true)
+    return field ? leaf_get(field->leaf, field->block, field->at) : 0;
+}
+
+static time_terms stored_terms(time_watch *w, const time_field *field)
+{
+    const int64_t value = stored_value(field);
+    return steps_is_time(value) ? time_watch_read(w, value, field)
                                 : (time_terms){.constant = (double)value};
 }
 
-bool time_compare_stored(lua_State *L, time_relation relation, int64_t a, int64_t b)
+bool time_compare_stored(lua_State *L, time_relation relation, const time_field *a,
+                         const time_field *b)
 {
-    const time_watch *w = &script_of(L)->time_watch;
-    return w->is_on ? watch_comparison(L, relation, a, b,
-                                       time_terms_add(stored_terms(w, a), -1, stored_terms(w, b)))
-                    : time_relation_holds(relation, a, b);
+    time_watch *w = &script_of(L)->time_watch;
+    if (!w->is_on) {
+        return time_relation_holds(relation, stored_value(a), stored_value(b));
+    }
+    const time_terms first = stored_terms(w, a), second = stored_terms(w, b);
+    return watch_comparison(L, relation, stored_value(a), stored_value(b),
+                            time_terms_add(first, -1, second));
+}
+
+void time_note_write(lua_State *L, int index, time_field to)
+{
+    time_watch *w = &script_of(L)->time_watch;
+    if (w->is_on && steps_is_time(stored_value(&to))) {
+        time_watch_write(w, to, terms_of(L, index, (quantity){0}).tag);
+    }
+}
+
+void time_note_copy(lua_State *L, time_field from, time_field to)
+{
+    time_watch *w = &script_of(L)->time_watch;
+    if (w->is_on && steps_is_time(stored_value(&from))) {
+        time_watch_write(w, to, stored_terms(w, &from).tag);
+    }
 }
 
 void time_use(lua_State *L, int index, time_purpose purpose)

@@ -22,14 +22,18 @@ typedef struct script script;
 
 script *script_of(lua_State *L);
 
-/* Pushes a duration that a handler reads: from a field if `is_stored`, otherwise from its clock. */
-void time_push(lua_State *L, int64_t value, bool is_stored);
+/* Pushes a duration that a handler reads: from `field`, or from its clock if that is NULL. */
+void time_push(lua_State *L, int64_t value, const time_field *field);
 /* A handler passes on the value at `index`. A search must know this if the value contains times. */
 typedef enum time_purpose { TIME_FOR_TIMER, TIME_FOR_FIELD } time_purpose;
 void time_use(lua_State *L, int index, time_purpose purpose);
-/* The same if it compares the values of two fields without pushing them.
+/* The same if it has written this value, or that of another field, to `to`. */
+void time_note_write(lua_State *L, int index, time_field to);
+void time_note_copy(lua_State *L, time_field from, time_field to);
+/* The same if it compares the values of two fields without pushing them. `b` can be NULL for 0.
  * Returns the result of the comparison. */
-bool time_compare_stored(lua_State *L, time_relation relation, int64_t a, int64_t b);
+bool time_compare_stored(lua_State *L, time_relation relation, const time_field *a,
+                         const time_field *b);
 
 /* Allocates zeroed bytes that live as long as the scenario. Raises an error if the scenario needs
  * more than 512 MiB in total. */
@@ -274,6 +278,7 @@ struct script {
     bool outer_is_assigned; /* since the last check */
     uint64_t last_serial;   /* of a descriptor */
     time_watch time_watch;
+    time_tables time_tables;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
         *shapes[STACK_MAX][2][OPERATIONS_MAX]; /* of arguments; see argument_shape() */

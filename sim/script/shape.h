@@ -102,8 +102,8 @@ void shape_clear(const shape *s, unsigned char *block, uint32_t at);
 /* Sets all bits of the value. */
 void shape_mark(const shape *s, unsigned char *block, uint32_t at);
 /* Copies a value. Both shapes come from the same declaration. */
-void shape_assign(const shape *to, unsigned char *to_block, uint32_t to_at, const shape *from,
-                  const unsigned char *from_block, uint32_t from_at);
+void shape_assign(lua_State *L, const shape *to, unsigned char *to_block, uint32_t to_at,
+                  const shape *from, const unsigned char *from_block, uint32_t from_at);
 /* Returns true if a scenario sees the same values in both. The member `from`, which a message gets
  * in a list, counts only if both have it. */
 bool shape_equal(const shape *a, const unsigned char *a_block, uint32_t a_at, const shape *b,

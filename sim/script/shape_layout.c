@@ -257,11 +257,15 @@ const shape *shape_member(const shape *of, const char *name)
     return NULL;
 }
 
-void shape_assign(const shape *to, unsigned char *to_block, uint32_t to_at, const shape *from,
-                  const unsigned char *from_block, uint32_t from_at)
+void shape_assign(lua_State *L, const shape *to, unsigned char *to_block, uint32_t to_at,
+                  const shape *from, const unsigned char *from_block, uint32_t from_at)
 {
     if (shape_is_leaf(to)) {
         leaf_set(to, to_block, to_at, leaf_get(from, from_block, from_at));
+        if (to->kind == SHAPE_TIME) {
+            time_note_copy(L, (time_field){from, from_block, from_at},
+                           (time_field){to, to_block, to_at});
+        }
         return;
     }
     if (to->kind == SHAPE_LIST) {
@@ -269,9 +273,9 @@ void shape_assign(const shape *to, unsigned char *to_block, uint32_t to_at, cons
     }
     for (uint32_t i = 0; i < to->count; i++) {
         if (to->kind == SHAPE_RECORD) {
-            shape_assign(&to->parts[i], to_block, to_at, &from->parts[i], from_block, from_at);
+            shape_assign(L, &to->parts[i], to_block, to_at, &from->parts[i], from_block, from_at);
         } else {
-            shape_assign(to->parts, to_block, to_at * to->count + i, from->parts, from_block,
+            shape_assign(L, to->parts, to_block, to_at * to->count + i, from->parts, from_block,
                          from_at * from->count + i);
         }
     }

@@ -1,6 +1,7 @@
 /* The rules of time_watch.h. handles.c calls them for the operations of Lua. */
 #include "script/time_watch.h"
 
+#include "base/rng.h"
 #include "kernel/steps.h"
 
 #include <glib.h>
@@ -12,14 +13,62 @@ static bool is_zero(double factor)
     return fabs(factor) < 1e-12;
 }
 
-time_terms time_watch_read(const time_watch *w, int64_t time, bool is_stored)
+/* It has 40 bits, so sums of tags are exact. Index 0 is for the clock. */
+static double tag_at(uint32_t index)
+{
+    return (double)(rng_draw(rng_key_of(0, 0, 0), index) >> 24);
+}
+
+/* Returns `w->fields` if the field has no tag. */
+static uint32_t index_of(const time_watch *w, time_field field)
+{
+    for (uint32_t i = 0; i < w->fields; i++) {
+        const time_field *known = &w->tables->fields[i].field;
+        if (known->leaf == field.leaf && known->block == field.block && known->at == field.at) {
+            return i;
+        }
+    }
+    return w->fields;
+}
+
+void time_watch_write(time_watch *w, time_field field, double tag)
+{
+    const uint32_t index = index_of(w, field);
+    if (index < G_N_ELEMENTS(w->tables->fields)) {
+        w->tables->fields[index] = (struct tagged_field){field, tag};
+        w->fields += index == w->fields;
+    }
+}
+
+void time_watch_forget(time_watch *w, const void *block)
+{
+    for (uint32_t i = w->fields; i-- > 0;) {
+        if (w->tables->fields[i].field.block == block) {
+            w->tables->fields[i] = w->tables->fields[--w->fields];
+        }
+    }
+}
+
+static double tag_of(time_watch *w, time_field field)
+{
+    const uint32_t index = index_of(w, field);
+    if (index < w->fields) {
+        return w->tables->fields[index].tag;
+    }
+    const double tag = tag_at(++w->tags);
+    time_watch_write(w, field, tag);
+    return tag;
+}
+
+time_terms time_watch_read(time_watch *w, int64_t time, const time_field *field)
 {
     const double age = (double)(STEPS_NOW - time);
     return (time_terms){.all = 1,
-                        .added = is_stored && time <= w->oldest,
+                        .added = field && time <= w->oldest,
                         .aged = age,
                         .max_age = MAX(age, 0),
-                        .weight = 1};
+                        .weight = 1,
+                        .tag = field ? tag_of(w, *field) : tag_at(0)};
 }
 
 time_terms time_terms_add(time_terms a, double factor, time_terms b)
@@ -33,7 +82,8 @@ time_terms time_terms_add(time_terms a, double factor, time_terms b)
                         a.aged + factor * b.aged,
                         MAX(a.max_age, b.max_age),
                         a.fraction > 0 || is_whole ? a.fraction : scaled,
-                        a.weight + fabs(factor) * b.weight};
+                        a.weight + fabs(factor) * b.weight,
+                        a.tag + factor * b.tag};
 }
 
 /* Does a comparison get another result if its difference grows, or shrinks, without a limit? */
@@ -71,6 +121,7 @@ bool time_watch_store(time_watch *w, int64_t value, time_terms terms)
 {
     const bool is_time = is_zero(terms.all - 1);
     w->backdates |= is_time && (double)(STEPS_NOW - value) >= terms.max_age + 1;
+    w->lines.has_untagged |= !is_time;
     return is_time || is_zero(terms.all);
 }
 
@@ -152,6 +203,31 @@ bool time_watch_is_close(const time_watch *w, int64_t difference, time_terms ter
            fabs((double)difference) + 0.5 < 2 * rounding_error(w, terms);
 }
 
+static bool is_reversed(const time_watch *w, uint32_t tie)
+{
+    return tie < 32 && (w->reversed >> tie & 1);
+}
+
+enum { BELOW_ZERO = 1, ZERO = 2, ABOVE_ZERO = 4, ANY_SIGN = 7 };
+
+/* The signs that this difference can have after the earlier comparisons of the step. `tag` is not
+ * negative. Returns NULL if the search cannot recognise the difference again. */
+static unsigned *signs_of(time_watch *w, double tag, int64_t value)
+{
+    struct tied_difference *all = w->tables->differences;
+    for (uint32_t i = 0; i < w->differences; i++) {
+        if (all[i].tag == tag && all[i].value == value) {
+            return &all[i].signs;
+        }
+    }
+    if (w->lines.has_untagged || w->differences == G_N_ELEMENTS(w->tables->differences)) {
+        return NULL;
+    }
+    const unsigned exact = value < 0 ? BELOW_ZERO : value > 0 ? ABOVE_ZERO : ZERO;
+    all[w->differences] = (struct tied_difference){tag, value, tag == 0 ? exact : ANY_SIGN};
+    return &all[w->differences++].signs;
+}
+
 bool time_watch_decide(time_watch *w, time_relation relation, int64_t difference, time_terms terms,
                        int line)
 {
@@ -161,16 +237,28 @@ bool time_watch_decide(time_watch *w, time_relation relation, int64_t difference
     if (relation == TIME_EQUAL && terms.weight > 2) { /* each way to round can make them differ */
         w->lines.with_result[true] |= bit;
     }
-    if (!(w->lines.reversible & bit) ||
-        fabs((double)difference) + 0.5 >= rounding_error(w, terms)) {
+    if (fabs((double)difference) + 0.5 >= rounding_error(w, terms)) {
         return holds;
     }
-    const uint32_t tie = w->ties++;
-    return holds != (tie < 32 && (w->reversed >> tie & 1));
+    const bool is_swapped = terms.tag < 0; /* b - a is known as a - b */
+    const unsigned less = is_swapped ? ABOVE_ZERO : BELOW_ZERO;
+    const unsigned if_true =
+        (relation != TIME_EQUAL ? less : 0) | (relation != TIME_LESS ? ZERO : 0);
+    unsigned *known = signs_of(w, fabs(terms.tag), is_swapped ? -difference : difference);
+    const unsigned signs = known ? *known : ANY_SIGN;
+    bool result = signs & if_true;
+    if (result && (signs & ~if_true)) {
+        result = w->lines.reversible & bit ? holds != is_reversed(w, w->ties++) : holds;
+    }
+    if (known) {
+        *known &= result ? if_true : ~if_true;
+    }
+    return result;
 }
 
 void time_watch_divide(time_watch *w, time_terms terms, int64_t divisor)
 {
+    w->lines.has_untagged = true;
     w->divides_time |= !is_zero(terms.all);
     w->is_lost |= terms.added > 0 || terms.subtracted > 0;
     if (w->tick > 0 && divisor % w->tick != 0) {

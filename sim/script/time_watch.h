@@ -5,6 +5,10 @@
  * Sums, differences and multiples of times are linear. So each duration that a handler calculates
  * from times carries its terms, and a comparison shows whether its result is the same for all
  * starts and ages. The result of a division is not linear, or is a plain number without terms.
+ *
+ * Two times that are equal in a search can differ in a run. So within a step, the clock and each
+ * stored time have a tag: a random number that follows the time through sums and into fields. Two
+ * comparisons are about the same times if their differences have the same value and the same tag.
  */
 #ifndef DASIM_SCRIPT_TIME_WATCH_H
 #define DASIM_SCRIPT_TIME_WATCH_H
@@ -21,17 +25,40 @@ typedef struct time_terms {
     double max_age;           /* ns; of these times. No run has an earlier clock */
     double fraction;          /* the size of a factor that is no integer; 0: there is none */
     double weight;            /* the sum of the sizes of all factors */
+    double tag;               /* the sum of all factors, each times the tag of its time */
 } time_terms;
+
+/* A value of a field, see shape.h. */
+typedef struct time_field {
+    const struct shape *leaf;
+    const unsigned char *block;
+    uint32_t at;
+} time_field;
+
+/* What a step has done so far. Without room, a time or a difference counts as a new one. */
+typedef struct time_tables {
+    struct tagged_field {
+        time_field field;
+        double tag;
+    } fields[256];
+    struct tied_difference {
+        double tag; /* not negative */
+        int64_t value;
+        unsigned signs; /* that it can still have in a run: bits for less than 0, 0, and more */
+    } differences[32];
+} time_tables;
 
 /* Lines of the scenario with a comparison of times that is close: a tick can change its result.
  * Each member has a bit for each line, modulo 64. */
 typedef struct close_lines {
     uint64_t with_result[2]; /* false, true */
     uint64_t reversible;     /* the search tries both results of their ties */
+    bool has_untagged;       /* a duration has lost its terms: it was divided or stored */
 } close_lines;
 
 typedef struct time_watch {
     close_lines lines; /* of the whole search */
+    time_tables *tables;
     bool is_on;
     int64_t tick;        /* ns; 0: the search has no times */
     int64_t oldest;      /* a stored time up to this one is old: it can be any earlier time, too */
@@ -50,10 +77,16 @@ typedef struct time_watch {
     uint32_t orders;   /* comparisons of one old time with another one */
     uint32_t ties;     /* in reversible lines */
     bool is_lost;      /* an age of old times was divided, or their distance was compared */
+    uint32_t tags;     /* that stored times have received */
+    uint32_t fields, differences; /* the used entries of `tables` */
 } time_watch;
 
-/* The terms of a time that a handler reads. `is_stored`: from a field, and not from its clock. */
-time_terms time_watch_read(const time_watch *w, int64_t time, bool is_stored);
+/* The terms of a time that a handler reads. `field`: NULL for its clock. */
+time_terms time_watch_read(time_watch *w, int64_t time, const time_field *field);
+/* A handler has written a time with this tag to the field. */
+void time_watch_write(time_watch *w, time_field field, double tag);
+/* The block now contains other times. */
+void time_watch_forget(time_watch *w, const void *block);
 /* a + factor * b */
 time_terms time_terms_add(time_terms a, double factor, time_terms b);
 
@@ -77,7 +110,8 @@ bool time_watch_compare(time_watch *w, time_relation relation, int64_t differenc
 /* Must the caller pass this comparison to time_watch_decide()? */
 bool time_watch_is_close(const time_watch *w, int64_t difference, time_terms terms);
 /* Notes a close comparison, and returns the result that it must get. It is a tie if it can have the
- * other result in a run whose times are less than a tick earlier or later. */
+ * other result in a run whose times are less than a tick earlier or later, and if the earlier
+ * comparisons of the same times in this step leave both results open. */
 bool time_watch_decide(time_watch *w, time_relation relation, int64_t difference, time_terms terms,
                        int line);
 /* A duration with these terms is an operand of /, // or % with two durations. */

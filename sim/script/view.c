@@ -91,8 +91,9 @@ static view *view_new(lua_State *L, const blocks *current, block_kind block, con
     return v;
 }
 
-void leaf_push(lua_State *L, const shape *s, int64_t value)
+void leaf_push(lua_State *L, const shape *s, const unsigned char *bytes, uint32_t at)
 {
+    const int64_t value = leaf_get(s, bytes, at);
     const dasim_field field = {.values = s->values};
     const char *name = s->kind == SHAPE_CHOICE ? field_value_name(&field, value) : NULL;
     switch (s->kind) {
@@ -100,7 +101,7 @@ void leaf_push(lua_State *L, const shape *s, int64_t value)
         lua_pushboolean(L, value != 0);
         break;
     case SHAPE_TIME:
-        time_push(L, value, true);
+        time_push(L, value, &(time_field){s, bytes, at});
         break;
     case SHAPE_CHOICE:
         if (name) {
@@ -123,7 +124,7 @@ void leaf_push(lua_State *L, const shape *s, int64_t value)
 void value_push(lua_State *L, const blocks *current, block_kind block, const shape *s, uint32_t at)
 {
     if (shape_is_leaf(s)) {
-        leaf_push(L, s, leaf_get(s, current->of[block], at));
+        leaf_push(L, s, current->of[block], at);
     } else {
         view_new(L, current, block, s, at, 0);
     }
@@ -134,7 +135,7 @@ void view_push_part(lua_State *L, const view *from, const unsigned char *bytes, 
                     uint32_t at)
 {
     if (shape_is_leaf(part)) {
-        leaf_push(L, part, leaf_get(part, bytes, at));
+        leaf_push(L, part, bytes, at);
         return;
     }
     view *v = view_new(L, from->current, from->block, part, at, 0);
@@ -156,12 +157,12 @@ void view_push_copy(lua_State *L, const view *list, const unsigned char *bytes, 
 {
     const shape *entry = list->shape->parts, *alone = list->shape->alone;
     if (shape_is_leaf(entry)) {
-        leaf_push(L, entry, leaf_get(entry, bytes, at));
+        leaf_push(L, entry, bytes, at);
         return;
     }
     view *v = view_new(L, list->current, BLOCK_OWN, alone, 0, list->shape->alone_size);
     memset(v->bytes, 0, list->shape->alone_size);
-    shape_assign(alone, v->bytes, 0, entry, bytes, at);
+    shape_assign(L, alone, v->bytes, 0, entry, bytes, at);
 }
 
 /* ------------------------------------------------------------------------------------ records */
@@ -272,10 +273,10 @@ static int row_count(lua_State *L)
             view_push_part(L, v, bytes, v->shape->parts, at);
             count += count_passes_test(L);
             lua_pop(L, 1);
+        } else if (entry->kind == SHAPE_TIME) {
+            count += !time_compare_stored(L, TIME_EQUAL, &(time_field){entry, bytes, at}, NULL);
         } else {
-            const int64_t value = leaf_get(entry, bytes, at);
-            count += entry->kind == SHAPE_TIME ? !time_compare_stored(L, TIME_EQUAL, value, none)
-                                               : value != none;
+            count += leaf_get(entry, bytes, at) != none;
         }
     }
     lua_pushinteger(L, count);
@@ -323,11 +324,12 @@ static int row_is_at_most(lua_State *L)
     bool holds = true;
     sandbox_charge(L, a->shape->count / 4);
     for (uint32_t i = 0; i < a->shape->count && holds; i++) {
-        const int64_t first = leaf_get(a->shape->parts, left, a->at * a->shape->count + i);
-        const int64_t second = leaf_get(b->shape->parts, right, b->at * b->shape->count + i);
-        holds = a->shape->parts->kind == SHAPE_TIME
-                    ? time_compare_stored(L, TIME_AT_MOST, first, second)
-                    : first <= second;
+        const time_field first = {a->shape->parts, left, a->at * a->shape->count + i};
+        const time_field second = {b->shape->parts, right, b->at * b->shape->count + i};
+        holds =
+            a->shape->parts->kind == SHAPE_TIME
+                ? time_compare_stored(L, TIME_AT_MOST, &first, &second)
+                : leaf_get(first.leaf, left, first.at) <= leaf_get(second.leaf, right, second.at);
     }
     lua_pushboolean(L, holds);
     return 1;

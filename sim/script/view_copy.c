@@ -340,7 +340,7 @@ void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, u
     sandbox_charge(L, 2);
     luaL_checkstack(L, 6, "value");
     if (shape_is_leaf(s)) {
-        leaf_push(L, s, leaf_get(s, bytes, at));
+        leaf_push(L, s, bytes, at);
         return;
     }
     if (s->kind == SHAPE_RECORD) {

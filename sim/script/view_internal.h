@@ -27,7 +27,7 @@ unsigned char *view_bytes_to_change(lua_State *L, const view *v);
 /* Pushes a part of the value that `from` (at index 1) refers to. */
 void view_push_part(lua_State *L, const view *from, const unsigned char *bytes, const shape *part,
                     uint32_t at);
-void leaf_push(lua_State *L, const shape *s, int64_t value);
+void leaf_push(lua_State *L, const shape *s, const unsigned char *bytes, uint32_t at);
 /* Pushes a copy of an entry that does not change when the list does. */
 void view_push_copy(lua_State *L, const view *list, const unsigned char *bytes, uint32_t at);
 

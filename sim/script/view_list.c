@@ -84,7 +84,7 @@ int list_remove(lua_State *L)
     }
     sandbox_charge(L, (used - from) * (1 + shape_cost(s->parts)));
     for (uint32_t i = until; i < used; i++) {
-        shape_assign(s->parts, bytes, first + from + i - until, s->parts, bytes, first + i);
+        shape_assign(L, s->parts, bytes, first + from + i - until, s->parts, bytes, first + i);
     }
     for (uint32_t i = used - (until - from); i < used; i++) {
         shape_clear(s->parts, bytes, first + i);

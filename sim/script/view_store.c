@@ -251,7 +251,7 @@ static void store_view(lua_State *L, const view *from, const unsigned char *from
     const shape *given = from->shape;
     if (shape_is_leaf(s) && s->kind == given->kind && s->type == given->type &&
         s->values == given->values) {
-        leaf_set(s, bytes, at, leaf_get(given, from_bytes, from->at));
+        shape_assign(L, s, bytes, at, given, from_bytes, from->at);
         return;
     }
     if (shape_is_leaf(s) || shape_is_leaf(given)) {
@@ -297,6 +297,9 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
 {
     if (shape_is_leaf(s)) {
         leaf_set(s, bytes, at, leaf_take(L, index, name, s, nodes));
+        if (s->kind == SHAPE_TIME) {
+            time_note_write(L, index, (time_field){s, bytes, at});
+        }
         return;
     }
     sandbox_charge(L, MAX(s->count, shape_cost(s)));
