@@ -427,8 +427,7 @@ static void search_again(exploration *x)
     do {
         search_clear(&x->result);
         close_lines *lines = &x->options.times.watch->lines;
-        *lines =
-            (close_lines){.reversible = lines->reversible, .has_untagged = lines->has_untagged};
+        lines->with_result[false] = lines->with_result[true] = 0;
         world_free(x->world);
         x->world = world_new(&x->config, &message);
         search_run(x->world, x->component, &x->options, &x->result);
@@ -596,6 +595,12 @@ static uint64_t doubtful_lines(const exploration *x)
     return lines->with_result[false] & lines->with_result[true] & ~lines->reversible;
 }
 
+static bool hides_ties(const exploration *x)
+{
+    const close_lines *lines = &x->options.times.watch->lines;
+    return x->options.times.tick > 0 && (lines->has_untagged || lines->has_mixed);
+}
+
 /* Allows a little more than can happen. Returns true if nothing is violated then. */
 static bool holds_with_reversed_ties(exploration *x, const search_result *before)
 {
@@ -630,12 +635,14 @@ static bool is_violated_between_ticks(exploration *x)
 
 /* Nothing is violated at whole ticks. But `a < b` is also true if `a` is less than a tick earlier,
  * and the search has seen equal times instead. If nothing is violated with both results of each
- * such tie, this is a proof. Otherwise only a violation with shorter ticks changes the result. */
+ * such tie, this is a proof. Otherwise only a violation with shorter ticks changes the result.
+ * If a handler calculates with measured durations, not all ties can be seen. Then a few states with
+ * shorter ticks are searched in any case, although that is no proof. */
 static void check_ties(exploration *x)
 {
     enum { MORE_STATES = 16, FEW_STATES = 500000 };
-    if (x->result.end != SEARCH_COMPLETE || doubtful_lines(x) == 0 || x->doubt[0] != '\0' ||
-        !has_free_times(x)) {
+    if (x->result.end != SEARCH_COMPLETE || (doubtful_lines(x) == 0 && !hides_ties(x)) ||
+        x->doubt[0] != '\0' || !has_free_times(x)) {
         return;
     }
     search_result before = x->result;
@@ -647,7 +654,8 @@ static void check_ties(exploration *x)
     const bool is_proof = holds_with_reversed_ties(x, &before);
     x->options.times = options.times;
     x->times = usual;
-    if (!is_proof && is_violated_between_ticks(x)) {
+    x->options.states = is_proof ? MIN(x->options.states, FEW_STATES) : x->options.states;
+    if ((!is_proof || hides_ties(x)) && is_violated_between_ticks(x)) {
         x->options.states = options.states;
         search_clear(&before);
         return;

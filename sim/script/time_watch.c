@@ -110,8 +110,19 @@ static bool sign_needs_ages(time_terms terms)
     return against > 0 || (with > fabs(terms.all) && !is_zero(with - fabs(terms.all)));
 }
 
-bool time_watch_arm(const time_watch *w, int64_t value, time_terms terms)
+/* Is it one time plus a constant? Only then does rounding a run round this time in the same way. */
+static bool is_one_time(const time_watch *w, double tag)
 {
+    bool is_one = false;
+    for (uint32_t i = 0; i <= w->tags && !is_one; i++) {
+        is_one = tag == tag_at(i);
+    }
+    return is_one;
+}
+
+bool time_watch_arm(time_watch *w, int64_t value, time_terms terms)
+{
+    w->lines.has_mixed |= is_zero(terms.all) && !is_one_time(w, tag_at(0) + terms.tag);
     /* A timer for a time that is over in every run expires immediately. */
     return w->ignores_timers || is_zero(terms.all) ||
            (terms.all < 0 && value <= 0 && time_of_zero(terms) < 1 && !sign_needs_ages(terms));
@@ -122,6 +133,7 @@ bool time_watch_store(time_watch *w, int64_t value, time_terms terms)
     const bool is_time = is_zero(terms.all - 1);
     w->backdates |= is_time && (double)(STEPS_NOW - value) >= terms.max_age + 1;
     w->lines.has_untagged |= !is_time;
+    w->lines.has_mixed |= is_time && !is_one_time(w, terms.tag);
     return is_time || is_zero(terms.all);
 }
 

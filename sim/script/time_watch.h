@@ -54,6 +54,7 @@ typedef struct close_lines {
     uint64_t with_result[2]; /* false, true */
     uint64_t reversible;     /* the search tries both results of their ties */
     bool has_untagged;       /* a duration has lost its terms: it was divided or stored */
+    bool has_mixed;          /* a timer or a field has a time that is calculated from several */
 } close_lines;
 
 typedef struct time_watch {
@@ -101,7 +102,7 @@ static inline bool time_relation_holds(time_relation relation, int64_t a, int64_
  * caller sets `start_line`. */
 
 /* A handler arms a timer with this duration, or makes a distribution of it. */
-bool time_watch_arm(const time_watch *w, int64_t value, time_terms terms);
+bool time_watch_arm(time_watch *w, int64_t value, time_terms terms);
 /* A handler writes a duration to a field of its node, of a message or of an operation. */
 bool time_watch_store(time_watch *w, int64_t value, time_terms terms);
 /* A handler compares two durations. `difference` and `terms`: of the first minus the second one. */
