@@ -252,6 +252,8 @@ bool time_watch_decide(time_watch *w, time_relation relation, int64_t difference
     if (fabs((double)difference) + 0.5 >= rounding_error(w, terms)) {
         return holds;
     }
+    /* An old time stands for all earlier ones, too, and these are no tie. */
+    w->needs_age |= (w->lines.reversible & bit) && (terms.added > 0 || terms.subtracted > 0);
     const bool is_swapped = terms.tag < 0; /* b - a is known as a - b */
     const unsigned less = is_swapped ? ABOVE_ZERO : BELOW_ZERO;
     const unsigned if_true =
