@@ -135,6 +135,12 @@ READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
     "`duration`; with one, it also counts those that were requested in the warm-up and end after " \
     "it"
 
+/* See measured_work.h. */
+#define WORK_TIME                                                                                  \
+    "; from the end of the `warm_up` until the clients have finished or the `duration` has "       \
+    "ended, even if the run goes on; a request that is in progress then counts until it is "       \
+    "completed"
+
 /* Those of scenarios are added at the end. */
 enum { BUILT_IN_MAX = 64 };
 static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
@@ -170,14 +176,16 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .read = synchronisation},
     {"holding_ns", "holding time", "from the grant of an entry to its release", DURATION, LESS,
      .read = holding},
-    {"messages_sent", "messages sent", "messages to other nodes", COUNT, LESS,
+    {"messages_sent", "messages sent", "messages to other nodes" WORK_TIME, COUNT, LESS,
      .line = LINE_WITH_OTHERS, .read = messages_sent},
-    {"messages_received", "messages received", "messages that other nodes have handled", COUNT,
-     LESS, .line = LINE_WITH_OTHERS, .read = messages_received},
-    {"messages_lost", "messages lost", "messages that were lost in flight or at a crashed node",
-     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost},
-    {"bytes_sent", "bytes sent", "bytes in messages to other nodes, without the `header` of links",
-     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = bytes_sent},
+    {"messages_received", "messages received", "messages that other nodes have handled" WORK_TIME,
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_received},
+    {"messages_lost", "messages lost",
+     "messages that were lost in flight or at a crashed node" WORK_TIME, COUNT, LESS,
+     .line = LINE_WITH_OTHERS, .read = messages_lost},
+    {"bytes_sent", "bytes sent",
+     "bytes in messages to other nodes, without the `header` of links" WORK_TIME, COUNT, LESS,
+     .line = LINE_WITH_OTHERS, .read = bytes_sent},
     {"message_delay_ns", "message delay",
      "from sending a message to handling its first copy, without messages that are in flight at "
      "the end: the "
