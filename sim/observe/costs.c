@@ -70,6 +70,7 @@ void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent)
 void costs_request(costs *c, int64_t at, uint64_t others, const message_count *sent)
 {
     cut_kind kind = others ? CUT_AT_REQUEST : CUT_AT_IDLE_REQUEST;
+    c->in_progress_max = MAX(c->in_progress_max, others + 1);
     if (has_tenths(c) && at <= c->warm_up + tenth_of(c)) {
         take_better(c, &c->begin, kind, at, sent);
     } else if (has_tenths(c) && at >= c->duration - tenth_of(c) && at <= c->duration) {
@@ -89,10 +90,19 @@ void costs_complete(costs *c, int64_t at, bool is_early)
         c->early_end = at;
     }
     c->completed += !is_early;
+    c->ended_in_duration += at <= c->duration;
 }
 
-void costs_end(costs *c, bool have_finished, bool has_faults, uint32_t uncertain, bool is_busy,
-               const message_count *sent)
+/* The cuts enclose at least 80 % of the time. If much less of the work is between them, it has
+ * begun late or has ended early. */
+static bool cuts_enclose_work(const costs *c, uint64_t counted)
+{
+    return c->begin.kind != CUT_MISSING && c->end.kind != CUT_MISSING &&
+           4 * (c->end.ended - c->begin.ended) >= 3 * counted;
+}
+
+void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, uint32_t uncertain,
+               bool is_busy, const message_count *sent)
 {
     costs_pass(c, INT64_MAX, is_busy, sent);
     c->is_uncertain = uncertain & c->components;
@@ -100,7 +110,7 @@ void costs_end(costs *c, bool have_finished, bool has_faults, uint32_t uncertain
     if (has_faults) {
         return;
     }
-    c->is_steady = !have_finished && c->begin.kind != CUT_MISSING && c->end.kind != CUT_MISSING;
+    c->is_steady = !have_finished && cuts_enclose_work(c, counted);
     const costs_cut *from = c->is_steady ? &c->begin : &c->first;
     const costs_cut *until = c->is_steady ? &c->end : &c->last;
     bool is_typical = c->is_steady || c->ended - until->ended <= 2 * (c->others + 1);
@@ -136,10 +146,21 @@ bool costs_rate_is_estimate(const costs *c)
     return c->ended > c->completed || (c->is_steady && c->completed > 0);
 }
 
+/* The rate between the cuts is exact if requests are regular, while the count until the duration
+ * depends on the requests that are in progress at both ends. The cuts may correct only that. */
+static costs_rate steady_rate(const costs *c, int64_t total)
+{
+    costs_rate plain = {c->ended_in_duration, MIN(total, c->duration - c->warm_up)};
+    costs_rate cut = {c->end.ended - c->begin.ended, c->end.at - c->begin.at};
+    /* In requests, multiplied by the time between the cuts. */
+    __int128 error = (__int128)cut.completed * plain.time - (__int128)plain.completed * cut.time;
+    return ABS(error) < (__int128)c->in_progress_max * cut.time ? cut : plain;
+}
+
 costs_rate costs_rate_of(const costs *c, int64_t total)
 {
     if (c->is_steady) {
-        return (costs_rate){c->end.ended - c->begin.ended, MAX(c->end.at - c->begin.at, 0)};
+        return steady_rate(c, total);
     }
     costs_rate whole = {c->ended, total};
     if (c->has_faults || c->early_end == 0 || c->ended < 2) {

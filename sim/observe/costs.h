@@ -15,11 +15,17 @@
  * belong to them (early_messages.h).
  *
  * A rate is for the time until the end, from the end of the warm-up or of a request that was then
- * in progress. But if clients request until the `duration`, it is for the time between two similar
- * moments: the best cuts in the first and in the last tenth after the warm-up, if both exist.
- * If the owners of messages are uncertain, messages and requests are also counted between these
+ * in progress.
+ *
+ * A run is steady if clients request until the `duration`, and if three quarters of their requests
+ * end between two similar moments: the best cuts in the first and in the last tenth after the
+ * warm-up. Its rate is that of the requests that end between the warm-up and the `duration`. The
+ * rate between the cuts replaces it only if the two differ, over this time, by fewer requests than
+ * were in progress at the same time. So the choice of the cuts cannot cause a greater error.
+ *
+ * If the owners of messages are uncertain, a steady run counts messages and requests between its
  * cuts. That is right on average; with owners, the cost of about one request can be missing.
- * Without these cuts, the first request and the last one that finds as many others in progress
+ * In other runs, the first request and the last one that finds as many others in progress
  * serve as cuts, if at most one round of requests follows.
  *
  * A run with faults has no cuts, because a fault can have its effect in the parts that cuts leave
@@ -63,15 +69,17 @@ typedef struct costs_cut {
 typedef struct costs {
     uint32_t components; /* a bit for each: the service and all components that it uses */
     /* Private to costs.c. */
-    uint32_t messages;         /* number of message types */
-    int64_t warm_up, duration; /* 0: there is no warm-up */
-    uint64_t completed;        /* requests that were made after the warm-up */
-    uint64_t ended;            /* all completed requests since the warm-up */
-    bool is_steady;            /* the rate is for the time from `begin` to `end` */
-    bool has_faults;           /* no cut is used */
-    bool is_uncertain;         /* see early_messages_uncertain() */
-    costs_cut begin, end;      /* in the first and in the last tenth */
-    uint32_t passed;           /* how many of these two tenths have ended */
+    uint32_t messages;          /* number of message types */
+    int64_t warm_up, duration;  /* 0: there is no warm-up */
+    uint64_t completed;         /* requests that were made after the warm-up */
+    uint64_t ended;             /* all completed requests since the warm-up */
+    uint64_t ended_in_duration; /* those of them that did not end after the duration */
+    uint64_t in_progress_max;   /* requests at the same time, after the warm-up */
+    bool is_steady;             /* see above; its cuts are `begin` and `end` */
+    bool has_faults;            /* no cut is used */
+    bool is_uncertain;          /* see early_messages_uncertain() */
+    costs_cut begin, end;       /* in the first and in the last tenth */
+    uint32_t passed;            /* how many of these two tenths have ended */
     int64_t early_end;     /* of the first completed request, if it is from the warm-up; else 0 */
     costs_cut first, last; /* before the first request, and the last one with as many others */
     uint64_t others;       /* requests in progress at these two */
@@ -94,10 +102,11 @@ void costs_request(costs *c, int64_t at, uint64_t others, const message_count *s
  * warm-up. */
 void costs_complete(costs *c, int64_t at, bool is_early);
 /* The run ends. `have_finished`: the clients had no more requests before the duration.
- * `has_faults`: before the end of the measured part.
+ * `counted`: the completed entries or accesses, without those for which a process has waited since
+ * the warm-up. `has_faults`: before the end of the measured part.
  * `uncertain`: see early_messages_uncertain(). */
-void costs_end(costs *c, bool have_finished, bool has_faults, uint32_t uncertain, bool is_busy,
-               const message_count *sent);
+void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, uint32_t uncertain,
+               bool is_busy, const message_count *sent);
 
 /* Completed requests, and their messages of type `message`. */
 uint64_t costs_completed(const costs *c);

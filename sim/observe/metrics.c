@@ -589,8 +589,13 @@ void metrics_end(metrics *m, int64_t worked_until)
     }
     uint32_t uncertain = early_messages_uncertain(m->early);
     bool has_faults = m->warm_up > 0 && m->first_fault_at - m->warm_up < metrics_span(m);
-    costs_end(&m->lock_costs, have_ended, has_faults, uncertain, lock_is_busy(m), m->messages);
-    costs_end(&m->memory_costs, have_ended, has_faults, uncertain, memory_is_busy(m), m->messages);
+    costs_end(&m->lock_costs, m->entries, have_ended, has_faults, uncertain, lock_is_busy(m),
+              m->messages);
+    uint64_t accessed = m->accesses ? accesses_completed(m->accesses, ACCESS_READ) +
+                                          accesses_completed(m->accesses, ACCESS_WRITE)
+                                    : 0;
+    costs_end(&m->memory_costs, accessed, have_ended, has_faults, uncertain, memory_is_busy(m),
+              m->messages);
     measured_work_end(m, worked_until);
     /* Clients can have gone on after their last entry, with requests that timed out. */
     for (uint32_t i = 0; have_ended && worked_until > m->completed_at && i < m->message_total;

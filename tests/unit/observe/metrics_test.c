@@ -104,10 +104,17 @@ Test (metrics, with_a_warm_up_costs_begin_and_end_at_similar_requests) {
         const char *claim, *text, *per_entry, *per_second;
     } parts[] = {
         {"before requests that find no other in progress",
+         "1M2>3 95A0 101A1 101M1>0 102G0 103R0 104G1 106R1 107A2 107M2>0 108G2 109R2 "
+         "110A1 110G1 111R1 112A1 112G1 113R1 114A1 114G1 115R1 116A1 116G1 117R1 "
+         "118A1 118G1 119R1 120A1 120G1 121R1 122A1 122G1 123R1 124A1 124G1 125R1 "
+         "126A1 126G1 127R1 128A1 128G1 129R1 150A1 150M1>0 150M1>2 151G1 152R1 "
+         "191A0 191M0>1 192A1 192M1>2 193G0 194R0 195G1 196R1 198A2 198M2>0 199G2 201R2",
+         "0.250", "142857142.857"},
+        {"but not if most entries end outside of these requests",
          "1M2>3 95A0 101A1 101M1>0 102G0 103R0 104G1 106R1 107A2 107M2>0 108G2 109R2 150A1 150M1>0 "
          "150M1>2 151G1 152R1 191A0 191M0>1 192A1 192M1>2 193G0 194R0 195G1 196R1 198A2 198M2>0 "
          "199G2 201R2",
-         "1.500", "23809523.810"},
+         "1.250", "61224489.796"},
         {"if there are none, before the first request in each tenth",
          "1M2>3 95A0 96A1 102G0 103R0 103A0 103M0>1 130G1 131R1 131A1 131M1>0 150G0 151R0 151A0 "
          "151M0>1 "

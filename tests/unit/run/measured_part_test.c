@@ -273,6 +273,65 @@ Test (measured_part, every_kind_of_fault_makes_a_rate_one_of_the_whole_time) {
     }
 }
 
+/* The scenario has a duration of 10 s, and a warm-up of 100 ms. */
+static outcome perform_uneven(const char *run, const char *clients)
+{
+    char *text = g_strdup_printf(
+        VISITS
+        "local function writes(count, think) return function(p) for i = 1, count do "
+        "p:sleep(think) p:write(0, i) end end end "
+        "return scenario { nodes = 4, run = %s {}, duration = '10s', warm_up = '100ms', %s }",
+        run, clients);
+    outcome o = perform(text, 1, NULL);
+    g_free(text);
+    return o;
+}
+
+#define BURST_AND_SLOW_CLIENT(work, count)                                                         \
+    "processes = { process(1, " work "(" count ", '1ms', '5ms')), process(2, " work "(" count      \
+    ", '1ms', '5ms')), process(3, " work "(999, '43ms', '5ms')) }"
+
+/* At most four requests are in progress at each end of the 9.9 s. */
+Test (measured_part, a_rate_contains_the_work_in_the_first_and_in_the_last_tenth) {
+    static const struct {
+        const char *claim, *run, *clients;
+    } loads[] = {
+        {"all work is early", "mutex.coordinator",
+         "processes = { process(1, visits(80, 0, '5ms')), process(2, visits(1, '1h', 0)) }"},
+        {"all work is late", "mutex.coordinator",
+         "workload = lock_clients { start = '9500ms', hold = '5ms' }"},
+        {"all work ends after the duration", "mutex.coordinator",
+         "workload = lock_clients { start = '9999ms', hold = '5ms' }"},
+        {"much work is early", "mutex.coordinator", BURST_AND_SLOW_CLIENT("visits", "60")},
+        {"some work is early", "mutex.coordinator", BURST_AND_SLOW_CLIENT("visits", "20")},
+        {"of a memory", "memory.write_invalidate", BURST_AND_SLOW_CLIENT("writes", "200")},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(loads); i++) {
+        outcome o = perform_uneven(loads[i].run, loads[i].clients);
+        const metrics *m = o.result->metrics;
+        const char *name = m->has_lock ? "entries_per_second" : "accesses_per_second";
+        metric_value rate = metric_read(metric_find(name), m);
+        double count = 9.9 * (double)rate.numerator / (double)rate.denominator;
+        double completed =
+            (double)metric_read(metric_find(m->has_lock ? "entries" : "writes"), m).numerator;
+        cr_expect(count > 0 && ABS(count - completed) <= 4, "%s: %.1f instead of %.0f",
+                  loads[i].claim, count, completed);
+        outcome_clear(&o);
+    }
+}
+
+/* Two nodes pass the token to each other. Later, a single client keeps it and sends nothing. */
+Test (measured_part, forwarded_messages_contain_the_work_in_the_first_tenth) {
+    outcome o = perform_uneven("mutex.raymond",
+                               "processes = { process(1, visits(50, 0, '5ms')), process(2, "
+                               "visits(50, 0, '5ms')), process(3, visits(99, '950ms', 0)) }");
+    const metrics *m = o.result->metrics;
+    metric_value value = metric_read(metric_find("messages_per_entry"), m);
+    double mean = (double)value.numerator / (double)value.denominator;
+    cr_expect_float_eq(mean, (double)m->sent / (double)m->entries, 0.2, "%.3f", mean);
+    outcome_clear(&o);
+}
+
 /* An entry costs 3 messages. The election after the crash costs more. */
 Test (measured_part, messages_per_entry_contain_a_fault_near_either_end) {
     static const char *const times[] = {"1001ms", "2900ms"};
