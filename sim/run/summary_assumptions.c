@@ -290,10 +290,13 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
     }
     const dasim_algorithm *a = s->world.stack[i - 1].algorithm;
     bool has_clients = s->workload.make || s->process_count > 0 || i < s->world.stack_size;
-    const char *advice = has_clients ? ""
-                         : algorithm_provides(a, DASIM_MUTEX)
-                             ? "; add clients, for example workload = lock_clients { entries = 5 }"
-                             : "; add a workload, processes, or a request in `faults`";
+    const char *advice =
+        has_clients ? ""
+        : algorithm_provides(a, DASIM_MUTEX)
+            ? "; add clients, for example workload = lock_clients { entries = 5 }"
+        : algorithm_provides(a, DASIM_ELECTION)
+            ? "; it needs a fault such as at(\"1ms\", elect(0)) before the `duration`"
+            : "; add a workload, processes, or a request in `faults`";
     put_remark(
         p, "no_requests", "no requests",
         g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",

@@ -116,7 +116,7 @@ static int me_get(lua_State *L)
     if (type == LUA_TNIL && (strcmp(name, "sleep") == 0 || strcmp(name, "lock") == 0 ||
                              strcmp(name, "receive") == 0 || strcmp(name, "wait") == 0)) {
         fail_at(L, line_of_caller(L),
-                "me:%s(): a handler cannot wait; start a timer with me:arm(\"NAME\", \"5ms\"), or "
+                "me:%s(): a handler cannot wait; start a timer with me:arm(\"name\", \"5ms\"), or "
                 "continue in the handler of the answer",
                 name);
     }

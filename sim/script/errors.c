@@ -51,6 +51,15 @@ void fail_at(lua_State *L, int line, const char *format, ...)
     abort(); /* lua_error() does not return */
 }
 
+/* Words that users expect, and dasim's name for them. They count more than similar letters. */
+static const struct {
+    const char *found, *name;
+} synonyms[] = {
+    {"time", "at"},         {"timestamp", "at"},   {"when", "at"},         {"node", "id"},
+    {"node_id", "id"},      {"rank", "id"},        {"restart", "recover"}, {"reboot", "recover"},
+    {"timers", "on_timer"}, {"rate", "bandwidth"}, {"speed", "bandwidth"},
+};
+
 const char *did_you_mean(const char *found, const char *const *names, char buffer[96])
 {
     size_t count = 0, letters = 0;
@@ -61,9 +70,10 @@ const char *did_you_mean(const char *found, const char *const *names, char buffe
     sandbox_charge_later(
         MIN(MIN(strlen(found), QUOTE_MAX) * letters / 4, SANDBOX_CALLBACK_INSTRUCTIONS / 2));
     const char *near = count > 0 ? nearest_name(found, names, count) : NULL;
-    static const char *const times[] = {"time", "timestamp", "when", NULL};
-    if (count > 0 && g_strv_contains(times, found) && g_strv_contains(names, "at")) {
-        near = "at"; /* the same meaning counts more than similar letters */
+    for (size_t i = 0; count > 0 && i < G_N_ELEMENTS(synonyms); i++) {
+        if (strcmp(synonyms[i].found, found) == 0 && g_strv_contains(names, synonyms[i].name)) {
+            near = synonyms[i].name;
+        }
     }
     buffer[0] = '\0';
     if (near) {

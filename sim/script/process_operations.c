@@ -14,6 +14,9 @@ static void need_service(lua_State *L, const char *service, const char *method)
 {
     const script *s = script_of(L);
     if (!scenario_offers(s->out, service)) {
+        if (service_is(service, DASIM_ELECTION)) {
+            refuse_lower_election(L, line_of_caller(L), method);
+        }
         fail_at(L, line_of_caller(L), "%s() needs run = %s.NAME { ... }, alone or in a list",
                 method, service);
     }

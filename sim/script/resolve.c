@@ -343,6 +343,7 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
     uint32_t op;
     if (strcmp(plan->name, "elect") == 0 &&
         scenario_operation(of, true, plan->request, &op) == STACK_MAX) {
+        refuse_lower_election(L, plan->line, "elect");
         fail_at(L, plan->line,
                 "elect() needs an election algorithm at the top of the stack: run = election.NAME "
                 "{ ... }");

@@ -414,6 +414,9 @@ uint32_t operation_take(lua_State *L, int line, const char *method, bool is_requ
                         const char *name, uint32_t *op);
 /* Returns true if clients can use a component of this service. */
 bool scenario_offers(const scenario *out, const char *service);
+/* Call it if clients cannot use an election. Raises an error if the stack has one: a second one in
+ * `run` would choose its own leader. `method`: "p:leader". */
+void refuse_lower_election(lua_State *L, int line, const char *method);
 /* Fails if clients want to share resources, but the lock does not allow it. */
 void check_shared(lua_State *L, int line, const char *what, const scenario *out);
 

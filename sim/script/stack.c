@@ -6,6 +6,7 @@
 #include "script/algorithm.h"
 #include "script/external.h"
 #include "script/script.h"
+#include "text/nearest.h"
 
 #include <inttypes.h>
 #include <lauxlib.h>
@@ -87,6 +88,16 @@ static void check_needs(const reader *r, const dasim_algorithm *a, const int64_t
     }
 }
 
+#define USES_SERVICES "`uses` lists services, but %s is an algorithm; write uses = { \"%s\" }"
+
+/* The module with this name; NULL: there is none, or it cannot be used. */
+static const dasim_algorithm *module_named(lua_State *L, const char *name)
+{
+    catalogue *modules = script_of(L)->modules;
+    sandbox_charge(L, MODULE_SEARCH_UNITS);
+    return modules ? catalogue_load(modules, name, NULL) : NULL;
+}
+
 /* The component on top of the Lua stack; it must provide `service`. */
 static component *take_component(lua_State *L, const location *p, const char *service)
 {
@@ -96,6 +107,9 @@ static component *take_component(lua_State *L, const location *p, const char *se
     }
     const dasim_algorithm *a = h->component->algorithm;
     if (!algorithm_provides(a, service)) {
+        if (strcmp(a->name, service) == 0) {
+            fail_at(L, location_line(L, p), USES_SERVICES, a->name, a->provides);
+        }
         fail_at(L, location_line(L, p), "%s is %s.%s, but must be %s.NAME { ... }", p->name,
                 a->provides, a->name, service);
     }
@@ -141,6 +155,10 @@ static void read_lower(const reader *r, component *c)
             c->depth = lower->depth >= c->depth ? lower->depth + 1 : c->depth;
             c->given |= (uint32_t)use->optional << i;
         } else if (!use->optional) {
+            const dasim_algorithm *module = module_named(r->L, use->service);
+            if (module && !algorithm_provides(module, use->service)) {
+                fail_at(r->L, c->line, USES_SERVICES, module->name, module->provides);
+            }
             fail_at(r->L, c->line, "%s.%s needs %s = %s.NAME { ... }", a->provides, a->name,
                     use->service, use->service);
         }
@@ -207,6 +225,25 @@ static bool is_module_name(const char *name)
     return name[0] != '\0' && name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_")] == '\0';
 }
 
+/* Only a loaded module shows its service, so this loads the few most similar ones. */
+static void suggest_in_service(lua_State *L, const char *service, const char *name, char hint[96])
+{
+    enum { TRIES_MAX = 4 };
+    catalogue *modules = script_of(L)->modules;
+    char **names = catalogue_names(modules);
+    hint[0] = '\0';
+    for (int i = 0; i < TRIES_MAX && hint[0] == '\0'; i++) {
+        char *near = (char *)nearest_name(name, (const char *const *)names, g_strv_length(names));
+        const dasim_algorithm *a = near ? catalogue_load(modules, near, NULL) : NULL;
+        if (a && !algorithm_provides(a, service)) {
+            near[0] = '\0'; /* no name is similar to that */
+        } else if (near) {
+            snprintf(hint, 96, "; did you mean '%.60s'?", near);
+        }
+    }
+    g_strfreev(names);
+}
+
 G_GNUC_NORETURN static void fail_unknown(lua_State *L, const char *service, const char *name)
 {
     char hint[96], found[128];
@@ -237,9 +274,7 @@ G_GNUC_NORETURN static void fail_unknown(lua_State *L, const char *service, cons
                 "command",
                 service, name, shown, name);
     }
-    char **names = catalogue_names(script_of(L)->modules);
-    did_you_mean(name, (const char *const *)names, hint);
-    g_strfreev(names);
+    suggest_in_service(L, service, name, hint);
     quote(name, strlen(name), found);
     fail_at(L, line_of_caller(L), "unknown algorithm %s.%.*s%s %s", service, (int)strlen(found) - 2,
             found + 1, hint[0] ? hint : "; dasim list shows all algorithms.", PLUGIN_PATH_HINT);
@@ -493,6 +528,21 @@ bool scenario_offers(const scenario *out, const char *service)
         }
     }
     return false;
+}
+
+void refuse_lower_election(lua_State *L, int line, const char *method)
+{
+    const world_config *config = &script_of(L)->out->world;
+    for (uint32_t i = config->stack_size; i-- > 0;) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        if (algorithm_provides(a, DASIM_ELECTION)) {
+            fail_at(
+                L, line,
+                "%s(): only the algorithm above %s can use it; to share it with clients, write "
+                "local e = ... for the election, and run = { e, SERVICE.NAME { election = e } }",
+                method, name_as_written(L, a->name));
+        }
+    }
 }
 
 /* A service that both algorithms provide; NULL: none. */

@@ -338,7 +338,8 @@ static int row_is_at_most(lua_State *L)
 static int refuse_as_number(lua_State *L)
 {
     fail_at(L, line_of_caller(L),
-            "a list, a record or a per_node() is no number: use one of its entries, or count(). "
+            "a list, a record or a per_node() is no number: use one of its entries, # for the "
+            "length of a list, or :count() of a per_node(). "
             "For vector clocks, write a <= b and a ~= b instead of a < b");
 }
 

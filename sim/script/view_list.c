@@ -229,9 +229,11 @@ int list_get(lua_State *L)
     if (lua_type(L, 2) == LUA_TSTRING) {
         lua_pushvalue(L, 2);
         if (lua_rawget(L, lua_upvalueindex(1)) == LUA_TNIL) {
+            static const char *const lengths[] = {"count", "length", "len", "size", "n", NULL};
             char found[128];
-            fail_at(L, line_of_caller(L), "%s is a list; %s is not a place in it or a method",
-                    shape_words(v->shape), describe(L, 2, found));
+            fail_at(L, line_of_caller(L), "%s is a list; %s is not a place in it or a method%s",
+                    shape_words(v->shape), describe(L, 2, found),
+                    g_strv_contains(lengths, lua_tostring(L, 2)) ? "; # gives its length" : "");
         }
         return 1;
     }

@@ -47,13 +47,24 @@ static bool is_short_for(const char *found, const char *name)
     return same_start && *found == '\0';
 }
 
+/* "ring" is a word of "token_ring". */
+static bool is_word_of(const char *found, size_t size, const char *name)
+{
+    for (const char *at = name; size >= 3 && (at = strstr(at, found)) != NULL; at++) {
+        if ((at == name || at[-1] == '_') && (at[size] == '\0' || at[size] == '_')) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *nearest_name(const char *found, const char *const *names, size_t count)
 {
     size_t size = strlen(found);
     if (size > LENGTH_MAX) {
         return NULL;
     }
-    const char *nearest = NULL, *long_form = NULL;
+    const char *nearest = NULL, *long_form = NULL, *longer = NULL;
     size_t best = minimum(DISTANCE_MAX + 1, size); /* must be below both */
     for (size_t i = 0; i < count; i++) {
         size_t other_size = strlen(names[i]);
@@ -64,13 +75,17 @@ const char *nearest_name(const char *found, const char *const *names, size_t cou
             return names[i];
         }
         size_t d = distance(found, size, names[i], other_size);
-        if (d < best && (d <= size / 2 || found[0] == names[i][0])) {
+        if (d < best &&
+            (d <= size / 2 || strncmp(found, names[i], minimum(size, other_size)) == 0)) {
             best = d;
             nearest = names[i];
         }
         if (long_form == NULL && size >= 3 && is_short_for(found, names[i])) {
             long_form = names[i];
         }
+        if (longer == NULL && is_word_of(found, size, names[i])) {
+            longer = names[i];
+        }
     }
-    return nearest ? nearest : long_form;
+    return longer && best > 1 ? longer : nearest ? nearest : long_form;
 }

@@ -6,8 +6,9 @@
 
 /* The name that differs only in upper and lower case, or else the one with the
  * smallest edit distance to `found`, or else the first that `found` abbreviates; NULL if there is
- * none. A distance is at most 3 and below the length of `found`; above half of this length, the
- * first letters must be the same. */
+ * none. A distance is at most 3 and below the length of `found`; above half of this length, one
+ * must begin with the other. A name that contains `found` as a word, as "token_ring" contains
+ * "ring", comes before those with a distance above 1. */
 const char *nearest_name(const char *found, const char *const *names, size_t count);
 
 #endif

@@ -59,7 +59,9 @@ Test (nearest, a_name_without_a_common_letter_is_not_suggested) {
 
 Test (nearest, a_name_with_more_wrong_than_right_letters_needs_the_same_start) {
     const char *const globals[] = {"now", "s"};
+    const char *const raft[] = {"raft"};
     cr_expect_null(nearest_name("bob", globals, 2));
+    cr_expect_null(nearest_name("ring", raft, 1));
     cr_expect_str_eq(nearest_name("sec", globals, 2), "s");
 }
 
@@ -68,6 +70,13 @@ Test (nearest, an_abbreviation_stands_for_its_long_form) {
     cr_expect_str_eq(nearest_name("inet", domains, 2), "internet");
     cr_expect_str_eq(nearest_name("unx", domains, 2), "unix");
     CHECK({"dupl", "duplicates"}, {"dp", NULL}, {"icates", NULL});
+}
+
+Test (nearest, a_whole_word_counts_more_than_several_typing_errors) {
+    const char *const modules[] = {"raft", "token_ring", "ricart_agrawala", "rings"};
+    cr_expect_str_eq(nearest_name("ring", modules, 3), "token_ring");
+    cr_expect_str_eq(nearest_name("ricart", modules, 3), "ricart_agrawala");
+    cr_expect_str_eq(nearest_name("ring", modules, 4), "rings");
 }
 
 Test (nearest, names_of_more_than_64_characters_are_ignored) {
