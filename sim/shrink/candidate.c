@@ -49,19 +49,25 @@ static bool has_own_property(const source *file)
     return has;
 }
 
-/* An algorithm that waits for the answers of others often fails on one node, even if it is right.
- * A property such as `#run.DONE ~= 4` is violated with any other number of nodes. If no run of the
- * scenario works, no comparison of runs shows this, so the text decides. */
+static bool has_own_algorithm(const source *file)
+{
+    return source_table(file, 1, "algorithm") != SOURCE_NOWHERE;
+}
+
+/* An algorithm that waits for the answers of others often fails on one node, even if it is right. */
 static uint32_t min_nodes(const scenario *of, const char *text)
 {
     const source file = {text, strlen(text)};
-    uint32_t nodes = of->world.nodes;
-    bool has_algorithm = source_table(&file, 1, "algorithm") != SOURCE_NOWHERE;
-    if ((has_algorithm || has_own_property(&file)) &&
-        (source_counts_to(&file, nodes) || source_counts_to(&file, nodes - 1))) {
-        return nodes;
+    return has_own_algorithm(&file) || of->process_count == 0 ? 2 : 1;
+}
+
+void candidate_keep_counted_nodes(candidate *c)
+{
+    const source file = {c->text, strlen(c->text)};
+    if ((has_own_algorithm(&file) || has_own_property(&file)) &&
+        (source_counts_to(&file, c->nodes) || source_counts_to(&file, c->nodes - 1))) {
+        c->nodes_min = c->nodes;
     }
-    return has_algorithm || of->process_count == 0 ? 2 : 1;
 }
 
 candidate candidate_new(const scenario *of, const char *text, uint64_t seed)

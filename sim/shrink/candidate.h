@@ -34,6 +34,11 @@ candidate candidate_new(const scenario *of, const char *text, uint64_t seed);
 candidate candidate_copy(const candidate *c);
 void candidate_clear(candidate *c);
 
+/* No node can be removed if the file counts to their number. With fewer nodes, an algorithm that
+ * needs three answers waits for ever, and a property such as `#run.DONE ~= 4` is violated. If no
+ * run of the scenario works, no comparison of runs shows this, so the text decides. */
+void candidate_keep_counted_nodes(candidate *c);
+
 /* The keys of `links` that lose, duplicate or damage messages by chance, NULL-ended. If rules say
  * which messages suffer, these keys are not needed: see witness.h. */
 extern const char *const candidate_chances[];

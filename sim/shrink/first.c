@@ -441,14 +441,10 @@ static void explain_refusal(const shrink_options *o, trial *t, const candidate *
     g_free(text);
 }
 
-static bool find_candidate(const shrink_options *o, trial *t, const char *text, first_run *run,
-                           GPtrArray *pool, candidate *out, GError **error)
+/* Tries the ways to write the faults until `decided_at`, the most useful one first. */
+static bool find_plan(first_run *run, trial *t, GPtrArray *pool, candidate *out)
 {
-    if (!run_first(o, t, run, error) || !read_entries(o, t, text, run, error) ||
-        !can_write(o, run, error)) {
-        return false;
-    }
-    *out = candidate_new(run->scenario, text, o->seed);
+    run->keeps_random = false;
     candidate certain = candidate_copy(out);
     candidate_remove_chances(&certain);
     if (fails_with_plan(run, true, t, pool, &certain)) {
@@ -470,6 +466,23 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
         return true;
     }
     candidate_clear(&written);
+    return false;
+}
+
+static bool find_candidate(const shrink_options *o, trial *t, const char *text, first_run *run,
+                           GPtrArray *pool, candidate *out, GError **error)
+{
+    if (!run_first(o, t, run, error) || !read_entries(o, t, text, run, error) ||
+        !can_write(o, run, error)) {
+        return false;
+    }
+    *out = candidate_new(run->scenario, text, o->seed);
+    if (!t->is_safety) {
+        candidate_keep_counted_nodes(out);
+    }
+    if (find_plan(run, t, pool, out) || (trial_take_whole_run(t) && find_plan(run, t, pool, out))) {
+        return true;
+    }
     explain_refusal(o, t, out, error);
     candidate_clear(out);
     return false;

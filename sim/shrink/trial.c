@@ -243,11 +243,22 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->loss = loss_of(t, result);
     t->has_race = has_race(result);
     t->kept = ~broken_assumptions(result, has_failed ? NULL : v);
-    t->needs_majority = !has_failed && (v->property->liveness || scenario_owns(v->property)) &&
-                        (t->kept & DASIM_NO_CRASH);
+    t->is_safety = !has_failed && !v->property->liveness && !scenario_owns(v->property);
+    t->needs_majority = !has_failed && !t->is_safety && (t->kept & DASIM_NO_CRASH);
     t->has_requests = has_failed || !v->finding.lacks_request;
     t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);
+    return true;
+}
+
+bool trial_take_whole_run(trial *t)
+{
+    if (t->decided_at == INT64_MAX) {
+        return false;
+    }
+    t->decided_at = INT64_MAX;
+    t->events = MAX(t->events, t->events_max);
+    g_hash_table_remove_all(t->outcomes); /* their runs can have been too short */
     return true;
 }
 

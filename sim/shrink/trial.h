@@ -38,6 +38,7 @@ typedef struct trial {
     bool has_error;        /* a function of the scenario fails in the first run, too */
     bool has_race;         /* the first run has a data race */
     bool has_requests;     /* it does not fail for lack of a request */
+    bool is_safety;        /* the property is one of dasim, and not one of liveness */
     bool needs_majority;   /* a right algorithm may have the failure, too, if no majority is left */
     uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
     loss_kind loss;        /* the worst one between nodes that work */
@@ -81,6 +82,10 @@ run_result *trial_execute(trial *t, scenario *s, run_options options, GError **e
  * `wanted`: only its violation counts; NULL: any. Returns false if there is none, or if only a
  * longer run can show it. */
 bool trial_learn(trial *t, const run_result *result, const char *wanted);
+
+/* Drafts no longer assume that the first run is decided at the record of its violation. Returns
+ * false if that changes nothing. */
+bool trial_take_whole_run(trial *t);
 
 /* Runs the draft. Returns true if it fails in the same way. `options` may be NULL. */
 bool trial_fails(trial *t, const char *text, const run_options *options);
