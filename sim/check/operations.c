@@ -526,9 +526,10 @@ void operations_keep_unknown(const world *w, const record *request, unknown_requ
     }
 }
 
-void operations_name_unknown(const unknown_request *request, finding *result)
+void operations_apply_unknown(const unknown_request *request, finding *result)
 {
-    if (request->name && result->verdict == VERDICT_VIOLATED) {
+    if (request->name && result->verdict == VERDICT_VIOLATED &&
+        request->made.record < result->record) {
         const finding doubt = {
             VERDICT_INCONCLUSIVE, result->record, result->at,
             g_strdup_printf("%s; but the property does not know the request %s, which node %" PRIu32
@@ -537,12 +538,5 @@ void operations_name_unknown(const unknown_request *request, finding *result)
                             duration_format(request->made.at).text)};
         finding_clear(result);
         *result = doubt;
-    }
-}
-
-void operations_apply_unknown(const unknown_request *request, finding *result)
-{
-    if (request->made.record < result->record) {
-        operations_name_unknown(request, result);
     }
 }

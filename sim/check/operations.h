@@ -125,9 +125,8 @@ bool operations_is_unknown(const world *w, const operation_reader *reader, const
                            const char *const *known);
 /* Stores the request in `first`, unless that has one already. */
 void operations_keep_unknown(const world *w, const record *request, unknown_request *first);
-/* A violation becomes inconclusive, and its reason names the request, if there was one. */
-void operations_name_unknown(const unknown_request *request, finding *result);
-/* The same, but only after the request. Later records must not be needed to show the violation. */
+/* A violation after the request becomes inconclusive, and its reason names the request. Later
+ * records than its own must not be needed to show the violation. */
 void operations_apply_unknown(const unknown_request *request, finding *result);
 
 #endif

@@ -4,7 +4,8 @@
  * some offsets on, perhaps not the newest ones.
  *
  * A poll that omits a message, but returns a later one, has lost it: the client will continue after
- * the later one. It does not matter when the omitted message became known.
+ * the later one. If the omitted message becomes known after the poll, the violation has the record
+ * that shows this message.
  *
  * No later message shows that the last ones of a stream are lost. They could still come, so this is
  * a liveness property of its own: polls_catch_up.
@@ -463,18 +464,39 @@ static void check_order(streams *self, const poll *p)
     }
 }
 
-static void check_omissions(streams *self, const GArray *all, const poll *p)
+/* `m` is in a poll that has omitted the other message. */
+static void report_omission(streams *self, const message *m, const message *omitted)
+{
+    if (omitted->record <= m->record) {
+        report(self, m,
+               g_strdup_printf("lost write: node %" PRIu32 " returns offset %" PRId64
+                               " of stream %" PRId64 ", but not message %" PRId64
+                               " at offset %" PRId64,
+                               m->node, m->offset, m->stream, omitted->value, omitted->offset));
+    } else {
+        report(self, omitted,
+               g_strdup_printf("lost write: node %" PRIu32 " %s message %" PRId64
+                               " at offset %" PRId64 " of stream %" PRId64
+                               ", but at %s node %" PRIu32 " has returned offset %" PRId64
+                               " without it",
+                               omitted->node, omitted->is_acknowledged ? "acknowledges" : "returns",
+                               omitted->value, omitted->offset, m->stream,
+                               duration_format(m->at).text, m->node, m->offset));
+    }
+}
+
+static void check_omissions(streams *self, const world *w, const GArray *all, const poll *p)
 {
     for (guint i = p->first; i < p->first + p->count && is_earliest(self, MESSAGE(self, i)); i++) {
         bool is_first;
         const message *m = MESSAGE(self, i);
         const message *next = first_after(all, m->stream, offset_before(self, p, i, &is_first));
-        if (next->offset < m->offset) {
-            report(self, m,
-                   g_strdup_printf("lost write: node %" PRIu32 " returns offset %" PRId64
-                                   " of stream %" PRId64 ", but not message %" PRId64
-                                   " at offset %" PRId64,
-                                   m->node, m->offset, m->stream, next->value, next->offset));
+        const message *end = first_after(all, m->stream, m->offset - 1), *omitted = next;
+        if (next < end && world_allows_check(w, (uint64_t)(end - next))) {
+            for (; next < end && omitted->record > m->record; next++) {
+                omitted = next->record < omitted->record ? next : omitted;
+            }
+            report_omission(self, m, omitted);
         }
     }
 }
@@ -517,46 +539,27 @@ static void check_origins(streams *self)
     }
 }
 
-/* Do the messages that were known before this record show a violation before it? */
-static bool check_before(streams *self, uint64_t number)
+static void judge(void *state, const world *w, run_end end, finding *result)
 {
-    guint count = self->messages->len;
-    while (count > 0 && MESSAGE(self, count - 1)->record >= number) {
-        count--;
-    }
+    streams *self = state;
+    (void)end;
     GArray *all = g_array_new(FALSE, FALSE, sizeof(message));
-    g_array_append_vals(all, self->messages->data, count);
+    g_array_append_vals(all, self->messages->data, self->messages->len);
     remove_repetitions(all);
     check_committed(self);
     check_duplicates(self, all);
     check_offsets(self, all);
-    for (guint i = 0; i < self->polls->len && g_array_index(self->polls, poll, i).first < count;
-         i++) {
+    for (guint i = 0; i < self->polls->len; i++) {
         check_order(self, &g_array_index(self->polls, poll, i));
-        check_omissions(self, all, &g_array_index(self->polls, poll, i));
+        check_omissions(self, w, all, &g_array_index(self->polls, poll, i));
     }
     check_origins(self);
     g_array_free(all, TRUE);
-    return self->wrong.record > 0 && self->wrong.record < number;
-}
-
-/* A message can show that a much earlier poll has omitted it. So after an unknown request, a
- * violation is certain only if the history before this request has one. */
-static void judge(void *state, const world *w, run_end end, finding *result)
-{
-    streams *self = state;
-    (void)w, (void)end;
-    bool is_certain = self->unknown.name && check_before(self, self->unknown.made.record);
-    if (!is_certain) {
-        check_before(self, UINT64_MAX);
-    }
     *result = self->wrong;
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = !self->has_polled;
-    if (!is_certain) {
-        operations_name_unknown(&self->unknown, result);
-    }
+    operations_apply_unknown(&self->unknown, result);
     operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
 }

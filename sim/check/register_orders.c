@@ -484,6 +484,49 @@ void register_orders_end(register_orders *self, const record *r, uint32_t operat
     }
 }
 
+/* Is there no order even without the results that come after this record? */
+static bool is_wrong_until(const register_orders *self, const world *w, const GArray *history,
+                           uint64_t number)
+{
+    GArray *early = g_array_new(FALSE, FALSE, sizeof(register_operation));
+    g_array_append_vals(early, history->data, history->len);
+    for (guint i = 0; i < early->len; i++) {
+        register_operation *o = &g_array_index(early, register_operation, i);
+        o->answer = o->kind != WRITE && o->answer.record > number ? (moment_of_run){0} : o->answer;
+    }
+    const register_operation *unexplained = NULL;
+    bool is_wrong = register_search(w, early, self->zero, &unexplained) == VERDICT_VIOLATED;
+    g_array_free(early, TRUE);
+    return is_wrong;
+}
+
+/* No order leads beyond the answer of `o`. But a pending compare-and-set can explain this answer
+ * until it has failed. Returns the operation with whose answer the history becomes wrong. */
+static const register_operation *first_wrong(const register_orders *self, const world *w,
+                                             const GArray *history, const register_operation *o)
+{
+    uint64_t right = o->answer.record, wrong = right; /* records */
+    bool has_pending_failure = false;
+    for (guint i = 0; i < history->len; i++) {
+        const register_operation *each = &g_array_index(history, register_operation, i);
+        has_pending_failure |= each->kind == CAS && !each->result &&
+                               each->request.at <= o->answer.at && each->answer.record > right;
+        wrong = each->kind != WRITE ? MAX(wrong, each->answer.record) : wrong;
+    }
+    if (!has_pending_failure || is_wrong_until(self, w, history, right)) {
+        return o;
+    }
+    while (wrong - right > 1) {
+        uint64_t middle = right + (wrong - right) / 2;
+        *(is_wrong_until(self, w, history, middle) ? &wrong : &right) = middle;
+    }
+    for (guint i = 0; i < history->len; i++) {
+        const register_operation *each = &g_array_index(history, register_operation, i);
+        o = each->kind != WRITE && each->answer.record == wrong ? each : o;
+    }
+    return o;
+}
+
 static finding search_history(const register_orders *self, const world *w, const GArray *history)
 {
     const register_operation *o = NULL;
@@ -491,6 +534,7 @@ static finding search_history(const register_orders *self, const world *w, const
     if (found != VERDICT_VIOLATED) {
         return (finding){.verdict = found};
     }
+    o = first_wrong(self, w, history, o);
     return violation(self, &(completion){0, o->result, o->answer.record, o->answer.at},
                      &(pending_operation){o->kind, o->node, .from = o->from, .to = o->to});
 }

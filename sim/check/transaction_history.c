@@ -100,27 +100,40 @@ void transactions_record(transaction_history *h, const world *w, const record *r
     }
 }
 
-void transactions_cut(transaction_history *h, uint64_t number)
+static GArray *first_of(const GArray *all, guint count, guint size)
 {
-    while (h->ended->len > 0) {
-        transaction *t = transaction_at(h, g_array_index(h->ended, guint, h->ended->len - 1));
-        if (t->end < number) {
-            break;
+    return g_array_append_vals(g_array_new(FALSE, FALSE, size), all->data, count);
+}
+
+transaction_history transactions_until(const transaction_history *h, uint64_t number)
+{
+    transaction_history early = *h;
+    guint count = 0, parts = 0, ended = 0;
+    for (; count < h->all->len && transaction_at(h, count)->begin <= number; count++) {
+        parts += transaction_at(h, count)->count;
+    }
+    early.all = first_of(h->all, count, sizeof(transaction));
+    early.parts = first_of(h->parts, parts, sizeof(part));
+    for (guint i = 0; i < count; i++) {
+        transaction *t = transaction_at(&early, i);
+        t->is_committed = t->end > 0 && t->end <= number;
+        if (t->is_committed) {
+            ended++;
+            continue;
         }
         t->end = t->surplus = 0;
         t->end_at = 0;
-        for (guint i = t->first; i < t->first + t->count; i++) {
-            part_at(h, i)->has_result = false;
+        for (guint k = t->first; k < t->first + t->count; k++) {
+            part_at(&early, k)->has_result = false;
         }
-        g_array_set_size(h->ended, h->ended->len - 1);
     }
-    while (h->all->len > 0 && transaction_at(h, h->all->len - 1)->begin >= number) {
-        const transaction *t = transaction_at(h, h->all->len - 1);
-        instant_past_drop(t->call.past);
-        g_array_set_size(h->parts, t->first);
-        g_array_set_size(h->all, h->all->len - 1);
-    }
-    for (guint i = 0; i < h->all->len; i++) {
-        transaction_at(h, i)->is_committed = transaction_at(h, i)->end > 0;
-    }
+    early.ended = first_of(h->ended, ended, sizeof(guint));
+    return early;
+}
+
+void transactions_clear_early(transaction_history *early)
+{
+    g_array_free(early->all, TRUE);
+    g_array_free(early->parts, TRUE);
+    g_array_free(early->ended, TRUE);
 }

@@ -42,8 +42,10 @@ void transactions_init(transaction_history *h, const property *p, const world *w
 void transactions_clear(transaction_history *h);
 /* Needs the records of requests, of indications and of crashes; for real time, INSTANT_RECORDS. */
 void transactions_record(transaction_history *h, const world *w, const record *r);
-/* Leaves the history as it was before this record. No more records can follow. */
-void transactions_cut(transaction_history *h, uint64_t number);
+/* The history as it was after this record. It shares memory with `h`, and takes no records. */
+transaction_history transactions_until(const transaction_history *h, uint64_t number);
+/* Frees a result of transactions_until(). */
+void transactions_clear_early(transaction_history *early);
 
 static inline transaction *transaction_at(const transaction_history *h, guint index)
 {

@@ -14,6 +14,9 @@
  *   rt   the first one has ended before the second one begins
  *
  * There is an order if these dependencies have no cycle. The kinds in a cycle give it its name.
+ *
+ * An answer can show that much earlier transactions have no order. So a violation has the record of
+ * the answer with which the history becomes wrong, and a bisection finds this answer.
  */
 #include "check/dependencies.h"
 #include "check/transaction_history.h"
@@ -166,6 +169,32 @@ static void report_list(transactions *self, const part *p, const char *anomaly, 
                         anomaly, t->node, duration_format(t->begin_at).text, p->key, how, value);
 }
 
+/* The same if `how` has a %s for the transaction of another part. */
+static void report_two(transactions *self, const part *p, const part *other, const char *anomaly,
+                       const char *how, int64_t value)
+{
+    const transaction *t = TRANSACTION(self, other->transaction);
+    char *name = other->transaction == p->transaction
+                     ? g_strdup("its other read")
+                     : g_strdup_printf("the transaction of node %" PRIu32 " at %s", t->node,
+                                       duration_format(t->begin_at).text);
+    char *words = g_strdup_printf(how, name);
+    report_list(self, p, anomaly, words, value);
+    g_free(words);
+    g_free(name);
+}
+
+/* The two reads differ at this position. The later one is the subject. */
+static void report_order(transactions *self, const part *a, const part *b, guint position)
+{
+    bool a_is_later =
+        TRANSACTION(self, a->transaction)->end >= TRANSACTION(self, b->transaction)->end;
+    const part *later = a_is_later ? a : b;
+    report_two(self, later, a_is_later ? b : a,
+               "incompatible-order: ", "in another order than %s, from the value",
+               VALUE(self, later->first + position));
+}
+
 static bool contains(const transactions *self, const part *p, guint length, int64_t value)
 {
     for (guint i = 0; i < length; i++) {
@@ -233,8 +262,7 @@ static void check_list(transactions *self, guint index, GHashTable *writers, lis
         } else if (contains(self, p, i, value)) {
             report_list(self, p, "", "with two times the value", value);
         } else if (!is_in_order) {
-            report_list(self, p, "incompatible-order: ",
-                        "in another order than other transactions, from the value", value);
+            report_order(self, p, l->longest, i);
         } else if (before != 0 && !contains(self, p, i, before)) {
             report_list(self, p, "",
                         "with a later append of a transaction, but not after its value", before);
@@ -247,8 +275,9 @@ static void check_list(transactions *self, guint index, GHashTable *writers, lis
         check_own_values(self, index);
     }
     if (self->wrong.record == 0 && writer > 0 && is_intermediate(self, p, writer - 1)) {
-        report_list(self, p, "G1b: ", "between two appends of another one, after the value",
-                    PART(self, writer - 1)->value);
+        report_two(self, p, PART(self, writer - 1),
+                   "G1b: ", "between two appends of %s, after the value",
+                   PART(self, writer - 1)->value);
     }
 }
 
@@ -512,24 +541,66 @@ static finding find_anomaly(transactions *self, unsigned kinds)
     return found;
 }
 
-/* The record of an anomaly can be earlier than the read that shows it. So after an unknown request,
- * a violation is certain only if the history before this request has one. */
+static finding find_anomaly_until(const transactions *self, unsigned kinds, uint64_t number)
+{
+    transactions early = {transactions_until(&self->history, number), .world = self->world};
+    finding found = find_anomaly(&early, kinds);
+    transactions_clear_early(&early.history);
+    return found;
+}
+
+/* The history with the first `count` answers has this violation. Replaces it by the first one. */
+static void find_first(const transactions *self, unsigned kinds, guint count, finding *violation)
+{
+    guint right = 0; /* so many answers have no violation */
+    while (count - right > 1 && !is_given_up(self)) {
+        guint middle = right + (count - right) / 2;
+        finding found = find_anomaly_until(self, kinds, nth_ended(self, middle - 1)->end);
+        if (found.verdict == VERDICT_VIOLATED) {
+            finding_clear(violation);
+            *violation = found;
+            count = middle;
+        } else {
+            finding_clear(&found);
+            right = middle;
+        }
+    }
+    const transaction *last = nth_ended(self, count - 1);
+    if (violation->record < last->end) { /* it is not in the cycle */
+        char *cycle = violation->reason;
+        violation->reason =
+            is_given_up(self)
+                ? g_strdup(cycle)
+                : g_strdup_printf("%s, as the transaction of node %" PRIu32 " at %s shows", cycle,
+                                  last->node, duration_format(last->begin_at).text);
+        violation->record = last->end;
+        violation->at = last->end_at;
+        g_free(cycle);
+    }
+}
+
 static void judge(transactions *self, const world *w, unsigned kinds, finding *result)
 {
-    const unknown_request *unknown = &self->history.unknown;
+    guint count = self->history.ended->len;
     self->world = w;
     *result = find_anomaly(self, kinds);
-    if (unknown->name && result->record > 0) {
-        transactions_cut(&self->history, unknown->made.record);
-        finding before = find_anomaly(self, kinds);
+    /* A value that is appended again hides no earlier violation. */
+    if (result->verdict == VERDICT_INCONCLUSIVE && result->record > 0) {
+        while (count > 0 && nth_ended(self, count - 1)->end > result->record) {
+            count--;
+        }
+        finding before = find_anomaly_until(self, kinds, result->record - 1);
         if (before.verdict == VERDICT_VIOLATED || before.is_interrupted) {
             finding_clear(result);
             *result = before;
         } else {
             finding_clear(&before);
-            operations_name_unknown(unknown, result);
         }
     }
+    if (result->verdict == VERDICT_VIOLATED) {
+        find_first(self, kinds, count, result);
+    }
+    operations_apply_unknown(&self->history.unknown, result);
     operations_apply_doubt(&self->history.unjudged, result);
     operations_doubt(&self->history.overlap, result);
 }

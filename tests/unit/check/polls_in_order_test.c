@@ -79,8 +79,11 @@ Test (polls_in_order, offsets_can_have_gaps_and_polls_can_be_late) {
 Test (polls_in_order, a_poll_omits_no_message_before_a_later_one) {
     judge("0s05 0o1 0s06 0o2 1p0 1=026",
           "lost write: node 1 returns offset 2 of stream 0, but not message 5 at offset 1");
-    judge("1p0 1=026 0s05 0o1",
-          "lost write: node 1 returns offset 2 of stream 0, but not message 5 at offset 1");
+    judge("2s06 1p0 1=026 0s05 0o1",
+          "lost write: node 0 acknowledges message 5 at offset 1 of stream 0, but at 3 ns node 1 "
+          "has returned offset 2 without it");
+    judge("0s06 0o2 2s07 1p0 1=037 0s05 0o1",
+          "lost write: node 1 returns offset 3 of stream 0, but not message 6 at offset 2");
     judge("0s05 0o1 2s06 2o1", "lost write: offset 1 of stream 0 has the messages 5 and 6");
 }
 

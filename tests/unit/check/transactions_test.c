@@ -60,7 +60,7 @@ static void play(record_script *h, const char *text)
     }
 }
 
-static void judge(const property *p, const char *text, const char *reason)
+static finding finding_of(const property *p, const char *text)
 {
     record_script h = records_of_stack(4, 1, NULL, &stub);
     finding f;
@@ -70,6 +70,32 @@ static void judge(const property *p, const char *text, const char *reason)
     p->judge(h.self, h.world, (run_end){.settled = true}, &f);
     p->destroy(h.self);
     records_end(&h);
+    return f;
+}
+
+/* The history has a violation if it ends with the word of this one, but not if it ends earlier. */
+static void check_time(const property *p, const char *text, int64_t at)
+{
+    char **words = g_strsplit(text, " ", -1);
+    for (int64_t count = at; count >= at - 1; count--) {
+        GString *early = g_string_new(NULL);
+        for (int64_t i = 0; i < count; i++) {
+            g_string_append_printf(early, "%s ", words[i]);
+        }
+        finding f = finding_of(p, early->str);
+        cr_expect_eq(f.verdict == VERDICT_VIOLATED, count == at, "%s: %s", p->name, early->str);
+        finding_clear(&f);
+        g_string_free(early, TRUE);
+    }
+    g_strfreev(words);
+}
+
+static void judge(const property *p, const char *text, const char *reason)
+{
+    finding f = finding_of(p, text);
+    if (f.verdict == VERDICT_VIOLATED) {
+        check_time(p, text, f.at);
+    }
     cr_expect_eq(f.verdict, reason ? VERDICT_VIOLATED : VERDICT_HOLDS, "%s: %s", p->name, text);
     cr_expect(g_strcmp0(f.reason, reason) == 0, "%s: %s: %s", p->name, text, f.reason);
     finding_clear(&f);
@@ -114,7 +140,7 @@ Test (transactions, one_without_an_answer_has_happened_or_not) {
 Test (transactions, a_cycle_has_the_name_of_its_dependencies) {
     judge_all("0:a11a21 1:a12a22 0= 1= 2:r1r2 2=12.21.", 0,
               "G0: T1 appends to list 1 before T2; T2 appends to list 2 before T1 (T1: node 0 at 1 "
-              "ns, T2: node 1 at 2 ns)");
+              "ns, T2: node 1 at 2 ns), as the transaction of node 2 at 5 ns shows");
     judge_all("0:a11r2 1:a22r1 0=2. 1=1.", 0,
               "G1c: T1 appends to list 1 what T2 reads; T2 appends to list 2 what T1 reads (T1: "
               "node 0 at 1 ns, T2: node 1 at 2 ns)");
@@ -131,7 +157,7 @@ Test (transactions, only_strict_ones_keep_real_time) {
     judge_all(
         "0:a15 0= 2:a16 2= 3:r2 3=. 1:r1 1=65.", 2,
         "G0-realtime: T1 ends before T2 begins; T2 appends to list 1 before T1 (T1: node 0 at "
-        "1 ns, T2: node 2 at 3 ns)");
+        "1 ns, T2: node 2 at 3 ns), as the transaction of node 1 at 7 ns shows");
 }
 
 Test (transactions, a_list_can_be_wrong_by_itself) {
@@ -145,14 +171,25 @@ Test (transactions, a_list_can_be_wrong_by_itself) {
     judge_all("0:r1a15 0=5.", 0,
               "internal: the transaction of node 0 at 1 ns reads list 1 with its own later 5");
     judge_all("0:a15a16 1:r1 1=5. 0=", 0,
-              "G1b: the transaction of node 1 at 2 ns reads list 1 between two appends of another "
-              "one, after the value 5");
+              "G1b: the transaction of node 1 at 2 ns reads list 1 between two appends of the "
+              "transaction of node 0 at 1 ns, after the value 5");
 }
 
 Test (transactions, no_value_comes_before_an_own_append_that_was_read) {
     judge_all("0:a15r1 1:a16 1= 0=5. 2:r1 2=65.", 0,
-              "incompatible-order: the transaction of node 0 at 1 ns reads list 1 in another order "
-              "than other transactions, from the value 5");
+              "incompatible-order: the transaction of node 2 at 5 ns reads list 1 in another order "
+              "than the transaction of node 0 at 1 ns, from the value 6");
+}
+
+Test (transactions, the_violation_is_that_with_which_the_history_becomes_wrong) {
+    judge_all("0:a15 0= 0:r1 0=5. 0:a16a17 0= 0:r1 0=67. 0:r2 0=9.", 0,
+              "incompatible-order: the transaction of node 0 at 7 ns reads list 1 in another order "
+              "than the transaction of node 0 at 3 ns, from the value 6");
+    judge_all("0:r1 1:r2 1=9. 0=8.", 0,
+              "the transaction of node 1 at 2 ns reads list 2 with a value that no client has "
+              "appended: 9");
+    judge_all("0:a15r1 0=. 0:a15 0=", 0,
+              "internal: the transaction of node 0 at 1 ns reads list 1 without its own 5");
 }
 
 Test (transactions, an_interrupt_ends_the_check_of_a_long_history) {

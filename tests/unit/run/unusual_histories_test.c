@@ -348,6 +348,15 @@ Test (unusual_histories, a_right_answer_at_the_instant_of_an_unknown_request_is_
         "atomic_register", VERDICT_INCONCLUSIVE);
 }
 
+Test (unusual_histories, a_read_is_right_until_the_pending_change_has_failed) {
+    judge("atomic_register", "WRITE = v(0), READ = {}, CAS = { from = 0, to = 0 }",
+          "WRITE_OK = {}, WRITE_UNCERTAIN = {}, READ_OK = v(0), CAS_OK = {}, CAS_FAILED = {}",
+          "for i = 1, 70 do step(0, 'WRITE', v(9)) step(0, 'WRITE_UNCERTAIN', {}) end "
+          "step(1, 'CAS', { from = 0, to = 5 }) " DONE(
+              "READ", "{}", "v(5)") "step(1, 'CAS_FAILED', {}) " DONE("READ", "{}", "v(9)"),
+          VERDICT_VIOLATED, "node 1 does not change 0 to 5 at 144 ms");
+}
+
 Test (unusual_histories, a_violation_before_an_unknown_request_counts_despite_a_later_one) {
     judge("strictly_serializable", DELETABLE_LISTS,
           TXN("1, 5", "") TXN("1, 0", "0") DELETES(1) TXN("1, 0", "1, 9"), VERDICT_VIOLATED,
