@@ -8,7 +8,7 @@
  * That includes a request with another key, if it led to the answer and never gets one of its own.
  * After a declared answer with an unknown name, the operation can take effect or not; if there is
  * no violation then, the verdict is inconclusive.
- * So it is if a register has a violation after an unknown request with its key, such as DELETE.
+ * So it is if a register has a violation after an unknown request that can change it: DELETE.
  * A READ_OK without a request is a violation, unless it repeats the last one, or a READ of
  * the node has ended without a result. If a READ with another key waits, it is inconclusive.
  */
@@ -84,6 +84,8 @@ typedef struct registers {
     finding unrequested;  /* the first such READ_OK; record 0: none */
     finding unjudged;     /* the first answer that cannot be judged; record 0: none */
     bool has_result;      /* of a READ or CAS */
+
+    unknown_request unknown; /* the first one that can change any register */
 } registers;
 
 /* Operations with these names in other components are not those of the register. */
@@ -240,14 +242,17 @@ static one_register *register_of(registers *self, const operation_reader *reader
     return *known;
 }
 
+/* A field that WRITE does not have can be a second key, as in RENAME. */
 static void on_unknown_request(registers *self, const world *w, const record *r)
 {
     operation_reader reader = self->change;
     reader.request = operation_of(world_config_of(w)->stack[r->component].algorithm, true, r->type);
-    if (operations_has_field(reader.request, "key") ||
-        !operations_has_field(self->change.request, "key")) {
-        operations_keep_unknown(w, r, &register_of(self, &reader, r)->unknown);
+    bool has_one_key = operations_has_field(reader.request, "key");
+    for (const dasim_field *f = reader.request->fields; f && f->name; f++) {
+        has_one_key &= operations_has_field(self->change.request, f->name);
     }
+    operations_keep_unknown(w, r,
+                            has_one_key ? &register_of(self, &reader, r)->unknown : &self->unknown);
 }
 
 static void on_request(registers *self, const record *r, register_kind kind, int64_t value)
@@ -476,6 +481,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
         likely = likely ? likely : wrong;
         is_too_large |= sure.verdict == VERDICT_INCONCLUSIVE;
         operations_apply_unknown(&each->unknown, &sure);
+        operations_apply_unknown(&self->unknown, &sure);
         if (is_worse(&sure, result)) {
             finding_clear(result);
             *result = sure;

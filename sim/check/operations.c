@@ -510,8 +510,11 @@ bool operations_is_unknown(const world *w, const operation_reader *reader, const
     if (o == NULL || g_strv_contains(known, o->name)) {
         return false;
     }
+    if (o->fields == NULL || o->fields[0].name == NULL) {
+        return r->type >= DASIM_OWN && strcmp(o->name, "CAMPAIGN") != 0;
+    }
     bool has_data = false;
-    for (const dasim_field *f = o->fields; f && f->name; f++) {
+    for (const dasim_field *f = o->fields; f->name; f++) {
         has_data |= strcmp(f->name, "key") == 0 || operations_has_field(reader->request, f->name);
     }
     return has_data;

@@ -120,7 +120,8 @@ typedef struct unknown_request {
 } unknown_request;
 
 /* Is the record such a request? It is not that of the reader, nor one of `known`, which ends with
- * NULL. It has a field `key`, or one of the reader's request: CAMPAIGN and ADD_MEMBER have none. */
+ * NULL. It has a field `key` or one of the reader's request, unlike ADD_MEMBER, or no field at all,
+ * as CLEAR. Requests that dasim knows from other services, such as CAMPAIGN, need such a field. */
 bool operations_is_unknown(const world *w, const operation_reader *reader, const record *r,
                            const char *const *known);
 /* Stores the request in `first`, unless that has one already. */

@@ -202,7 +202,8 @@ static void judge_after_write(const char *send, const char *reason)
     expect(
         g_strdup_printf(
             "local a = algorithm { name = 'a', provides = 'map', promises = { 'atomic_register' }, "
-            "requests = { READ = {}, WRITE = { value = 0 }, TELL = {} }, messages = { NEWS = {} }, "
+            "requests = { READ = {}, WRITE = { value = 0 }, TELL = { news = 0 } }, "
+            "messages = { NEWS = {} }, "
             "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = { "
             "READ = function(me) me:indicate('READ_OK') end, "
             "WRITE = function(me) me:indicate('WRITE_OK') end, "

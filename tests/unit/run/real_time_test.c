@@ -88,7 +88,7 @@ Test (real_time, a_read_that_a_message_without_delay_puts_after_the_acknowledgem
     "local l = { values = list(8, 0) }\n"                                                          \
     "return scenario { nodes = 2, links = { latency = 0 }, shuffle_ties = true,\n"                 \
     "run = algorithm { name = 'a', provides = 's', promises = { 'strictly_serializable' },\n"      \
-    "  requests = { TXN = l, TELL = {} }, indications = { TXN_OK = l, GO = {} },\n"                \
+    "  requests = { TXN = l, TELL = { news = 0 } }, indications = { TXN_OK = l, GO = {} },\n"      \
     "  answers = { TXN = 'TXN_OK' }, messages = { M = {} },\n"                                     \
     "  on_message = { M = function(me) me:indicate('GO') end }, on_request = {\n"                  \
     "    TELL = function(me) me:send(1, 'M') end, TXN = function(me)\n"                            \

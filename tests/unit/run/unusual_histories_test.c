@@ -270,11 +270,12 @@ Test (unusual_histories, an_uncertain_answer_is_known) {
 #define DONE(request, fields, answer)                                                              \
     "step(0, '" request "', " fields ") step(0, '" request "_OK', " answer ") "
 #define STORE                                                                                      \
-    "WRITE = { key = 0, value = 0 }, READ = { key = 0 }, DELETE = { key = 0 }, TUNE = v(0)",       \
+    "WRITE = { key = 0, value = 0 }, READ = { key = 0 }, DELETE = { key = 0 }, FILL = v(0)",       \
         "WRITE_OK = {}, READ_OK = v(0)"
 #define WRITES(key) DONE("WRITE", "{ key = " #key ", value = 5 }", "{}")
 #define MISSES(key) DONE("READ", "{ key = " #key " }", "v(0)")
 #define DELETES(key) "step(0, 'DELETE', { key = " #key " }) "
+#define CLEARS "step(0, 'CLEAR', {}) "
 
 Test (unusual_histories, an_unknown_request_can_explain_a_violation) {
     judge("atomic_register", STORE, WRITES(1) DELETES(1) MISSES(1), VERDICT_INCONCLUSIVE,
@@ -298,10 +299,28 @@ Test (unusual_histories, an_unknown_request_can_explain_a_violation) {
           VERDICT_INCONCLUSIVE, "the request TRUNCATE");
 }
 
+Test (unusual_histories, an_unknown_request_without_a_single_key_can_change_everything) {
+    judge("atomic_register", "CLEAR = {}, " STORE, WRITES(1) CLEARS MISSES(1), VERDICT_INCONCLUSIVE,
+          "the request CLEAR");
+    judge("atomic_register", STORE, WRITES(1) "step(0, 'FILL', v(0)) " MISSES(1),
+          VERDICT_INCONCLUSIVE, "the request FILL");
+    judge("atomic_register", "RENAME = { key = 0, to = 0 }, " STORE,
+          WRITES(1) "step(0, 'RENAME', { key = 2, to = 1 }) " MISSES(1), VERDICT_INCONCLUSIVE,
+          "the request RENAME");
+    judge("strictly_serializable", "CLEAR = {}, " LISTS,
+          DONE("TXN", "v{ 1, 5 }", "{}") CLEARS DONE("TXN", "v{ 1, 0 }", "v{ 0 }"),
+          VERDICT_INCONCLUSIVE, "the request CLEAR");
+    judge("polls_in_order", "CLEAR = {}, " STREAMS,
+          DONE("SEND", "v(5)", "v(0)") CLEARS DONE("SEND", "v(6)", "v(0)"), VERDICT_INCONCLUSIVE,
+          "the request CLEAR");
+}
+
 Test (unusual_histories, an_unknown_request_hides_no_violation_that_it_cannot_explain) {
     judge("atomic_register", STORE, WRITES(1) DELETES(2) MISSES(1), VERDICT_VIOLATED, NULL);
     judge("atomic_register", STORE, WRITES(1) MISSES(1) DELETES(1), VERDICT_VIOLATED, NULL);
-    judge("atomic_register", STORE, WRITES(0) "step(0, 'TUNE', v(0)) " MISSES(0), VERDICT_VIOLATED,
+    judge("atomic_register", "CAMPAIGN = {}, " STORE,
+          WRITES(1) "step(0, 'CAMPAIGN', {}) " MISSES(1), VERDICT_VIOLATED, NULL);
+    judge("atomic_register", "CLEAR = {}, " STORE, WRITES(1) MISSES(1) CLEARS, VERDICT_VIOLATED,
           NULL);
     judge("atomic_register", STORE, WRITES(1) DELETES(1) MISSES(1) WRITES(2) MISSES(2),
           VERDICT_VIOLATED, "for key 2");
