@@ -54,7 +54,7 @@ static bool has_own_algorithm(const source *file)
     return source_table(file, 1, "algorithm") != SOURCE_NOWHERE;
 }
 
-/* An algorithm that waits for the answers of others often fails on one node, even if it is right. */
+/* An algorithm that waits for answers of others often fails on one node, even if it is right. */
 static uint32_t min_nodes(const scenario *of, const char *text)
 {
     const source file = {text, strlen(text)};
