@@ -510,8 +510,11 @@ bool operations_is_unknown(const world *w, const operation_reader *reader, const
     if (o == NULL || g_strv_contains(known, o->name)) {
         return false;
     }
+    if (o->fields == NULL || o->fields[0].name == NULL) {
+        return r->type >= DASIM_OWN && strcmp(o->name, "CAMPAIGN") != 0;
+    }
     bool has_data = false;
-    for (const dasim_field *f = o->fields; f && f->name; f++) {
+    for (const dasim_field *f = o->fields; f->name; f++) {
         has_data |= strcmp(f->name, "key") == 0 || operations_has_field(reader->request, f->name);
     }
     return has_data;
@@ -526,9 +529,10 @@ void operations_keep_unknown(const world *w, const record *request, unknown_requ
     }
 }
 
-void operations_name_unknown(const unknown_request *request, finding *result)
+void operations_apply_unknown(const unknown_request *request, finding *result)
 {
-    if (request->name && result->verdict == VERDICT_VIOLATED) {
+    if (request->name && result->verdict == VERDICT_VIOLATED &&
+        request->made.record < result->record) {
         const finding doubt = {
             VERDICT_INCONCLUSIVE, result->record, result->at,
             g_strdup_printf("%s; but the property does not know the request %s, which node %" PRIu32
@@ -537,12 +541,5 @@ void operations_name_unknown(const unknown_request *request, finding *result)
                             duration_format(request->made.at).text)};
         finding_clear(result);
         *result = doubt;
-    }
-}
-
-void operations_apply_unknown(const unknown_request *request, finding *result)
-{
-    if (request->made.record < result->record) {
-        operations_name_unknown(request, result);
     }
 }
