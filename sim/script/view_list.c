@@ -4,6 +4,7 @@
 #include "base/plural.h"
 #include "sandbox/sandbox.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 static const view *list_at(lua_State *L, const char *method, int max)
@@ -45,7 +46,13 @@ static void take_range(lua_State *L, const char *method, uint32_t used, uint32_t
                        uint32_t *until)
 {
     location first = argument_of(L, method, 1), last = argument_of(L, method, 2);
-    int64_t a = take_integer(L, 2, &first, 1, (int64_t)used + 1), b = a;
+    int64_t a = take_integer(L, 2, &first, INT64_MIN, INT64_MAX), b = a;
+    if (a < 1 || a > (int64_t)used + 1) { /* directly after the last entry, the range is empty */
+        fail_at(L, line_of_caller(L),
+                "argument 1 of %s() is %" PRId64 ", but the list has %" PRIu32
+                " %s, counted from 1",
+                method, a, used, used == 1 ? "entry" : "entries");
+    }
     if (!lua_isnoneornil(L, 3)) {
         b = take_integer(L, 3, &last, INT64_MIN, INT64_MAX);
     }

@@ -185,6 +185,10 @@ Test (lua_algorithm, methods_take_no_more_arguments_than_they_use) {
           "me:random(n) takes one number and returns 1 to n; for a to b write a - "
           "1 + me:random(b - a + 1)");
     fails("me.queue:add(1, 2)", "add() has at most 1 argument");
+    fails("me.queue = { 0, 1, 2 } me.queue:remove(10)",
+          "argument 1 of remove() is 10, but the list has 3 entries, counted from 1");
+    fails("me.queue = { 0 } me.queue:sub(0)",
+          "argument 1 of sub() is 0, but the list has 1 entry, counted from 1");
     fails("me:broadcast()", "the name of the message is missing; the names are BYE, HI");
 }
 
