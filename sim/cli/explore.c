@@ -162,12 +162,14 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
         complain("%s", scenario_callback_error(s)->message);
         return EXIT_USAGE;
     }
+    begin = now();
     char *run = explore_confirm(x, modules);
     if (x->property_error[0] != '\0') { /* only after a complete search, which has no `run` */
         complain("%s", x->property_error);
         return EXIT_USAGE;
     }
     explore_confirm_cases(x, modules);
+    x->seconds_of_runs = now() - begin;
     GString *text = g_string_new(NULL);
     explore_append_result(x, s, text);
     if (run == NULL && explore_verdict_of(x) == EXPLORE_VIOLATED && x->witness[0] == '\0') {

@@ -303,7 +303,8 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
         g_string_append_printf(text, "%" PRIu64 " of them at the start; ", r->starts);
     }
     g_string_append_printf(text, "%" PRIu64 " step%s, depth %" PRIu64 ", %.1f s\n", r->transitions,
-                           plural_s(r->transitions), r->depth, x->about->seconds);
+                           plural_s(r->transitions), r->depth,
+                           x->about->seconds + x->seconds_of_runs);
     for (int i = 0; i < LOCK_SEARCHES && x->about == &x->first; i++) {
         if (x->of_lock[i].extent.has_run) {
             append_lock_search(x, &x->of_lock[i], text);

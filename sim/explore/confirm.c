@@ -16,6 +16,7 @@
 #include <string.h>
 
 enum { RANDOM_RUNS = 32, RANDOM_EVENTS = 5000, REPEATED_EVENTS = 100000, SEEDS_MAX = 512 };
+enum { SEEDS_OF_CYCLE = 32 };
 /* Limits of longer_run(). With this memory, a flood of messages ends early. */
 enum { LONGER_EVENTS = 500000, LONGER_MEMORY = 64 << 20 };
 
@@ -33,6 +34,13 @@ static bool has_random_steps(const exploration *x)
         has |= g_array_index(x->result.steps, search_step, i).is_random;
     }
     return has;
+}
+
+/* Can other random numbers end the steps that repeat? */
+static bool repeats_draws(const exploration *x)
+{
+    return x->result.repeats < x->result.steps->len &&
+           (x->result.needs_draws || x->result.is_partial);
 }
 
 /* The error names lines of `draft`, which the user never sees. */
@@ -158,7 +166,12 @@ static bool still_fails(exploration *x, trial *t, const char *text)
 static uint64_t seeds_of(const exploration *x, uint32_t attempt)
 {
     const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
-    const uint64_t most = attempt > COUNTEREXAMPLE_EXACT ? SEEDS_MAX / COUNTEREXAMPLES : SEEDS_MAX;
+    /* No seed draws the same numbers for ever, and each of these runs is long. */
+    uint64_t all = SEEDS_MAX;
+    for (guint i = x->result.repeats; i < x->result.steps->len; i++) {
+        all = step_at(x, i)->is_random ? SEEDS_OF_CYCLE : all;
+    }
+    const uint64_t most = attempt > COUNTEREXAMPLE_EXACT ? MAX(all / COUNTEREXAMPLES, 1) : all;
     return draws_order || has_random_steps(x) ? most : 1;
 }
 
@@ -638,6 +651,10 @@ static const char *why_not_repeated(const exploration *x)
            : x->result.postpones_timer
                ? "these steps arm a timer anew before it expires, and no run that was tried "
                  "repeats the violation; --timed searches only what the times of the scenario allow"
+           : repeats_draws(x)
+               ? "these steps repeat only as long as the algorithm draws the same random numbers "
+                 "again, and no run that was tried has the violation; the property can hold with "
+                 "probability 1, but a search cannot prove that"
            : has_random_steps(x) && !may_try_more(x)
                ? "it needs certain random numbers, and `--time` ended the search for a seed that "
                  "draws them"
@@ -673,10 +690,11 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &error) : NULL;
     }
     if (text == NULL) {
-        /* A run that never ends counts without a repetition, unless it depends on durations or on
-         * a message that waits. */
+        /* A run that never ends counts without a repetition, unless it depends on durations, on
+         * random numbers or on a message that waits. */
         const bool ends = x->result.repeats == x->result.steps->len;
-        const bool needs_run = ends || x->result.postpones_timer || schedule_can_pass_message(x);
+        const bool needs_run =
+            ends || x->result.postpones_timer || repeats_draws(x) || schedule_can_pass_message(x);
         char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);
         if (ends) {
             keep_reason(x, reason);

@@ -60,6 +60,7 @@ typedef struct exploration {
     search_extent first; /* how far the search for most properties came */
     lock_search of_lock[LOCK_SEARCHES];
     const search_extent *about; /* the search that `result` is about */
+    double seconds_of_runs;     /* that have checked the result, see confirm.h */
     char *limit;       /* why the search has ended too early, if more is known than its end */
     char doubt[800];   /* why the result proves nothing, see confirm.h; "": no reason is known */
     char witness[400]; /* another run that violates the same, if the shortest one cannot be

@@ -513,6 +513,7 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
         select_doubts(x, 0);
         f->violating = find_cycle(x, &result->starved, cycle, &p);
         result->postpones_timer = starvation_postpones_timer(f->starvation);
+        result->needs_draws = starvation_needs_draws(f->starvation);
         if (f->violating == 0 && x->doubts->len > 0) {
             find_lasting_doubt(x);
         }

@@ -25,6 +25,7 @@ struct starvation {
     GArray *messages;     /* uint32_t, by action: see state_graph */
     bool arms_timers;     /* some step has durations */
     bool postpones_timer; /* the last cycle does */
+    bool needs_draws;     /* see starvation_needs_draws() */
 };
 
 starvation *starvation_new(const client_program *clients, const node_steps *nodes)
@@ -214,7 +215,7 @@ static bool *late_states(const state_graph *graph)
 }
 
 /* Adds all states that can follow those in the set. */
-static void add_following(const state_graph *graph, bool *set)
+static void add_following(const state_graph *graph, bool *set, bool skips_optional)
 {
     uint32_t *left = g_new(uint32_t, graph->states), count = 0;
     for (uint32_t state = 1; state <= graph->states; state++) {
@@ -226,7 +227,8 @@ static void add_following(const state_graph *graph, bool *set)
         const uint32_t state = left[--count];
         for (uint64_t edge = graph->first[state]; edge < graph->first[state + 1]; edge++) {
             const uint32_t to = graph->edges[edge].to;
-            if (to != 0 && !set[to]) {
+            const bool is_skipped = skips_optional && graph->edges[edge].action == ACTION_OPTIONAL;
+            if (to != 0 && !set[to] && !is_skipped) {
                 set[to] = true;
                 left[count++] = to;
             }
@@ -246,7 +248,7 @@ bool *starvation_final_states(starvation *s)
         }
     }
     if (requests->len > 0) {
-        add_following(&graph, is_final);
+        add_following(&graph, is_final, false);
         remove_requests(s);
         bool *is_late = late_states(&graph);
         for (uint32_t state = 1; state <= graph.states; state++) {
@@ -263,6 +265,33 @@ bool *starvation_final_states(starvation *s)
     return is_final;
 }
 
+/* Equal for the steps of a state that differ only in their random numbers. */
+static uint64_t key_of_edge(const starvation *s, uint64_t edge)
+{
+    return key_of(&noted(s, g_array_index(s->taken, uint32_t, edge))->origin, 0);
+}
+
+static bool needs_draws(const starvation *s, const state_graph *graph, const fair_cycle *cycle)
+{
+    bool *is_reached = g_new0(bool, (gsize)graph->states + 1), needs = false;
+    const uint64_t *edges = (const uint64_t *)(const void *)cycle->edges->data;
+    for (uint32_t i = 0, state = cycle->state; i < cycle->edges->len; i++) {
+        for (uint64_t e = graph->first[state]; e < graph->first[state + 1]; e++) {
+            is_reached[graph->edges[e].to] |= key_of_edge(s, e) == key_of_edge(s, edges[i]);
+        }
+        state = graph->edges[edges[i]].to;
+    }
+    for (guint i = 0; i < cycle->edges->len; i++) {
+        is_reached[graph->edges[edges[i]].to] = false;
+    }
+    add_following(graph, is_reached, true);
+    for (uint32_t state = 0; state <= graph->states; state++) { /* 0: beyond a bound */
+        needs |= is_reached[state] && !(graph->waiting[state] >> cycle->node & 1);
+    }
+    g_free(is_reached);
+    return needs;
+}
+
 uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)
 {
     const state_graph graph = graph_of(s);
@@ -270,6 +299,7 @@ uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)
     all_expire.postpones = NULL;
     fair_cycle *found = fair_cycle_find(&all_expire);
     s->postpones_timer = !found && graph.postpones && (found = fair_cycle_find(&graph));
+    s->needs_draws = found && needs_draws(s, &graph, found);
     uint32_t state = found ? found->state : 0;
     for (guint i = 0; found && i < found->edges->len; i++) {
         uint64_t edge = g_array_index(found->edges, uint64_t, i);
@@ -284,4 +314,9 @@ uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)
 bool starvation_postpones_timer(const starvation *s)
 {
     return s->postpones_timer;
+}
+
+bool starvation_needs_draws(const starvation *s)
+{
+    return s->needs_draws;
 }

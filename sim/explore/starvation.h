@@ -37,6 +37,9 @@ uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle);
 /* Is this cycle fair only because it arms a timer anew before it expires? Without times, a search
  * does not know whether the steps are fast enough for that. So it prefers other cycles. */
 bool starvation_postpones_timer(const starvation *s);
+/* Does a step of this cycle draw a random number for which another value leaves the cycle, and can
+ * end the waiting? A run repeats such a cycle for ever only with probability 0. */
+bool starvation_needs_draws(const starvation *s);
 
 /* From now on, only clients that wait count, in runs whose requests have stopped. Returns false if
  * there are no such requests, see origin_can_stop(). */

@@ -619,3 +619,29 @@ Test (explore, refuses_what_it_cannot_cover) {
     expect_refused(RUN "workload = lock_clients { entries = 1 }, late = { 2 } }",
                    "nodes that start late and routing are not possible");
 }
+
+/* Node 0 sends to a random node again and again. With 2 targets, no draw reaches node 2. */
+Test (explore, a_cycle_needs_its_draws_only_if_others_can_end_the_waiting) {
+    for (int targets = 2; targets <= 3; targets++) {
+        char *text = g_strdup_printf(
+            "local function learn(me, m)\n"
+            "  if not me.knows then me.knows = true me:indicate('DELIVER', { value = 1 }) end end\n"
+            "return scenario { nodes = 3, duration = '1s', run = algorithm { name = 'push',\n"
+            "  provides = 'broadcast', promises = { 'reliable_delivery' }, messages = { M = {} },\n"
+            "  state = { knows = false }, requests = { BROADCAST = { value = 0 } },\n"
+            "  indications = { DELIVER = { value = 0 } }, on_message = { M = learn },\n"
+            "  on_request = { BROADCAST = function(me) learn(me) me:arm('t', '10ms') end },\n"
+            "  on_timer = { t = function(me)\n"
+            "    me:send(me:random(%d) - 1, 'M') me:arm('t', '10ms') end } } {},\n"
+            "faults = { at(0, request(0, 'BROADCAST', { value = 1 })) } }",
+            targets);
+        scenario *s = load_text(text, 1);
+        exploration x = {0};
+        cr_assert(explore_prepare(&x, s, NULL) && explore_run(&x, NULL));
+        cr_assert_not_null(x.result.steps);
+        cr_expect_eq(x.result.needs_draws, targets == 3);
+        explore_clear(&x);
+        scenario_free(s);
+        g_free(text);
+    }
+}
