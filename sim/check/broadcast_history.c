@@ -8,12 +8,31 @@ const operation_names of_broadcasts = {requests, indications, .is_per_node = tru
 const operation_names of_deliveries = {requests, indications, .only_indications = true,
                                        .is_per_node = true};
 
+/* The first message with a value. */
+typedef struct known_value {
+    uint32_t index;  /* + 1 */
+    uint32_t sender; /* see sender_in() */
+} known_value;
+
+static const char *find_sender_field(const dasim_message *indication)
+{
+    for (const dasim_field *f = indication ? indication->fields : NULL; f && f->name; f++) {
+        if (f->type == DASIM_NODE && !field_is_list(f) &&
+            (g_str_equal(f->name, "sender") || g_str_equal(f->name, "origin"))) {
+            return f->name;
+        }
+    }
+    return NULL;
+}
+
 void broadcasts_start(broadcasts *self, const property *p, const world *w)
 {
     uint32_t nodes = world_nodes(w);
     operations_find(world_config_of(w), p, &self->reader);
     self->nodes = nodes;
-    map_init(&self->known, sizeof(uint64_t));
+    self->sender_field = find_sender_field(self->reader.indication);
+    map_init(&self->known, sizeof(known_value));
+    map_init(&self->namesakes, sizeof(uint64_t));
     map_init(&self->repetitions, sizeof(uint64_t));
     map_init(&self->by_number, sizeof(uint64_t));
     map_init(&self->deliveries, sizeof(delivery));
@@ -49,11 +68,87 @@ void broadcasts_finish(void *state, const world *w, finding *result)
     }
 }
 
+/* Takes the reason. */
+static void set_inconclusive(finding *result, const message *m, char *reason)
+{
+    finding_clear(result);
+    *result = (finding){VERDICT_INCONCLUSIVE, m->record, m->at, reason};
+}
+
+/* For g_free(). */
+static char *ambiguity_of(const broadcasts *self, const message *m)
+{
+    const message *first = message_at(self, m->first);
+    GString *text = g_string_new(NULL);
+    if (first->times == 0) {
+        g_string_append(text, "a node has delivered");
+    } else if (first->is_shared) {
+        g_string_append(text, "several nodes have broadcast");
+    } else {
+        g_string_append_printf(text, "node %" PRIu32 " has broadcast", first->sender);
+    }
+    g_string_append_printf(text,
+                           " %s%s, and %s does not show which of these messages it is; give each "
+                           "message a value of its own",
+                           value_text_of(&self->texts, m->value).text,
+                           first->is_shared ? "" : " more than once",
+                           self->reader.indication->name);
+    if (first->is_shared || first->times == 0) {
+        g_string_append_printf(text,
+                               ", or give %s a field `sender` with the node that broadcast it",
+                               self->reader.indication->name);
+    }
+    return g_string_free(text, FALSE);
+}
+
+void broadcasts_doubt(const broadcasts *self, const message *m, finding *result)
+{
+    set_inconclusive(result, m, ambiguity_of(self, m));
+}
+
+void broadcasts_qualify(const broadcasts *self, bool (*matters)(const message *m), finding *result)
+{
+    for (guint i = 0; i < self->messages->len && result->verdict == VERDICT_HOLDS; i++) {
+        const message *m = message_at(self, i);
+        if (m->times <= 1 || !m->is_delivered || (matters && !matters(m))) {
+            continue;
+        }
+        if (m->is_shared) {
+            broadcasts_doubt(self, m, result);
+        } else if (result->reason == NULL) {
+            result->reason = ambiguity_of(self, m);
+        }
+    }
+}
+
+void broadcasts_check_senders(const broadcasts *self, finding *result)
+{
+    for (guint i = 0; self->has_wrong_sender && i < self->messages->len; i++) {
+        const message *m = message_at(self, i);
+        if (m->named != NOBODY) {
+            set_inconclusive(result, m,
+                             g_strdup_printf("several nodes have broadcast %s, and the field `%s` "
+                                             "of %s is not always the node that broadcast the "
+                                             "message; give each message a value of its own",
+                                             value_text_of(&self->texts, m->value).text,
+                                             self->sender_field, self->reader.indication->name));
+            return;
+        }
+    }
+}
+
+void broadcasts_judge(void *check, const world *w, run_end end, finding *result)
+{
+    safety_judge(check, w, end, result);
+    broadcasts_check_senders(safety_state(check), result);
+}
+
 void broadcasts_clear(void *state)
 {
     broadcasts *self = state;
     value_texts_clear(&self->texts);
     map_clear(&self->known);
+    map_clear(&self->namesakes);
     map_clear(&self->repetitions);
     map_clear(&self->by_number);
     map_clear(&self->deliveries);
@@ -80,7 +175,8 @@ static uint32_t add_message(broadcasts *self, const record *r, int64_t value, ui
                  .at = r->at,
                  .record = r->number,
                  .first = first,
-                 .sender = NOBODY};
+                 .sender = NOBODY,
+                 .named = NOBODY};
     g_array_append_val(self->messages, m);
     if (self->counts) {
         g_array_append_vals(self->needs, &self->counts[(gsize)r->node * self->nodes], self->nodes);
@@ -88,12 +184,39 @@ static uint32_t add_message(broadcasts *self, const record *r, int64_t value, ui
     return self->messages->len - 1;
 }
 
-/* The index of the first message with this value; adds it if it is new. */
+/* The sender of the message of this operation; NOBODY if deliveries do not show it. */
+static uint32_t sender_in(const broadcasts *self, const record *r)
+{
+    if (self->sender_field == NULL) {
+        return NOBODY;
+    }
+    return r->kind == RECORD_REQUEST
+               ? r->node
+               : (uint32_t)operations_field(&self->reader, r, self->sender_field, NULL);
+}
+
+/* The index of the first message with this value and the sender of the record; adds it if it is
+ * new. If a delivery names a node that has not broadcast the value, only the value counts. */
 static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
 {
-    uint64_t *index = map_at(&self->known, operation_key(value));
+    const uint32_t sender = sender_in(self, r);
+    known_value *known = map_at(&self->known, operation_key(value));
+    if (known->index == 0) {
+        *known = (known_value){add_message(self, r, value, self->messages->len) + 1, sender};
+    }
+    const uint32_t first = known->index - 1;
+    if (sender == known->sender) {
+        return first;
+    }
+    uint64_t *index = index_at(&self->namesakes, first, sender);
+    if (*index == 0 && r->kind == RECORD_INDICATION && message_at(self, first)->times > 0) {
+        self->has_wrong_sender = true;
+        return first;
+    }
     if (*index == 0) {
         *index = add_message(self, r, value, self->messages->len) + 1;
+        g_array_index(self->messages, message, first).named = known->sender;
+        g_array_index(self->messages, message, *index - 1).named = sender;
     }
     return (uint32_t)(*index - 1);
 }
@@ -122,11 +245,17 @@ static void on_broadcast(broadcasts *self, const record *r, int64_t value)
     }
 }
 
-void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node)
+void broadcasts_add_place(broadcasts *self, uint32_t index, const record *r)
 {
-    g_array_append_val(self->delivered[node], index);
-    delivery *d = map_at(&self->deliveries, delivery_key(self, index, node));
-    d->place = self->delivered[node]->len;
+    const uint32_t first = message_at(self, index)->first;
+    g_array_append_val(self->delivered[r->node], index);
+    const uint32_t place = self->delivered[r->node]->len;
+    delivery *d = map_at(&self->deliveries, delivery_key(self, index, r->node));
+    d->place = place;
+    d->made = (moment_of_run){r->number, r->at};
+    d->is_certain = message_at(self, first)->times <= 1;
+    d = map_at(&self->deliveries, delivery_key(self, first, r->node));
+    d->last_place = place;
 }
 
 static void on_crash(broadcasts *self, uint32_t node, int64_t at)
@@ -160,7 +289,8 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
         return false;
     }
     operation_step s = operations_read(&self->reader, r, &self->texts);
-    if (s.direction == DIRECTION_REQUEST) {
+    const bool names_message = self->reader.request_value.parts != 0 || self->reader.has_no_value;
+    if (s.direction == DIRECTION_REQUEST && names_message) {
         on_broadcast(self, r, s.value);
     }
     if (s.direction != DIRECTION_INDICATION) {
@@ -177,10 +307,22 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
     }
     d->times++;
     d->total++;
+    m->is_delivered_twice |= d->times > 1;
     if (d->place == 0) {
-        broadcasts_add_place(self, *index, r->node);
+        broadcasts_add_place(self, *index, r);
     }
     return true;
+}
+
+shown_value message_text(const broadcasts *self, const message *m)
+{
+    shown_value words = value_text_of(&self->texts, m->value);
+    const uint32_t sender = message_at(self, m->first)->named;
+    const size_t length = strlen(words.text);
+    if (sender != NOBODY) {
+        g_snprintf(words.text + length, sizeof words.text - length, " of node %" PRIu32, sender);
+    }
+    return words;
 }
 
 char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index, const char *format,
@@ -189,7 +331,7 @@ char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index,
     GString *text = g_string_new(NULL);
     va_list more;
     g_string_printf(text, "node %" PRIu32 " has %s %s at %s, ", r->node,
-                    self->reader.indication->name, text_of(self, message_at(self, index)).text,
+                    self->reader.indication->name, message_text(self, message_at(self, index)).text,
                     duration_format(r->at).text);
     va_start(more, format);
     g_string_append_vprintf(text, format, more);

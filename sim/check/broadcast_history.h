@@ -2,11 +2,19 @@
  * Which messages the nodes have broadcast and delivered. Private to the properties of broadcasts.
  *
  * BROADCAST sends a value to all nodes, and each DELIVER hands it over on one node. A replicated
- * log is such a broadcast, too: APPEND and APPLIED. Values identify messages. If a value is
- * broadcast again, an algorithm may leave this repetition out, but all nodes must deliver the value
- * equally often, and a repetition that is delivered must be in order. If several nodes broadcast a
- * value, a delivery does not show its sender: for fifo_order and causal_order, only the first
- * delivery counts, and it is in order if it can be that of any of these broadcasts.
+ * log is such a broadcast, too: APPEND and APPLIED.
+ *
+ * Its value identifies a message. If DELIVER has a node in the field `sender` or `origin`, equal
+ * values of different senders count as different values. Any other field, such as `from`, can be a
+ * node that has passed the message on.
+ *
+ * If a value is broadcast several times, a delivery can be that of any of these broadcasts. A
+ * property is violated only if it is false for each such matching; a node that delivers the value
+ * no more often than it was broadcast is assumed to deliver no duplicate. If several nodes have
+ * broadcast the value (it is shared) and the matching can matter, the property is inconclusive. If
+ * one node repeats its value, as a client does after a timeout, the property holds with a remark.
+ * An algorithm may leave this repetition out, but all nodes must deliver the value equally often,
+ * and a repetition that is delivered must be in order.
  *
  * A crash ends the requests of its node: a broadcast that no node has delivered until then is
  * abandoned. It need not be delivered, and the broadcasts of later incarnations need not wait for
@@ -42,31 +50,39 @@ typedef struct message {
     uint32_t incarnation; /* of its sender */
     uint32_t places;      /* number of messages that its sender had delivered before */
     bool is_abandoned;
+    uint32_t named; /* the sender that tells it apart from messages with an equal value; NOBODY */
 
     /* Only of the first message with a value. */
-    bool is_delivered;    /* by any node */
-    bool is_shared;       /* several nodes have broadcast it */
-    int64_t delivered_at; /* for the first time */
-    uint64_t times;       /* that it was broadcast; 0: it was only delivered */
+    bool is_delivered;       /* by any node */
+    bool is_delivered_twice; /* by one incarnation of a node */
+    bool is_shared;          /* several nodes have broadcast it */
+    int64_t delivered_at;    /* for the first time */
+    uint64_t times;          /* that it was broadcast; 0: it was only delivered */
 } message;
 
-/* How often a node has delivered a value. A repetition has only a place. */
+/* How often a node has delivered a value. A repetition has only `place` and `made`. */
 typedef struct delivery {
     uint32_t place;       /* in `delivered`, from 1; 0: never */
     uint32_t incarnation; /* of the latest delivery */
     uint64_t times;       /* in that incarnation */
     uint64_t total;       /* in all incarnations */
+    moment_of_run made;   /* of the delivery at `place` */
+    uint32_t last_place;  /* of this value, with its repetitions */
+    bool is_certain;      /* at `made`, the value had been broadcast at most once */
 } delivery;
 
 typedef struct broadcasts {
     operation_reader reader;
     value_texts texts;
     uint32_t nodes;
-    map known;        /* value -> index in `messages` + 1 */
-    GArray *messages; /* message */
-    map repetitions;  /* first message and n -> index of the n-th broadcast of its value, n > 1 */
-    map by_number;    /* sender and number -> index */
-    map deliveries;   /* message and node -> delivery */
+    map known;                /* value -> the first message with it */
+    GArray *messages;         /* message */
+    const char *sender_field; /* of DELIVER; NULL: it has none */
+    map namesakes;            /* index of that message and another sender -> index + 1 */
+    bool has_wrong_sender;    /* the field has named a node that had not broadcast the value */
+    map repetitions; /* first message and n -> index of the n-th broadcast of its value, n > 1 */
+    map by_number;   /* sender and number -> index */
+    map deliveries;  /* message and node -> delivery */
     GArray *
         *delivered; /* [node]: indices of its messages, in the order of delivery; each only once */
     uint32_t *sent, *incarnation; /* [node] */
@@ -87,23 +103,38 @@ void broadcasts_start(broadcasts *self, const property *p, const world *w);
 /* The same with `counts` and the other arrays for pairs of nodes, which are NULL otherwise. */
 void broadcasts_start_orders(void *state, const world *w);
 void broadcasts_finish(void *state, const world *w, finding *result);
+/* Makes the finding inconclusive, because it depends on which message with this value a node has
+ * delivered. */
+void broadcasts_doubt(const broadcasts *self, const message *m, finding *result);
+/* For a property that is true if the deliveries of equal values are matched in a certain way. Adds
+ * the doubt or the remark if another matching `matters` for a value that a node has delivered;
+ * NULL: for each one. */
+void broadcasts_qualify(const broadcasts *self, bool (*matters)(const message *m), finding *result);
+/* Makes the finding inconclusive if it rests on a field that has named a wrong sender. */
+void broadcasts_check_senders(const broadcasts *self, finding *result);
+/* safety_judge(), and then broadcasts_check_senders(). */
+void broadcasts_judge(void *check, const world *w, run_end end, finding *result);
 void broadcasts_clear(void *state);
 /* Takes the record into the state. Returns true for a delivery, with the index of its message. */
 bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index);
-/* Appends the message to those that the node has delivered. */
-void broadcasts_add_place(broadcasts *self, uint32_t index, uint32_t node);
+/* Appends the message to those that the node of the record has delivered. */
+void broadcasts_add_place(broadcasts *self, uint32_t index, const record *r);
 /* "node 2 has DELIVER 7 at 5.00 ms, " and then the text. */
 char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index, const char *format,
                         ...) G_GNUC_PRINTF(4, 5);
 
-#define BROADCAST_RULE(rule_name, its_start, function, ties)                                       \
+#define BROADCAST_RULE(rule_name, its_start, function, its_finish, ties)                           \
     static const safety_rule rule_name = {.records = RECORDS_OF_BROADCASTS,                        \
                                           .tie_records = ties,                                     \
                                           .size = sizeof(broadcasts),                              \
                                           .start = its_start,                                      \
                                           .step = function,                                        \
-                                          .finish = broadcasts_finish,                             \
+                                          .finish = its_finish,                                    \
                                           .clear = broadcasts_clear}
+
+#define BROADCAST_FUNCTIONS                                                                        \
+    .make = safety_make, .on_record = safety_record, .judge = broadcasts_judge,                    \
+    .destroy = safety_destroy
 
 static inline const message *message_at(const broadcasts *self, uint32_t index)
 {
@@ -138,9 +169,7 @@ static inline message *sent_by(broadcasts *self, uint32_t sender, uint32_t numbe
     return &g_array_index(self->messages, message, *index_at(&self->by_number, sender, number));
 }
 
-static inline shown_value text_of(const broadcasts *self, const message *m)
-{
-    return value_text_of(&self->texts, m->value);
-}
+/* "7", or "7 of node 2" if another sender has the same value. */
+shown_value message_text(const broadcasts *self, const message *m);
 
 #endif

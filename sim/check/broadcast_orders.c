@@ -87,7 +87,7 @@ static const message *find_in_order(broadcasts *self, const record *r, uint32_t 
     if (early) {
         v->reason =
             delivery_sentence(self, r, first, "before %s, which node %" PRIu32 " %s before it",
-                              text_of(self, missing).text, early->sender,
+                              message_text(self, missing).text, early->sender,
                               causal ? "has sent or delivered" : "has sent");
     } else if (n > 1) {
         v->reason = delivery_sentence(self, r, first,
@@ -96,7 +96,8 @@ static const message *find_in_order(broadcasts *self, const record *r, uint32_t 
         v->reason =
             delivery_sentence(self, r, first,
                               "after %s, which node %" PRIu32 " has sent later, after a crash",
-                              text_of(self, sent_by(self, sender, counts[sender])).text, sender);
+                              message_text(self, sent_by(self, sender, counts[sender])).text,
+                              sender);
     }
     return NULL;
 }
@@ -116,7 +117,7 @@ static bool reverses_order(broadcasts *self, const record *r, uint32_t index, ui
         return false;
     }
     v->reason = delivery_sentence(self, r, index, "after %s, but before its crash it had it first",
-                                  text_of(self, message_at(self, previous - 1)).text);
+                                  message_text(self, message_at(self, previous - 1)).text);
     return true;
 }
 
@@ -166,8 +167,41 @@ static bool step_causal(void *state, const world *w, const record *r, finding *v
     return step_order(state, r, true, v);
 }
 
+/* Equal values matter only if some message must follow another one. */
+static void finish_order(const broadcasts *self, bool causal, finding *result)
+{
+    bool has_order = false;
+    for (guint i = 0; i < self->messages->len && !has_order; i++) {
+        has_order = message_at(self, i)->number > 1 || (causal && message_at(self, i)->places > 0);
+    }
+    if (has_order) {
+        broadcasts_qualify(self, NULL, result);
+    }
+}
+
+static void finish_fifo(void *state, const world *w, finding *result)
+{
+    broadcasts_finish(state, w, result);
+    finish_order(state, false, result);
+}
+
+static void finish_causal(void *state, const world *w, finding *result)
+{
+    broadcasts_finish(state, w, result);
+    finish_order(state, true, result);
+}
+
+/* -------------------------------------------------------------------------------- total order */
+
+static char *other_order(const broadcasts *self, const record *r, uint32_t index, uint32_t earlier,
+                         uint32_t other_node)
+{
+    return delivery_sentence(self, r, index, "after %s, but node %" PRIu32 " in the other order",
+                             message_text(self, message_at(self, earlier)).text, other_node);
+}
+
 /* Node a delivers a message now. If node b has delivered it before another one that a already has,
- * their orders differ. */
+ * their orders differ. A delivery that is not certain only gets its place, for finish_total(). */
 static bool step_total(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -185,19 +219,21 @@ static bool step_total(void *state, const world *w, const record *r, finding *v)
     }
     if (n > 1) {
         index = nth_broadcast(self, index, n);
-        broadcasts_add_place(self, index, a);
+        broadcasts_add_place(self, index, r);
+    }
+    if (!delivery_of(self, index, a)->is_certain) {
+        return false;
     }
     for (uint32_t b = 0; b < self->nodes; b++) {
-        uint32_t place = b == a ? 0 : delivery_of(self, index, b)->place;
+        const delivery *at_b = delivery_of(self, index, b);
+        uint32_t place = b != a && at_b->is_certain ? at_b->place : 0;
         uint32_t *latest = &self->latest[(gsize)a * self->nodes + b];
         if (place == 0) {
             continue;
         }
         if (place < *latest) {
             uint32_t other = g_array_index(self->delivered[b], uint32_t, *latest - 1);
-            v->reason = delivery_sentence(self, r, index,
-                                          "after %s, but node %" PRIu32 " in the other order",
-                                          text_of(self, message_at(self, other)).text, b);
+            v->reason = other_order(self, r, index, other, b);
             return true;
         }
         *latest = place;
@@ -205,6 +241,119 @@ static bool step_total(void *state, const world *w, const record *r, finding *v)
     }
     return false;
 }
+
+/* The places at which a node can have delivered a message; 0: it has not, or it is left out. */
+typedef struct place_range {
+    uint32_t min, max;
+} place_range;
+
+/* Where has node b delivered the message that is `index` at node a? */
+typedef place_range matching(broadcasts *self, uint32_t index, uint32_t a, uint32_t b);
+
+/* If both nodes have delivered all broadcasts of a value, and in the same order, the n-th delivery
+ * of one node is the n-th of the other. */
+static place_range necessary_place(broadcasts *self, uint32_t index, uint32_t a, uint32_t b)
+{
+    const uint32_t first = message_at(self, index)->first;
+    const uint32_t last = nth_broadcast(self, first, MAX(message_at(self, first)->times, 1));
+    const delivery *at_b = delivery_of(self, index, b);
+    const bool is_known = (at_b->is_certain && delivery_of(self, index, a)->is_certain) ||
+                          (delivery_of(self, last, a)->place && delivery_of(self, last, b)->place);
+    return is_known ? (place_range){at_b->place, at_b->place} : (place_range){0};
+}
+
+/* The repetitions of one sender are matched in their order. */
+static place_range possible_places(broadcasts *self, uint32_t index, uint32_t a, uint32_t b)
+{
+    (void)a;
+    const uint32_t first = message_at(self, index)->first;
+    const bool is_shared = message_at(self, first)->is_shared;
+    const delivery *d = delivery_of(self, is_shared ? first : index, b);
+    return (place_range){d->place, is_shared ? d->last_place : d->place};
+}
+
+/* Node a has delivered `earlier` before `later`, and node b in the other order. */
+typedef struct inversion {
+    uint32_t a, b, earlier, later;
+} inversion;
+
+static bool pair_has_inversion(broadcasts *self, matching *match, inversion *found)
+{
+    const GArray *delivered = self->delivered[found->a];
+    uint32_t latest = 0;
+    for (guint i = 0; i < delivered->len; i++) {
+        found->later = g_array_index(delivered, uint32_t, i);
+        const place_range at_b = match(self, found->later, found->a, found->b);
+        if (at_b.min != 0 && at_b.min < latest) {
+            return true;
+        }
+        if (at_b.max > latest) {
+            latest = at_b.max;
+            found->earlier = found->later;
+        }
+    }
+    return false;
+}
+
+static bool find_inversion(broadcasts *self, const world *w, matching *match, inversion *found)
+{
+    for (found->a = 0; found->a < self->nodes; found->a++) {
+        for (found->b = found->a + 1; found->b < self->nodes; found->b++) {
+            if (!world_allows_check(w, self->delivered[found->a]->len + 1)) {
+                return false;
+            }
+            if (pair_has_inversion(self, match, found)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The violation is at the last of the four deliveries. */
+static finding violation_of(const broadcasts *self, inversion found)
+{
+    if (delivery_of(self, found.earlier, found.b)->made.record >
+        delivery_of(self, found.later, found.a)->made.record) {
+        found = (inversion){found.b, found.a, found.later, found.earlier};
+    }
+    const moment_of_run made = delivery_of(self, found.later, found.a)->made;
+    const record r = {.node = found.a, .at = made.at};
+    return (finding){VERDICT_VIOLATED, made.record, made.at,
+                     other_order(self, &r, found.later, found.earlier, found.b)};
+}
+
+static bool is_of_one_sender(const message *m)
+{
+    return !m->is_shared;
+}
+
+/* Judges the values that do not identify one message. */
+static void finish_total(void *state, const world *w, finding *result)
+{
+    broadcasts *self = state;
+    const message *unknown = NULL; /* no request shows whether its second delivery is a duplicate */
+    bool has_repetition = false;
+    inversion found;
+    broadcasts_finish(state, w, result);
+    for (guint i = self->messages->len; i-- > 0;) {
+        const message *m = message_at(self, i);
+        has_repetition |= m->times > 1 && m->is_delivered;
+        unknown = m->times == 0 && m->is_delivered_twice && !self->sender_field ? m : unknown;
+    }
+    if (has_repetition && find_inversion(self, w, necessary_place, &found)) {
+        *result = violation_of(self, found);
+    } else if (has_repetition && find_inversion(self, w, possible_places, &found)) {
+        const message *later = message_at(self, message_at(self, found.later)->first);
+        broadcasts_doubt(self, later->times > 1 ? later : message_at(self, found.earlier), result);
+    } else if (unknown) {
+        broadcasts_doubt(self, unknown, result);
+    } else {
+        broadcasts_qualify(self, is_of_one_sender, result);
+    }
+}
+
+/* --------------------------------------------------------------------------------- properties */
 
 /* The state has numbers for each pair of nodes. */
 static const char *too_many_nodes(const world_config *config)
@@ -217,9 +366,9 @@ static bool applies(const world_config *config)
     return too_many_nodes(config) == NULL;
 }
 
-BROADCAST_RULE(fifo_rule, broadcasts_start_orders, step_fifo, 0);
-BROADCAST_RULE(causal_rule, broadcasts_start_orders, step_causal, 0);
-BROADCAST_RULE(total_rule, broadcasts_start_orders, step_total, 0);
+BROADCAST_RULE(fifo_rule, broadcasts_start_orders, step_fifo, finish_fifo, 0);
+BROADCAST_RULE(causal_rule, broadcasts_start_orders, step_causal, finish_causal, 0);
+BROADCAST_RULE(total_rule, broadcasts_start_orders, step_total, finish_total, 0);
 
 const property fifo_order = {
     .name = "fifo_order",
@@ -231,7 +380,7 @@ const property fifo_order = {
     .applies = applies,
     .missing = too_many_nodes,
     .rule = &fifo_rule,
-    SAFETY_FUNCTIONS,
+    BROADCAST_FUNCTIONS,
 };
 
 const property causal_order = {
@@ -244,7 +393,7 @@ const property causal_order = {
     .applies = applies,
     .missing = too_many_nodes,
     .rule = &causal_rule,
-    SAFETY_FUNCTIONS,
+    BROADCAST_FUNCTIONS,
 };
 
 const property total_order = {
@@ -257,5 +406,5 @@ const property total_order = {
     .applies = applies,
     .missing = too_many_nodes,
     .rule = &total_rule,
-    SAFETY_FUNCTIONS,
+    BROADCAST_FUNCTIONS,
 };

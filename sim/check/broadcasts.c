@@ -50,8 +50,21 @@ static bool step_duplication(void *state, const world *w, const record *r, findi
     return times > allowed;
 }
 
-BROADCAST_RULE(creation_rule, start_safety, step_creation, RECORDS(RECORD_RECEIVE));
-BROADCAST_RULE(duplication_rule, start_safety, step_duplication, RECORDS(RECORD_RECEIVE));
+static bool can_be_duplicate(const message *m)
+{
+    return m->is_delivered_twice;
+}
+
+static void finish_duplication(void *state, const world *w, finding *result)
+{
+    broadcasts_finish(state, w, result);
+    broadcasts_qualify(state, can_be_duplicate, result);
+}
+
+BROADCAST_RULE(creation_rule, start_safety, step_creation, broadcasts_finish,
+               RECORDS(RECORD_RECEIVE));
+BROADCAST_RULE(duplication_rule, start_safety, step_duplication, finish_duplication,
+               RECORDS(RECORD_RECEIVE));
 
 const property no_creation = {
     .name = "no_creation",
@@ -72,7 +85,7 @@ const property no_duplication = {
     .outlives_clients = true,
     .operations = &of_broadcasts,
     .rule = &duplication_rule,
-    SAFETY_FUNCTIONS,
+    BROADCAST_FUNCTIONS,
 };
 
 /* ----------------------------------------------------------------------------------- liveness */
@@ -144,7 +157,7 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
     moment_of_run since = {m->record, m->at};
     GString *text = g_string_new(NULL);
     g_string_printf(text, "node %" PRIu32 " has never delivered %s, which ", node,
-                    text_of(self, m).text);
+                    message_text(self, m).text);
     if (m->sender == NOBODY) {
         g_string_append(text, "another node delivered");
     } else {
@@ -184,7 +197,7 @@ static void find_unequal(broadcasts *self, uint32_t index, run_end end, bool uni
             g_string_printf(text,
                             "node %" PRIu32 " has delivered %" PRIu64 " of the %" PRIu64
                             " broadcasts of %s, but node %" PRIu32 " has delivered %" PRIu64,
-                            node, total, m->times, text_of(self, m).text, ahead, most);
+                            node, total, m->times, message_text(self, m).text, ahead, most);
             *result = finding_at_end(end, m->record, m->at, text);
             return;
         }
@@ -222,6 +235,10 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
         }
     }
     g_free(witnesses);
+    if (!result->is_empty) {
+        broadcasts_qualify(self, NULL, result);
+    }
+    broadcasts_check_senders(self, result);
 }
 
 static void judge_reliable(void *state, const world *w, run_end end, finding *result)

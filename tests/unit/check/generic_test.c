@@ -68,8 +68,7 @@ static void play(record_script *h, const char *text)
     }
 }
 
-/* `reason`: NULL if the property holds. */
-static void judge(const property *p, const char *text, const char *reason)
+static finding finding_of(const property *p, const char *text)
 {
     record_script h = records_of_stack(4, 1, NULL, p == &echo_repeats ? &stub_echo : &stub);
     finding f;
@@ -79,6 +78,22 @@ static void judge(const property *p, const char *text, const char *reason)
     p->judge(h.self, h.world, (run_end){.settled = true}, &f);
     p->destroy(h.self);
     records_end(&h);
+    return f;
+}
+
+/* The verdict comes with the advice to give each message a value of its own. */
+static void judge_equal_values(const property *p, const char *text, verdict expected)
+{
+    finding f = finding_of(p, text);
+    cr_expect_eq(f.verdict, expected, "%s: %s", p->name, text);
+    cr_expect(f.reason && strstr(f.reason, "a value of its own"), "%s: %s", p->name, text);
+    finding_clear(&f);
+}
+
+/* `reason`: NULL if the property holds. */
+static void judge(const property *p, const char *text, const char *reason)
+{
+    finding f = finding_of(p, text);
     cr_expect_eq(f.verdict, reason ? VERDICT_VIOLATED : VERDICT_HOLDS, "%s: %s: %s", p->name, text,
                  f.reason ? f.reason : "holds");
     cr_expect(g_strcmp0(f.reason, reason) == 0, "%s: %s", text, f.reason);
@@ -158,8 +173,8 @@ Test (generic, a_broadcast_from_before_a_crash_is_delivered_in_order_or_not_at_a
 Test (generic, a_client_can_repeat_a_broadcast_after_a_crash) {
     const property *all[] = {&fifo_order, &causal_order};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
-        judge(all[i], "0b1 0b2 0X 0B 0b2 0r2 1r1 1r2", NULL);
-        judge(all[i], "0b1 0X 0B 0b2 0b1 1r2 1r1 2r1 2r2", NULL);
+        judge_equal_values(all[i], "0b1 0b2 0X 0B 0b2 0r2 1r1 1r2", VERDICT_HOLDS);
+        judge_equal_values(all[i], "0b1 0X 0B 0b2 0b1 1r2 1r1 2r1 2r2", VERDICT_HOLDS);
     }
     judge(&fifo_order, "0b1 0b2 0X 0B 0b3 0b2 1r2",
           "node 1 has DELIVER 2 at 7 ns, before 3, which node 0 has sent before it");
@@ -192,7 +207,7 @@ Test (generic, a_message_must_be_broadcast_before_it_is_delivered) {
 
 Test (generic, a_node_delivers_a_message_once_in_each_incarnation) {
     judge(&no_duplication, "0b1 1r1 2r1 1X 1B 1r1", NULL);
-    judge(&no_duplication, "0b1 2b1 1r1 1r1", NULL);
+    judge_equal_values(&no_duplication, "0b1 2b1 1r1 1r1", VERDICT_INCONCLUSIVE);
     judge(&no_duplication, "0b1 1r1 2r1 1r1",
           "node 1 has DELIVER 1 at 4 ns, for the second time since its start");
     judge(
@@ -229,26 +244,47 @@ Test (generic, total_order_is_the_same_at_every_node) {
 #define LATE "after a message that was sent after this repetition"
 
 Test (generic, a_repeated_value_has_an_order_too) {
-    judge(&fifo_order, "0b1 0b2 0b1 0b3 1r1 1r2 1r1 1r3 2r1 2r2 2r3", NULL);
-    judge(&fifo_order, "0b1 0b1 0b2 0b1 1r1 1r2 1r1", NULL);
-    judge(&fifo_order, "0b1 0b2 0b1 1r1 1X 1B 1r1 1r2 1r1", NULL);
+    judge_equal_values(&fifo_order, "0b1 0b2 0b1 0b3 1r1 1r2 1r1 1r3 2r1 2r2 2r3", VERDICT_HOLDS);
+    judge_equal_values(&fifo_order, "0b1 0b1 0b2 0b1 1r1 1r2 1r1", VERDICT_HOLDS);
+    judge_equal_values(&fifo_order, "0b1 0b2 0b1 1r1 1X 1B 1r1 1r2 1r1", VERDICT_HOLDS);
     judge(&fifo_order, "0b1 0b2 0b1 1r1 1r1",
           "node 1 has DELIVER 1 at 5 ns, before 2, which node 0 has sent before it");
     judge(&fifo_order, "0b1 0b1 0b2 1r1 1r2 1r1", "node 1 has DELIVER 1 at 6 ns, " LATE);
     judge(&causal_order, "0b1 0b1 1r1 1r1 1b2 2r1 2r2 2r1", "node 2 has DELIVER 1 at 8 ns, " LATE);
-    judge(&total_order, "0b1 1b2 0b1 0r1 0r2 0r1 1r1 1r2 1r1", NULL);
+    judge_equal_values(&total_order, "0b1 1b2 0b1 0r1 0r2 0r1 1r1 1r2 1r1", VERDICT_HOLDS);
     judge(&total_order, "0b1 1b2 0b1 0r1 0r2 0r1 1r1 1r1 1r2",
           "node 1 has DELIVER 2 at 9 ns, after 1, but node 0 in the other order");
 }
 
 Test (generic, a_value_of_several_senders_can_be_that_of_each) {
-    judge(&fifo_order, "0b5 0b1 0b6 1b1 2r1 2r5 2r1 2r6", NULL);
+    judge_equal_values(&fifo_order, "0b5 0b1 0b6 1b1 2r1 2r5 2r1 2r6", VERDICT_INCONCLUSIVE);
     judge(&fifo_order, "0b1 1b1 1b3 2r3",
           "node 2 has DELIVER 3 at 4 ns, before 1, which node 1 has sent before it");
     judge(&fifo_order, "0b5 0b1 1b6 1b1 2r1",
           "node 2 has DELIVER 1 at 5 ns, before 5, which node 0 has sent before it");
     judge(&causal_order, "0b1 1b1 2r1 2b2 3r2",
           "node 3 has DELIVER 2 at 5 ns, before 1, which node 2 has sent or delivered before it");
+}
+
+Test (generic, equal_values_give_no_verdict_that_depends_on_their_matching) {
+    const char *lost = "0b1 0b2 1b1 0r1 0r2 0r1 2r2 2r1";
+    judge_equal_values(&total_order, lost, VERDICT_INCONCLUSIVE);
+    judge_equal_values(&total_order, "0b1 0b2 0b1 0r1 0r2 0r1 2r2 2r1", VERDICT_INCONCLUSIVE);
+    judge_equal_values(&total_order, "0b1 1b1 0r1 0r1 1r1 1r1", VERDICT_INCONCLUSIVE);
+    judge_equal_values(&total_order, "0r1 0r1 1r1 1r1", VERDICT_INCONCLUSIVE);
+    judge_equal_values(&reliable_delivery, "0b1 1b1 0r1 1r1 2r1 3r1", VERDICT_INCONCLUSIVE);
+    judge_equal_values(&uniform_delivery, "0b1 1b1 0r1 1r1 2r1 3r1", VERDICT_INCONCLUSIVE);
+    judge_equal_values(&causal_order, "0b1 2r1 1b1 1b2 2r2", VERDICT_INCONCLUSIVE);
+}
+
+Test (generic, equal_values_keep_the_verdicts_that_do_not_depend_on_their_matching) {
+    judge(&total_order, "0b1 1b1 0b2 0r1 0r2 1r1 1r2", NULL);
+    judge(&fifo_order, "0b1 1b1 2r1 2r1", NULL);
+    judge(&no_duplication, "0b1 1b1 2r1", NULL);
+    judge(&total_order, "0b1 1b1 0b2 0b3 0r1 0r2 0r1 0r3 1r3 1r2",
+          "node 1 has DELIVER 2 at 10 ns, after 3, but node 0 in the other order");
+    judge(&total_order, "0b1 1b1 0b2 0r1 0r1 0r2 1r1 1r2 1r1",
+          "node 1 has DELIVER 1 at 9 ns, after 2, but node 0 in the other order");
 }
 
 Test (generic, reliable_delivery_counts_only_live_nodes_and_uniform_delivery_all) {
@@ -271,10 +307,11 @@ Test (generic, all_nodes_deliver_a_repeated_value_equally_often) {
     const char *less =
         "node 3 has delivered 1 of the 2 broadcasts of 1, but node 0 has delivered 2";
     judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 1r1 2r1", less);
-    judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 1r1 2r1 3r1", NULL);
-    judge(&reliable_delivery, "0b1 0b1 0r1 1r1 2r1 3r1", NULL);
-    judge(&reliable_delivery, "0b1 0b1 0r1 1r1 2r1 3r1 0X 0B 0r1", NULL);
-    judge(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 0X", NULL);
+    judge_equal_values(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 1r1 2r1 3r1",
+                       VERDICT_HOLDS);
+    judge_equal_values(&reliable_delivery, "0b1 0b1 0r1 1r1 2r1 3r1", VERDICT_HOLDS);
+    judge_equal_values(&reliable_delivery, "0b1 0b1 0r1 1r1 2r1 3r1 0X 0B 0r1", VERDICT_HOLDS);
+    judge_equal_values(&reliable_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 0X", VERDICT_HOLDS);
     judge(&uniform_delivery, "0b1 0r1 1r1 2r1 3r1 0b1 0r1 1r1 2r1 0X", less);
 }
 

@@ -176,7 +176,10 @@ Test (real_time, messages_without_delay_carry_a_request_to_its_decision_or_deliv
             "duration = '1s', faults = {\n"
             "  at('1ms', request(0, ask, v), request(1, ask, v), request(0, ask, v)) } }",
             cases[i][0], cases[i][1], cases[i][2]);
-        expect_always(text, cases[i][0], VERDICT_HOLDS, "messages");
+        /* Two nodes broadcast 7, so a second delivery can be a duplicate, but need not be one. */
+        const bool is_open = g_str_equal(cases[i][0], "no_duplication");
+        expect_always(text, cases[i][0], is_open ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS,
+                      "messages");
         g_free(text);
     }
 }

@@ -382,3 +382,40 @@ Test (unusual_histories, the_reason_says_which_declaration_does_not_fit) {
                      "the property needs workload = request_clients { ... }");
     outcome_clear(&o);
 }
+
+#define WITH_NODE(field) "BROADCAST = v(0)", "DELIVER = { " field " = nobody, value = 0 }"
+/* Both nodes broadcast 1. d(node, sender) delivers it. */
+#define BOTH_SEND_1(field)                                                                         \
+    "local function d(node, sender) step(node, 'DELIVER', { " field " = sender, value = 1 }) end " \
+    "step(0, 'BROADCAST', v(1)) step(1, 'BROADCAST', v(1)) "
+
+Test (unusual_histories, the_sender_of_a_delivery_tells_equal_values_apart) {
+    const char *all[] = {"total_order", "fifo_order",        "causal_order",    "no_duplication",
+                         "no_creation", "reliable_delivery", "uniform_delivery"};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], WITH_NODE("origin"), BOTH_SEND_1("origin") "d(0, 1) d(0, 0) d(1, 1) d(1, 0)",
+              VERDICT_HOLDS, NULL);
+    }
+    judge("total_order", WITH_NODE("sender"),
+          BOTH_SEND_1("sender") "d(0, 0) d(0, 1) d(1, 1) d(1, 0)", VERDICT_VIOLATED,
+          "after 1 of node 1, but node 0 in the other order");
+    judge("no_duplication", WITH_NODE("sender"), BOTH_SEND_1("sender") "d(0, 1) d(0, 1)",
+          VERDICT_VIOLATED, "DELIVER 1 of node 1");
+    judge("reliable_delivery", WITH_NODE("sender"), BOTH_SEND_1("sender") "d(0, 0) d(1, 0)",
+          VERDICT_VIOLATED, "never delivered 1 of node 1");
+    judge("fifo_order", WITH_NODE("sender"),
+          "step(1, 'BROADCAST', v(2)) " BOTH_SEND_1("sender") "d(0, 1)", VERDICT_VIOLATED,
+          "before 2");
+}
+
+Test (unusual_histories, a_node_that_passes_a_message_on_is_not_its_sender) {
+    judge("total_order", WITH_NODE("from"), BOTH_SEND_1("from") "d(0, 0) d(0, 1) d(1, 1) d(1, 0)",
+          VERDICT_INCONCLUSIVE, "a field `sender`");
+    judge("no_creation", WITH_NODE("sender"),
+          "step(0, 'BROADCAST', v(2)) step(0, 'DELIVER', { sender = 1, value = 2 })", VERDICT_HOLDS,
+          NULL);
+    judge("no_duplication", WITH_NODE("sender"),
+          BOTH_SEND_1("sender") "step(0, 'BROADCAST', v(2)) "
+                                "step(0, 'DELIVER', { sender = 1, value = 2 }) d(0, 1) d(0, 1)",
+          VERDICT_INCONCLUSIVE, "is not always the node that broadcast");
+}
