@@ -211,8 +211,9 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .read = write_time},
     {"time_to_recover_ns", "time to recover",
      "from a fault, or from the first request after it, until the service works again, or a "
-     "longer stop soon after that; of an election: while the live nodes do not name the same live "
-     "leader; of several services, only the lock counts, or else the memory",
+     "longer stop soon after that; a stop that never ends has no time; of an election: while the "
+     "live nodes do not name the same live leader; of several services, only the lock counts, or "
+     "else the memory",
      DURATION, LESS, .read = time_to_recover},
     {"not_recovered", "faults without recovery",
      "faults after which the service never worked again", COUNT, LESS, .line = LINE_IF_NOT_ZERO,

@@ -1,7 +1,8 @@
 /*
  * The last fault is latent until a client needs the service; then it is open. All open faults close
  * when the service works again. A closed fault is unconfirmed until as many later requests are
- * answered as there are nodes, or until the next fault. Until then, its time can still grow.
+ * answered as there are nodes, or until the next fault. Until then, its time can still grow. If it
+ * is growing at the next fault, the fault is open again.
  * In an election, it is unconfirmed until the next fault or disagreement, which can open it again.
  *
  * The origin of an answer is the record after which it was on its way: the SEND of a message from
@@ -27,14 +28,13 @@ enum { ORIGIN_LOCAL = 0 };
 typedef struct fault {
     int64_t since;
     uint64_t record; /* of the fault */
+    bool has_served; /* it is open again, but a request from after it was answered */
 } fault;
 
 typedef struct closed_fault {
     int64_t took;
     uint64_t record;
     uint32_t answers; /* to requests from after the fault */
-    /* A new fault has ended its longest wait before any such answer; no answer has come since. */
-    bool is_cut_off;
 } closed_fault;
 
 /* The service that clients need; comparing names at each record would cost more than the rest. */
@@ -194,7 +194,7 @@ static void confirm_faults(recovery *y, uint32_t answers)
     guint kept = 0;
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
-        if (next.answers < answers || next.is_cut_off) {
+        if (next.answers < answers) {
             g_array_index(y->unconfirmed, closed_fault, kept++) = next;
         } else if (!y->is_unmeasured) {
             histogram_add(y->confirmed, next.took);
@@ -203,19 +203,30 @@ static void confirm_faults(recovery *y, uint32_t answers)
     g_array_set_size(y->unconfirmed, kept);
 }
 
-/* The wait since `stalled_since` ends now with an answer, or its rest belongs to a new fault. */
-static void count_wait(recovery *y, int64_t now, bool is_answered)
+/* The wait since `stalled_since` ends now with an answer. */
+static void count_wait(recovery *y, int64_t now)
 {
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
-        if (closed->is_cut_off) {
-            closed->is_cut_off = !is_answered;
-            closed->answers = y->nodes;
-        } else if (now - y->stalled_since > closed->took) {
-            closed->took = now - y->stalled_since;
-            closed->is_cut_off = !is_answered && closed->answers == 0;
+        closed->took = MAX(closed->took, now - y->stalled_since);
+    }
+}
+
+/* A new fault does not end the wait since `stalled_since`. If this is already the longest wait of a
+ * closed fault, only an answer can give that fault its time. */
+static void reopen_stalled_faults(recovery *y, int64_t now)
+{
+    guint kept = 0;
+    for (guint i = 0; i < y->unconfirmed->len; i++) {
+        closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
+        if (now - y->stalled_since > next.took) {
+            fault open = {y->stalled_since, next.record, next.answers > 0};
+            g_array_append_val(y->open, open);
+        } else {
+            g_array_index(y->unconfirmed, closed_fault, kept++) = next;
         }
     }
+    g_array_set_size(y->unconfirmed, kept);
 }
 
 /* A local answer says nothing about the other nodes. `waiting`: the clients that still wait. */
@@ -226,7 +237,7 @@ static void on_answer(recovery *y, const record *r, uint64_t waiting)
     if (y->is_overtaken) {
         return;
     }
-    count_wait(y, r->at, true);
+    count_wait(y, r->at);
     close_faults(y, r->at, waiting == 0 ? r->number : y->origin);
     for (guint i = 0; !is_local && i < y->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
@@ -391,7 +402,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     skip_idle_time(y, r->at, waiting);
     if (is_fault(r)) {
         if (is_stalled(y)) {
-            count_wait(y, r->at, false);
+            reopen_stalled_faults(y, r->at);
         }
         confirm_faults(y, 0); /* if the service stops now, this fault can be the reason */
         on_fault(y, r);
@@ -467,5 +478,9 @@ const histogram *recovery_time(const recovery *y)
 
 uint64_t recovery_missing(const recovery *y)
 {
-    return y->open->len + (y->waiting > 0 ? y->unconfirmed->len : 0);
+    uint64_t missing = y->waiting > 0 ? y->unconfirmed->len : 0;
+    for (guint i = 0; i < y->open->len; i++) {
+        missing += !g_array_index(y->open, fault, i).has_served;
+    }
+    return missing;
 }

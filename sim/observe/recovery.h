@@ -27,10 +27,10 @@
  * the time to recover. This wait begins again at each answer. It also begins again at a release,
  * unless the node of the holder was paused during the wait. An answer that a client on the same
  * node has caused (the node has the token, or a copy) does not count for this watch. If other
- * clients wait, neither do the releases that follow it. The next fault ends a wait, unless the
- * clients wait for a release at that time; the rest of the wait belongs to that fault. If no answer
- * ever ends such a longest wait, and no request after the first fault was answered, both faults are
- * without recovery.
+ * clients wait, neither do the releases that follow it. If the wait is already the longest one at
+ * the next fault, and the clients do not wait for a release then, it counts until its answer.
+ * Without this answer, the first fault has no time; it is also counted as missing, unless a request
+ * from after it was answered.
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the

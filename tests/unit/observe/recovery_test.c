@@ -247,20 +247,23 @@ Test (recovery, is_the_longest_stop_soon_after_the_fault) {
     EXPECT_ALL(&stub_lock, all);
 }
 
-Test (recovery, includes_the_wait_until_the_next_fault) {
+Test (recovery, includes_a_longest_wait_that_goes_on_after_the_next_fault) {
     static const expected all[] = {
-        {"the lock is free", "1A1 1A2 5P0 7G1 9R1 90P3 100G2", 2, 0, 10, 81},
+        {"the lock is free", "1A1 1A2 5P0 7G1 9R1 90P3 100G2", 2, 0, 10, 91},
         {"the wait never ends", "1A1 1A2 5P0 7G1 9R1 90P3", 0, 2, 0, 0},
-        {"a later request was granted", "1A1 5P0 7G1 8R1 9A1 10G1 11R1 12A1 90P3", 1, 1, 78, 78},
-        {"the client that waits crashes", "1A1 1A2 5P0 7G1 9R1 90X2", 1, 0, 81, 81},
+        {"a later request was granted", "1A1 5P0 7G1 8R1 9A1 10G1 11R1 12A1 90P3", 0, 1, 0, 0},
+        {"so is the last one", "1A1 5P0 7G1 8R1 9A1 10G1 11R1 12A1 90P3 99G1", 2, 0, 9, 87},
+        {"two more faults", "1A1 1A2 5P0 7G1 9R1 90P3 95P4 100G2", 3, 0, 5, 91},
+        {"the client that waits crashes", "1A1 1A2 5P0 7G1 9R1 90X2", 0, 1, 0, 0},
+        {"then another one is served", "1A1 1A2 5P0 7G1 9R1 90X2 200A1 202G1", 2, 0, 2, 83},
         {"no client waits", "1A1 5P0 7G1 9R1 90P3", 1, 0, 2, 2},
         {"the client waits for a holder", "1A1 1A2 5P0 7G1 90P3 95R1 100G2", 2, 0, 2, 10},
         {"this holder crashes", "1A1 1A2 5P0 7G1 90X1 100G2", 2, 0, 2, 10},
         {"the holder has overtaken it", "1A1 1A2 5P0 7G1 9R1 20A1 20L1 90P3 95R1 100G2", 2, 0, 10,
-         81},
+         91},
     };
     EXPECT_ALL(&stub_lock, all);
-    static const expected access = {"an access", "1r1 1r2 5P0 7d1 90P3 100d2", 2, 0, 10, 83};
+    static const expected access = {"an access", "1r1 1r2 5P0 7d1 90P3 100d2", 2, 0, 10, 93};
     expect_on(NULL, &stub_memory, 0, &access);
 }
 
