@@ -363,24 +363,31 @@ void faults_free(faults *f)
 
 /* -------------------------------------------------------------------------------- questions */
 
-/* Time of the last repetition of a fault; -1: there is none, or it is not certain. Its random draws
- * are known in advance, unless the world has a chooser. */
-static int64_t last_of_repeated(const faults *f, uint32_t i)
+/* The last time until `limit` for which a fault is planned; -1: there is none, or it is not
+ * certain. Its random draws are known in advance, unless the world has a chooser. */
+static int64_t last_time(const faults *f, uint32_t i, int64_t limit)
 {
     const fault *t = &f->config.faults[i];
+    if (t->trigger == TRIGGER_WHEN || t->at > limit) {
+        return -1;
+    }
+    if (t->trigger == TRIGGER_AT) {
+        return t->at;
+    }
+    int64_t until = MIN(t->until, limit);
     if (t->times > REPETITIONS_MAX) {
-        return t->until < INT64_MAX ? t->until : -1;
+        return t->until < INT64_MAX ? until : -1;
     }
     rng_key key = rng_key_of(world_config_of(f->world)->seed, PURPOSE_EVERY, f->numbers[i]);
     int64_t at = t->at, last = t->draw_first ? -1 : t->at;
     for (uint64_t n = t->draw_first ? 0 : 1; n < t->times; n++) {
         at = duration_after(at, period_of(t, rng_draw(key, n)));
-        if (at > t->until) {
+        if (at > until) {
             break;
         }
         last = at;
     }
-    return t->times > 0 && last <= t->until ? last : -1;
+    return t->times > 0 && last <= until ? last : -1;
 }
 
 /* Time of the last planned fault whose action is one of `kinds` (bits), or of its end. The faults
@@ -390,14 +397,12 @@ static int64_t last_of(const faults *f, uint32_t kinds, int64_t over)
     int64_t last = -1;
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
-        int64_t at = -1;
         if (!(kinds >> t->action.kind & 1)) {
             continue;
         }
-        if (t->trigger == TRIGGER_AT) {
-            at = t->at;
-        } else if (t->trigger == TRIGGER_EVERY) {
-            at = last_of_repeated(f, i);
+        int64_t at = last_time(f, i, INT64_MAX), stop = f->config.stop_before;
+        if (stop > 0 && at >= stop && !fault_is_needed(f, &t->action)) {
+            at = last_time(f, i, stop - 1);
         }
         if (at >= 0 && action_has_end(&t->action) &&
             (at >= world_now(f->world) || duration_after(at, t->action.lasts) <= over)) {

@@ -160,6 +160,7 @@ typedef struct faults_config {
     bool has_functions;                           /* of the scenario, which can call faults_act() */
     bool on_can_act;                              /* a function for on() can reach act() */
     bool (*can_act)(void *context, int function); /* of an ACTION_CALL; NULL: none can */
+    int64_t stop_before; /* faults_stop() comes before this time; 0: it is not known */
 } faults_config;
 
 typedef struct faults faults;
@@ -183,7 +184,8 @@ void faults_stop(faults *f, world *w);
 
 /* Time of the last fault, or end of a fault, that will certainly happen; -1: there is none. This
  * includes faults at a given time, but not those that wait for an event or repeat without limit.
- * The time can be in the past. */
+ * The time can be in the past. From `stop_before` on, an action counts only if it can end a present
+ * outage. */
 int64_t faults_last(const faults *f);
 
 /* The same for faults that can give new work to clients that have all finished: an election and, if

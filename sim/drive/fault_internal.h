@@ -142,6 +142,8 @@ int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, ui
 /* A when() or a rule waits for a later record, and one has matched after the time `recently`.
  * `i`: index in `progress`. */
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently);
+/* Can the action end an outage that exists now? */
+bool fault_is_needed(const faults *f, const action *a);
 /* For faults_late_repair(). */
 void fault_note_late_action(faults *f, const action *a);
 /* Can a further record trigger an action that ends one of `outages`, or with NULL any action? */

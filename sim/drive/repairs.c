@@ -100,7 +100,7 @@ static bool changes_timing(const faults *f, const fault *t)
     return changes && a->lasts == 0;
 }
 
-static bool is_needed(const faults *f, const action *a)
+bool fault_is_needed(const faults *f, const action *a)
 {
     GArray *outages = outages_now(f);
     bool is = can_end_any(f, a, outages);
@@ -111,7 +111,7 @@ static bool is_needed(const faults *f, const action *a)
 void fault_note_late_action(faults *f, const action *a)
 {
     if (f->late_repair.line == 0 &&
-        (is_needed(f, a) || changes_timing(f, &(fault){.action = *a}))) {
+        (fault_is_needed(f, a) || changes_timing(f, &(fault){.action = *a}))) {
         f->late_repair = (late_action){a->line, world_now(f->world)};
     }
 }
@@ -180,7 +180,7 @@ static GArray *pending_alarms(const faults *f)
 static bool is_repair(const faults *f, const action *a)
 {
     if (a->kind == ACTION_QUALITY || a->kind == ACTION_DISK) {
-        return a->lasts == 0 && is_needed(f, a);
+        return a->lasts == 0 && fault_is_needed(f, a);
     }
     return a->kind == ACTION_RECOVER || a->kind == ACTION_RESUME || a->kind == ACTION_MEND ||
            a->kind == ACTION_HEAL;
@@ -211,7 +211,7 @@ static int64_t repair_now(faults *f, world *w, planned_end planned, stop_progres
         p->early_repair = planned.at;
     }
     fault_act(f, w, a, &no_occasion, p, planned.data);
-    return repeats && is_needed(f, a) ? fault_repeats_at(f, w, i, planned.at, p->count) : -1;
+    return repeats && fault_is_needed(f, a) ? fault_repeats_at(f, w, i, planned.at, p->count) : -1;
 }
 
 /* Replaces the alarm at `index` by a later one, and keeps the order. */

@@ -4,6 +4,7 @@
  */
 #include "run/session.h"
 
+#include "base/duration.h"
 #include "drive/chaos.h"
 #include "observe/names.h"
 #include "plugin/plugin.h"
@@ -196,6 +197,7 @@ static void add_drivers(session *s)
         .fault_count = list->len,
         .rules = (const message_rule *)(const void *)of->rules->data,
         .rule_count = of->rules->len,
+        .stop_before = of->duration < 0 ? 0 : duration_after(of->duration, 1),
         .has_clients = s->load_count > 0,
         .has_functions = scenario_calls_back(of) || of->process_count > 0,
         .call = on_call,

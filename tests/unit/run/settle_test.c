@@ -777,3 +777,22 @@ Test (settle, a_late_disagreement_names_a_partition_that_lasts) {
     cr_expect(f->reason && strstr(f->reason, "the network was split"), "%s", f->reason);
     outcome_clear(&o);
 }
+
+Test (settle, a_fault_after_the_duration_changes_no_verdict) {
+    static const char *const late[] = {"", "at('200s', crash(1))", "at('200s', heal())",
+                                       "at('200s', pause(1, { lasts = '1ms' }))"};
+    for (size_t i = 0; i < G_N_ELEMENTS(late); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', provides = 'x', on_boot = function(me) "
+            "me:arm('tick', '1s') end, on_timer = { tick = function(me) me:arm('tick', '1s') end "
+            "} }\n"
+            "property('done', 'it ends', function() return 'it has not' end)\n"
+            "return scenario { nodes = 2, duration = '100s', settle = '1ns', run = a {}, "
+            "faults = { %s } }",
+            late[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "done")->finding.verdict, VERDICT_VIOLATED, "%s", late[i]);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
