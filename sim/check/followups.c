@@ -200,6 +200,28 @@ uint64_t followups_last_message(followups *f, uint32_t node)
     return f->messages[node];
 }
 
+record followups_last(const followups *f)
+{
+    return f->backlog.added > 0 ? backlog_at(f, f->backlog.added - 1) : (record){0};
+}
+
+bool followups_has_message_for(const followups *f, uint32_t node)
+{
+    const uint64_t added = f->backlog.added;
+    map *ended = map_new(); /* records of SENDs */
+    bool has = false;
+    for (uint64_t i = added; !has && i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
+        record r = backlog_at(f, i);
+        if ((r.kind == RECORD_RECEIVE || r.kind == RECORD_LOST) && r.cause > 0) {
+            map_put(ended, r.cause, 0);
+        } else if (r.kind == RECORD_SEND) {
+            has = !map_take(ended, r.number, NULL) && r.peer == node;
+        }
+    }
+    map_free(ended);
+    return has;
+}
+
 typedef struct search {
     const map *earlier;
     uint32_t node;

@@ -11,6 +11,10 @@
  * follow it, and a fault that has only prolonged another one. So a cause is certain only if no
  * other one can replace it.
  *
+ * The exception is a crash or pause that comes too late for a wait for a lock or a memory: no
+ * request, message, timer or crash of a holder follows it, no message is in flight to its node, and
+ * no timer can be pending there. Other waits can need a later step of a client of that node.
+ *
  * A reason names the fault itself, and a lost message only if the fault has lost no other one. A
  * crash also loses state, so it is named with this message. If no record shows the fault, as with
  * repetitions that a rule drops, the first message stands for it, but only as a possible cause.
@@ -42,6 +46,7 @@ typedef struct endless_wait {
      * direct pause. */
     bool is_election;
     uint32_t leader; /* of an election: the one that the node should name */
+    bool is_access;  /* to shared memory */
 } endless_wait;
 
 typedef enum closeness {

@@ -1,6 +1,8 @@
 /* The rule of setbacks.h: the faults that can be the cause of a wait, the closest one first. */
 #include "check/setbacks_internal.h"
 
+#include "base/duration.h"
+
 /* No later message has arrived on its way. */
 static closeness closeness_of_loss(const setbacks *s, const endless_wait *wait, const setback *loss)
 {
@@ -98,8 +100,44 @@ static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
     rank(k, map_find(&k->of->first_losses, fault), FAULT_REMOTE);
 }
 
+/* Records do not show that a timer is pending. So this is twice the longest duration among the
+ * parameters, because clocks can be slow; INT64_MAX if a component has timers, but no durations. */
+static int64_t longest_timer(const setbacks *s, const world *w)
+{
+    const world_config *config = world_config_of(w);
+    int64_t longest = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        if (!(s->below >> i & 1) || a->timers == NULL || a->timers[0] == NULL) {
+            continue;
+        }
+        bool is_known = false;
+        for (uint32_t k = 0; a->params && a->params[k].name; k++) {
+            is_known |= a->params[k].unit == DASIM_DURATION;
+        }
+        int64_t own = is_known ? component_longest_duration(&config->stack[i]) : INT64_MAX;
+        longest = MAX(longest, own);
+    }
+    return duration_after(longest, longest);
+}
+
+/* Was the wait without hope before this crash or pause? Nothing follows the fault, and its node had
+ * nothing left to do. */
+static bool is_too_late(const ranking *k, const world *w, const record *stop)
+{
+    const endless_wait *wait = k->wait;
+    record last = followups_last(k->of->followups);
+    return (wait->resource != NOBODY || wait->is_access) &&
+           stop->number > MAX(last.number, MAX(wait->since.record, wait->holder_crash)) &&
+           stop->at - last.at > longest_timer(k->of, w) &&
+           !followups_has_message_for(k->of->followups, stop->node);
+}
+
 static void rank_stop(ranking *k, const world *w, const record *r)
 {
+    if (is_too_late(k, w, r)) {
+        return;
+    }
     if (r->kind == RECORD_PAUSE && !k->of->is_paused[r->node]) { /* a crash has ended it */
         if (!world_is_up(w, r->node) && followups_last_message(k->of->followups, r->node) > 0) {
             rank(k, &(setback){*r, .fault = r->number}, FAULT_REMOTE);

@@ -316,3 +316,36 @@ Test (possible_causes, include_a_pause_that_ends_in_a_crash) {
         "every_request_granted",
         "possible cause: node 0 crashed at 38.0 ms; also possible: node 0 was paused at 3.00 ms; ");
 }
+
+#define LOST_REQUEST(lock, fault)                                                                  \
+    "nodes = 3, run = mutex." lock ", faults = { drop('REQUEST', nth(1)), " fault " }, "           \
+    "workload = lock_clients { clients = { 1 }, think = '10ms', entries = 1 }"
+
+Test (possible_causes, are_not_faults_that_come_when_the_wait_is_without_hope) {
+    static const char *const late[] = {
+        LOST_REQUEST("raymond {}", "at('11ms', crash(0))"),
+        LOST_REQUEST("coordinator {}", "at('10s', crash(0, { lasts = '1ms' }))"),
+        LOST_REQUEST("coordinator {}", "at('10s', pause(1))"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(late); i++) {
+        expect_cause(late[i], "every_request_granted",
+                     "the REQUEST from node 1 to node 0 was lost at 10.0 ms; ");
+    }
+    cr_expect_lt(expect_cause("nodes = 5, run = mutex.raymond {}, workload = lock_clients { think "
+                              "= exponential('20ms'), hold = '2ms', entries = 50 }, faults = { "
+                              "at('200ms', partition({ 0, 2 }, { 1, 3, 4 }, { lasts = '300ms' })), "
+                              "at('10s', crash(0)) }",
+                              "every_request_granted", "possible cause: the REQUEST from node 0"),
+                 500);
+}
+
+Test (possible_causes, include_a_pause_of_a_node_that_would_have_asked_again) {
+    expect_cause(
+        "nodes = 3, run = mutex.ricart_agrawala { request_timeout = '50ms' }, workload = "
+        "lock_clients { "
+        "clients = { 1 }, think = '10ms', entries = 1 }, "
+        "faults = { drop('REQUEST', nth(1)), at('40ms', pause(1)) }",
+        "every_request_granted",
+        "possible cause: the REQUEST from node 1 to node 0 was lost at 10.0 ms; also possible: "
+        "node 1 was paused at 40.0 ms");
+}
