@@ -16,8 +16,13 @@ function indexNames(run) {
 }
 
 /* Locks know a process by its number in the scenario, calls by its index on the node. Processes of the scenario are
- * listed in their order; the numbers and the indexes of children follow. */
-function indexOfClient(run, node, number) {
+ * listed in their order, children with their number. Without that, see export_process_index() in sim/export/names.c. */
+function indexOfClient(run, node, number, index) {
+    const record = run.number[index] ?? Infinity;
+    const child = (run.about.names ?? []).findLast((name) => name.node === node && name.number === number && name.since <= record);
+    if (child) {
+        return child.process;
+    }
     const all = (run.about.names ?? []).filter(({ process, since }) => process >= 0 && since === 0);
     return all[number]?.process ?? (all.length > 0 ? all.filter((name) => name.node === node).length + number - all.length : number);
 }
@@ -27,7 +32,7 @@ function indexClients(run) {
     const { spans } = run;
     for (let i = 0; i < spans.count; i++) {
         if (['waits', 'holds'].includes(run.about.spanKinds[spans.kind[i]]) && spans.client[i] >= 0) {
-            spans.client[i] = indexOfClient(run, spans.node[i], spans.client[i]);
+            spans.client[i] = indexOfClient(run, spans.node[i], spans.client[i], spans.from[i]);
         }
     }
 }

@@ -187,7 +187,7 @@ function lastSignsOfLife(run) {
     if (!run.lastSignsOfLife) {
         run.lastSignsOfLife = new Map([...run.calls].map(([i, { node, process }]) => [`${node},${process}`, i]));
         for (let i = run.kind.indexOf(KIND.PROCESS); i >= 0; i = run.kind.indexOf(KIND.PROCESS, i + 1)) {
-            const key = `${run.node[i]},${indexOfClient(run, run.node[i], Number(fieldOf(run, i, 'process')))}`;
+            const key = `${run.node[i]},${indexOfClient(run, run.node[i], Number(fieldOf(run, i, 'process')), i)}`;
             if (run.what[run.whatOf[i]].label !== 'ENDED') {
                 run.lastSignsOfLife.set(key, Math.max(i, run.lastSignsOfLife.get(key) ?? -1));
             }

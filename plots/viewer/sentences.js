@@ -181,7 +181,7 @@ const CLIENT_STEPS = { WAITS: 'waits for', HOLDS: 'holds', QUITS: 'no longer wai
 function clientInWords(run, index, other) {
     const step = run.what[run.whatOf[index]].label, node = run.node[index];
     const nameOf = (field) => nameOfProcess(run, node, fieldOf(run, index, field), index), client = Number(fieldOf(run, index, 'client'));
-    const who = client >= 0 ? nameOfProcess(run, node, indexOfClient(run, node, client), index) : other;
+    const who = client >= 0 ? nameOfProcess(run, node, indexOfClient(run, node, client, index), index) : other;
     return step === 'JOINS' ? { who: nameOf('process'), text: `sees that ${nameOf('child')} has ended`, tone: 'quiet' }
         : { who, text: `${CLIENT_STEPS[step]} resource ${fieldOf(run, index, 'resource')}`, tone: 'quiet' };
 }

@@ -61,7 +61,7 @@ static void on_interval(void *self, const interval *ended)
     interval lock = *ended;
     if (lock.client >= 0) {
         lock.client = (int32_t)export_process_index(end->names, end->name_count, lock.node,
-                                                    (uint32_t)lock.client);
+                                                    (uint32_t)lock.client, lock.first);
     }
     why_interval(list->why, &lock);
 }

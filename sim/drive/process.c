@@ -33,16 +33,25 @@ uint32_t process_node(const processes *self, const process_state *s, uint32_t id
 
 uint32_t process_index(const processes *self, const process_state *s, uint32_t id)
 {
-    if (id < self->config.count) {
-        return self->index[id];
-    }
-    uint32_t host = self->host_of[s->processes[id].node];
-    return self->first[host + 1] - self->first[host] + id - self->config.count;
+    return id < self->config.count ? self->index[id] : s->processes[id].index;
+}
+
+uint32_t process_first_child(const processes *self, uint32_t node)
+{
+    uint32_t host = self->host_of[node];
+    return self->first[host + 1] - self->first[host];
+}
+
+uint64_t process_random_key(const processes *self, const process_state *s, uint32_t id)
+{
+    uint32_t node = process_node(self, s, id), count = self->config.count;
+    return (uint64_t)node << 32 |
+           (id < count ? self->index[id] : process_first_child(self, node) + id - count);
 }
 
 uint32_t process_next(const processes *self, const process_state *s, uint32_t node, uint32_t *i)
 {
-    uint32_t host = self->host_of[node], own = self->first[host + 1] - self->first[host];
+    uint32_t host = self->host_of[node], own = process_first_child(self, node);
     while (*i < own + self->config.children) {
         uint32_t at = (*i)++;
         uint32_t id =
@@ -121,8 +130,8 @@ void process_answer(const processes *self, world *w, uint32_t id, uint64_t value
 static uint64_t draw(const processes *self, world *w, uint32_t purpose, uint32_t id, uint64_t bound)
 {
     process_state *s = process_state_of(self, w);
-    uint64_t who = (uint64_t)process_node(self, s, id) << 32 | process_index(self, s, id);
-    return world_choose(w, purpose, who, s->processes[id].draws++, bound);
+    return world_choose(w, purpose, process_random_key(self, s, id), s->processes[id].draws++,
+                        bound);
 }
 
 static void sleep_for(const processes *self, world *w, uint32_t id, const distribution *time)

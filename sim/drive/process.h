@@ -14,9 +14,9 @@
  * the next one sends its request; an answer that still comes counts for this one.
  *
  * System calls go to a channel component. They contain the index of the process on its node: first
- * the processes of the scenario in their order, then slots for children. A child has its slot from
- * its fork until its parent has waited for its end or has ended itself. When a process ends, all
- * components that know it are notified.
+ * the processes of the scenario in their order, then children. A child gets the lowest free index
+ * of its node, and has it until its parent has waited for its end or has ended itself. When a
+ * process ends, all components that know it are notified.
  *
  * Times are simulated time. If a node crashes, its processes end; those with `on_recover` start
  * again when the node recovers. The processes of a paused node wait. The state of the driver
@@ -152,7 +152,7 @@ typedef struct processes_config {
      * resume(), others until a HEAR of the process. */
     void (*indicated)(void *context, uint32_t process, const process_indication *i);
     /* `child` is now the process that the FORK of `parent` created. It starts later. */
-    void (*forked)(void *context, uint32_t parent, uint32_t child);
+    void (*forked)(void *context, uint32_t parent, uint32_t child, uint32_t index);
     /* The name of a process; NULL: there has never been a child with this ID. */
     const char *(*name)(void *context, uint32_t process);
     preempt_config preempt;

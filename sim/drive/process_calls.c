@@ -13,13 +13,18 @@
 static uint32_t find_process(const processes *self, const process_state *s, uint32_t node,
                              uint32_t index)
 {
-    uint32_t host = self->host_of[node], own = self->first[host + 1] - self->first[host];
+    uint32_t host = self->host_of[node], own = process_first_child(self, node);
     if (index < own) {
         return self->order[self->first[host] + index];
     }
-    uint32_t id = self->config.count + (index - own);
-    bool exists = index - own < self->config.children && s->processes[id].node == node;
-    return exists ? id : NOBODY;
+    /* If only one node forks, the first slot that is tried is the right one. */
+    for (uint32_t i = 0; i < self->config.children; i++) {
+        uint32_t id = self->config.count + (index - own + i) % self->config.children;
+        if (s->processes[id].index == index && s->processes[id].node == node) {
+            return id;
+        }
+    }
+    return NOBODY;
 }
 
 bool process_send(const processes *self, world *w, uint32_t node, uint32_t component, uint32_t op,

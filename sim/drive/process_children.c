@@ -6,6 +6,9 @@
  *
  * After its end, a child keeps its slot until its parent has waited for it or is over, too. If the
  * last process of a slot still holds a lock, the slot is not free.
+ *
+ * All nodes share the slots, but each node has its own indexes, because the tables of channels have
+ * a row for each index. No two slots have the same node and index.
  */
 #include "drive/process_internal.h"
 
@@ -285,11 +288,35 @@ static void start_child(const processes *self, world *w, uint32_t parent, uint32
     }
     p->known = self->channels;
     p->cause = s->processes[parent].cause;
-    self->config.forked(self->config.context, parent, child);
+    self->config.forked(self->config.context, parent, child, p->index);
     process_answer(self, w, parent, child);
     process_start(self, w, child);
     p->loop.is_of_round = c->serves && !c->has_duration && c->serves(c->context, parent) &&
                           s->processes[parent].loop.steps.steps > STEPS_BEFORE_ROUNDS;
+}
+
+/* Gives a free slot the lowest index that no child of the node has. */
+static void assign_index(const processes *self, process_state *s, process *child, uint32_t node)
+{
+    const uint32_t first = process_first_child(self, node);
+    process **holders = g_new0(process *, self->config.children);
+    for (uint32_t i = self->config.count; i < self->count; i++) {
+        process *p = &s->processes[i];
+        if (p->node == node && p->index > 0) {
+            holders[p->index - first] = p;
+        }
+    }
+    uint32_t lowest = 0;
+    while (holders[lowest] && !is_free(holders[lowest])) {
+        lowest++;
+    }
+    if (holders[lowest] && holders[lowest] != child) { /* its last child is no longer reported */
+        holders[lowest]->index = 0;
+        holders[lowest]->cause = 0;
+    }
+    child->node = node;
+    child->index = first + lowest;
+    g_free(holders);
 }
 
 /* While the parent waits, its `object` is the number of missing answers, and its `value` is the
@@ -306,8 +333,8 @@ void process_fork(const processes *self, world *w, uint32_t id)
         process_answer(self, w, id, NOBODY);
         return;
     }
+    assign_index(self, s, &s->processes[child], node);
     s->processes[child].parent = id + 1;
-    s->processes[child].node = node;
     s->processes[child].has_forked = false;
     p->call = child + 1;
     p->object = 0;

@@ -122,7 +122,9 @@ typedef struct process {
     uint16_t has_forked;
     uint16_t is_woken;     /* WAITING: its alarm is set, at which it attempts its call again */
     uint32_t node, parent; /* of a child; parent: ID + 1; 0: it has none, or the parent is over */
+    uint32_t index;        /* of a child, on its node; 0: the slot has none */
     uint32_t status;       /* of a child that is over */
+    uint32_t unused;       /* no padding */
     uint8_t timed_out;     /* READY: the operation has timed out */
     uint8_t is_idle;       /* the operation that blocks changes nothing for others */
     uint8_t kill;          /* not 0: it ends before its next step. The `cause` for before_death();
@@ -191,6 +193,10 @@ struct processes {
 process_state *process_state_of(const processes *self, const world *w);
 uint32_t process_node(const processes *self, const process_state *s, uint32_t id);
 uint32_t process_index(const processes *self, const process_state *s, uint32_t id);
+/* For world_choose(). It belongs to the slot of a child, as the counts of its draws do. */
+uint64_t process_random_key(const processes *self, const process_state *s, uint32_t id);
+/* The number of processes that the scenario has on the node. Indexes of children begin here. */
+uint32_t process_first_child(const processes *self, uint32_t node);
 /* The next process on the node, with the slots of its children; NOBODY: there are no more. *i is
  * 0 at first. */
 uint32_t process_next(const processes *self, const process_state *s, uint32_t node, uint32_t *i);

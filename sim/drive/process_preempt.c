@@ -44,8 +44,7 @@ enum { SPINS_MAX = 1000, READ_COUNTS = 10 };
 static uint64_t choose_for(const processes *self, world *w, uint32_t purpose, uint32_t id)
 {
     const process_state *s = process_state_of(self, w);
-    uint64_t who = (uint64_t)process_node(self, s, id) << 32 | process_index(self, s, id);
-    return world_choose(w, purpose, who, s->processes[id].turn, 0);
+    return world_choose(w, purpose, process_random_key(self, s, id), s->processes[id].turn, 0);
 }
 
 /* ---------------------------------------------------------------------------------- random gaps */

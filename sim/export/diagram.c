@@ -429,7 +429,7 @@ static void find_indexes(const picture *p, const export_end *how)
                        lock->resource < p->resources;
         if (is_lock && lock->client >= 0) {
             lock->client = (int32_t)export_process_index(how->names, how->name_count, lock->node,
-                                                         (uint32_t)lock->client);
+                                                         (uint32_t)lock->client, lock->first);
         }
     }
 }

@@ -78,12 +78,13 @@ typedef struct export_name {
     uint32_t process; /* its index on the node, as in the calls; NOBODY: the place of the node */
     uint64_t since;   /* the process has the index after this record: children share indexes */
     const char *name;
+    uint32_t number; /* of a child, as in the records of locks; 0: no child, or not known */
 } export_name;
 
 /* The index on its node of the process with this number in the scenario: records of locks contain
- * the number, calls the index. Without names: the number. */
+ * the number, calls the index. `moment`: a record at which it exists. Without names: the number. */
 uint32_t export_process_index(const export_name *names, size_t count, uint32_t node,
-                              uint32_t number);
+                              uint32_t number, uint64_t moment);
 
 /* Returns the text with the names of processes: "worker" instead of "process 1 of node 0", an
  * index, or "client 3 of node 0", a number. If there is another worker: "worker on node 0".

@@ -263,6 +263,9 @@ static void add_names(GString *json, const export_end *how)
                                "%s{\"node\":%" PRIu32 ",\"process\":%" PRId32 ",\"since\":%" PRIu64
                                ",",
                                i > 0 ? "," : "", n->node, (int32_t)n->process, n->since);
+        if (n->number > 0) {
+            g_string_append_printf(json, "\"number\":%" PRIu32 ",", n->number);
+        }
         add_key(json, "name", n->name);
         g_string_append_c(json, '}');
     }

@@ -35,12 +35,33 @@ static bool is_unique(const export_name *names, size_t count, const char *name)
     return same == 1;
 }
 
-/* Processes of the scenario are listed in their order, and have their index from the start. The
- * numbers and the indexes of children follow. */
-uint32_t export_process_index(const export_name *names, size_t count, uint32_t node,
-                              uint32_t number)
+/* The last child of the node that got this number until record `last`; NULL: there is none.
+ * `children`: how many have had it. */
+static const export_name *child_with(const export_name *names, size_t count, uint32_t node,
+                                     uint32_t number, uint64_t last, uint32_t *children)
 {
-    uint32_t all = 0, on_node = 0;
+    const export_name *found = NULL;
+    *children = 0;
+    for (size_t i = 0; i < count && number > 0; i++) {
+        if (names[i].node == node && names[i].number == number && names[i].since <= last) {
+            found = &names[i];
+            ++*children;
+        }
+    }
+    return found;
+}
+
+/* Processes of the scenario are listed in their order, and have their index from the start. A child
+ * that is not listed is assumed to follow them in the same way by number and by index. That is
+ * true if only one node forks, and in older traces. */
+uint32_t export_process_index(const export_name *names, size_t count, uint32_t node,
+                              uint32_t number, uint64_t moment)
+{
+    uint32_t all = 0, on_node = 0, children;
+    const export_name *child = child_with(names, count, node, number, moment, &children);
+    if (child) {
+        return child->process;
+    }
     for (size_t i = 0; i < count; i++) {
         if (names[i].process != NOBODY && names[i].since == 0) {
             if (all == number) {
@@ -54,21 +75,23 @@ uint32_t export_process_index(const export_name *names, size_t count, uint32_t n
 }
 
 /* Reads "process 1 of node 0" or "client 3 of node 0" at the start of the text. Returns its length;
- * 0: there is something else. */
-static int read_process(const char *text, const export_name *names, size_t count, uint32_t *process,
-                        uint32_t *node)
+ * 0: there is something else, or several children have been this client until record `last`. */
+static int read_process(const char *text, const export_name *names, size_t count, uint64_t last,
+                        uint32_t *process, uint32_t *node)
 {
     bool is_number = g_str_has_prefix(text, "client ");
     int length = 0;
+    uint32_t children = 0;
     if (!is_number && !g_str_has_prefix(text, "process ")) {
         return 0;
     }
     int found =
         sscanf(strchr(text, ' '), " %" SCNu32 " of node %" SCNu32 "%n", process, node, &length);
     if (found == 2 && is_number) {
-        *process = export_process_index(names, count, *node, *process);
+        child_with(names, count, *node, *process, last, &children);
+        *process = export_process_index(names, count, *node, *process, last);
     }
-    return found == 2 ? length + (int)strcspn(text, " ") : 0;
+    return found == 2 && children <= 1 ? length + (int)strcspn(text, " ") : 0;
 }
 
 char *export_name_processes(const char *text, const export_name *names, size_t count, uint64_t last)
@@ -76,7 +99,7 @@ char *export_name_processes(const char *text, const export_name *names, size_t c
     GString *named = g_string_new(NULL);
     while (*text) {
         uint32_t process, node;
-        int length = read_process(text, names, count, &process, &node);
+        int length = read_process(text, names, count, last, &process, &node);
         uint64_t moment = last;
         int more = 0;
         bool is_exact = length > 0 && g_str_has_prefix(text + length, " in record ") &&

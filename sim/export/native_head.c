@@ -473,7 +473,8 @@ static bool has_more(const coder *c)
 }
 
 /* A trace of an older version can end before each of these parts. */
-static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts)
+static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts,
+                             export_name *names)
 {
     if (has_more(c)) {
         end->has_events = code_bool(c, end->has_events);
@@ -524,6 +525,11 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
     if (has_more(c)) {
         end->prolonged_at = (int64_t)code_number(c, (uint64_t)end->prolonged_at, INT64_MAX);
     }
+    if (has_more(c)) {
+        for (size_t i = 0; i < end->name_count; i++) {
+            names[i].number = (uint32_t)code_number(c, names[i].number, UINT32_MAX);
+        }
+    }
 }
 
 static void code_end(coder *c, export_end *end)
@@ -540,8 +546,10 @@ static void code_end(coder *c, export_end *end)
         code_list(c, end->verdicts, &end->verdict_count, sizeof(export_verdict), code_verdict);
     end->verdicts = verdicts;
     end->name_count = MIN(end->name_count, (size_t)LIST_MAX);
-    end->names = code_list(c, end->names, &end->name_count, sizeof(export_name), code_export_name);
-    code_later_parts(c, end, verdicts);
+    export_name *names =
+        code_list(c, end->names, &end->name_count, sizeof(export_name), code_export_name);
+    end->names = names;
+    code_later_parts(c, end, verdicts, names);
 }
 
 void native_write_end(blob *out, const export_end *how)

@@ -125,10 +125,10 @@ static void on_indicated(void *context, uint32_t process, const process_indicati
     scenario_indicated(((session *)context)->scenario, process, i);
 }
 
-static void on_forked(void *context, uint32_t parent, uint32_t child)
+static void on_forked(void *context, uint32_t parent, uint32_t child, uint32_t index)
 {
     const session *s = context;
-    scenario_forked(s->scenario, parent, child, world_records(s->world));
+    scenario_forked(s->scenario, parent, child, index, world_records(s->world));
 }
 
 static uint64_t position_of(void *context, uint32_t process)

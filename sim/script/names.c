@@ -1,11 +1,10 @@
 #include "export/export.h"
 #include "script/script.h"
 
-static void add(GArray *names, uint32_t node, uint32_t process, uint64_t since, const char *name)
+static void add(GArray *names, export_name new)
 {
-    if (name && *name) {
-        export_name n = {node, process, since, name};
-        g_array_append_val(names, n);
+    if (new.name &&*new.name) {
+        g_array_append_val(names, new);
     }
 }
 
@@ -15,23 +14,18 @@ GArray *scenario_names(const scenario *s)
     const uint32_t *places = s->world.network.places;
     for (uint32_t node = 0; s->place_names && node < s->world.nodes; node++) {
         uint32_t place = places ? places[node] : node % s->world.network.matrix->places;
-        add(names, node, NOBODY, 0, s->place_names[place]);
+        add(names, (export_name){node, NOBODY, .name = s->place_names[place]});
     }
-    /* The processes of the scenario, by node. Children have the indexes after them. */
-    uint32_t *counts = g_new0(uint32_t, s->world.nodes);
     for (uint32_t i = 0; i < s->process_count; i++) {
-        uint32_t node = scenario_process_node(s, i);
-        add(names, node, counts[node]++, 0, scenario_process_name(s, i));
+        const process_handle *h = s->script->processes[i];
+        add(names, (export_name){h->node, h->index, .name = h->name});
     }
     const GArray *children = s->script->child_names;
     /* If some are not known, the others would be wrong for the processes after them. */
     guint child_count = children->len > CHILD_NAMES_MAX ? 0 : children->len;
     for (guint i = 0; i < child_count; i++) {
-        const child_name *child = &g_array_index(children, child_name, i);
-        uint32_t node = child->node;
-        uint32_t index = counts[node] + child->process - s->process_count;
-        add(names, node, index, child->since, child->name);
+        const child_name *c = &g_array_index(children, child_name, i);
+        add(names, (export_name){c->node, c->index, c->since, c->name, c->process});
     }
-    g_free(counts);
     return names;
 }

@@ -86,6 +86,15 @@ static void add_process(lua_State *L, const location *p, scenario *out, uint32_t
     out->process_count = number + 1;
 }
 
+static void assign_indexes(const script *s, const scenario *out)
+{
+    uint32_t *counts = g_new0(uint32_t, out->world.nodes);
+    for (uint32_t i = 0; i < out->process_count; i++) {
+        s->processes[i]->index = counts[s->processes[i]->node]++;
+    }
+    g_free(counts);
+}
+
 void processes_read(const reader *r, scenario *out)
 {
     lua_State *L = r->L;
@@ -121,6 +130,7 @@ void processes_read(const reader *r, scenario *out)
         lua_pop(L, 1);
     }
     lua_pop(L, 1);
+    assign_indexes(s, out);
     preempt_read(r, out); /* it can name processes */
 }
 
@@ -257,15 +267,15 @@ void scenario_process_dead(scenario *of, uint32_t process)
 
 static void keep_name(GArray *names, const process_handle *child, uint64_t since)
 {
-    child_name new = {.process = child->number, .node = child->node, .since = since};
+    child_name new = {child->number, child->node, child->index, .since = since};
     if (names->len <= CHILD_NAMES_MAX) {
         g_strlcpy(new.name, child->name, sizeof new.name);
         g_array_append_val(names, new);
     }
 }
 
-/* The child gets the index of a child whose end was waited for. */
-void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t since)
+/* The child gets the number of a child whose end was waited for. */
+void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint32_t index, uint64_t since)
 {
     script *s = of->script;
     process_handle *from = s->processes[parent];
@@ -283,6 +293,7 @@ void scenario_forked(scenario *of, uint32_t parent, uint32_t child, uint64_t sin
     lua_pop(s->L, 1);
     h->self = from->child;
     h->number = child;
+    h->index = index;
     h->failures = failures;
     from->child = LUA_NOREF;
     process_inherit_serials(h, from);

@@ -89,12 +89,7 @@ static void take_receiver(lua_State *L, call_asked *a)
         fail_at(L, line_of_caller(L),
                 "p:send(): the process of line %d is not in processes = { ... }", to->head.line);
     }
-    int64_t rank = 0;
-    sandbox_charge(L, to->number);
-    for (uint32_t i = 0; i < to->number; i++) {
-        rank += s->processes[i]->node == to->node;
-    }
-    a->value = (rank + 1) << 32 | to->node;
+    a->value = ((int64_t)to->index + 1) << 32 | to->node;
 }
 
 /* ---------------------------------------------------------------------------------- results */

@@ -209,8 +209,8 @@ void scenario_answered(scenario *s, uint32_t process, const dasim_call *answer);
 /* The argument with which the process makes a request, and an indication that reaches its node. */
 const void *scenario_argument(const scenario *s, uint32_t process, size_t *size);
 void scenario_indicated(scenario *s, uint32_t process, const process_indication *i);
-/* `since`: the last record before the child starts. */
-void scenario_forked(scenario *s, uint32_t parent, uint32_t child, uint64_t since);
+/* `index`: of the child on its node. `since`: the last record before it starts. */
+void scenario_forked(scenario *s, uint32_t parent, uint32_t child, uint32_t index, uint64_t since);
 /* These also work for children. */
 const char *scenario_process_name(const scenario *s, uint32_t process); /* NULL: no child yet */
 uint32_t scenario_process_node(const scenario *s, uint32_t process);

@@ -164,6 +164,7 @@ typedef struct process_failure {
 typedef struct process_handle {
     handle head;
     uint32_t node, number; /* number: index in `processes` */
+    uint32_t index;        /* among the processes of its node, as in a dasim_call */
     uint32_t family;       /* number of the process of the scenario from which it was forked */
     bool on_recover;
     bool serves;        /* it has called p:serve() */
@@ -204,7 +205,7 @@ enum { CHILD_NAMES_MAX = 1000 };
 
 /* Children use the same number one after the other. */
 typedef struct child_name {
-    uint32_t process, node;
+    uint32_t process, node, index;
     uint64_t since; /* the last record before the child started */
     char name[NAME_SIZE];
 } child_name;

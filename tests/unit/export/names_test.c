@@ -35,5 +35,21 @@ Test (names, replace_the_numbers_of_clients) {
     expect("client 0 of node 0 holds", 5, "left holds");
     expect("client 2 of node 1 holds", 5, "worker on node 1 holds");
     expect("client 3 of node 0 holds", 15, "first holds");
-    cr_expect_eq(export_process_index(NULL, 0, 0, 3), 3);
+    cr_expect_eq(export_process_index(NULL, 0, 0, 3, 0), 3);
+}
+
+/* All nodes share the numbers of children, but each node has its own indexes. */
+Test (names, give_the_index_of_a_child_at_a_record) {
+    static const export_name forked[] = {
+        {0, 0, 0, "a"},       {1, 0, 0, "b"},       {0, 1, 10, "a.1", 2},
+        {1, 1, 20, "b.1", 3}, {1, 1, 30, "b.2", 2}, {1, 2, 40, "b.3", 3},
+    };
+    cr_expect_eq(export_process_index(forked, G_N_ELEMENTS(forked), 1, 3, 25), 1);
+    cr_expect_eq(export_process_index(forked, G_N_ELEMENTS(forked), 1, 3, 45), 2);
+    for (uint64_t last = 25; last <= 45; last += 20) {
+        char *named =
+            export_name_processes("client 3 of node 1", forked, G_N_ELEMENTS(forked), last);
+        cr_expect_str_eq(named, last == 25 ? "b.1" : "client 3 of node 1");
+        g_free(named);
+    }
 }
