@@ -23,7 +23,7 @@
 #include "pipe_state.h"
 
 enum { TEAR }; /* the timer: with posix, a part of a long write can continue */
-enum param { POSIX, PIPE_BUF, POOL, PROCESSES };
+enum param { POSIX, PIPE_BUF, POOL, PROCESSES, DESCRIPTORS, PIPES };
 #define LATER INT64_MIN /* the result of a call that is answered elsewhere */
 
 static const dasim_param params[] = {
@@ -35,6 +35,10 @@ static const dasim_param params[] = {
               "memory of a node for the content of all pipes, in pages"},
     [PROCESSES] = {"processes", DASIM_COUNT, 32, 1, 1 << 20,
                    "largest number of processes of a node, with their children"},
+    [DESCRIPTORS] = {"descriptors", DASIM_COUNT, 32, 1, PAGE / sizeof(dasim_poll),
+                     "largest number of descriptors of a process"},
+    [PIPES] = {"pipes", DASIM_COUNT, 64, 1, 4096,
+               "largest number of pipes of a node; four times as many ends can be open"},
     {0},
 };
 
@@ -46,14 +50,35 @@ static const dasim_field state_fields[] = {
 
 static size_t state_size(const dasim_config *config)
 {
-    return sizeof(state) + (size_t)config->params[PROCESSES] * sizeof(process_state) +
-           (size_t)config->params[POOL] / PAGE * sizeof(page);
+    const int64_t *p = config->params;
+    size_t per_process = sizeof(process_state) + (size_t)p[DESCRIPTORS] * sizeof(uint32_t);
+    return sizeof(state) + (size_t)p[PROCESSES] * per_process +
+           (size_t)p[PIPES] * (sizeof(pipe) + FILES_PER_PIPE * sizeof(file)) +
+           (size_t)p[POOL] / PAGE * sizeof(page);
 }
 
 #define MY ((state *)self->state)
-#define PAGE_AT(number) ((page *)(void *)&MY->processes[self->params[PROCESSES]] + ((number)-1))
+#define FILES (self->params[PIPES] * FILES_PER_PIPE)
+#define PAGE_AT(number) ((page *)(void *)(files_of(self) + FILES) + ((number)-1))
 #define SLOT_AT(p, i) (&(p)->slots[((p)->first + (i)) % SLOTS])
 #define MIN(a, b) ((a) < (b) ? (a) : (b))
+
+static pipe *pipes_of(dasim_node *self)
+{
+    return (pipe *)(void *)(MY->processes + self->params[PROCESSES]);
+}
+
+static file *files_of(dasim_node *self)
+{
+    return (file *)(void *)(pipes_of(self) + self->params[PIPES]);
+}
+
+/* For each descriptor of the process, from FIRST_DESCRIPTOR on: its file. */
+static uint32_t *descriptors_of(dasim_node *self, int64_t process)
+{
+    uint32_t *all = (uint32_t *)(void *)PAGE_AT(self->params[POOL] / PAGE + 1);
+    return all + process * self->params[DESCRIPTORS];
+}
 
 /* Allocates a page. Returns 0 if there is none. */
 static uint32_t page_allocate(dasim_node *self)
@@ -90,10 +115,8 @@ static void answer(dasim_node *self, uint32_t op, uint32_t process, int32_t desc
 
 static void block(dasim_node *self, uint32_t process, process_state next)
 {
-    process_state *its = &MY->processes[process];
-    __builtin_memcpy(next.files, its->files, sizeof next.files);
     next.turn = ++MY->blocked;
-    *its = next;
+    MY->processes[process] = next;
 }
 
 /* Makes it the last of the waiting processes. */
@@ -116,7 +139,7 @@ static void unblock(dasim_node *self, uint32_t process)
     }
     move_to_end(self, its);
     MY->blocked--;
-    __builtin_memset(its, 0, offsetof(process_state, files));
+    *its = (process_state){0};
 }
 
 /* Returns the process that has waited longest for the pipe and is not woken, or DASIM_NO_NODE. */
@@ -125,7 +148,7 @@ static uint32_t first_in(dasim_node *self, uint32_t next, const pipe *p)
     uint32_t first = DASIM_NO_NODE;
     for (uint32_t i = 0; MY->blocked > 0 && i < self->params[PROCESSES]; i++) {
         const process_state *its = &MY->processes[i];
-        if (its->blocked == next && &MY->pipes[its->pipe] == p && its->wake != DASIM_WOKEN &&
+        if (its->blocked == next && &pipes_of(self)[its->pipe] == p && its->wake != DASIM_WOKEN &&
             (first == DASIM_NO_NODE || its->turn < MY->processes[first].turn)) {
             first = i;
         }
@@ -247,8 +270,9 @@ static bool continue_read(dasim_node *self, pipe *p)
 static file *file_of(dasim_node *self, uint32_t process, int32_t descriptor)
 {
     int64_t at = (int64_t)descriptor - FIRST_DESCRIPTOR;
-    bool exists = at >= 0 && at < DESCRIPTORS && MY->processes[process].files[at] > 0;
-    return exists ? &MY->files[MY->processes[process].files[at] - 1] : NULL;
+    bool exists =
+        at >= 0 && at < self->params[DESCRIPTORS] && descriptors_of(self, process)[at] > 0;
+    return exists ? &files_of(self)[descriptors_of(self, process)[at] - 1] : NULL;
 }
 
 static uint16_t find(dasim_node *self, const file *f, uint16_t wanted)
@@ -256,7 +280,7 @@ static uint16_t find(dasim_node *self, const file *f, uint16_t wanted)
     if (f == NULL) {
         return DASIM_POLL_INVALID;
     }
-    const pipe *p = &MY->pipes[f->pipe];
+    const pipe *p = &pipes_of(self)[f->pipe];
     int ended = p->writers == 0 && !f->awaits_writer;
     int reads = (p->count > 0 ? DASIM_POLL_READ : 0) | (ended ? DASIM_POLL_HANGUP : 0);
     int writes =
@@ -295,7 +319,7 @@ static void continue_all(dasim_node *self, pipe *p)
     }
     for (uint32_t i = 0; MY->blocked > 0 && i < self->params[PROCESSES]; i++) {
         const process_state *its = &MY->processes[i];
-        if (its->blocked == IN_OPEN && &MY->pipes[its->pipe] == p &&
+        if (its->blocked == IN_OPEN && &pipes_of(self)[its->pipe] == p &&
             (its->reads ? p->writers : p->readers) > 0) {
             answer(self, DASIM_OPEN, i, its->descriptor, 0);
             unblock(self, i);
@@ -308,9 +332,9 @@ static void continue_all(dasim_node *self, pipe *p)
 static void on_timer(dasim_node *self, uint32_t timer)
 {
     (void)timer;
-    for (uint32_t i = 0; i < PIPES; i++) {
-        if (continue_write(self, &MY->pipes[i])) {
-            continue_all(self, &MY->pipes[i]);
+    for (uint32_t i = 0; i < self->params[PIPES]; i++) {
+        if (continue_write(self, &pipes_of(self)[i])) {
+            continue_all(self, &pipes_of(self)[i]);
         }
     }
 }
@@ -318,10 +342,10 @@ static void on_timer(dasim_node *self, uint32_t timer)
 /* Returns a new descriptor for the file, or -DASIM_EMFILE. */
 static int32_t refer(dasim_node *self, uint32_t process, uint32_t number)
 {
-    for (int32_t at = 0; at < DESCRIPTORS; at++) {
-        if (MY->processes[process].files[at] == 0) {
-            MY->processes[process].files[at] = number + 1;
-            MY->files[number].references++;
+    for (int32_t at = 0; at < self->params[DESCRIPTORS]; at++) {
+        if (descriptors_of(self, process)[at] == 0) {
+            descriptors_of(self, process)[at] = number + 1;
+            files_of(self)[number].references++;
             return at + FIRST_DESCRIPTOR;
         }
     }
@@ -332,12 +356,13 @@ static int32_t refer(dasim_node *self, uint32_t process, uint32_t number)
 static int32_t open_file(dasim_node *self, uint32_t process, pipe *p, uint32_t mode)
 {
     uint32_t i = 0;
-    while (i < FILES && MY->files[i].references > 0) {
+    while (i < FILES && files_of(self)[i].references > 0) {
         i++;
     }
     int32_t descriptor = i < FILES ? refer(self, process, i) : -DASIM_ENFILE;
     if (descriptor >= 0) {
-        MY->files[i] = (file){.references = 1, .pipe = (uint32_t)(p - MY->pipes), .mode = mode};
+        files_of(self)[i] =
+            (file){.references = 1, .pipe = (uint32_t)(p - pipes_of(self)), .mode = mode};
         p->is_used = 1;
         p->readers += mode & READS;
         p->writers += mode >> 1;
@@ -348,11 +373,11 @@ static int32_t open_file(dasim_node *self, uint32_t process, pipe *p, uint32_t m
 static void close_descriptor(dasim_node *self, uint32_t process, int32_t descriptor)
 {
     file *f = file_of(self, process, descriptor);
-    MY->processes[process].files[descriptor - FIRST_DESCRIPTOR] = 0;
+    descriptors_of(self, process)[descriptor - FIRST_DESCRIPTOR] = 0;
     if (--f->references > 0) {
         return;
     }
-    pipe *p = &MY->pipes[f->pipe];
+    pipe *p = &pipes_of(self)[f->pipe];
     p->readers -= f->mode & READS;
     p->writers -= f->mode >> 1;
     *f = (file){0};
@@ -388,7 +413,7 @@ static bool keep(dasim_node *self, process_state *its, const uint8_t *bytes)
 static int64_t attempt(dasim_node *self, const dasim_call *call)
 {
     process_state *its = &MY->processes[call->process];
-    pipe *p = &MY->pipes[its->pipe];
+    pipe *p = &pipes_of(self)[its->pipe];
     bool is_woken_writer = its->blocked == IN_WRITE && its->wake == DASIM_WOKEN;
     its->wake = 0;
     if (is_woken_writer) { /* with posix, continue_all() would leave it to the timer */
@@ -402,7 +427,7 @@ static int64_t attempt(dasim_node *self, const dasim_call *call)
 /* These functions return the answer, or LATER if it is sent elsewhere. */
 static int64_t call_write(dasim_node *self, const dasim_call *call, const file *f)
 {
-    pipe *p = &MY->pipes[f->pipe];
+    pipe *p = &pipes_of(self)[f->pipe];
     const uint8_t *bytes = (const uint8_t *)(call + 1);
     uint32_t size = call->size, piece = part_size(self, size, size);
     if (size == 0 || p->readers == 0) {
@@ -430,7 +455,7 @@ static int64_t call_write(dasim_node *self, const dasim_call *call, const file *
 
 static int64_t call_read(dasim_node *self, const dasim_call *call, const file *f)
 {
-    pipe *p = &MY->pipes[f->pipe];
+    pipe *p = &pipes_of(self)[f->pipe];
     uint32_t size = (uint32_t)MIN(call->value, SLOTS * PAGE);
     if (size == 0 || (p->count == 0 && p->writers > 0 && f->nonblock)) {
         return size == 0 ? 0 : -DASIM_EAGAIN;
@@ -442,7 +467,7 @@ static int64_t call_read(dasim_node *self, const dasim_call *call, const file *f
 /* Returns the pipe with this name, or without a name an unused pipe. NULL: there is none. */
 static pipe *find_pipe(dasim_node *self, const void *name, uint32_t size)
 {
-    for (pipe *p = MY->pipes; p < MY->pipes + PIPES; p++) {
+    for (pipe *p = pipes_of(self); p < pipes_of(self) + self->params[PIPES]; p++) {
         if (name ? size > 0 && p->name_size == size && __builtin_memcmp(p->name, name, size) == 0
                  : !p->is_used) {
             return p;
@@ -503,7 +528,7 @@ static int64_t call_open(dasim_node *self, const dasim_call *call, int32_t *open
     f->nonblock = nonblock;
     f->awaits_writer = alone && nonblock;
     for (uint32_t i = 0; (mode & WRITES) && i < FILES; i++) {
-        MY->files[i].awaits_writer &= MY->files[i].pipe != f->pipe;
+        files_of(self)[i].awaits_writer &= files_of(self)[i].pipe != f->pipe;
     }
     if (alone && !nonblock) {
         process_state its = {IN_OPEN, f->pipe, .reads = mode == READS, .descriptor = *opened};
@@ -530,7 +555,7 @@ static int64_t cancel(dasim_node *self, uint32_t process)
 static int64_t call_exit(dasim_node *self, uint32_t process)
 {
     cancel(self, process);
-    for (int32_t at = FIRST_DESCRIPTOR; at < FIRST_DESCRIPTOR + DESCRIPTORS; at++) {
+    for (int32_t at = FIRST_DESCRIPTOR; at < FIRST_DESCRIPTOR + self->params[DESCRIPTORS]; at++) {
         if (file_of(self, process, at)) {
             close_descriptor(self, process, at);
         }
@@ -540,11 +565,11 @@ static int64_t call_exit(dasim_node *self, uint32_t process)
 
 static int64_t call_fork(dasim_node *self, uint32_t process, int64_t child)
 {
-    for (uint32_t at = 0; child < self->params[PROCESSES] && at < DESCRIPTORS; at++) {
-        uint32_t number = MY->processes[process].files[at];
-        MY->processes[child].files[at] = number;
+    for (uint32_t at = 0; child < self->params[PROCESSES] && at < self->params[DESCRIPTORS]; at++) {
+        uint32_t number = descriptors_of(self, process)[at];
+        descriptors_of(self, child)[at] = number;
         if (number > 0) {
-            MY->files[number - 1].references++;
+            files_of(self)[number - 1].references++;
         }
     }
     return child < self->params[PROCESSES] ? 0 : -DASIM_EAGAIN;
@@ -553,9 +578,11 @@ static int64_t call_fork(dasim_node *self, uint32_t process, int64_t child)
 static int64_t call_select(dasim_node *self, const dasim_call *call)
 {
     process_state rest = {IN_SELECT, .left = call->size};
-    bool fits = call->size > 0 && call->size <= PAGE;
-    if (!fits || !keep(self, &rest, (const uint8_t *)(call + 1))) {
+    if (call->size == 0 || call->size > PAGE) {
         return -DASIM_EINVAL;
+    }
+    if (!keep(self, &rest, (const uint8_t *)(call + 1))) {
+        return -DASIM_ENOMEM;
     }
     block(self, call->process, rest);
     continue_select(self, call->process, call->flags & DASIM_CALL_NONBLOCK);
@@ -568,7 +595,7 @@ static int64_t call_option(dasim_node *self, const dasim_call *call, file *f)
         f->nonblock = call->value != 0;
         return 0;
     }
-    return call->flags == DASIM_OPTION_AVAILABLE ? (int64_t)MY->pipes[f->pipe].bytes
+    return call->flags == DASIM_OPTION_AVAILABLE ? (int64_t)pipes_of(self)[f->pipe].bytes
                                                  : -DASIM_EINVAL;
 }
 
@@ -583,7 +610,7 @@ static int64_t on_file(dasim_node *self, uint32_t op, const dasim_call *call, in
         return -DASIM_ENOTSOCK;
     }
     if (op == DASIM_DUP) {
-        *other = refer(self, call->process, (uint32_t)(f - MY->files));
+        *other = refer(self, call->process, (uint32_t)(f - files_of(self)));
         return MIN(*other, 0);
     }
     if (op == DASIM_CLOSE) {

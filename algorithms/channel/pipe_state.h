@@ -5,7 +5,7 @@
 
 #include <dasim_channel.h>
 
-enum { PAGE = 4096, SLOTS = 16, PIPES = 64, FILES = 256, DESCRIPTORS = 32, FIRST_DESCRIPTOR = 3 };
+enum { PAGE = 4096, SLOTS = 16, FILES_PER_PIPE = 4, FIRST_DESCRIPTOR = 3 };
 enum { READS = 1, WRITES = 2, NAME_SIZE = 40 };              /* files */
 enum { NOT_BLOCKED, IN_READ, IN_WRITE, IN_OPEN, IN_SELECT }; /* processes */
 
@@ -39,14 +39,12 @@ typedef struct process_state {
     int32_t descriptor;    /* IN_OPEN: the new descriptor */
     uint32_t has_more;     /* IN_WRITE: the call has more than `size` bytes */
     uint32_t wake, unused; /* IN_READ, IN_WRITE: see dasim_wake_first() */
-    uint32_t files[DESCRIPTORS];
 } process_state;
 typedef struct state {
     uint32_t blocked;                      /* number of waiting processes */
     uint32_t pages, pages_used, free_page; /* pages in use; pages ever used; list of free pages */
-    file files[FILES];
-    pipe pipes[PIPES];
-    process_state processes[]; /* followed by the pages */
+    process_state processes[]; /* followed by the pipes, the files, the pages, and the descriptors
+                                * of each process */
 } state;
 
 #endif

@@ -35,6 +35,10 @@ static const dasim_param params[] = {
     [CONNECT_TIMEOUT] =
         {"connect_timeout", DASIM_DURATION, 127000 * DASIM_MS, 1000, INT64_C(3600000) * DASIM_MS,
          "a stream that waits for a connection gives up at the first probe after this time"},
+    [PROCESSES] = {"processes", DASIM_COUNT, 32, 1, 65536,
+                   "largest number of processes of a node, with their children"},
+    [DESCRIPTORS] = {"descriptors", DASIM_COUNT, 32, 1, 512,
+                     "largest number of descriptors of a process"},
     {0},
 };
 
@@ -48,7 +52,11 @@ static const dasim_field state_fields[] = {
 
 static size_t state_size(const dasim_config *config)
 {
-    return sizeof(state) + socket_regions_size(config->params) + config->nodes * sizeof(uint32_t);
+    const int64_t *p = config->params;
+    size_t per_process =
+        sizeof(wait) + sizeof(uint32_t) + (size_t)p[DESCRIPTORS] * sizeof(uint16_t);
+    return sizeof(state) + socket_regions_size(p) + (size_t)p[PROCESSES] * per_process +
+           config->nodes * sizeof(uint32_t);
 }
 
 /* ---- sockets and their ring buffers */
@@ -108,14 +116,14 @@ socket *socket_make(dasim_node *self, uint32_t domain, uint32_t type)
 socket *socket_described(dasim_node *self, const dasim_call *c)
 {
     uint32_t d = (uint32_t)c->descriptor - FIRST_DESCRIPTOR;
-    uint32_t number = d < DESCRIPTORS ? socket_state(self)->files[c->process][d] : 0;
+    uint32_t number = d < self->params[DESCRIPTORS] ? socket_files(self, c->process)[d] : 0;
     return number ? &socket_state(self)->sockets[number - 1] : NULL;
 }
 
 int64_t socket_describe(dasim_node *self, uint32_t process, socket *s)
 {
-    uint16_t *files = socket_state(self)->files[process];
-    for (uint32_t d = 0; d < DESCRIPTORS; d++) {
+    uint16_t *files = socket_files(self, process);
+    for (uint32_t d = 0; d < self->params[DESCRIPTORS]; d++) {
         if (files[d] == 0) {
             files[d] = (uint16_t)(s - socket_state(self)->sockets + 1);
             s->users++;
@@ -168,7 +176,7 @@ static void close_descriptor(dasim_node *self, uint32_t process, int32_t descrip
     dasim_call c = {.process = process, .descriptor = descriptor};
     socket *s = socket_described(self, &c);
     if (s) {
-        socket_state(self)->files[process][descriptor - FIRST_DESCRIPTOR] = 0;
+        socket_files(self, process)[descriptor - FIRST_DESCRIPTOR] = 0;
         socket_close(self, s);
     }
 }
@@ -217,13 +225,13 @@ static int64_t duplicate(dasim_node *self, const dasim_call *c, socket *s)
     if (c->value <= 0) { /* any free descriptor */
         return socket_describe(self, c->process, s);
     }
-    if (c->value < FIRST_DESCRIPTOR || c->value >= FIRST_DESCRIPTOR + DESCRIPTORS) {
+    if (c->value < FIRST_DESCRIPTOR || c->value >= FIRST_DESCRIPTOR + self->params[DESCRIPTORS]) {
         return -DASIM_EBADF;
     }
     if (socket_described(self, &to) != s) {
         s->users++;
         close_descriptor(self, c->process, to.descriptor);
-        socket_state(self)->files[c->process][to.descriptor - FIRST_DESCRIPTOR] =
+        socket_files(self, c->process)[to.descriptor - FIRST_DESCRIPTOR] =
             (uint16_t)(s - socket_state(self)->sockets + 1);
     }
     socket_state(self)->reply.descriptor = to.descriptor;
@@ -233,13 +241,14 @@ static int64_t duplicate(dasim_node *self, const dasim_call *c, socket *s)
 static int64_t inherit(dasim_node *self, const dasim_call *c)
 {
     state *my = self->state;
-    if (c->value < 0 || c->value >= PROCESSES) {
+    if (c->value < 0 || c->value >= self->params[PROCESSES]) {
         return -DASIM_EAGAIN;
     }
-    for (uint32_t d = 0; d < DESCRIPTORS; d++) {
-        my->files[c->value][d] = my->files[c->process][d];
-        if (my->files[c->value][d]) {
-            my->sockets[my->files[c->value][d] - 1].users++;
+    uint16_t *files = socket_files(self, (uint32_t)c->value);
+    for (uint32_t d = 0; d < self->params[DESCRIPTORS]; d++) {
+        files[d] = socket_files(self, c->process)[d];
+        if (files[d]) {
+            my->sockets[files[d] - 1].users++;
         }
     }
     return 0;
@@ -273,7 +282,10 @@ static int64_t select(dasim_node *self, const dasim_call *c, const uint8_t *text
     dasim_call request = *c, *reply = &socket_state(self)->reply;
     int64_t ready = 0;
     dasim_poll e;
-    reply->size = lesser(c->size - c->size % sizeof e, socket_room(self));
+    if (c->size > socket_room(self)) {
+        return -DASIM_ENOMEM;
+    }
+    reply->size = c->size - c->size % (uint32_t)sizeof e;
     for (uint32_t at = 0; at < reply->size; at += sizeof e) {
         __builtin_memcpy(&e, text + at, sizeof e);
         request.descriptor = e.descriptor;
@@ -376,7 +388,7 @@ static int64_t attempt(dasim_node *self, wait *w, const uint8_t *text)
     case DASIM_FORK:
         return inherit(self, c);
     case DASIM_EXIT:
-        for (int32_t d = 0; d < DESCRIPTORS; d++) {
+        for (int32_t d = 0; d < self->params[DESCRIPTORS]; d++) {
             close_descriptor(self, c->process, FIRST_DESCRIPTOR + d);
         }
         return 0;
@@ -422,7 +434,7 @@ static bool serve(dasim_node *self, wait *w, const uint8_t *text)
 
 static uint8_t *text_of(dasim_node *self, uint32_t process)
 {
-    return socket_region(self, TEXTS + process);
+    return socket_region(self, RINGS + (uint32_t)self->params[SOCKETS] + process);
 }
 
 /* Stores a call that must wait, with as many bytes of an OUTPUT as there is room for. */
@@ -439,19 +451,20 @@ static void store_call(dasim_node *self, wait w, const uint8_t *text)
     w.rest = w.call.size - w.base - kept;
     w.call.size = w.base + kept;
     w.wake = w.call.flags & DASIM_CALL_WAKE_FIRST;
-    my->waits[process] = w;
-    my->order[my->waiting++] = process;
+    socket_calls(self)[process] = w;
+    socket_order(self)[my->waiting++] = process;
 }
 
 static void remove_call(dasim_node *self, uint32_t position)
 {
     state *my = self->state;
-    my->waits[my->order[position]] = (wait){0};
+    uint32_t *order = socket_order(self);
+    socket_calls(self)[order[position]] = (wait){0};
     my->waiting--;
     for (uint32_t i = position; i < my->waiting; i++) {
-        my->order[i] = my->order[i + 1];
+        order[i] = order[i + 1];
     }
-    my->order[my->waiting] = 0;
+    order[my->waiting] = 0;
 }
 
 /* Returns true if a stored call would take data, a connection, or room in a stream. Calls
@@ -478,12 +491,12 @@ static void settle(dasim_node *self)
     state *my = self->state;
     uint32_t i = 0;
     while (i < my->waiting) {
-        uint32_t process = my->order[i];
-        wait w = my->waits[process];
+        uint32_t process = socket_order(self)[i];
+        wait w = socket_calls(self)[process];
         bool is_woken = w.wake && would_take(self, &w) && dasim_wake_first(self, process, &w.wake);
         bool served = !is_woken && serve(self, &w, text_of(self, process));
-        bool has_sent = w.done > my->waits[process].done;
-        my->waits[process] = w;
+        bool has_sent = w.done > socket_calls(self)[process].done;
+        socket_calls(self)[process] = w;
         if (served) {
             remove_call(self, i);
         }
@@ -497,8 +510,8 @@ static void cancel(dasim_node *self, uint32_t process, bool answered)
 {
     state *my = self->state;
     for (uint32_t i = 0; i < my->waiting; i++) {
-        wait w = my->waits[process];
-        if (my->order[i] == process) {
+        wait w = socket_calls(self)[process];
+        if (socket_order(self)[i] == process) {
             my->reply = (dasim_call){.descriptor = -1};
             remove_call(self, i);
             if (answered) {
@@ -520,8 +533,10 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     const uint8_t *text = (const uint8_t *)arg + sizeof w.call;
     uint32_t process = w.call.process;
     socket_state(self)->reply = (dasim_call){.descriptor = -1};
-    if (process >= PROCESSES) {
-        answer(self, &w, -DASIM_EAGAIN);
+    if (process >= self->params[PROCESSES]) {
+        if (op != DASIM_EXIT) { /* this call has no answer */
+            answer(self, &w, -DASIM_ENFILE);
+        }
         return;
     }
     if (w.call.flags & DASIM_CALL_CANCEL) {
@@ -529,7 +544,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
         return;
     }
     if (op == DASIM_WAKE) {
-        wait *stored = &socket_state(self)->waits[process];
+        wait *stored = &socket_calls(self)[process];
         stored->wake = 0;
         settle(self);
         stored->wake = stored->op ? w.call.flags & DASIM_CALL_WAKE_FIRST : 0;

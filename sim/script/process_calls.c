@@ -250,20 +250,64 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
         return ": another node must exist, and needs channel.socket { transport = "
                "transport.sliding_window {} }";
     }
-    if (error == -DASIM_EMFILE) {
-        return a->form->call == DASIM_ATTACH
-                   ? ": the process has too many open descriptors; set `descriptors` of "
-                     "channel.shared_memory"
-                   : ": the process has too many open descriptors";
-    }
-    if (a->form->call == DASIM_ATTACH && error == -DASIM_ENOMEM) {
-        return ": the node has too many processes; set `processes` of channel.shared_memory";
-    }
-    if (a->form->call == DASIM_ATTACH && error == -DASIM_ENOSPC) {
-        return ": the node has too many objects; set `objects` of channel.shared_memory";
-    }
     return is_full(error) ? ": a table of the module is full; see its parameters with dasim doc"
                           : "";
+}
+
+/* The parameters of dasim's channels that limit a table, and the errors if it is full. */
+typedef struct table_limit {
+    const char *module;
+    int64_t error;
+    const char *parameter, *words;
+} table_limit;
+
+static const table_limit too_many_processes = {.parameter = "processes",
+                                               .words = "the node has too many processes"};
+
+static const table_limit table_limits[] = {
+    {"pipe", -DASIM_EMFILE, "descriptors", "the process has too many open descriptors"},
+    {"pipe", -DASIM_ENFILE, "pipes", "the node has too many pipes, or too many open ends of them"},
+    {"pipe", -DASIM_ENOSPC, "pipes", "the node has too many pipes"},
+    {"pipe", -DASIM_ENOMEM, "pool", "the pipes of the node contain too many bytes"},
+    {"socket", -DASIM_EMFILE, "descriptors", "the process has too many open descriptors"},
+    {"socket", -DASIM_ENFILE, "sockets", "the node has too many sockets"},
+    {"socket", -DASIM_ENOSPC, "sockets", "the node has too many names of sockets"},
+    {"socket", -DASIM_ENOMEM, "buffer", "its lists are too long"},
+    {"shared_memory", -DASIM_EMFILE, "descriptors", "the process has too many open descriptors"},
+    {"shared_memory", -DASIM_ENOSPC, "objects", "the node has too many objects"},
+    {"mailbox", -DASIM_EMSGSIZE, "text", "the text is too long"},
+};
+
+/* Is the index beyond the parameter `processes` of the component? */
+static bool has_no_row_for(const component_config *c, uint64_t index)
+{
+    const dasim_param *all = c->algorithm->params;
+    for (size_t i = 0; all && all[i].name; i++) {
+        if (strcmp(all[i].name, too_many_processes.parameter) == 0) {
+            return (int64_t)index >= (c->params ? c->params[i] : all[i].value);
+        }
+    }
+    return false;
+}
+
+/* The limit because of which the call of the process has failed; NULL: none is known. */
+static const table_limit *limit_of(const component_config *c, const process_handle *h)
+{
+    const call_asked *a = &h->call->asked;
+    const int64_t error = h->call->answer.value;
+    bool is_mail = a->form->call == DASIM_OUTPUT && a->descriptor == NULL;
+    uint64_t receiver = is_mail ? (uint64_t)a->value >> 32 : 0; /* its index + 1 */
+    if ((is_full(error) && has_no_row_for(c, h->index)) ||
+        (error == -DASIM_ESRCH && receiver > 0 && has_no_row_for(c, receiver - 1))) {
+        return &too_many_processes;
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(table_limits); i++) {
+        const table_limit *limit = &table_limits[i];
+        if (limit->error == error && strcmp(limit->module, c->algorithm->name) == 0) {
+            return limit;
+        }
+    }
+    return NULL;
 }
 
 static void clear_failure(void *failure)
@@ -298,13 +342,20 @@ static void remember_failure(lua_State *L, process_handle *h)
         return;
     }
     char unknown[32], reason[64], *call = scenario_process_call(script_of(L)->out, h->number);
+    const component_config *c = &script_of(L)->out->world.stack[h->call->component];
+    const table_limit *limit = limit_of(c, h);
+    char *advice = limit ? g_strdup_printf(": %s; set `%s` of channel.%s", limit->words,
+                                           limit->parameter, c->algorithm->name)
+                         : g_strdup(words_on(asked, error, reason));
     process_failure f = {.line = line_of_caller(L),
                          .call = asked->form->method,
                          .error = error,
-                         .is_mistake = is_wrong_call(asked->form->call, error) || is_full(error)};
+                         .is_mistake = is_wrong_call(asked->form->call, error) || is_full(error) ||
+                                       limit == &too_many_processes};
     f.words = g_strdup_printf("%s (line %d): %s failed with %s%s", h->name, f.line, call,
-                              name_of_error(error, unknown), words_on(asked, error, reason));
+                              name_of_error(error, unknown), advice);
     process_add_failure(h, f);
+    g_free(advice);
     g_free(call);
 }
 

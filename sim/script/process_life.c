@@ -12,6 +12,25 @@ enum { STATUS_MAX = 255 };
 
 /* ------------------------------------------------------------------------------------- p:fork */
 
+/* A channel that has no room for the child answers EAGAIN. If it has none for the parent either, it
+ * answers as to the other calls of the parent. */
+static int fail_to_fork(lua_State *L, int64_t error)
+{
+    int results = call_push_error(L, error);
+    if (error == -DASIM_EAGAIN || error == -DASIM_ENFILE || error == -DASIM_ENOMEM) {
+        process_handle *h = script_of(L)->running;
+        process_failure f = {.line = line_of_caller(L),
+                             .call = "p:fork",
+                             .error = error,
+                             .is_mistake = true};
+        f.words = g_strdup_printf("%s (line %d): p:fork() failed with %s: the node has too "
+                                  "many processes; set `processes` of each channel",
+                                  h->name, f.line, lua_tostring(L, -1));
+        process_add_failure(h, f);
+    }
+    return results;
+}
+
 static int forked(lua_State *L, int status, lua_KContext unused)
 {
     (void)status;
@@ -25,19 +44,8 @@ static int forked(lua_State *L, int status, lua_KContext unused)
                 s->out->child_count == 1 ? "is" : "are", s->out->child_count,
                 s->out->child_count == 1 ? "child" : "children", s->out->child_count + 1);
     }
-    if ((int64_t)value == -DASIM_EAGAIN) {
-        process_handle *h = s->running;
-        process_failure f = {.line = line_of_caller(L),
-                             .call = "p:fork",
-                             .error = -DASIM_EAGAIN,
-                             .is_mistake = true};
-        f.words = g_strdup_printf("%s (line %d): p:fork() failed with EAGAIN: the node has too "
-                                  "many processes; set `processes` of each channel",
-                                  h->name, f.line);
-        process_add_failure(h, f);
-    }
     if ((int64_t)value < 0) {
-        return call_push_error(L, (int64_t)value);
+        return fail_to_fork(L, (int64_t)value);
     }
     lua_rawgeti(L, LUA_REGISTRYINDEX, s->processes[value]->self);
     return 1;

@@ -37,7 +37,7 @@ static void note(dasim_node *self, const char *format, ...)
 }
 
 static const dasim_api api = {.indicate = indicate, .note = note, .fail = fail, .clock = clock};
-static int64_t params[5]; /* the last two are 0: no probes */
+static int64_t params[7] = {[5] = 32, [6] = 32}; /* no probes; processes and descriptors */
 static dasim_node node = {.api = &api, .params = params, .nodes = 1, .resources = 1};
 
 void model_start(int64_t sockets, int64_t buffer)

@@ -8,8 +8,6 @@
 #define BLOCKED INT64_MIN /* the result of a call that must wait */
 
 enum {
-    PROCESSES = 32,   /* per node, with their children */
-    DESCRIPTORS = 32, /* per process, from FIRST_DESCRIPTOR on */
     FIRST_DESCRIPTOR = 3,
     SOCKETS_MAX = 256,
     NAME_SIZE = 108,
@@ -20,7 +18,7 @@ enum {
     RESTING = 128      /* ports of closed connections that a node remembers */
 };
 
-enum param { SOCKETS, BUFFER, TIME_WAIT, PROBE_EVERY, CONNECT_TIMEOUT };
+enum param { SOCKETS, BUFFER, TIME_WAIT, PROBE_EVERY, CONNECT_TIMEOUT, PROCESSES, DESCRIPTORS };
 enum timer { PROBE };
 
 enum use { TRANSPORT }; /* the service that it uses */
@@ -94,21 +92,18 @@ typedef struct wait {
 
 typedef struct state {
     uint32_t ids, names, waiting;
-    uint32_t is_probing;       /* the timer PROBE runs */
-    uint32_t rested;           /* entries of `resting` that were ever used */
-    uint32_t port;             /* the latest port for a socket that requested any port; 0: none */
-    uint32_t order[PROCESSES]; /* waiting processes, the longest first */
-    wait waits[PROCESSES];
-    uint16_t files[PROCESSES][DESCRIPTORS]; /* index of the socket + 1 */
+    uint32_t is_probing; /* the timer PROBE runs */
+    uint32_t rested;     /* entries of `resting` that were ever used */
+    uint32_t port;       /* the latest port for a socket that requested any port; 0: none */
     socket sockets[SOCKETS_MAX];
     name named[SOCKETS_MAX];
     resting_port resting[RESTING];
     dasim_call reply;
-    uint8_t pool[]; /* the regions, then uint32_t allowed[node], see socket_allowed() */
+    uint8_t pool[]; /* the regions, then the tables from socket_calls() to socket_files() */
 } state;
 
-/* Regions: the text of `reply`, a frame, the texts of waiting calls, the ring buffers. */
-enum region { REPLY, FRAME, TEXTS, RINGS = TEXTS + PROCESSES };
+/* Regions: the text of `reply`, a frame, the ring buffers, the texts of waiting calls. */
+enum region { REPLY, FRAME, RINGS };
 
 static inline state *socket_state(dasim_node *self)
 {
@@ -140,14 +135,32 @@ static inline bool socket_has_port(const socket *s, uint32_t type, uint32_t port
 static inline size_t socket_regions_size(const int64_t *params)
 {
     size_t room = (size_t)params[BUFFER] + NAME_SIZE;
-    return (((size_t)params[SOCKETS] + RINGS) * room + 7) & ~(size_t)7;
+    return ((RINGS + (size_t)params[SOCKETS] + (size_t)params[PROCESSES]) * room + 7) & ~(size_t)7;
+}
+
+/* For each process: the call in which it waits. */
+static inline wait *socket_calls(dasim_node *self)
+{
+    return (wait *)(void *)(socket_state(self)->pool + socket_regions_size(self->params));
+}
+
+/* The waiting processes, the longest first. */
+static inline uint32_t *socket_order(dasim_node *self)
+{
+    return (uint32_t *)(void *)(socket_calls(self) + self->params[PROCESSES]);
 }
 
 /* Frames to the node for which the transport has room. */
 static inline uint32_t *socket_allowed(dasim_node *self, uint32_t node)
 {
-    uint8_t *end = socket_state(self)->pool + socket_regions_size(self->params);
-    return (uint32_t *)(void *)end + node;
+    return socket_order(self) + self->params[PROCESSES] + node;
+}
+
+/* For each descriptor of the process, from FIRST_DESCRIPTOR on: the index of its socket + 1. */
+static inline uint16_t *socket_files(dasim_node *self, uint32_t process)
+{
+    uint16_t *all = (uint16_t *)(void *)socket_allowed(self, self->nodes);
+    return all + process * self->params[DESCRIPTORS];
 }
 
 static inline uint32_t lesser(uint64_t a, uint64_t b)

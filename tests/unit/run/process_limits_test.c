@@ -45,6 +45,7 @@ Test (process_limits, searches_count_for_the_limit_of_all_instructions) {
 Test (process_limits, no_channel_answers_the_end_of_a_child_that_it_has_refused) {
     char *trace = trace_of(
         "return scenario { nodes = 1, run = { channel.pipe { processes = 1 },\n"
+        "  channel.socket { processes = 1 },\n"
         "  channel.mailbox { processes = 1 }, channel.shared_memory { processes = 1 } },\n"
         "  processes = { process(0, function(p) p:fork(function() end) p:sleep('1ms') end) } }",
         TRACE_TEXT, 0);
