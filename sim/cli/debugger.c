@@ -24,8 +24,10 @@ typedef struct stop_place {
 } stop_place;
 
 /* At the first instruction of a function, its arguments are not yet where gdb looks for them if the
- * module was compiled without optimisation. So `next` goes to the first statement. `info line` sets
- * $_ only if the file contains line numbers. */
+ * module was compiled without optimisation. So `next` goes to the first statement. But if the line
+ * continues after the brace, `next` would run its statements, too. Then the script runs only the
+ * first piece of code of that line, which stores the arguments. `info line` sets $_ to the start of
+ * such a piece, if the file contains line numbers. */
 static const char script[] =
     "set pagination off\n"
     "set print inferior-events off\n"
@@ -48,7 +50,18 @@ static const char script[] =
     "    set $_ = 0\n"
     "    info line *$pc\n"
     "    if $_\n"
-    "      next\n"
+    "      pipe frame | grep '{[[:space:]]*$' >/dev/null\n"
+    "      if $_shell_exitcode == 0\n"
+    "        next\n"
+    "      else\n"
+    "        set $end = (char *) $pc\n"
+    "        while $_ == $pc\n"
+    "          set $_ = 0\n"
+    "          set $end++\n"
+    "          pipe info line *$end | cat >/dev/null\n"
+    "        end\n"
+    "        advance *$end\n"
+    "      end\n"
     "      frame\n"
     "    else\n"
     "      echo To see lines and variables, build the module with the option -g.\\n\n"
