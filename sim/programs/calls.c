@@ -505,9 +505,8 @@ static void refuse_timer(thread *t, const system_call *c)
 {
     if (!t->program->has_set_timer && !stops_timer(t, c)) {
         t->program->has_set_timer = true;
-        g_string_append(t->program->remarks,
-                        "dasim: alarm(), setitimer(), timer_settime() and timerfd are refused; "
-                        "sleep, or wait with a timeout\n");
+        program_notice(t->program, "alarm(), setitimer(), timer_settime() and timerfd are refused; "
+                                   "sleep, or wait with a timeout");
     }
     answer(t, -ENOSYS);
 }

@@ -124,5 +124,7 @@ void thread_continue(thread *t, bool until_end_of_call);
 /* ---- program.c */
 /* Takes what the program has written. Returns false if it is too much. */
 bool program_collect(program *p);
+/* Adds a line of dasim to its standard error, after all that it has written until now. */
+void program_notice(program *p, const char *text);
 
 #endif

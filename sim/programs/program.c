@@ -171,6 +171,13 @@ bool program_collect(program *p)
     return p->lines->len <= OUTPUT_MAX && p->remarks->len <= OUTPUT_MAX;
 }
 
+void program_notice(program *p, const char *text)
+{
+    program_collect(p);
+    bool is_inside_line = p->remarks->len > 0 && p->remarks->str[p->remarks->len - 1] != '\n';
+    g_string_append_printf(p->remarks, "%sdasim: %s\n", is_inside_line ? "\n" : "", text);
+}
+
 /* Node.js, Java and Rust write such lines after an error: the calls, a version, advice. */
 static bool follows_error(const char *line)
 {

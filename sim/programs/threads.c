@@ -290,9 +290,8 @@ static void start_second(program *p)
 {
     if (start_next(p) && !p->is_warned) {
         p->is_warned = true;
-        g_string_append(
-            p->remarks,
-            "dasim: two threads or processes run at the same time, so another run can differ\n");
+        program_notice(p,
+                       "two threads or processes run at the same time, so another run can differ");
     }
 }
 
