@@ -2,7 +2,9 @@
  * malloc() and its family, for the heap of one node (heap.h).
  *
  * The same calls always give the same addresses. A freed block is used again for the same size.
- * Only if the heap would be full otherwise, free blocks are joined and divided.
+ * Only if the heap would be full otherwise, free blocks are joined and divided. Each free()
+ * causes at most one join, with the two neighbours of its block, and a division touches only the
+ * part that it takes. So on average, the work of a call does not depend on the number of blocks.
  *
  * New memory is filled with 0xA5 and freed memory with 0xDE. So a mistake has the same effect in
  * each run, and soon: these are no addresses. free() finds writes past the end of a block, and
@@ -42,10 +44,30 @@ static head *head_at(size_t offset)
     return (head *)(void *)(FOREIGN_WINDOW->heap + offset);
 }
 
+static size_t offset_of(const head *h)
+{
+    return (size_t)((const unsigned char *)h - FOREIGN_WINDOW->heap);
+}
+
+static block_link link_to(const head *h)
+{
+    return (block_link)(offset_of(h) / UNIT);
+}
+
+static head *follow(block_link link)
+{
+    return link ? head_at((size_t)link * UNIT) : NULL;
+}
+
 /* With its head. */
 static size_t whole_size(uint32_t index)
 {
     return sizeof(head) + block_size(index);
+}
+
+static void report_write_after_free(void)
+{
+    dasim_leave(node(), "it wrote to memory after free(); `dasim verify` finds the function");
 }
 
 /* Ends the run if the module has written to this block where it must not. */
@@ -56,10 +78,8 @@ static void look_for_damage(const head *h)
     }
     const unsigned char *at = block_damage(h);
     char text[160];
-    if (at && h->mark == FREE) {
-        snprintf(text, sizeof text,
-                 "it wrote to memory after free(); `dasim verify` finds the function");
-        dasim_leave(node(), text);
+    if (at && h->mark != USED) {
+        report_write_after_free();
     } else if (at) {
         snprintf(text, sizeof text,
                  "it wrote after the end of %zu bytes that it had allocated, to byte %td; `dasim "
@@ -71,52 +91,169 @@ static void look_for_damage(const head *h)
 
 static void look_at_all_blocks(void)
 {
-    for (size_t at = heap_first(); at < the_heap()->used; at += whole_size(head_at(at)->index)) {
+    for (size_t at = heap_first(); at < the_heap()->used; at += block_extent(head_at(at))) {
         look_for_damage(head_at(at));
     }
 }
 
-/* Returns the end of the block. It is in no list yet. */
-static size_t make_free_block(size_t at, uint32_t index)
+/* ------------------------------------------------------------------------------ joined blocks */
+
+/* The 8 bytes before this offset. */
+static uint64_t *tail_before(size_t offset)
 {
-    *head_at(at) = (head){.mark = FREE, .index = index};
-    memset(head_at(at) + 1, FREED, block_size(index));
-    return at + whole_size(index);
+    return &head_at(offset - sizeof(head))->size;
 }
 
-static void list_free_blocks(heap *all)
+/* The list for a joined block that is more than a head. */
+static block_link *list_of(const head *h)
 {
-    memset(all->freed, 0, sizeof all->freed);
-    for (size_t at = heap_first(); at < all->used; at += whole_size(head_at(at)->index)) {
-        head *h = head_at(at);
-        if (h->mark == FREE) {
-            h->next = all->freed[h->index];
-            all->freed[h->index] = h;
+    uint32_t index = size_index(block_extent(h) - sizeof *h);
+    return &the_heap()->joined[whole_size(index) > block_extent(h) ? index - 1 : index];
+}
+
+/* The memory must have the pattern FREED. */
+static void add_joined(size_t start, size_t end)
+{
+    head *h = head_at(start);
+    *h = (head){.mark = JOINED, .units = (uint32_t)((end - start) / UNIT)};
+    *tail_before(end) = block_tail(h);
+    if (h->units > 1) {
+        block_link *list = list_of(h);
+        h->next = *list;
+        *list = link_to(h);
+        if (h->next) {
+            follow(h->next)->previous = *list;
         }
     }
 }
 
-/* Makes a free block with this index of its size from the first free neighbours that are large
- * enough, if there are any. */
-static void join_free_blocks(heap *all, uint32_t index)
+/* The head and the tail of a joined block are in freed memory, so the module can have changed them.
+ */
+static bool is_intact(const head *h)
 {
-    size_t start = heap_first(), end = start;
-    look_at_all_blocks();
-    while (end < all->used && end - start < whole_size(index)) {
-        const head *h = head_at(end);
-        end += whole_size(h->index);
-        start = h->mark == FREE ? start : end;
+    const size_t used = the_heap()->used;
+    if (h->mark != JOINED || head_damage(h) || block_extent(h) > used - offset_of(h) ||
+        tail_damage(h)) {
+        return false;
     }
-    if (whole_size(index) > FOREIGN_WINDOW->heap_size - start) {
-        return;
+    return h->units == 1 || (h->next < used / UNIT && h->previous < used / UNIT &&
+                             (h->next == 0 || follow(h->next)->previous == link_to(h)) &&
+                             (h->previous ? follow(h->previous)->next : *list_of(h)) == link_to(h));
+}
+
+/* Gives its head and its tail the pattern FREED. Returns the offset of its end. */
+static size_t remove_joined(head *h)
+{
+    if (!is_intact(h)) {
+        look_at_all_blocks(); /* perhaps it was a write past the block before it */
+        report_write_after_free();
     }
-    size_t at = make_free_block(start, index);
-    all->used = at > all->used ? at : all->used;
-    while (at < end) {
-        uint32_t rest = size_index(end - at - sizeof(head));
-        at = make_free_block(at, whole_size(rest) > end - at ? rest - 1 : rest);
+    const size_t end = offset_of(h) + block_extent(h);
+    if (h->units > 1) {
+        *(h->previous ? &follow(h->previous)->next : list_of(h)) = h->next;
+        if (h->next) {
+            follow(h->next)->previous = h->previous;
+        }
     }
-    list_free_blocks(all);
+    memset(tail_before(end), FREED, sizeof(uint64_t));
+    memset(h, FREED, sizeof *h);
+    return end;
+}
+
+/* The joined block that ends at this offset; NULL: none. Other blocks end with a pattern. */
+static head *joined_before(size_t offset)
+{
+    const uint64_t size = *tail_before(offset) ^ SIZE_PATTERN;
+    if (size == 0 || size % UNIT != 0 || size > offset - heap_first()) {
+        return NULL;
+    }
+    head *h = head_at(offset - size);
+    return h->mark == JOINED && block_extent(h) == size ? h : NULL;
+}
+
+/* Makes one block of this memory, which has the pattern FREED, and its joined neighbours. */
+static void join(size_t start, size_t end)
+{
+    head *before = joined_before(start);
+    if (before) {
+        remove_joined(before);
+    }
+    if (end < the_heap()->used && head_at(end)->mark == JOINED) {
+        end = remove_joined(head_at(end));
+    }
+    add_joined(before ? offset_of(before) : start, end);
+}
+
+/* Returns NULL if no freed block has this index of its size. */
+static head *take_freed(heap *all, uint32_t index)
+{
+    head *h = follow(all->freed[index]);
+    if (h) {
+        look_for_damage(h);
+        all->freed[index] = h->next;
+    }
+    return h;
+}
+
+/* Joins the blocks that were freed since the last call, and the unused end of the heap. */
+static void join_free_blocks(heap *all)
+{
+    const size_t unused = all->used, room = FOREIGN_WINDOW->heap_size;
+    if (unused < room) {
+        memset(head_at(unused), FREED, room - unused);
+        all->used = room;
+        join(unused, room);
+    }
+    for (uint32_t index = 0; index < SIZES; index++) {
+        while (all->freed[index]) {
+            head *h = take_freed(all, index);
+            memset(h, FREED, sizeof *h);
+            join(offset_of(h), offset_of(h) + whole_size(index));
+        }
+    }
+}
+
+/* Divides one of the smallest joined blocks that are large enough; NULL: there is none. */
+static head *take_joined(heap *all, uint32_t index)
+{
+    uint32_t larger = index;
+    while (larger < SIZES && all->joined[larger] == 0) {
+        larger++;
+    }
+    if (larger == SIZES) {
+        return NULL;
+    }
+    head *h = follow(all->joined[larger]);
+    const size_t end = remove_joined(h), rest = offset_of(h) + whole_size(index);
+    const unsigned char *start = (const unsigned char *)h;
+    /* The head of the rest would hide a wrong write, too. */
+    if (pattern_damage(start, start + whole_size(index) + (rest < end ? sizeof *h : 0), FREED)) {
+        report_write_after_free();
+    }
+    if (rest < end) {
+        add_joined(rest, end);
+    }
+    return h;
+}
+
+/* ----------------------------------------------------------------------------------- malloc() */
+
+/* Returns NULL if the heap is full. */
+static head *take_block(heap *all, uint32_t index)
+{
+    if (all->used == 0) {
+        all->used = heap_first();
+    }
+    if (all->freed[index]) {
+        return take_freed(all, index);
+    }
+    if (whole_size(index) <= FOREIGN_WINDOW->heap_size - all->used) {
+        head *h = head_at(all->used);
+        all->used += whole_size(index);
+        return h;
+    }
+    join_free_blocks(all);
+    return take_joined(all, index);
 }
 
 /* A write to array[count].field skips the fields before it. So the guard is as large as an element
@@ -128,36 +265,29 @@ static size_t guard_size(size_t requested)
     return size < GUARD_MIN ? GUARD_MIN : size > GUARD_MAX ? GUARD_MAX : size;
 }
 
+/* SIZES or more if the request is larger than the heap. */
+static uint32_t index_for(size_t requested)
+{
+    return requested < FOREIGN_WINDOW->heap_size ? size_index(requested + guard_size(requested))
+                                                 : SIZES;
+}
+
 static void *allocate(size_t requested)
 {
-    heap *all = the_heap();
-    const size_t room = FOREIGN_WINDOW->heap_size;
     dasim_node *self = node();
-    uint32_t index = requested < room ? size_index(requested + guard_size(requested)) : SIZES;
-    size_t size = index < SIZES ? block_size(index) : 0;
-    if (all->used == 0) {
-        all->used = heap_first();
-    }
-    if (index < SIZES && all->freed[index] == NULL && whole_size(index) > room - all->used) {
-        join_free_blocks(all, index);
-    }
-    head *h = index < SIZES ? all->freed[index] : NULL;
-    if (h) {
-        look_for_damage(h);
-        all->freed[index] = h->next;
-    } else if (index == SIZES || size + sizeof *h > room - all->used) {
+    const uint32_t index = index_for(requested);
+    head *h = index < SIZES ? take_block(the_heap(), index) : NULL;
+    if (h == NULL) {
+        look_at_all_blocks(); /* damage can be the reason */
         char text[128];
         snprintf(text, sizeof text,
                  "it needs %zu more bytes, but its heap of %zu bytes is full; "
                  "set .heap_size",
-                 requested, room);
+                 requested, FOREIGN_WINDOW->heap_size);
         dasim_leave(self, text);
-    } else {
-        h = head_at(all->used);
-        all->used += size + sizeof *h;
     }
     *h = (head){.mark = USED, .index = index, .size = requested ^ SIZE_PATTERN};
-    memset((char *)(h + 1) + requested, AFTER, size - requested);
+    memset((char *)(h + 1) + requested, AFTER, block_size(index) - requested);
     return memset(h + 1, NEW, requested);
 }
 
@@ -175,7 +305,8 @@ static head *head_of(void *p, const char *function)
     if (!is_inside || h->mark != USED) {
         char text[128];
         /* free() overwrites the second head of aligned memory */
-        bool is_free = is_inside && (h->mark == FREE || h->mark == FREED * 0x01010101u);
+        bool is_free =
+            is_inside && (h->mark == FREE || h->mark == JOINED || h->mark == FREED * 0x01010101u);
         look_at_all_blocks(); /* perhaps a write past the block before it has destroyed the head */
         snprintf(text, sizeof text, "it called %s() for memory that %s", function,
                  is_free ? "is already free" : "malloc() has not returned");
@@ -200,7 +331,7 @@ void free(void *p)
     memset(h + 1, FREED, block_size(h->index));
     h->mark = FREE;
     h->next = all->freed[h->index];
-    all->freed[h->index] = h;
+    all->freed[h->index] = link_to(h);
 }
 
 void *calloc(size_t count, size_t size)
@@ -213,11 +344,34 @@ void *calloc(size_t count, size_t size)
     return memset(allocate(bytes), 0, bytes);
 }
 
+/* Small blocks always move, which shows the use of an old address. A block of more than 1 KiB stays
+ * if the new size needs this block or the next smaller one. Otherwise, a buffer that grows or
+ * shrinks in small steps would be copied in each step. */
+static bool resize_in_place(head *h, size_t size)
+{
+    const uint32_t index = index_for(size);
+    if (h->index <= EXACT || h->skipped > 0 || index > h->index || index + 1 < h->index) {
+        return false;
+    }
+    unsigned char *memory = (unsigned char *)(h + 1);
+    const size_t before = block_requested(h), larger = before > size ? before : size;
+    if (pattern_damage(memory + before, memory + larger + guard_size(larger), AFTER)) {
+        look_for_damage(h);
+    }
+    memset(memory + before, NEW, larger - before);
+    memset(memory + size, AFTER, larger - size);
+    h->size = size ^ SIZE_PATTERN;
+    return true;
+}
+
 void *realloc(void *p, size_t size)
 {
+    const size_t before = malloc_usable_size(p);
+    if (p && resize_in_place(head_of(p, "realloc"), size)) {
+        return p;
+    }
     void *moved = allocate(size);
     if (p) {
-        size_t before = malloc_usable_size(p);
         memcpy(moved, p, before < size ? before : size);
         free(p);
     }

@@ -80,7 +80,7 @@ static void report(world *w, const head *h, const unsigned char *at)
     } else {
         snprintf(text, sizeof text, "it wrote %s",
                  !head_has_mark(h) ? "between two blocks of memory that it had allocated"
-                 : h->mark == FREE ? "to memory after free()"
+                 : h->mark != USED ? "to memory after free()"
                                    : "before the start of memory that it had allocated");
     }
     module_fail_later(w, MODULE_WRITE, text);
@@ -102,6 +102,6 @@ void heap_check(world *w, const unsigned char *begin)
             report(w, h, damage);
             return;
         }
-        at += sizeof *h + block_size(h->index);
+        at += block_extent(h);
     }
 }
