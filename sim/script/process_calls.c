@@ -207,19 +207,30 @@ static bool is_usual(int64_t value)
            value == -DASIM_ETIMEDOUT || value == -DASIM_EOWNERDEAD;
 }
 
+/* Linux has the same limit for the name of a socket. */
+static bool has_long_address(const call_asked *a)
+{
+    return a->form->call == DASIM_BIND && a->size > 107;
+}
+
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or
  * only for reading, a lock that the process does not hold, a socket that does not listen, or an
- * address that does not fit the descriptor, or that no transport can reach. */
-static bool is_wrong_call(uint32_t call, int64_t error)
+ * address that does not fit the descriptor, or that no transport can reach; a name that is empty or
+ * too long; a mutex or a semaphore that is used against its rules. */
+static bool is_wrong_call(const call_asked *a, int64_t error)
 {
+    const uint32_t call = a->form->call;
     if (error == -DASIM_EACCES) {
         return dasim_is_access(call);
     }
     if (error == -DASIM_EINVAL) {
-        return call == DASIM_ACCEPT;
+        bool is_of_memory = a->descriptor && a->descriptor->kind != DESCRIPTOR_BYTES;
+        return call == DASIM_ACCEPT || call == DASIM_ATTACH || is_of_memory || has_long_address(a);
     }
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT ||
-           error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK || error == -DASIM_ENETUNREACH;
+           error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK ||
+           error == -DASIM_ENETUNREACH || error == -DASIM_ENAMETOOLONG || error == -DASIM_EDEADLK ||
+           error == -DASIM_EOVERFLOW || error == -DASIM_ENOTRECOVERABLE;
 }
 
 /* A table or the memory of the module is full. A real system has far more room. */
@@ -242,6 +253,9 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
     }
     if (a->form->call == DASIM_ACCEPT && error == -DASIM_EINVAL) {
         return ": it needs p:listen() first";
+    }
+    if (has_long_address(a) && error == -DASIM_EINVAL) {
+        return ": the name of a socket has at most 107 bytes";
     }
     if (a->descriptor && error == -DASIM_EAFNOSUPPORT) {
         return ": a \"unix\" socket needs a name in quotes, an \"internet\" socket needs numbers";
@@ -301,11 +315,28 @@ static void remember_failure(lua_State *L, process_handle *h)
     process_failure f = {.line = line_of_caller(L),
                          .call = asked->form->method,
                          .error = error,
-                         .is_mistake = is_wrong_call(asked->form->call, error) || is_full(error)};
+                         .is_mistake = is_wrong_call(asked, error) || is_full(error)};
     f.words = g_strdup_printf("%s (line %d): %s failed with %s%s", h->name, f.line, call,
                               name_of_error(error, unknown), words_on(asked, error, reason));
     process_add_failure(h, f);
     g_free(call);
+}
+
+/* A real system allows longer names than these modules, so no program expects their error. */
+static void check_name(lua_State *L, const call_state *c)
+{
+    static const struct {
+        const char *module;
+        int max;
+    } limits[] = {{"shared_memory", 47}, {"pipe", 40}};
+    const char *module = script_of(L)->out->world.stack[c->component].algorithm->name;
+    for (size_t i = 0; c->answer.value == -DASIM_ENAMETOOLONG && i < G_N_ELEMENTS(limits); i++) {
+        if (strcmp(module, limits[i].module) == 0 && c->asked.size > (size_t)limits[i].max) {
+            fail_at(L, line_of_caller(L),
+                    "%s() was given a name of %zu bytes, but the maximum of channel.%s is %d",
+                    c->asked.form->method, c->asked.size, module, limits[i].max);
+        }
+    }
 }
 
 /* The module for calls that create a descriptor or need none; NULL: there are several. */
@@ -404,6 +435,7 @@ static int go_on(lua_State *L, int status, lua_KContext unused)
     bool is_word = dasim_is_access(c->asked.form->call);
     bool is_value = is_word && c->answer.descriptor >= 0; /* a word can be negative */
     if (c->answer.value < 0 && !is_value && !is_usual(c->answer.value)) {
+        check_name(L, c);
         remember_failure(L, s->running);
     }
     if (c->answer.value < 0 && !c->asked.form->fails) {

@@ -114,9 +114,10 @@ Test (process_reasons, a_datagram_to_an_unbound_port_leaves_a_note) {
 
 static void expect_mistake(const char *calls, const char *expected)
 {
-    char *text =
-        g_strdup_printf(SCENARIO("run = { channel.socket {}, channel.pipe {} }", ON(0, "%s")),
-                        calls);
+    char *text = g_strdup_printf(
+        SCENARIO("run = { channel.socket {}, channel.pipe {}, channel.shared_memory {} }",
+                 ON(0, "%s")),
+        calls);
     outcome o = perform(text, 1, NULL);
     const char *words = scenario_process_failure(o.scenario, 0, true, 0);
     cr_expect(words && strstr(words, expected), "%s: %s", calls, words ? words : "no mistake");
@@ -161,4 +162,46 @@ Test (process_reasons, a_reader_waits_for_the_reader_of_its_own_node) {
                                     ON(2, "p:lock(1) p:sleep('5ms')" READS(0)));
     expect_reason(text, "every_process_ends", "resource 0, which p2 held when it ended");
     expect_reason(text, "every_request_granted", "p2 has held resource 0");
+}
+
+Test (process_reasons, a_call_against_the_rules_of_an_object_is_a_mistake) {
+    expect_mistake("p:mutex('')", "failed with EINVAL");
+    expect_mistake("p:consistent(p:mutex('m'))", "failed with EINVAL");
+    expect_mistake("p:post(p:semaphore('s', 0x7fffffff))", "failed with EOVERFLOW");
+    expect_mistake("local m = p:mutex('m', { type = 'errorcheck' }) p:lock(m) p:lock(m)",
+                   "failed with EDEADLK");
+    expect_mistake("local s = p:socket('unix', 'stream') p:bind(s, ('x'):rep(108)) "
+                   "assert(p:bind(s, ('x'):rep(107)))",
+                   "EINVAL: the name of a socket has at most 107 bytes");
+}
+
+Test (process_reasons, a_name_that_is_too_long_is_an_error_with_the_limit) {
+    static const struct {
+        const char *call;
+        int max;
+    } cases[] = {{"p:wait(m, name, { timeout = '1ms' })", 47},
+                 {"p:signal(m, name)", 47},
+                 {"p:broadcast(m, name)", 47},
+                 {"p:mutex(name)", 47},
+                 {"p:monitor(name)", 47},
+                 {"p:semaphore(name, 1)", 47},
+                 {"p:attach(name, 'rw')", 47},
+                 {"p:mkfifo(name)", 40}};
+    for (size_t i = 0; i < 2 * G_N_ELEMENTS(cases); i++) {
+        const int max = cases[i / 2].max, excess = (int)(i % 2);
+        char *text = g_strdup_printf(
+            SCENARIO(
+                "run = { channel.pipe {}, channel.shared_memory {} }",
+                ON(0,
+                   "local m, name = p:monitor('m'), ('x'):rep(%d) p:enter(m) assert(%s ~= nil)")),
+            max + excess, cases[i / 2].call);
+        char *end = g_strdup_printf(" is %d", max);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(o.result->exit_status, excess ? 2 : 0, "%s", text);
+        cr_expect(!excess || (o.result->explanation && strstr(o.result->explanation, end)), "%s",
+                  text);
+        outcome_clear(&o);
+        g_free(end);
+        g_free(text);
+    }
 }
