@@ -14,8 +14,9 @@
 
 #include <dasim.h>
 
-enum { PAGE_SIZE_MAX = 32768, PENDING_MAX = 32 };
-enum { PAGE_SIZE, OBJECT_SIZE, PAGE_PARAMS }; /* an algorithm numbers its own from PAGE_PARAMS on */
+enum { PAGE_SIZE_MAX = 32768 };
+/* An algorithm numbers its own parameters from PAGE_PARAMS on. */
+enum { PAGE_SIZE, OBJECT_SIZE, WAITING, PAGE_PARAMS };
 
 #define PAGE_PARAM_LIST                                                                            \
     [PAGE_SIZE] = {"page_size", DASIM_BYTES,   1024,                                               \
@@ -25,7 +26,9 @@ enum { PAGE_SIZE, OBJECT_SIZE, PAGE_PARAMS }; /* an algorithm numbers its own fr
                      1024,                                                                         \
                      8,                                                                            \
                      PAGE_SIZE_MAX,                                                                \
-                     "size of an object; an object that is larger than a page has its own page"}
+                     "size of an object; an object that is larger than a page has its own page"},  \
+    [WAITING] = {"waiting", DASIM_COUNT, 32,                                                       \
+                 1,         65536,       "largest number of unanswered accesses of a node"}
 
 enum fault { NONE, READING, WRITING };
 
@@ -51,12 +54,12 @@ typedef struct access {
     uint32_t writes, unused;
 } access;
 
-/* After the pages follow bool copies[page][node], and the data of the algorithm. */
+/* After the pages follow bool copies[page][node], access accesses[waiting], and the data of the
+ * algorithm. */
 typedef struct state {
     bool manages; /* this node is the manager of a page */
     uint8_t unused[3];
     uint32_t pending;
-    access accesses[PENDING_MAX];
     page pages[];
 } state;
 
@@ -90,6 +93,7 @@ static inline size_t pages_size(const dasim_config *config, size_t own)
 {
     return sizeof(state) + config->resources * sizeof(page) +
            copies_size(config->resources, config->nodes) +
+           (size_t)config->params[WAITING] * sizeof(access) +
            (size_t)config->resources * config->nodes * own;
 }
 
@@ -104,10 +108,17 @@ static inline bool *copy_of(dasim_node *self, uint32_t index, uint32_t node)
     return (bool *)page_at(self, self->resources) + (size_t)index * self->nodes + node;
 }
 
+static inline access *accesses_of(dasim_node *self)
+{
+    void *after =
+        (char *)page_at(self, self->resources) + copies_size(self->resources, self->nodes);
+    return after;
+}
+
 /* The algorithm's own data. */
 static inline void *own_data(dasim_node *self)
 {
-    return (char *)page_at(self, self->resources) + copies_size(self->resources, self->nodes);
+    return accesses_of(self) + self->params[WAITING];
 }
 
 static inline uint32_t objects_per_page(const dasim_node *self)
@@ -170,17 +181,17 @@ static inline enum fault perform_accesses(dasim_node *self, uint32_t index)
     enum fault needed = NONE;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < my->pending; i++) {
-        access *a = &my->accesses[i];
+        access *a = &accesses_of(self)[i];
         bool is_next = needed == NONE && page_of(self, a->request.object) == index;
         if (is_next && (a->writes ? p->writable : p->valid)) {
             perform(self, a);
         } else {
             needed = !is_next ? needed : a->writes ? WRITING : READING;
-            my->accesses[kept++] = *a;
+            accesses_of(self)[kept++] = *a;
         }
     }
     while (my->pending > kept) {
-        my->accesses[--my->pending] = (access){0};
+        accesses_of(self)[--my->pending] = (access){0};
     }
     return needed;
 }
@@ -202,10 +213,11 @@ static inline enum fault begin_fault(dasim_node *self, uint32_t index)
 static inline void add_access(dasim_node *self, uint32_t op, const dasim_access *request)
 {
     state *my = self->state;
-    if (my->pending == PENDING_MAX) {
-        dasim_leave(self, "it has no room for more than 32 unanswered accesses of one node");
+    if (my->pending == self->params[WAITING]) {
+        dasim_leave(self, "it has no room for more unanswered accesses of one node; increase the "
+                          "parameter `waiting`");
     }
-    my->accesses[my->pending++] = (access){.request = *request, .writes = op == DASIM_WRITE};
+    accesses_of(self)[my->pending++] = (access){.request = *request, .writes = op == DASIM_WRITE};
 }
 
 /* --------------------------------------------------------------------------------------- copies */

@@ -43,7 +43,7 @@ typedef struct page_fault {
     uint32_t turn;      /* number of the fault at the manager */
 } page_fault;
 
-enum { PLAIN = offsetof(page_fault, id), PAGE_SIZE_MAX = 32768, PENDING_MAX = 32 };
+enum { PLAIN = offsetof(page_fault, id), PAGE_SIZE_MAX = 32768 };
 
 typedef struct page_message {
     page_fault fault;
@@ -89,7 +89,8 @@ enum param {
     OBJECT_SIZE,
     RETRANSMIT,
     GIVE_UP_AFTER,
-    DURABLE
+    DURABLE,
+    WAITING
 };
 
 static const dasim_param params[] = {
@@ -115,6 +116,8 @@ static const dasim_param params[] = {
     [DURABLE] = {"durable", DASIM_SWITCH, 0, 0, 1,
                  "keep pages and the data of the manager in stable storage",
                  .tolerates = DASIM_NO_CRASH},
+    [WAITING] = {"waiting", DASIM_COUNT, 32, 1, 65536,
+                 "largest number of unanswered accesses of a node"},
     {0},
 };
 
@@ -164,8 +167,7 @@ typedef struct state {
     bool retrying;
     uint16_t unused;
     uint32_t pending;
-    access accesses[PENDING_MAX];
-    page pages[]; /* followed by share shares[page][node] */
+    page pages[]; /* followed by share shares[page][node], and access accesses[waiting] */
 } state;
 
 #define OF_PAGE(member)                                                                            \
@@ -192,9 +194,14 @@ static size_t pages_size(const dasim_config *config)
     return config->resources * (sizeof(page) + config->nodes * sizeof(share));
 }
 
+static size_t accesses_offset(const dasim_config *config)
+{
+    return (sizeof(state) + pages_size(config) + 7) & ~(size_t)7;
+}
+
 static size_t state_size(const dasim_config *config)
 {
-    return sizeof(state) + pages_size(config);
+    return accesses_offset(config) + (size_t)config->params[WAITING] * sizeof(access);
 }
 
 static size_t stable_size(const dasim_config *config)
@@ -210,6 +217,12 @@ static page *page_at(dasim_node *self, uint32_t index)
 static share *share_of(dasim_node *self, uint32_t index, uint32_t node)
 {
     return (share *)page_at(self, self->resources) + (size_t)index * self->nodes + node;
+}
+
+static access *accesses_of(dasim_node *self)
+{
+    const dasim_config config = {self->nodes, self->resources, self->params};
+    return (void *)((char *)self->state + accesses_offset(&config));
 }
 
 static uint32_t objects_per_page(const dasim_node *self)
@@ -297,18 +310,18 @@ static access *perform_all(dasim_node *self, uint32_t index, bool only)
     access *left = NULL;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < my->pending; i++) {
-        access *a = &my->accesses[i];
+        access *a = &accesses_of(self)[i];
         bool first = left == NULL && page_of(self, a->request.object) == index;
         if (first && (a->writes ? p->writable : p->valid) && (a->has_fault || !only)) {
             perform(self, a);
         } else {
-            my->accesses[kept] = *a;
-            left = first ? &my->accesses[kept] : left;
+            accesses_of(self)[kept] = *a;
+            left = first ? &accesses_of(self)[kept] : left;
             kept++;
         }
     }
     while (my->pending > kept) {
-        my->accesses[--my->pending] = (access){0};
+        accesses_of(self)[--my->pending] = (access){0};
     }
     return left;
 }
@@ -331,10 +344,11 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     (void)size;
     const dasim_access *request = arg;
     state *my = self->state;
-    if (my->pending == PENDING_MAX) {
-        dasim_leave(self, "it has no room for more than 32 unanswered accesses of one node");
+    if (my->pending == self->params[WAITING]) {
+        dasim_leave(self, "it has no room for more unanswered accesses of one node; increase the "
+                          "parameter `waiting`");
     }
-    my->accesses[my->pending++] = (access){.request = *request, .writes = op == DASIM_WRITE};
+    accesses_of(self)[my->pending++] = (access){.request = *request, .writes = op == DASIM_WRITE};
     access_page(self, page_of(self, request->object));
     save(self);
 }

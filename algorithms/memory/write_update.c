@@ -59,7 +59,7 @@ static const dasim_message messages[] = {
     {0},
 };
 
-enum param { SEQUENCER, AT, ACKNOWLEDGE };
+enum param { SEQUENCER, AT, ACKNOWLEDGE, WAITING };
 
 static const dasim_param params[] = {
     [SEQUENCER] = {"sequencer", DASIM_SWITCH, 0, 0, 1,
@@ -67,10 +67,10 @@ static const dasim_param params[] = {
     [AT] = {"at", DASIM_ID, 0, 0, UINT32_MAX - 1, "the sequencer", .needs = "sequencer"},
     [ACKNOWLEDGE] = {"acknowledge", DASIM_SWITCH, 0, 0, 1,
                      "a write is complete when all nodes have applied it (without a sequencer)"},
+    [WAITING] = {"waiting", DASIM_COUNT, 32, 1, 65536,
+                 "largest number of unanswered writes of a node"},
     {0},
 };
-
-enum { PENDING_MAX = 32 };
 
 /* A write of the client that is not complete yet. */
 typedef struct pending {
@@ -83,8 +83,7 @@ typedef struct state {
     bool orders; /* this node is the sequencer */
     uint8_t unused[3];
     uint32_t count;
-    pending writes[PENDING_MAX];
-    uint64_t values[]; /* [object] */
+    uint64_t values[]; /* [object]; followed by pending writes[waiting] */
 } state;
 
 static const dasim_field state_fields[] = {
@@ -98,7 +97,13 @@ static const dasim_field state_fields[] = {
 
 static size_t state_size(const dasim_config *config)
 {
-    return sizeof(state) + config->resources * sizeof(uint64_t);
+    return sizeof(state) + config->resources * sizeof(uint64_t) +
+           (size_t)config->params[WAITING] * sizeof(pending);
+}
+
+static pending *writes_of(dasim_node *self)
+{
+    return (pending *)&((state *)self->state)->values[self->resources];
 }
 
 static void apply(dasim_node *self, const change *c)
@@ -110,21 +115,22 @@ static void apply(dasim_node *self, const change *c)
 static void complete(dasim_node *self, uint32_t i)
 {
     state *my = self->state;
-    dasim_indicate(self, DASIM_WRITE_DONE, &my->writes[i].request, sizeof(dasim_access));
+    dasim_indicate(self, DASIM_WRITE_DONE, &writes_of(self)[i].request, sizeof(dasim_access));
     my->count--;
     for (; i < my->count; i++) {
-        my->writes[i] = my->writes[i + 1];
+        writes_of(self)[i] = writes_of(self)[i + 1];
     }
-    my->writes[my->count] = (pending){0};
+    writes_of(self)[my->count] = (pending){0};
 }
 
 /* Returns the index of a pending write, or the number of pending writes if there is no such
  * write. */
-static uint32_t find(const state *my, uint32_t tag, uint32_t object)
+static uint32_t find(dasim_node *self, uint32_t tag, uint32_t object)
 {
+    const state *my = self->state;
     uint32_t i = 0;
     while (i < my->count &&
-           (my->writes[i].request.tag != tag || my->writes[i].request.object != object)) {
+           (writes_of(self)[i].request.tag != tag || writes_of(self)[i].request.object != object)) {
         i++;
     }
     return i;
@@ -138,7 +144,7 @@ static void order(dasim_node *self, const change *c)
     apply(self, c);
     dasim_broadcast(self, UPDATE, c, sizeof *c);
     if (c->writer == self->id) {
-        complete(self, find(self->state, c->tag, c->object));
+        complete(self, find(self, c->tag, c->object));
     }
 }
 
@@ -147,10 +153,11 @@ static void write(dasim_node *self, const dasim_access *its)
     state *my = self->state;
     change c = {.value = its->value, .object = its->object, .writer = self->id, .tag = its->tag};
     bool waits = self->params[ACKNOWLEDGE] && self->nodes > 1;
-    if (my->count == PENDING_MAX) {
-        dasim_leave(self, "it has no room for more than 32 unanswered writes of one node");
+    if (my->count == self->params[WAITING]) {
+        dasim_leave(self, "it has no room for more unanswered writes of one node; increase the "
+                          "parameter `waiting`");
     }
-    my->writes[my->count++] = (pending){.request = *its, .missing = self->nodes - 1};
+    writes_of(self)[my->count++] = (pending){.request = *its, .missing = self->nodes - 1};
     if (my->orders) {
         order(self, &c);
     } else if (self->params[SEQUENCER]) {
@@ -183,8 +190,8 @@ static void on_update(dasim_node *self, const change *c)
     state *my = self->state;
     apply(self, c);
     if (c->writer == self->id) { /* the sequencer has ordered it */
-        uint32_t i = find(my, c->tag, c->object);
-        if (i < my->count && my->writes[i].request.value == c->value) {
+        uint32_t i = find(self, c->tag, c->object);
+        if (i < my->count && writes_of(self)[i].request.value == c->value) {
             complete(self, i);
         }
     } else if (self->params[ACKNOWLEDGE] && !self->params[SEQUENCER]) {
@@ -196,8 +203,8 @@ static void on_update(dasim_node *self, const change *c)
 static void on_applied(dasim_node *self, const acknowledgement *m)
 {
     state *my = self->state;
-    uint32_t i = find(my, m->tag, m->object);
-    if (i < my->count && --my->writes[i].missing == 0) {
+    uint32_t i = find(self, m->tag, m->object);
+    if (i < my->count && --writes_of(self)[i].missing == 0) {
         complete(self, i);
     }
 }

@@ -152,6 +152,19 @@ static const struct ending {
        "c:close(w) end) p:read(r)"),
      VERDICT_VIOLATED,
      "a (line 2) waits in p:read(pipe 3), whose other end only it has open; from 1.00 ms on, it "},
+    {"a loop that reads 33 words", MEMORY ", events = 1e6",
+     A(V "while true do for i = 0, 32 do p:read(v, i) end end"), VERDICT_VIOLATED,
+     "a (line 2) is in an endless loop with p:read"},
+    {"a loop that reads 1000 words and sleeps for a random time",
+     "nodes = 1, run = channel.shared_memory { words = 1000 }, events = 1e6",
+     A(V "while true do for i = 0, 999 do p:read(v, i) end p:sleep(exponential('1ms')) end"),
+     VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:read"},
+    {"a long loop whose last word is set late", MEMORY,
+     A(V "repeat local sum = 0 for i = 0, 63 do sum = sum + p:read(v, i) end p:sleep('1ms') until "
+         "sum > 0") B(V "p:sleep('3s') p:write(v, 63, 1)"),
+     VERDICT_HOLDS, NULL},
+    {"a long loop that counts its rounds", MEMORY,
+     A(V "for _ = 1, 2000 do for i = 0, 63 do p:read(v, i) end end"), VERDICT_HOLDS, NULL},
     {"two loops that poll under a mutex", MEMORY ", preempt = true", A(POLLS("")) B(POLLS("")),
      VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:"},
     {"a loop that polls under a mutex after two waits for a semaphore", MEMORY ", events = 1e5",
@@ -660,8 +673,26 @@ Test (endings, a_memory_says_that_it_has_too_many_unanswered_accesses) {
                             "faults = { every('1ms', request(2, 'WRITE', { value = 1 })) } }",
                             names[i]);
         outcome o = perform(text, 1, NULL);
-        cr_expect(strstr(o.result->explanation, "no room for more than 32 unanswered"), "%s",
+        cr_expect(strstr(o.result->explanation, "increase the parameter `waiting`"), "%s",
                   o.result->explanation);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
+Test (endings, a_memory_has_room_for_as_many_accesses_as_its_parameter_says) {
+    static const char *const names[] = {"write_invalidate {", "write_update { sequencer = true,",
+                                        "probable_owner {", "improved_manager {",
+                                        "broadcast_manager {"};
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        char *text = g_strdup_printf(
+            "local list = {} for i = 1, 101 do list[i] = process(1, function(p) "
+            "p:write(i - 1, i) assert(p:read(i - 1) == i) end) end "
+            "return scenario { nodes = 3, objects = 101, links = { latency = '1ms' }, "
+            "run = memory.%s waiting = 101 }, processes = list }",
+            names[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(o.result->exit_status, 0, "%s", names[i]);
         outcome_clear(&o);
         g_free(text);
     }
