@@ -38,10 +38,12 @@ typedef enum process_reach { REACH_NOTHING, REACH_NODE, REACH_ALL } process_reac
  * See process_repeat.c. */
 typedef struct process_period {
     uint64_t position;          /* at the first step of a possible period */
+    uint64_t trail;             /* `trail` of the loop at this step */
     uint64_t answers, expected; /* checksums of the answers: of this period, of the first one */
     uint32_t steps;             /* one after the other */
     uint32_t length, left;      /* in steps; 0: no period is known */
     uint32_t reach;             /* process_reach */
+    uint32_t compared;          /* number of positions that were compared after the window */
     uint32_t can_change;   /* a component could later give another answer to one of the steps */
     int64_t began, lasts;  /* this period; ns of the one before */
     uint64_t runs, before; /* `runs` of the state: when the position was compared, and one period
@@ -78,6 +80,7 @@ typedef struct process_loop {
     process_period looks; /* only steps that change nothing for others */
     process_period steps; /* all steps */
     process_orbit orbit;
+    uint64_t trail;                 /* a checksum of the last 16 steps */
     uint64_t changes, node_changes; /* their counts before the first look */
     last_change rests;              /* the first sleep after its last other step; `count` is 0 */
     uint64_t only_sleeps;           /* since then */

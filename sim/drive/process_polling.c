@@ -16,7 +16,7 @@
  */
 #include "drive/process_internal.h"
 
-enum { RETURNS_MIN = 16 }; /* more than a period has */
+enum { RETURNS_MIN = 16 }; /* more than a short period has */
 
 /* From now on, others can notice the loops of the node that poll. */
 static void end_polling(const processes *self, world *w, uint32_t id)

@@ -41,7 +41,8 @@
  * wanders: nothing about it is certain, but its steps are no progress.
  *
  * To determine a position costs as much as a hundred steps. So this is done only for the first
- * steps after step 128, 256, 512, ...
+ * steps after step 128, 256, 512, ...: a window. A longer period ends with the same steps that came
+ * before the window. So the position is also compared the first few times that these steps recur.
  */
 #include "drive/process_internal.h"
 
@@ -50,12 +51,12 @@
 
 #include <string.h>
 
-/* Steps before the first search, and steps of a loop. */
-enum { LOOKS_MIN = 128, LOOKS_MAX = 32, STEPS_MIN = 64, STEPS_MAX = 32 };
+/* Steps before the first search, steps of a window, and comparisons after it. */
+enum { LOOKS_MIN = 128, STEPS_MIN = 64, WINDOW = 32, COMPARED_MAX = 32 };
 
 /* A process that makes so many steps at the same time, and is then in a loop, will not let the time
- * advance. */
-enum { STEPS_AT_INSTANT = 200000 };
+ * advance. The loop can have up to INSTANT_WINDOW steps. */
+enum { STEPS_AT_INSTANT = 200000, INSTANT_WINDOW = 1024 };
 
 /* Steps between two searches for the position of an orbit, and of one search. A search is longer
  * after many steps, because a process with several variables is seldom at the same position. */
@@ -178,22 +179,36 @@ static void end_period(const processes *self, const world *w, uint32_t id, proce
     p->began = world_now(w);
 }
 
-/* Can the position after so many steps begin or end the period of a loop? *begins: it can begin
- * it. */
-static bool is_in_window(uint32_t steps, uint32_t min, uint32_t max, bool *begins)
+/* Can the position at this step begin or end the period of a loop? *begins: it can begin it. */
+static bool needs_position(process_period *p, uint32_t min, uint64_t trail, bool *begins)
 {
     uint32_t first = min;
-    while (first <= steps / 2) {
+    while (first <= p->steps / 2) {
         first *= 2;
     }
-    *begins = steps == first;
-    return steps >= first && steps <= first + max;
+    *begins = p->steps == first;
+    if (p->steps <= first + WINDOW) {
+        return p->steps >= first;
+    }
+    bool recurs = p->left == first && trail == p->trail && p->compared < COMPARED_MAX;
+    p->compared += recurs;
+    return recurs;
+}
+
+/* Each step shifts the earlier ones by 4 bits. The length of a sleep can be random, so neither
+ * values nor timeouts count. */
+static uint64_t extend_trail(uint64_t trail, const operation *o)
+{
+    uint64_t call = (uint64_t)o->kind << 56 ^ (uint64_t)o->call << 32 ^ o->object;
+    uint64_t target = (uint64_t)o->descriptor << 32 ^ o->flags;
+    return (trail << 4) + rng_mix(call ^ RNG_SECRET_0, target ^ RNG_SECRET_1);
 }
 
 /* The process begins a step of a possible period. */
 static void search(const processes *self, const world *w, uint32_t id, process_period *p,
-                   uint32_t min, uint32_t max, process_reach reach)
+                   uint32_t min, process_reach reach)
 {
+    const uint64_t trail = process_state_of(self, w)->processes[id].loop.trail;
     bool begins;
     p->steps++;
     p->reach = MAX(p->reach, reach);
@@ -203,12 +218,13 @@ static void search(const processes *self, const world *w, uint32_t id, process_p
         }
         return;
     }
-    if (!is_in_window(p->steps, min, max, &begins)) {
+    if (!needs_position(p, min, trail, &begins)) {
         return;
     }
     uint64_t position = self->config.position(self->config.context, id);
     if (begins) {
         *p = (process_period){.position = position,
+                              .trail = trail,
                               .steps = p->steps,
                               .left = p->steps, /* the first step of the window */
                               .reach = reach,
@@ -278,8 +294,9 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         l->changes = process_state_of(self, w)->change.count;
         l->node_changes = process_host_of(self, w, id)->change.count;
     }
-    search(self, w, id, &l->looks, LOOKS_MIN, LOOKS_MAX, reach);
-    search(self, w, id, &l->steps, STEPS_MIN, STEPS_MAX, reach);
+    l->trail = extend_trail(l->trail, o);
+    search(self, w, id, &l->looks, LOOKS_MIN, reach);
+    search(self, w, id, &l->steps, STEPS_MIN, reach);
     follow_orbit(self, id, &l->orbit, l->steps.steps);
     l->orbit.unseen += o->kind == OPERATION_ASK || o->kind == OPERATION_HEAR;
     l->watched -= l->watched > 0;
@@ -318,7 +335,7 @@ bool process_stops_time(const processes *self, world *w, uint32_t id)
     uint64_t steps = l->now == world_now(w) ? l->steps_now + 1 : 0;
     l->now = world_now(w);
     l->steps_now = steps;
-    if (steps < STEPS_AT_INSTANT || steps > STEPS_AT_INSTANT + LOOKS_MAX ||
+    if (steps < STEPS_AT_INSTANT || steps > STEPS_AT_INSTANT + INSTANT_WINDOW ||
         self->config.position == NULL) {
         return false;
     }
