@@ -13,7 +13,7 @@ static void on_record(void *self, const world *w, const record *r)
 {
     (void)w;
     notes *n = self;
-    if (r->kind != RECORD_NOTE || r->reason != REASON_NONE || ++n->total > NOTES_KEPT) {
+    if (r->reason != REASON_NONE || ++n->total > NOTES_KEPT) {
         return;
     }
     note next = {r->at, r->node, record_text(r)};
@@ -43,7 +43,7 @@ void notes_free(notes *n)
 
 observer notes_observer(notes *n)
 {
-    return (observer){.self = n, .on_record = on_record};
+    return (observer){.self = n, .on_record = on_record, .records = RECORDS(RECORD_NOTE)};
 }
 
 const note *notes_all(const notes *n, uint32_t *kept, uint64_t *total)

@@ -1,4 +1,4 @@
-/* The first notes of the clients (RECORD_NOTE), for the summary of a run. */
+/* The first notes of clients and components (RECORD_NOTE), for the summary and for JSON. */
 #ifndef DASIM_OBSERVE_NOTES_H
 #define DASIM_OBSERVE_NOTES_H
 

@@ -42,7 +42,7 @@ void observers_make(execution *x)
         x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
         x->result->metrics =
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
-        x->result->notes = x->scenario->process_count > 0 ? notes_new() : NULL;
+        x->result->notes = notes_new();
         x->result->breaches = breaches_new(x->session->world);
         x->result->lock_requests = lock_requests_new(x->session->world);
         x->result->reach = reach_new(x->scenario);

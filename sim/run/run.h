@@ -100,7 +100,7 @@ typedef struct run_result {
     uint32_t chaos;     /* as in the options */
     bool is_untrusted;  /* set by the caller: the command that repeats the run has --untrusted */
     metrics *metrics;   /* NULL if the options exclude results */
-    notes *notes;       /* the same; also NULL if there are no processes */
+    notes *notes;       /* the same */
     breaches *breaches; /* the same: which assumptions the run has broken */
     lock_requests *lock_requests; /* the same; also NULL if no component uses a lock */
     reach *reach;                 /* the same; also NULL if the scenario has no `reach` */

@@ -694,7 +694,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     if (r->reach) {
         put_cases(&p, r);
     }
-    if (r->notes) {
+    if (r->notes && s->process_count > 0) {
         put_notes(&p, r);
     }
     put_programs(&p, s, r);
