@@ -1,6 +1,7 @@
 /* Implements include/dasim.h: the functions that a handler can call. */
 #include "kernel/send.h"
 
+#include "base/cut_text.h"
 #include "base/fill_pattern.h"
 #include "base/service.h"
 
@@ -29,7 +30,8 @@ static inline handler *handler_of(const dasim_node *self)
 static void api_fail(dasim_node *self, const char *condition, uint32_t line)
 {
     char text[sizeof((module_failure *)NULL)->text];
-    snprintf(text, sizeof text, "%s", condition); /* here, a wrong pointer is the module's crash */
+    /* Here, a wrong pointer is the module's crash. */
+    mark_cut(text, sizeof text, snprintf(text, sizeof text, "%s", condition));
     module_fail(handler_of(self)->world, MODULE_CHECK, text, line, NOBODY);
 }
 
@@ -40,7 +42,7 @@ __attribute__((format(printf, 2, 3), cold)) static bool misuse(dasim_node *self,
     char text[sizeof((module_failure *)NULL)->text];
     va_list arguments;
     va_start(arguments, format);
-    vsnprintf(text, sizeof text, format, arguments);
+    mark_cut(text, sizeof text, vsnprintf(text, sizeof text, format, arguments));
     va_end(arguments);
     module_fail(handler_of(self)->world, MODULE_MISUSE, text, 0, NOBODY);
     return false;
@@ -569,7 +571,7 @@ static bool is_plain_format(const char *format)
 
 enum { NOTE_MAX = 256 };
 
-/* Returns the size of the text, or -1 if the format is wrong. */
+/* Returns the size of the whole text, even if it is cut, or -1 if the format is wrong. */
 __attribute__((format(printf, 3, 0))) static int format_note(dasim_node *self, char *text,
                                                              const char *format, va_list arguments)
 {
@@ -581,7 +583,7 @@ __attribute__((format(printf, 3, 0))) static int format_note(dasim_node *self, c
     h->formats_note = true;
     int size = vsnprintf(text, NOTE_MAX, format, arguments);
     h->formats_note = false;
-    return size < 0 ? 0 : size < NOTE_MAX ? size : NOTE_MAX - 1;
+    return size < 0 ? 0 : size;
 }
 
 static void emit_note(handler *h, const char *text, int size, record_reason reason)
@@ -603,7 +605,7 @@ static void api_note(dasim_node *self, const char *format, ...)
     va_start(arguments, format);
     int size = format_note(self, text, format, arguments);
     va_end(arguments);
-    emit_note(h, text, size, REASON_NONE);
+    emit_note(h, text, mark_cut(text, sizeof text, size), REASON_NONE);
 }
 
 static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
@@ -614,7 +616,7 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
     va_start(arguments, format);
     int size = format_note(self, text, format, arguments);
     va_end(arguments);
-    if (size == NOTE_MAX - 1) { /* two subjects could be cut to the same text */
+    if (size >= NOTE_MAX - 1) { /* two subjects could be cut to the same text */
         misuse(self, "the text of its dasim_agree() has more than %d bytes", NOTE_MAX - 2);
         return;
     }
@@ -648,7 +650,8 @@ __attribute__((noreturn)) static void api_leave(dasim_node *self, const char *re
 {
     char text[sizeof((module_failure *)NULL)->text];
     const handler *h = handler_of(self);
-    snprintf(text, sizeof text, "%s", reason ? reason : "it called dasim_leave() without a reason");
+    reason = reason ? reason : "it called dasim_leave() without a reason";
+    mark_cut(text, sizeof text, snprintf(text, sizeof text, "%s", reason));
     /* In a foreign module, abort() and errors of the heap end here, too. */
     bool is_foreign = h->world->config.stack[h->component].algorithm->foreign;
     module_abandon(is_foreign ? MODULE_CRASH : MODULE_LEAVE, text);

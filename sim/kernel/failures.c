@@ -13,6 +13,7 @@
  */
 #include "kernel/handler.h"
 
+#include "base/cut_text.h"
 #include "base/exit_status.h"
 
 #include <inttypes.h>
@@ -78,7 +79,8 @@ static bool note_failure(world *w, module_error error, const char *text, uint32_
                                     .record = error == MODULE_WRITE ? w->cause : w->g.records,
                                     .cause = w->cause,
                                     .at = w->g.now};
-    snprintf(w->g.failure.text, sizeof w->g.failure.text, "%s", text);
+    int size = snprintf(w->g.failure.text, sizeof w->g.failure.text, "%s", text);
+    mark_cut(w->g.failure.text, sizeof w->g.failure.text, size);
     if (w->config.stack[h->component].algorithm->foreign && module_name_calls) {
         module_name_calls(w->g.failure.calls, sizeof w->g.failure.calls);
     }

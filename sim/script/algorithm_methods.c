@@ -2,6 +2,7 @@
 #include "script/algorithm.h"
 
 #include "sandbox/sandbox.h"
+#include "text/escape.h"
 
 #include <lauxlib.h>
 #include <stdio.h>
@@ -297,11 +298,15 @@ static uint32_t text_of(lua_State *L, lua_component *c, int index)
     size_t size;
     const char *text = sandbox_tostring(L, index, &size);
     uint32_t first = c->bytes->len;
-    for (size_t i = 0; i < size && c->bytes->len - first < TEXT_MAX; i++) {
+    for (size_t i = 0; i < size && c->bytes->len - first <= TEXT_MAX; i++) {
         g_byte_array_append(c->bytes, (const guint8 *)(text[i] ? text + i : "\uFFFD"),
                             text[i] ? 1 : 3);
     }
-    g_byte_array_append(c->bytes, (const guint8 *)"", 1);
+    size = c->bytes->len - first;
+    size_t kept = whole_characters((const char *)c->bytes->data + first, size, TEXT_MAX);
+    const char *end = kept < size ? "..." : "";
+    g_byte_array_set_size(c->bytes, first + (guint)kept);
+    g_byte_array_append(c->bytes, (const guint8 *)end, (guint)strlen(end) + 1);
     lua_pop(L, 1);
     return first;
 }

@@ -29,6 +29,7 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     const entry *e = arg;
     DASIM_CHECK(self, from == LOG && op == APPENDED && size == sizeof *e);
     dasim_note(self, "%s %u of node %lu: %c%%", "value", e->value, (unsigned long)e->from, 'x');
+    dasim_note(self, "%256s", "too long");
 }
 
 DASIM_ALGORITHM(.name = "writer", .title = "each node appends its ID", .provides = "writing",

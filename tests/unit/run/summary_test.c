@@ -815,6 +815,29 @@ Test (summary, counts_notes_that_are_left_out_and_explains_lost_copies) {
     g_string_free(text, TRUE);
 }
 
+#define ON_BOOT(body)                                                                              \
+    "return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', "                 \
+    "on_boot = function(me) " body " end } {} }"
+
+Test (summary, json_has_the_notes_of_components_without_processes) {
+    GString *text = both_forms(ON_BOOT("for i = 1, 1002 do me:note('hello ' .. i) end"));
+    expect_part(text, "\"hello 1000\"");
+    expect_part(text, "\"notes_left_out\":2,");
+    cr_expect_null(strstr(text->str, "more notes"));
+    g_string_free(text, TRUE);
+}
+
+Test (summary, a_text_that_is_cut_ends_with_a_mark_after_a_whole_character) {
+    GString *text = both_forms(ON_BOOT(
+        "me:note(('x'):rep(249) .. 'a') me:note(('x'):rep(249) .. 'bc') "
+        "me:note(('x'):rep(248) .. 'c\\u{e4}') me:check(false, ('x'):rep(162) .. 'd\\u{e4}efg')"));
+    expect_part(text, "xa\"");
+    expect_part(text, "xb...\"");
+    expect_part(text, "xc...\"");
+    expect_part(text, "xd...`");
+    g_string_free(text, TRUE);
+}
+
 Test (summary, says_that_verdicts_of_dasim_do_not_cover_the_epilogue) {
     summary_has("property('quiet', 'nothing', function() end)\n"
                 "return scenario { nodes = 3, run = mutex.token_ring {}, duration = '50ms', "
