@@ -493,7 +493,8 @@ static void judge(void *state, const world *w, run_end run, finding *result)
                             g_hash_table_size(self->suspects) > 0 ? " and has a wrong `key`" : "");
     } else if (result->record == 0 && is_too_large) {
         result->verdict = VERDICT_INCONCLUSIVE;
-        result->reason = g_strdup("there are too many possible orders");
+        result->reason = g_strdup("there are too many possible orders; use fewer clients at the "
+                                  "same time, or more keys");
     }
     result->is_empty = !self->has_result;
     operations_apply_doubt(&self->unjudged, result);

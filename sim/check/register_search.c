@@ -11,6 +11,8 @@
  * Changes without an answer are a supply from which each order takes some. After hundreds of
  * crashes, orders differ in too many ways in what they have left. See `supply_rule`.
  *
+ * A result that needs a value which nobody has written by then is a violation without any search.
+ *
  * The true order of events at one instant (instant.h) lies between two simple ones. An order that
  * keeps the order of the records is valid. A violation is certain if there is no order although
  * all events of an instant count as concurrent.
@@ -313,9 +315,42 @@ static verdict search_by(const world *w, const GArray *history, int64_t zero, bo
     return result;
 }
 
+/* The earliest answer that needs a value which no operation can have written by then, or NULL. */
+static const register_operation *find_unwritten(const GArray *history, int64_t zero)
+{
+    const register_operation *all = (const void *)history->data, *found = NULL;
+    map written; /* value -> the rank of the earliest request that can write it */
+    map_init(&written, sizeof(uint64_t));
+    for (const register_operation *o = all; o < all + history->len; o++) {
+        if (!only_looks(o)) {
+            uint64_t *since = map_at(&written, operation_key(o->to));
+            *since = MIN(*since ? *since : NEVER, rank_of(o->request, false));
+        }
+    }
+    for (const register_operation *o = all; o < all + history->len; o++) {
+        int64_t value = o->kind == READ ? o->result : o->from;
+        bool needs_write = o->answer.record > 0 && value != zero && value != NO_VALUE &&
+                           (o->kind == READ || (o->kind == CAS && o->result));
+        const uint64_t *since = map_find(&written, operation_key(value));
+        if (needs_write && (since == NULL || *since > rank_of(o->answer, false)) &&
+            (found == NULL || o->answer.record < found->answer.record)) {
+            found = o;
+        }
+    }
+    map_clear(&written);
+    return found;
+}
+
 verdict register_search(const world *w, const GArray *history, int64_t zero,
                         const register_operation **unexplained)
 {
+    const register_operation *unwritten = history->len > 0 ? find_unwritten(history, zero) : NULL;
+    if (unwritten) { /* a search can only name an earlier answer */
+        if (search_by(w, history, zero, false, SUPPLY_EXACT, unexplained) != VERDICT_VIOLATED) {
+            *unexplained = unwritten;
+        }
+        return VERDICT_VIOLATED;
+    }
     if (search_by(w, history, zero, true, SUPPLY_THRIFTY, unexplained) == VERDICT_HOLDS ||
         search_by(w, history, zero, true, SUPPLY_EXACT, unexplained) == VERDICT_HOLDS) {
         return VERDICT_HOLDS;

@@ -382,3 +382,23 @@ Test (unusual_histories, the_reason_says_which_declaration_does_not_fit) {
                      "the property needs workload = request_clients { ... }");
     outcome_clear(&o);
 }
+
+Test (unusual_histories, a_read_of_an_unwritten_value_is_found_among_too_many_orders) {
+    expect_verdict(
+        "local a = algorithm { name = 'a', provides = 'reg', promises = { 'atomic_register' }, "
+        "state = { value = 0, reads = 0 }, "
+        "requests = { READ = {}, WRITE = { value = 0 } }, "
+        "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, "
+        "answers = { READ = 'READ_OK', WRITE = 'WRITE_OK' }, "
+        "messages = { GET = {}, PUT = { value = 0 }, GOT = { value = 0 }, DONE = {} }, "
+        "on_request = { READ = function(me) me:send(0, 'GET') end, "
+        "WRITE = function(me, m) me:send(0, 'PUT', m) end }, "
+        "on_message = { GET = function(me, m) me.reads = me.reads + 1 "
+        "me:send(m.from, 'GOT', { value = me.reads == 132 and 999 or me.value }) end, "
+        "PUT = function(me, m) me.value = m.value me:send(m.from, 'DONE') end, "
+        "GOT = function(me, m) me:indicate('READ_OK', m) end, "
+        "DONE = function(me) me:indicate('WRITE_OK') end } } "
+        "return scenario { nodes = 33, run = a {}, links = { latency = exponential('1ms') }, "
+        "workload = request_clients { requests = 10, reads = '50%' } }",
+        "atomic_register", VERDICT_VIOLATED);
+}
