@@ -216,7 +216,7 @@ static bool has_long_address(const call_asked *a)
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or
  * only for reading, a lock that the process does not hold, a socket that does not listen, or an
  * address that does not fit the descriptor, or that no transport can reach; a name that is empty or
- * too long; a mutex or a semaphore that is used against its rules. */
+ * too long; a message that is too long; a mutex or a semaphore that is used against its rules. */
 static bool is_wrong_call(const call_asked *a, int64_t error)
 {
     const uint32_t call = a->form->call;
@@ -230,7 +230,7 @@ static bool is_wrong_call(const call_asked *a, int64_t error)
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT ||
            error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK ||
            error == -DASIM_ENETUNREACH || error == -DASIM_ENAMETOOLONG || error == -DASIM_EDEADLK ||
-           error == -DASIM_EOVERFLOW || error == -DASIM_ENOTRECOVERABLE;
+           error == -DASIM_EOVERFLOW || error == -DASIM_ENOTRECOVERABLE || error == -DASIM_EMSGSIZE;
 }
 
 /* A table or the memory of the module is full. A real system has far more room. */
@@ -259,6 +259,10 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
     }
     if (a->descriptor && error == -DASIM_EAFNOSUPPORT) {
         return ": a \"unix\" socket needs a name in quotes, an \"internet\" socket needs numbers";
+    }
+    if (a->descriptor && error == -DASIM_EMSGSIZE) {
+        return ": a datagram must fit into the `buffer` of a socket, and an \"internet\" datagram "
+               "into one packet";
     }
     if (error == -DASIM_ENETUNREACH) {
         return ": another node must exist, and needs channel.socket { transport = "

@@ -317,6 +317,16 @@ static bool all_faults_happen(const char *file)
 
 #define DID_NOT "fault in line 2         did not happen: "
 
+#define IGNORES_ERROR(call)                                                                        \
+    "return scenario { nodes = 1, run = { channel.socket {}, channel.mailbox {} }, "               \
+    "processes = { process(0, function(p) " call " end) } }"
+
+Test (summary, a_message_that_is_too_long_is_named_if_the_program_ignores_the_error) {
+    summary_has(IGNORES_ERROR("p:send(0, ('x'):rep(300))"), "set `text` of channel.mailbox");
+    summary_has(IGNORES_ERROR("p:write((p:socketpair('datagram')), ('x'):rep(9000))"),
+                "must fit into the `buffer`");
+}
+
 Test (summary, a_fault_that_finds_no_target_is_named) {
     summary_has(LOCK("faults = { at('50us', crash(role('holding'))) }"),
                 DID_NOT "it found no node with the role holding\n");
