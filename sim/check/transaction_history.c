@@ -108,13 +108,10 @@ static GArray *first_of(const GArray *all, guint count, guint size)
 transaction_history transactions_until(const transaction_history *h, uint64_t number)
 {
     transaction_history early = *h;
-    guint count = 0, parts = 0, ended = 0;
-    for (; count < h->all->len && transaction_at(h, count)->begin <= number; count++) {
-        parts += transaction_at(h, count)->count;
-    }
-    early.all = first_of(h->all, count, sizeof(transaction));
-    early.parts = first_of(h->parts, parts, sizeof(part));
-    for (guint i = 0; i < count; i++) {
+    guint ended = 0;
+    early.all = first_of(h->all, h->all->len, sizeof(transaction));
+    early.parts = first_of(h->parts, h->parts->len, sizeof(part));
+    for (guint i = 0; i < h->all->len; i++) {
         transaction *t = transaction_at(&early, i);
         t->is_committed = t->end > 0 && t->end <= number;
         if (t->is_committed) {

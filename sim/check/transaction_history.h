@@ -42,7 +42,8 @@ void transactions_init(transaction_history *h, const property *p, const world *w
 void transactions_clear(transaction_history *h);
 /* Needs the records of requests, of indications and of crashes; for real time, INSTANT_RECORDS. */
 void transactions_record(transaction_history *h, const world *w, const record *r);
-/* The history as it was after this record. It shares memory with `h`, and takes no records. */
+/* The history without the answers after this record. Later transactions stay, because an earlier
+ * one can have read their values. The result shares memory with `h`, and takes no records. */
 transaction_history transactions_until(const transaction_history *h, uint64_t number);
 /* Frees a result of transactions_until(). */
 void transactions_clear_early(transaction_history *early);

@@ -16,7 +16,8 @@
  * There is an order if these dependencies have no cycle. The kinds in a cycle give it its name.
  *
  * An answer can show that much earlier transactions have no order. So a violation has the record of
- * the answer with which the history becomes wrong, and a bisection finds this answer.
+ * the answer with which the history becomes wrong, and a bisection finds this answer. It leaves out
+ * only answers, not requests: so each violation that it finds is one of the whole history.
  */
 #include "check/dependencies.h"
 #include "check/transaction_history.h"
@@ -36,6 +37,7 @@ typedef struct transactions {
     transaction_history history;
     dependencies dependencies; /* while the run is judged */
     const world *world;        /* the same */
+    uint64_t until;            /* the last record whose answer counts; 0: all count */
     finding wrong;
 } transactions;
 
@@ -115,9 +117,11 @@ static GHashTable *find_writers(transactions *self)
     GHashTable *writers = g_hash_table_new_full(element_hash, element_equal, g_free, NULL);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         const element e = {PART(self, i)->key, PART(self, i)->value};
-        if (writer_of(writers, e.key, e.value) > 0) {
+        const uint64_t begin = TRANSACTION(self, PART(self, i)->transaction)->begin;
+        const bool is_repeated = writer_of(writers, e.key, e.value) > 0;
+        if (is_repeated && (self->until == 0 || begin <= self->until)) {
             report_repetition(self, PART(self, i));
-        } else if (e.value != 0) {
+        } else if (!is_repeated && e.value != 0) {
             g_hash_table_insert(writers, g_memdup2(&e, sizeof e), GUINT_TO_POINTER(i + 1));
         }
     }
@@ -460,7 +464,7 @@ static void report_cycle(transactions *self, const GArray *cycle, bool in_time)
 {
     GString *text = g_string_new(NULL);
     g_string_printf(text, "%s%s: ", anomaly_of(cycle), in_time ? "-realtime" : "");
-    self->wrong.verdict = VERDICT_VIOLATED;
+    const transaction *last = TRANSACTION(self, g_array_index(cycle, dependency, 0).from);
     for (guint i = 0; i < cycle->len; i++) {
         append_dependency(text, &g_array_index(cycle, dependency, i), i + 1,
                           i + 1 < cycle->len ? i + 2 : 1);
@@ -469,12 +473,12 @@ static void report_cycle(transactions *self, const GArray *cycle, bool in_time)
         const transaction *t = TRANSACTION(self, g_array_index(cycle, dependency, i).from);
         g_string_append_printf(text, "%sT%u: node %" PRIu32 " at %s", i == 0 ? " (" : ", ", i + 1,
                                t->node, duration_format(t->begin_at).text);
-        if (MAX(t->begin, t->end) > self->wrong.record) { /* it can be without an answer */
-            self->wrong.record = MAX(t->begin, t->end);
-            self->wrong.at = MAX(t->begin_at, t->end_at);
-        }
+        last = t->end > last->end ? t : last;
     }
-    self->wrong.reason = g_string_free(g_string_append_c(text, ')'), FALSE);
+    /* All of them can be without an answer. */
+    self->wrong =
+        (finding){VERDICT_VIOLATED, MAX(last->begin, last->end), MAX(last->begin_at, last->end_at),
+                  g_string_free(g_string_append_c(text, ')'), FALSE)};
 }
 
 /* ----------------------------------------------------------------------------------- judging */
@@ -543,7 +547,8 @@ static finding find_anomaly(transactions *self, unsigned kinds)
 
 static finding find_anomaly_until(const transactions *self, unsigned kinds, uint64_t number)
 {
-    transactions early = {transactions_until(&self->history, number), .world = self->world};
+    transactions early = {transactions_until(&self->history, number), .world = self->world,
+                          .until = number};
     finding found = find_anomaly(&early, kinds);
     transactions_clear_early(&early.history);
     return found;
@@ -566,7 +571,7 @@ static void find_first(const transactions *self, unsigned kinds, guint count, fi
         }
     }
     const transaction *last = nth_ended(self, count - 1);
-    if (violation->record < last->end) { /* it is not in the cycle */
+    if (violation->record != last->end) { /* it is not in the cycle */
         char *cycle = violation->reason;
         violation->reason =
             is_given_up(self)

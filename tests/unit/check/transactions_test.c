@@ -192,6 +192,33 @@ Test (transactions, the_violation_is_that_with_which_the_history_becomes_wrong) 
               "internal: the transaction of node 0 at 1 ns reads list 1 without its own 5");
 }
 
+/* Not with judge(): a run that ends before the append has a violation of its own. */
+static void judge_whole(const property *p, const char *text, int64_t at, const char *reason)
+{
+    finding f = finding_of(p, text);
+    cr_expect_eq(f.verdict, VERDICT_VIOLATED, "%s: %s", p->name, text);
+    cr_expect_eq(f.at, at, "%s: %s", p->name, text);
+    cr_expect_str_eq(f.reason, reason);
+    finding_clear(&f);
+}
+
+Test (transactions, a_value_that_is_appended_later_is_wrong_only_in_real_time) {
+    const char *texts[] = {"1:r1 1=5. 0:a15 0= 0:a26r2 0=.",
+                           "1:r1 1=5. 0:a15 0= 0:a26r2 0=. 0:a26"};
+    const char *internal =
+        "internal: the transaction of node 0 at 5 ns reads list 2 without its own 6";
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        judge_whole(&read_committed, texts[i], 6, internal);
+        judge_whole(&serializable, texts[i], 6, internal);
+        judge_whole(&strictly_serializable, texts[i], 2,
+                    "G1c-realtime: T1 ends before T2 begins; T2 appends to list 1 what T1 reads "
+                    "(T1: node 1 at 1 ns, T2: node 0 at 3 ns)");
+    }
+    finding f = finding_of(&serializable, "1:r1 1=5. 0:a26 0= 0:a26 0= 0:a15 0=");
+    cr_expect_eq(f.verdict, VERDICT_INCONCLUSIVE, "%s", f.reason);
+    finding_clear(&f);
+}
+
 Test (transactions, an_interrupt_ends_the_check_of_a_long_history) {
     static const volatile sig_atomic_t interrupted = 1;
     record_script h = records_of_stack(4, 1, NULL, &stub);
