@@ -96,12 +96,13 @@ static bool works_sometimes(search *s, const candidate *c)
 /* Without requests, some properties are violated because nothing happens: there is no leader if no
  * node starts an election. That is another failure. If the failure needs no fault, it must still
  * need some luck: then other seeds work, with all requests and with the rest of them. If no seed
- * works, nothing can be compared, and one request stays. */
+ * works, nothing can be compared, and one request stays. A safety property of dasim does not need
+ * it, because it is never violated if nothing happens. */
 static bool has_enough_requests(search *s, const candidate *c)
 {
     guint before = requests_in(&s->best), count = requests_in(c);
-    return count == before || works_without_faults(s, &s->best) ||
-           (count > 0 && (works_sometimes(s, c) || !works_sometimes(s, &s->best)));
+    return count == before || works_without_faults(s, &s->best) || works_sometimes(s, c) ||
+           ((count > 0 || s->trial.is_safety) && !works_sometimes(s, &s->best));
 }
 
 static guint count_like(const GArray *outages, const outage *wanted, bool on_any_node)
