@@ -14,23 +14,12 @@ typedef struct known_value {
     uint32_t sender; /* see sender_in() */
 } known_value;
 
-static const char *find_sender_field(const dasim_message *indication)
-{
-    for (const dasim_field *f = indication ? indication->fields : NULL; f && f->name; f++) {
-        if (f->type == DASIM_NODE && !field_is_list(f) &&
-            (g_str_equal(f->name, "sender") || g_str_equal(f->name, "origin"))) {
-            return f->name;
-        }
-    }
-    return NULL;
-}
-
 void broadcasts_start(broadcasts *self, const property *p, const world *w)
 {
     uint32_t nodes = world_nodes(w);
     operations_find(world_config_of(w), p, &self->reader);
     self->nodes = nodes;
-    self->sender_field = find_sender_field(self->reader.indication);
+    self->sender_field = operations_sender_field(self->reader.indication);
     map_init(&self->known, sizeof(known_value));
     map_init(&self->namesakes, sizeof(uint64_t));
     map_init(&self->repetitions, sizeof(uint64_t));

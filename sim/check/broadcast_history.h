@@ -4,7 +4,7 @@
  * BROADCAST sends a value to all nodes, and each DELIVER hands it over on one node. A replicated
  * log is such a broadcast, too: APPEND and APPLIED.
  *
- * Its value identifies a message. If DELIVER has a node in the field `sender` or `origin`, equal
+ * Its value identifies a message. If DELIVER has a node in the field `origin` or `sender`, equal
  * values of different senders count as different values. Any other field, such as `from`, can be a
  * node that has passed the message on.
  *

@@ -5,6 +5,9 @@
  * decisions: APPEND proposes a command, and APPLIED says which one the node has at an index.
  * If PROPOSE or BEGIN has an `index`, too, each index is an instance with its own proposals.
  *
+ * Entries of a log with equal values differ if APPLIED names different nodes that have appended
+ * them, as in broadcast_history.h. A consensus decides only a value: several nodes can propose it.
+ *
  * The state is not flat: a log can have any number of decisions.
  */
 #include "check/operations.h"
@@ -13,6 +16,8 @@
 #include "check/setbacks.h"
 
 #include "base/map.h"
+
+#include <string.h>
 
 static const char *const proposals[] = {"PROPOSE", "BEGIN", "APPEND", NULL};
 static const char *const values[] = {"PROPOSE", "APPEND", NULL}; /* BEGIN proposes no value */
@@ -30,7 +35,8 @@ static const operation_names of_termination = {starts, ends, .without_value = tr
 typedef struct decision {
     int64_t value, at;
     uint64_t index, record;
-    uint32_t node, unused;
+    uint32_t node;
+    uint32_t sender; /* that has appended the entry; NOBODY: it is not known */
 } decision;
 
 typedef struct decisions {
@@ -41,6 +47,9 @@ typedef struct decisions {
     GArray *all;          /* decision */
     bool *up;             /* by node */
     bool has_decision;
+    const char *sender_field; /* of APPLIED; NULL: only values count */
+    map appended;             /* pair_key() of node and value -> 1 */
+    bool has_wrong_sender;    /* the field has named a node that had not appended the value */
 } decisions;
 
 static bool has_instances(const operation_reader *reader)
@@ -57,6 +66,12 @@ static void start(void *state, const world *w)
     map_init(&self->first, sizeof(decision));
     self->all = g_array_new(FALSE, FALSE, sizeof(decision));
     self->up = g_new0(bool, world_nodes(w));
+    map_init(&self->appended, sizeof(uint64_t));
+    const operation_reader *reader = &self->reader;
+    if (reader->request && reader->indication && g_str_equal(reader->request->name, "APPEND") &&
+        g_str_equal(reader->indication->name, "APPLIED")) {
+        self->sender_field = operations_sender_field(reader->indication);
+    }
 }
 
 static void clear(void *state)
@@ -64,9 +79,21 @@ static void clear(void *state)
     decisions *self = state;
     value_texts_clear(&self->texts);
     map_clear(&self->first);
+    map_clear(&self->appended);
     precedents_free(self->proposed);
     g_array_free(self->all, TRUE);
     g_free(self->up);
+}
+
+/* "7", or "7 of node 2" if the other decision has the same value. */
+static shown_value text_of(const decisions *self, const decision *d, const decision *other)
+{
+    shown_value words = value_text_of(&self->texts, d->value);
+    const size_t length = strlen(words.text);
+    if (d->value == other->value) {
+        g_snprintf(words.text + length, sizeof words.text - length, " of node %" PRIu32, d->sender);
+    }
+    return words;
 }
 
 static char *describe(const decisions *self, const decision *a, const decision *b)
@@ -77,31 +104,51 @@ static char *describe(const decisions *self, const decision *a, const decision *
         g_string_append_printf(text, "index %" PRId64 ": ", (int64_t)a->index);
     }
     g_string_append_printf(text, "node %" PRIu32 " has %s %s at %s, but ", a->node, name,
-                           value_text_of(&self->texts, a->value).text, duration_format(a->at).text);
+                           text_of(self, a, b).text, duration_format(a->at).text);
     if (a->node == b->node) {
         g_string_append(text, "changes its decision to");
     } else {
         g_string_append_printf(text, "node %" PRIu32 " has %s", b->node, name);
     }
-    g_string_append_printf(text, " %s at %s", value_text_of(&self->texts, b->value).text,
+    g_string_append_printf(text, " %s at %s", text_of(self, b, a).text,
                            duration_format(b->at).text);
     return g_string_free(text, FALSE);
 }
 
-/* Returns the first decision at the same index, if it has another value. */
-static const decision *find_other(map *first, const decision *d)
+/* Returns the first decision at the same index, which can be this one. */
+static const decision *find_first(map *first, const decision *d)
 {
     decision *earlier = map_at(first, operation_key((int64_t)d->index));
     if (earlier->record == 0) {
         *earlier = *d;
     }
+    return earlier;
+}
+
+/* Returns the first decision at the same index, if it has another value. */
+static const decision *find_other(map *first, const decision *d)
+{
+    const decision *earlier = find_first(first, d);
     return earlier->value == d->value ? NULL : earlier;
+}
+
+static uint64_t pair_key(int64_t first, int64_t second)
+{
+    const int64_t pair[] = {first, second};
+    return operation_key((int64_t)digest_of(pair, sizeof pair).low);
 }
 
 static bool take_decision(decisions *self, const record *r, decision *d)
 {
     operation_step s = operations_read(&self->reader, r, &self->texts);
-    *d = (decision){s.value, r->at, s.index, r->number, r->node, 0};
+    *d = (decision){s.value, r->at, s.index, r->number, r->node, NOBODY};
+    if (self->sender_field && s.direction == DIRECTION_REQUEST) {
+        *(uint64_t *)map_at(&self->appended, pair_key(r->node, s.value)) = 1;
+    } else if (self->sender_field && s.direction == DIRECTION_INDICATION) {
+        int64_t named = operations_field(&self->reader, r, self->sender_field, NULL);
+        d->sender = map_find(&self->appended, pair_key(named, s.value)) ? (uint32_t)named : NOBODY;
+        self->has_wrong_sender |= d->sender == NOBODY;
+    }
     self->has_decision |= s.direction == DIRECTION_INDICATION;
     return s.direction == DIRECTION_INDICATION;
 }
@@ -115,6 +162,42 @@ static void finish(void *state, const world *w, finding *result)
 
 /* ----------------------------------------------------------------------------------- agreement */
 
+/* A `sender` can be the leader that has passed the entry on, so only `origin` is certain. */
+static void report_senders(const decisions *self, const decision *a, const decision *b,
+                           finding *result)
+{
+    char *difference = describe(self, a, b);
+    *result = (finding){VERDICT_VIOLATED, b->record, b->at, difference};
+    if (self->has_wrong_sender || !g_str_equal(self->sender_field, "origin")) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup_printf(
+            "%s; this can be the same entry, because the field `%s` %s; give each entry a value of "
+            "its own%s",
+            difference, self->sender_field,
+            self->has_wrong_sender ? "is not always the node that appended the value"
+                                   : "can be a node that has passed it on",
+            self->has_wrong_sender ? ""
+                                   : ", or name the node that appended it in a field `origin`");
+        g_free(difference);
+    }
+}
+
+/* For decisions that agree in their values. Only the whole run shows whether the field is right. */
+static void compare_senders(const decisions *self, bool only_live, finding *result)
+{
+    map first;
+    map_init(&first, sizeof(decision));
+    for (guint i = 0; i < self->all->len && result->verdict == VERDICT_HOLDS; i++) {
+        const decision *d = &g_array_index(self->all, decision, i);
+        bool counts = d->sender != NOBODY && (!only_live || self->up[d->node]);
+        const decision *other = counts ? find_first(&first, d) : d;
+        if (other->sender != d->sender) {
+            report_senders(self, other, d, result);
+        }
+    }
+    map_clear(&first);
+}
+
 static bool step_uniform(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -124,7 +207,16 @@ static bool step_uniform(void *state, const world *w, const record *r, finding *
     if (other) {
         v->reason = describe(self, other, &d);
     }
+    if (d.sender != NOBODY) {
+        g_array_append_val(self->all, d);
+    }
     return other != NULL;
+}
+
+static void finish_uniform(void *state, const world *w, finding *result)
+{
+    finish(state, w, result);
+    compare_senders(state, false, result);
 }
 
 static const safety_rule uniform_rule = {
@@ -132,7 +224,7 @@ static const safety_rule uniform_rule = {
     .size = sizeof(decisions),
     .start = start,
     .step = step_uniform,
-    .finish = finish,
+    .finish = finish_uniform,
     .clear = clear,
 };
 
@@ -174,6 +266,7 @@ static void finish_agreement(void *state, const world *w, finding *result)
             *result = (finding){VERDICT_VIOLATED, d->record, d->at, describe(self, other, d)};
         }
     }
+    compare_senders(self, true, result);
     result->is_empty = map_count(&first) == 0;
     map_clear(&first);
 }
@@ -219,8 +312,7 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
     operation_step s = operations_read(&self->reader, r, &self->texts);
     self->has_decision |= s.direction == DIRECTION_INDICATION;
     bool is_instance = has_instances(&self->reader);
-    const int64_t pair[] = {(int64_t)s.index, s.value};
-    uint64_t key = operation_key(is_instance ? (int64_t)digest_of(pair, sizeof pair).low : s.value);
+    uint64_t key = is_instance ? pair_key((int64_t)s.index, s.value) : operation_key(s.value);
     if (s.direction == DIRECTION_REQUEST) {
         precedents_add(self->proposed, key, r);
     } else if (s.direction == DIRECTION_INDICATION &&
@@ -228,7 +320,7 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
         shown_value value = value_text_of(&self->texts, s.value);
         char instance[48] = "";
         if (is_instance) {
-            g_snprintf(instance, sizeof instance, " for index %" PRId64, pair[0]);
+            g_snprintf(instance, sizeof instance, " for index %" PRId64, (int64_t)s.index);
         }
         v->reason =
             g_strdup_printf("node %" PRIu32

@@ -38,6 +38,19 @@ bool operations_has_field(const dasim_message *o, const char *name)
     return field_called(o, name) != NULL;
 }
 
+const char *operations_sender_field(const dasim_message *o)
+{
+    static const char *const names[] = {"origin", "sender"};
+    for (size_t i = 0; o && i < G_N_ELEMENTS(names); i++) {
+        const dasim_field *f = field_called(o, names[i]);
+        if (f && !field_is_list(f) && f->values == NULL && f->type >= DASIM_U8 &&
+            f->type <= DASIM_NODE) {
+            return f->name;
+        }
+    }
+    return NULL;
+}
+
 static bool has_too_many_fields(const dasim_message *o)
 {
     uint32_t count = 0;

@@ -64,6 +64,8 @@ typedef struct shown_value {
 /* Returns false if it is not clear what the value of this operation is. */
 bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
+/* The field `origin`, or else `sender`, if it is a node or an integer. NULL: there is none. */
+const char *operations_sender_field(const dasim_message *o);
 /* Has the algorithm one of the requests and one of the indications? */
 bool operations_are_in(const dasim_algorithm *a, const operation_names *names);
 /* Finds the operations of the property in property_component(). False: it cannot read them. */

@@ -447,3 +447,55 @@ Test (unusual_histories, a_node_that_passes_a_message_on_is_not_its_sender) {
                                 "step(0, 'DELIVER', { sender = 1, value = 2 }) d(0, 1) d(0, 1)",
           VERDICT_INCONCLUSIVE, "is not always the node that broadcast");
 }
+
+Test (unusual_histories, the_sender_can_be_an_integer) {
+    const char *request = "BROADCAST = v(0)", *indication = "DELIVER = { sender = 0, value = 0 }";
+    judge("no_duplication", request, indication, BOTH_SEND_1("sender") "d(0, 0) d(0, 1)",
+          VERDICT_HOLDS, NULL);
+    judge("no_duplication", request, indication, BOTH_SEND_1("sender") "d(0, 1) d(0, 1)",
+          VERDICT_VIOLATED, "DELIVER 1 of node 1");
+    judge("no_duplication", request, indication, BOTH_SEND_1("sender") "d(0, 100) d(0, -1)",
+          VERDICT_INCONCLUSIVE, "is not always the node that broadcast");
+}
+
+Test (unusual_histories, the_origin_counts_if_a_delivery_also_has_a_sender) {
+    judge("no_duplication", WITH_NODE("sender = nobody, origin"),
+          BOTH_SEND_1("sender = 1, origin") "d(0, 0) d(0, 1)", VERDICT_HOLDS, NULL);
+}
+
+#define LOG_WITH(field) "APPEND = v(0)", "APPLIED = { index = 0, " field " = nobody, value = 0 }"
+/* Both nodes append 1. a(node, index, sender) applies it. */
+#define BOTH_APPEND_1(field)                                                                       \
+    "local function a(node, index, sender) "                                                       \
+    "step(node, 'APPLIED', { index = index, " field " = sender, value = 1 }) end "                 \
+    "step(0, 'APPEND', v(1)) step(1, 'APPEND', v(1)) "
+
+Test (unusual_histories, entries_of_a_log_with_different_origins_do_not_agree) {
+    const char *both[] = {"agreement", "uniform_agreement"};
+    for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
+        judge(both[i], LOG_WITH("origin"), BOTH_APPEND_1("origin") "a(0, 1, 0) a(1, 1, 1)",
+              VERDICT_VIOLATED, "1 of node 0 at 3.00 ms, but node 1 has APPLIED 1 of node 1");
+        judge(both[i], LOG_WITH("origin"),
+              BOTH_APPEND_1("origin") "a(0, 1, 1) a(0, 2, 0) a(1, 1, 1) a(1, 2, 0)", VERDICT_HOLDS,
+              NULL);
+        judge(both[i], LOG_WITH("origin"),
+              BOTH_APPEND_1("origin") "a(0, 1, 0) a(1, 1, 1) a(0, 2, nobody)", VERDICT_INCONCLUSIVE,
+              "is not always the node that appended");
+    }
+}
+
+Test (unusual_histories, a_node_that_passes_a_decision_on_does_not_violate_agreement) {
+    const char *both[] = {"agreement", "uniform_agreement"};
+    for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
+        judge(both[i], LOG_WITH("sender"), BOTH_APPEND_1("sender") "a(0, 1, 1) a(1, 1, 0)",
+              VERDICT_INCONCLUSIVE, "in a field `origin`");
+        judge(both[i], LOG_WITH("sender"),
+              "step(0, 'APPEND', v(1)) step(0, 'APPLIED', { sender = 0, value = 1 }) "
+              "step(1, 'APPLIED', { sender = 1, value = 1 })",
+              VERDICT_HOLDS, NULL);
+        judge(both[i], "PROPOSE = v(0)", "DECIDE = { origin = nobody, value = 0 }",
+              "for n = 0, 1 do step(n, 'PROPOSE', v(1)) "
+              "step(n, 'DECIDE', { origin = n, value = 1 }) end",
+              VERDICT_HOLDS, NULL);
+    }
+}
