@@ -236,8 +236,9 @@ static bool is_note(const world *w, const record *r)
 static bool selects_message(sequence *s, const world *w, const record *end)
 {
     int64_t state;
-    if (!map_take(&s->sent, end->cause, &state)) {
-        return false;
+    if (!map_take(&s->sent, end->cause, &state)) { /* the first copy has not been drawn */
+        return end->cause <= s->before_window && end->at >= s->window->from &&
+               window_concerns(s->window, w, end);
     }
     bool is_selected = end->at >= s->window->from &&
                        (state != MESSAGE_OTHER || window_concerns(s->window, w, end));
@@ -297,10 +298,12 @@ static void end(void *self, const world *w, const export_end *how)
     }
     if (s->others > 0) {
         begin_note(s, NOBODY);
+        bool is_full = s->written == LINES_MAX;
         g_string_append_printf(s->out.text,
-                               "%" G_GUINT64_FORMAT " more %s left out (%d at most, of %d nodes)\n",
-                               s->others, plural_of(s->others, "line is", "lines are"), LINES_MAX,
-                               NODES_MAX);
+                               "%" G_GUINT64_FORMAT
+                               " more %s left out: a diagram has at most %d %s\n",
+                               s->others, plural_of(s->others, "line is", "lines are"),
+                               is_full ? LINES_MAX : NODES_MAX, is_full ? "lines" : "nodes");
     }
     if (export_cut(how)) {
         begin_note(s, NOBODY);
