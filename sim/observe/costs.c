@@ -8,10 +8,12 @@ void costs_init(costs *c, uint32_t components, uint32_t messages, int64_t warm_u
                  .messages = messages,
                  .warm_up = warm_up,
                  .duration = duration < 0 ? INT64_MAX : duration};
+    map_init(&c->requesters, sizeof(int64_t));
 }
 
 void costs_clear(costs *c)
 {
+    map_clear(&c->requesters);
     g_free(c->begin.sent);
     g_free(c->end.sent);
     g_free(c->first.sent);
@@ -67,10 +69,13 @@ void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent)
 
 /* ------------------------------------------------------------------------------------- requests */
 
-void costs_request(costs *c, int64_t at, uint64_t others, const message_count *sent)
+void costs_request(costs *c, uint32_t node, int64_t at, uint64_t others, const message_count *sent)
 {
     cut_kind kind = others ? CUT_AT_REQUEST : CUT_AT_IDLE_REQUEST;
     c->in_progress_max = MAX(c->in_progress_max, others + 1);
+    if (has_tenths(c)) {
+        map_put(&c->requesters, node, 0);
+    }
     if (has_tenths(c) && at <= c->warm_up + tenth_of(c)) {
         take_better(c, &c->begin, kind, at, sent);
     } else if (has_tenths(c) && at >= c->duration - tenth_of(c) && at <= c->duration) {
@@ -147,14 +152,15 @@ bool costs_rate_is_estimate(const costs *c)
 }
 
 /* The rate between the cuts is exact if requests are regular, while the count until the duration
- * depends on the requests that are in progress at both ends. The cuts may correct only that. */
+ * can be wrong by one request of each client. The cuts may correct only that. */
 static costs_rate steady_rate(const costs *c, int64_t total)
 {
     costs_rate plain = {c->ended_in_duration, MIN(total, c->duration - c->warm_up)};
     costs_rate cut = {c->end.ended - c->begin.ended, c->end.at - c->begin.at};
     /* In requests, multiplied by the time between the cuts. */
     __int128 error = (__int128)cut.completed * plain.time - (__int128)plain.completed * cut.time;
-    return ABS(error) < (__int128)c->in_progress_max * cut.time ? cut : plain;
+    uint64_t clients = MAX(map_count(&c->requesters), c->in_progress_max);
+    return ABS(error) <= (__int128)clients * cut.time ? cut : plain;
 }
 
 costs_rate costs_rate_of(const costs *c, int64_t total)

@@ -20,8 +20,9 @@
  * A run is steady if clients request until the `duration`, and if three quarters of their requests
  * end between two similar moments: the best cuts in the first and in the last tenth after the
  * warm-up. Its rate is that of the requests that end between the warm-up and the `duration`. The
- * rate between the cuts replaces it only if the two differ, over this time, by fewer requests than
- * were in progress at the same time. So the choice of the cuts cannot cause a greater error.
+ * rate between the cuts replaces it only if the two differ, over this time, by at most one round:
+ * as many requests as nodes have made some, or as were in progress at the same time if that is
+ * more. So the choice of the cuts cannot cause a greater error.
  *
  * If the owners of messages are uncertain, a steady run counts messages and requests between its
  * cuts. That is right on average; with owners, the cost of about one request can be missing.
@@ -34,6 +35,8 @@
  */
 #ifndef DASIM_OBSERVE_COSTS_H
 #define DASIM_OBSERVE_COSTS_H
+
+#include "base/map.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -75,6 +78,7 @@ typedef struct costs {
     uint64_t ended;             /* all completed requests since the warm-up */
     uint64_t ended_in_duration; /* those of them that did not end after the duration */
     uint64_t in_progress_max;   /* requests at the same time, after the warm-up */
+    map requesters;             /* the nodes that have made requests after the warm-up */
     bool is_steady;             /* see above; its cuts are `begin` and `end` */
     bool has_faults;            /* no cut is used */
     bool is_uncertain;          /* see early_messages_uncertain() */
@@ -97,7 +101,7 @@ int64_t costs_next(const costs *c);
 void costs_pass(costs *c, int64_t now, bool is_busy, const message_count *sent);
 
 /* A client requests something after the warm-up. `others`: requests that are in progress. */
-void costs_request(costs *c, int64_t at, uint64_t others, const message_count *sent);
+void costs_request(costs *c, uint32_t node, int64_t at, uint64_t others, const message_count *sent);
 /* A request is completed. `is_early`: it was made before the end of the
  * warm-up. */
 void costs_complete(costs *c, int64_t at, bool is_early);

@@ -296,7 +296,8 @@ static void on_access(metrics *m, const record *r)
     switch (accesses_on_record(m->accesses, r)) {
     case ACCESS_REQUESTED:
         m->is_of_timer = false;
-        costs_request(&m->memory_costs, r->at, accesses_open(m->accesses) - 1, m->messages);
+        costs_request(&m->memory_costs, r->node, r->at, accesses_open(m->accesses) - 1,
+                      m->messages);
         break;
     case ACCESS_COMPLETED:
         metrics_time_request(m, accesses_last_since(m->accesses), r->at);

@@ -106,7 +106,7 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t m
         node_requests *of_node = &m->requests_of[r->node];
         bool begins = m->together == 1 || of_node->open == 0;
         if (made_at >= m->warm_up && begins) {
-            costs_request(&m->lock_costs, r->at, others, m->messages);
+            costs_request(&m->lock_costs, r->node, r->at, others, m->messages);
         }
         if (of_node->open++ == 0) {
             of_node->since = requested_at;

@@ -320,6 +320,30 @@ Test (measured_part, a_rate_contains_the_work_in_the_first_and_in_the_last_tenth
     }
 }
 
+/* The count from the warm-up until the duration is wrong by up to one request of each client. */
+Test (measured_part, a_rate_of_regular_requests_does_not_depend_on_the_last_round) {
+    static const struct {
+        const char *keys, *name;
+        double rate;
+    } loads[] = {
+        {"nodes = 5, duration = '3s', run = memory.write_update {}, "
+         "workload = memory_clients { think = '100ms', writes = '100%' }",
+         "accesses_per_second", 50},
+        {"nodes = 8, duration = '5s', run = mutex.ricart_agrawala {}, links = { latency = '5ms' }, "
+         "workload = lock_clients { think = '700ms', hold = '5ms' }",
+         "entries_per_second", 8 / 0.715},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(loads); i++) {
+        char *text = g_strdup_printf("return scenario { warm_up = '1s', %s }", loads[i].keys);
+        outcome o = perform(text, 1, NULL);
+        metric_value value = metric_read(metric_find(loads[i].name), o.result->metrics);
+        double rate = (double)value.numerator / (double)value.denominator;
+        cr_expect_float_eq(rate, loads[i].rate, 0.1, "%s: %.3f", loads[i].name, rate);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
 /* Two nodes pass the token to each other. Later, a single client keeps it and sends nothing. */
 Test (measured_part, forwarded_messages_contain_the_work_in_the_first_tenth) {
     outcome o = perform_uneven("mutex.raymond",
