@@ -200,9 +200,18 @@ uint64_t followups_last_message(followups *f, uint32_t node)
     return f->messages[node];
 }
 
-record followups_last(const followups *f)
+record followups_last_except(followups *f, uint32_t node, uint64_t since)
 {
-    return f->backlog.added > 0 ? backlog_at(f, f->backlog.added - 1) : (record){0};
+    followups_evaluate(f);
+    const uint64_t added = f->backlog.added;
+    for (uint64_t i = added; i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
+        record r = backlog_at(f, i);
+        request_id request = request_before(f, r.kind == RECORD_LOST ? r.cause : r.number);
+        if (request.node != node || request.record < since) {
+            return r;
+        }
+    }
+    return (record){0};
 }
 
 bool followups_has_message_for(const followups *f, uint32_t node)

@@ -11,9 +11,11 @@
  * follow it, and a fault that has only prolonged another one. So a cause is certain only if no
  * other one can replace it.
  *
- * The exception is a crash or pause that comes too late for a wait for a lock or a memory: no
- * request, message, timer or crash of a holder follows it, no message is in flight to its node, and
- * no timer can be pending there. Other waits can need a later step of a client of that node.
+ * A crash or pause is late for a wait for a lock or a memory if no message is in flight to its
+ * node, no timer can be pending there, and no request, message, timer or crash of a holder follows
+ * it, except for new requests of that node and their messages. It can only have prevented a later
+ * step of a client. So it stays a possible cause, but it follows the earlier faults, and it does
+ * not date the wait.
  *
  * A reason names the fault itself, and a lost message only if the fault has lost no other one. A
  * crash also loses state, so it is named with this message. If no record shows the fault, as with

@@ -249,7 +249,7 @@ static void consider_received(void *context, uint64_t way, int64_t unused)
 
 static bool is_doubtful(const suspects *found)
 {
-    return found->count > 1 || found->closest[0].closeness == FAULT_REMOTE;
+    return found->count > 1 || (found->count == 1 && found->closest[0].closeness <= FAULT_REMOTE);
 }
 
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,

@@ -121,34 +121,39 @@ static int64_t longest_timer(const setbacks *s, const world *w)
     return duration_after(longest, longest);
 }
 
-/* Was the wait without hope before this crash or pause? Nothing follows the fault, and its node had
- * nothing left to do. */
-static bool is_too_late(const ranking *k, const world *w, const record *stop)
+/* Had the wait come to a standstill before this crash or pause? Its node had no message or timer to
+ * handle, and nothing follows except new requests of this node. */
+static bool is_late(const ranking *k, const world *w, const record *stop)
 {
     const endless_wait *wait = k->wait;
-    record last = followups_last(k->of->followups);
+    record last = followups_last_except(k->of->followups, stop->node, stop->number);
     return (wait->resource != NOBODY || wait->is_access) &&
            stop->number > MAX(last.number, MAX(wait->since.record, wait->holder_crash)) &&
            stop->at - last.at > longest_timer(k->of, w) &&
            !followups_has_message_for(k->of->followups, stop->node);
 }
 
-static void rank_stop(ranking *k, const world *w, const record *r)
+/* NO_FAULT: it is not to be listed. */
+static closeness listed_closeness(const ranking *k, const world *w, const record *stop)
 {
-    if (is_too_late(k, w, r)) {
-        return;
+    bool has_messages = followups_last_message(k->of->followups, stop->node) > 0;
+    if (stop->kind == RECORD_PAUSE && !k->of->is_paused[stop->node]) { /* a crash has ended it */
+        return !world_is_up(w, stop->node) && has_messages ? FAULT_REMOTE : NO_FAULT;
     }
-    if (r->kind == RECORD_PAUSE && !k->of->is_paused[r->node]) { /* a crash has ended it */
-        if (!world_is_up(w, r->node) && followups_last_message(k->of->followups, r->node) > 0) {
-            rank(k, &(setback){*r, .fault = r->number}, FAULT_REMOTE);
+    closeness level = closeness_of_stop(k->of, w, k->wait, stop);
+    bool is_bystander = level == FAULT_REMOTE && !has_messages;
+    return is_bystander && setback_lasts(w, stop) ? NO_FAULT : level; /* see lasting_faults.h */
+}
+
+/* Ranks either the late crashes and pauses, which come after all other faults, or the others. */
+static void rank_stops(ranking *k, const world *w, bool late)
+{
+    for (guint i = 0; i < k->of->stops->len; i++) {
+        const record *stop = &g_array_index(k->of->stops, record, i);
+        closeness level = listed_closeness(k, w, stop);
+        if (level != NO_FAULT && is_late(k, w, stop) == late) {
+            rank(k, &(setback){*stop, .fault = stop->number}, late ? NO_FAULT : level);
         }
-        return;
-    }
-    closeness level = closeness_of_stop(k->of, w, k->wait, r);
-    bool is_bystander =
-        level == FAULT_REMOTE && followups_last_message(k->of->followups, r->node) == 0;
-    if (!is_bystander || !setback_lasts(w, r)) { /* else lasting_faults.h names it */
-        rank(k, &(setback){*r, .fault = r->number}, level);
     }
 }
 
@@ -241,9 +246,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     suspects *found = &k.found;
     map_each(&s->lost, rank_way, &k);
     map_each(&s->first_losses, rank_first_loss, &k);
-    for (guint i = 0; i < s->stops->len; i++) {
-        rank_stop(&k, w, &g_array_index(s->stops, record, i));
-    }
+    rank_stops(&k, w, false);
     if (overdue->number > 0 && !setback_lasts(w, &found->closest[0].record)) {
         rank(&k, &(setback){*overdue, .fault = overdue->number}, FAULT_NEAR);
     }
@@ -272,6 +275,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     if (found->count > 0 && !wait->is_election) {
         rank_reserves(&k, w);
     }
+    rank_stops(&k, w, true);
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
     if (best <= FAULT_REMOTE && !wait->is_common && !(wait->ignored >> silence.component & 1)) {
         found->silence = silence;

@@ -214,7 +214,8 @@ Test (lasting_faults, a_later_crash_does_not_hide_a_lost_release) {
                 "workload = lock_clients { clients = { 1 }, think = '10ms' } }",
                 1, NULL);
     const char *reason = verdict_of(&o, "every_request_granted")->finding.reason;
-    cr_expect(g_str_has_prefix(reason, "the RELEASE from node 1 to node 0 was lost"), "%s", reason);
-    cr_expect(g_str_has_suffix(reason, "at the end, node 0 is still down"), "%s", reason);
+    cr_expect(g_str_has_prefix(reason,
+                               "possible cause: the RELEASE from node 1 to node 0 was lost"),
+              "%s", reason);
     outcome_clear(&o);
 }

@@ -324,15 +324,17 @@ Test (possible_causes, include_a_pause_that_ends_in_a_crash) {
     "nodes = 3, run = mutex." lock ", faults = { drop('REQUEST', nth(1)), " fault " }, "           \
     "workload = lock_clients { clients = { 1 }, think = '10ms', entries = 1 }"
 
-Test (possible_causes, are_not_faults_that_come_when_the_wait_is_without_hope) {
+Test (possible_causes, end_with_faults_that_come_when_the_wait_is_at_a_standstill) {
     static const char *const late[] = {
         LOST_REQUEST("raymond {}", "at('11ms', crash(0))"),
         LOST_REQUEST("coordinator {}", "at('10s', crash(0, { lasts = '1ms' }))"),
         LOST_REQUEST("coordinator {}", "at('10s', pause(1))"),
     };
     for (size_t i = 0; i < G_N_ELEMENTS(late); i++) {
-        expect_cause(late[i], "every_request_granted",
-                     "the REQUEST from node 1 to node 0 was lost at 10.0 ms; ");
+        cr_expect_eq(expect_cause(late[i], "every_request_granted",
+                                  "possible cause: the REQUEST from node 1 to node 0 was lost at "
+                                  "10.0 ms; also possible: node "),
+                     10);
     }
     cr_expect_lt(expect_cause("nodes = 5, run = mutex.raymond {}, workload = lock_clients { think "
                               "= exponential('20ms'), hold = '2ms', entries = 50 }, faults = { "
@@ -340,6 +342,27 @@ Test (possible_causes, are_not_faults_that_come_when_the_wait_is_without_hope) {
                               "at('10s', crash(0)) }",
                               "every_request_granted", "possible cause: the REQUEST from node 0"),
                  500);
+}
+
+/* Without the crash, node 2 fetches the token and passes it on to node 1. */
+Test (possible_causes, include_a_crash_that_has_prevented_a_later_request) {
+    expect_cause("nodes = 3, run = mutex.suzuki_kasami {}, processes = { "
+                 "process(1, function(p) p:sleep('10ms') p:lock(0) p:unlock(0) end), "
+                 "process(2, function(p) p:sleep('2s') p:lock(0) p:unlock(0) end) }, "
+                 "faults = { drop('REQUEST', nth(1), { from = 1, to = 0 }), at('1s', crash(2)) }",
+                 "every_request_granted",
+                 "possible cause: the REQUEST from node 1 to node 0 was lost at 10.0 ms; "
+                 "also possible: node 2 crashed at 1.00 s; ");
+}
+
+Test (possible_causes, do_not_date_a_wait_by_a_late_restart_of_another_client) {
+    cr_expect_lt(expect_cause("nodes = 4, duration = '5s', run = mutex.coordinator {}, "
+                              "workload = lock_clients { think = '10ms', hold = '5ms' }, faults = "
+                              "{ drop('GRANT', nth(5)), at('3s', crash(1, { lasts = '100ms' })) }",
+                              "every_request_granted",
+                              "possible cause: the GRANT from node 0 to node 2 was lost at 48.0 "
+                              "ms; also possible: node 1 crashed at 3.00 s; "),
+                 100);
 }
 
 Test (possible_causes, include_a_pause_of_a_node_that_would_have_asked_again) {
