@@ -28,7 +28,9 @@ enum { ORIGIN_LOCAL = 0 };
 typedef struct fault {
     int64_t since;
     uint64_t record; /* of the fault */
-    bool has_served; /* it is open again, but a request from after it was answered */
+    /* It is open again, but a request from after it was answered. Then its time ends at the next
+     * fault, and is this one if the wait ever ends. Otherwise 0. */
+    int64_t took;
 } fault;
 
 typedef struct closed_fault {
@@ -179,7 +181,8 @@ static void close_faults(recovery *y, int64_t at, uint64_t origin)
         if (next.record < origin) {
             /* A later fault has ended the watch, so no more answers are needed. */
             uint32_t answers = next.record < y->latent.record ? y->nodes : 0;
-            closed_fault closed = {at - next.since, next.record, answers};
+            closed_fault closed = {next.took > 0 ? next.took : at - next.since, next.record,
+                                   answers};
             g_array_append_val(y->unconfirmed, closed);
         } else {
             g_array_index(y->open, fault, kept++) = next;
@@ -212,15 +215,16 @@ static void count_wait(recovery *y, int64_t now)
     }
 }
 
-/* A new fault does not end the wait since `stalled_since`. If this is already the longest wait of a
- * closed fault, only an answer can give that fault its time. */
+/* A new fault comes. If the wait since `stalled_since` is already the longest one of a closed
+ * fault, that fault can have stopped the service for ever, so only an answer gives it a time. */
 static void reopen_stalled_faults(recovery *y, int64_t now)
 {
     guint kept = 0;
     for (guint i = 0; i < y->unconfirmed->len; i++) {
         closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
-        if (now - y->stalled_since > next.took) {
-            fault open = {y->stalled_since, next.record, next.answers > 0};
+        int64_t waited = now - y->stalled_since;
+        if (waited > next.took) {
+            fault open = {y->stalled_since, next.record, next.answers > 0 ? waited : 0};
             g_array_append_val(y->open, open);
         } else {
             g_array_index(y->unconfirmed, closed_fault, kept++) = next;
@@ -480,7 +484,7 @@ uint64_t recovery_missing(const recovery *y)
 {
     uint64_t missing = y->waiting > 0 ? y->unconfirmed->len : 0;
     for (guint i = 0; i < y->open->len; i++) {
-        missing += !g_array_index(y->open, fault, i).has_served;
+        missing += g_array_index(y->open, fault, i).took == 0;
     }
     return missing;
 }

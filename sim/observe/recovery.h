@@ -28,9 +28,10 @@
  * unless the node of the holder was paused during the wait. An answer that a client on the same
  * node has caused (the node has the token, or a copy) does not count for this watch. If other
  * clients wait, neither do the releases that follow it. If the wait is already the longest one at
- * the next fault, and the clients do not wait for a release then, it counts until its answer.
- * Without this answer, the first fault has no time; it is also counted as missing, unless a request
- * from after it was answered.
+ * the next fault, and the clients do not wait for a release then, it counts until its answer. But
+ * if a request from after the first fault has been answered, it counts only until the next fault.
+ * If the wait never ends, the first fault has no time; it is also counted as missing, unless such a
+ * request was answered.
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
