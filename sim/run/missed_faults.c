@@ -22,6 +22,10 @@ static void append_missing_target(GString *text, const missed_fault *missed)
         append_visible(text, missed->action->process);
     } else if (wanted->kind == TARGET_ROLE) {
         g_string_append(text, ": it found no node with the role ");
+        if (wanted->owner) {
+            append_visible(text, wanted->owner);
+            g_string_append_c(text, '.');
+        }
         append_visible(text, wanted->role);
     } else {
         g_string_append_printf(text, ": it found no node for %s", names[wanted->kind]);

@@ -53,6 +53,15 @@ Test (network_faults, the_groups_of_a_partition_can_have_roles_and_random_nodes)
         "when({ timer = 't', node = 1 }, nth(4), partition({ self() }, { lasts = '5ms' }))", 6);
 }
 
+Test (network_faults, a_fault_that_does_not_happen_names_the_component_of_its_role) {
+    outcome o = perform("return scenario { nodes = 3, run = log.raft {}, duration = '10ms', "
+                        "faults = { at('1ms', crash(role('raft.leader'))) } }",
+                        1, NULL);
+    cr_expect(strstr(o.result->missed_faults, "it found no node with the role raft.leader"), "%s",
+              o.result->missed_faults);
+    outcome_clear(&o);
+}
+
 Test (network_faults, a_partition_that_lacks_a_member_does_not_happen) {
     char *text =
         scenario_with("at('1ms', crash(2)), at('2ms', partition({ last() }, { leader() }))");
