@@ -373,8 +373,8 @@ static bool has_long_memory(node_steps *s, uint32_t node, uint32_t input, const 
         same = is_same_scattered(s, node, input, r, age_at(i));
     }
     s->scattered_steps += count > 1;
-    if (!same) {
-        node_steps_refuse(s, STEP_NEEDS_MEMORY);
+    if (!same && (s->problem == STEP_FINE || s->problem == STEP_NEEDS_TICK)) {
+        s->problem = STEP_NEEDS_MEMORY; /* and not a tick for the timer of a trial */
     }
     return same;
 }
