@@ -271,10 +271,9 @@ void explore_append_bounds(const exploration *x, GString *text)
     }
     append_duration(x, text);
     append_omissions(x, text);
-    if (x->result.is_partial) {
-        g_string_append(text, "; random numbers with more than 256 values are always 0");
-    } else if (x->result.is_sampled) {
-        g_string_append(text, "; of random numbers with more than 256 values, 4 were tried");
+    if (x->result.is_partial || x->result.is_sampled) {
+        g_string_append(text, "; not all random numbers are searched: a draw has more than 256 "
+                              "values, or a step has too many draws");
     }
     const char *warning = x->options.processes ? process_steps_warning(x->options.processes) : NULL;
     if (warning) {
