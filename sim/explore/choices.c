@@ -26,6 +26,7 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
         c->combinations * bound > COMBINATIONS_MAX) {
         uint64_t before = c->large_values, count = MIN(bound - 1, UINT32_MAX - 1) + 1;
         c->has_large = true;
+        c->large_count++;
         c->large_values = MIN(before * count, UINT32_MAX);
         return c->tries_all ? c->sample / before % count : large_number(c, bound);
     }
@@ -46,7 +47,7 @@ void choices_begin(choices *c)
 
 void choices_repeat(choices *c)
 {
-    c->drawn = 0;
+    c->drawn = c->large_count = 0;
     c->combinations = c->large_values = 1;
 }
 

@@ -24,7 +24,9 @@ typedef struct choices {
     uint64_t large_values; /* combinations of the large numbers so far; at most UINT32_MAX */
     bool has_drawn;        /* the algorithm has; what a crash loses is a choice, too */
     bool has_large;        /* the step draws a large number */
-    bool is_sampled;       /* so did some step, and not all values were tried */
+    uint32_t large_count;  /* large numbers that it has drawn so far */
+    int64_t drawn_timer;   /* see node_steps_drawn_timer() */
+    bool is_sampled;       /* some step has drawn a large number, and not all values were tried */
     bool is_partial;       /* other values were not tried, but matter */
 } choices;
 

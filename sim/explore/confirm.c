@@ -17,6 +17,9 @@
 
 enum { RANDOM_RUNS = 32, RANDOM_EVENTS = 5000, REPEATED_EVENTS = 100000, SEEDS_MAX = 512 };
 enum { SEEDS_OF_CYCLE = 32 };
+/* Runs that repeat a cycle with random numbers can be long. After so many events in all of them,
+ * each attempt has only one seed; after twice as many, there is no further attempt. */
+enum { EVENTS_OF_CYCLE = 500000 };
 /* Limits of longer_run(). With this memory, a flood of messages ends early. */
 enum { LONGER_EVENTS = 500000, LONGER_MEMORY = 64 << 20 };
 
@@ -166,26 +169,29 @@ static bool still_fails(exploration *x, trial *t, const char *text)
 static uint64_t seeds_of(const exploration *x, uint32_t attempt)
 {
     const bool draws_order = attempt == COUNTEREXAMPLE_EXACT && x->scenario->world.shuffle_ties;
-    /* No seed draws the same numbers for ever, and each of these runs is long. */
-    uint64_t all = SEEDS_MAX;
-    for (guint i = x->result.repeats; i < x->result.steps->len; i++) {
-        all = step_at(x, i)->is_random ? SEEDS_OF_CYCLE : all;
-    }
+    /* No seed draws the same numbers for ever. */
+    const uint64_t all = repeats_draws(x) ? SEEDS_OF_CYCLE : SEEDS_MAX;
     const uint64_t most = attempt > COUNTEREXAMPLE_EXACT ? MAX(all / COUNTEREXAMPLES, 1) : all;
     return draws_order || has_random_steps(x) ? most : 1;
 }
 
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
  * of the scenario fails and `*error` is NULL, sets it. Sets the doubt if only the beginning of the
- * run fails. */
-static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, char **error)
+ * run fails. `events` counts those of all attempts. */
+static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, uint64_t *events,
+                        char **error)
 {
+    const bool ends = x->result.repeats == x->result.steps->len;
+    if (!ends && has_random_steps(x) && *events >= 2 * EVENTS_OF_CYCLE) {
+        return NULL;
+    }
     const uint64_t seeds = seeds_of(x, attempt);
     trial t = {.file = x->scenario->file,
                .modules = modules,
                .interrupted = x->options.interrupted,
                .seed = 1,
                .runs_max = seeds,
+               .all_events = *events,
                .events = REPEATED_EVENTS,
                .loss = LOSS_PERMANENT, /* any loss is allowed */
                .property = explore_violated(x),
@@ -195,7 +201,8 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
     trial_begin(&t);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
     bool same = text && trial_fails(&t, text, NULL);
-    while (text && !same && t.seed < seeds && may_try_more(x)) {
+    while (text && !same && t.seed < seeds && (ends || t.all_events < EVENTS_OF_CYCLE) &&
+           may_try_more(x)) {
         g_free(text);
         text = counterexample_text(x, x->scenario, attempt, ++t.seed);
         same = text && trial_fails(&t, text, NULL);
@@ -208,6 +215,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ch
     } else if (text && t.error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
     }
+    *events = t.all_events;
     trial_end(&t);
     if (!same) {
         g_clear_pointer(&text, g_free);
@@ -651,10 +659,14 @@ static const char *why_not_repeated(const exploration *x)
            : x->result.postpones_timer
                ? "these steps arm a timer anew before it expires, and no run that was tried "
                  "repeats the violation; --timed searches only what the times of the scenario allow"
-           : repeats_draws(x)
+           : x->result.needs_draws
                ? "these steps repeat only as long as the algorithm draws the same random numbers "
-                 "again, and no run that was tried has the violation; the property can hold with "
-                 "probability 1, but a search cannot prove that"
+                 "again, and no run that was tried has the violation; the search does not decide "
+                 "whether other numbers always end the waiting"
+           : repeats_draws(x)
+               ? "the search does not know whether these steps also repeat with the random "
+                 "numbers that it has left out, and no run that was tried has the violation; if "
+                 "runs are inconclusive, set `settle` to the time that the nodes may take"
            : has_random_steps(x) && !may_try_more(x)
                ? "it needs certain random numbers, and `--time` ended the search for a seed that "
                  "draws them"
@@ -686,8 +698,9 @@ static char *repeat_violation(exploration *x, catalogue *modules)
 {
     const char *violated = explore_violated(x);
     char *text = NULL, *error = NULL, *reason = NULL;
+    uint64_t events = 0;
     for (uint32_t i = 0; !text && !x->doubt[0] && i < COUNTEREXAMPLES; i++) {
-        text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &error) : NULL;
+        text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &events, &error) : NULL;
     }
     if (text == NULL) {
         /* A run that never ends counts without a repetition, unless it depends on durations, on

@@ -482,6 +482,29 @@ static GArray *changes_of_order(const exploration *x, const schedule *t)
     return changes;
 }
 
+/* A run whose nodes go on drawing random numbers never returns to an earlier state, so it calls a
+ * wait endless only after `settle`. Returns a value for it, or NULL if it needs none, or if the
+ * numbers can be the reason for a long wait. */
+static char *settle_of(const exploration *x)
+{
+    enum { ROUNDS = 1000 };
+    const search_result *r = &x->result;
+    const int64_t tick = x->options.times.tick;
+    bool draws = r->is_partial && r->repeats < r->steps->len;
+    for (guint i = r->repeats; i < r->steps->len; i++) {
+        draws |= step_at(x, i)->is_random;
+    }
+    if (!draws || tick == 0 || x->scenario->has_settle || r->needs_draws || r->drawn_timer < 0) {
+        return NULL;
+    }
+    const uint32_t begin = step_at(x, MAX(r->repeats, 1) - 1)->at;
+    const int64_t round = (step_at(x, r->steps->len - 1)->at - begin + 1) * tick + r->drawn_timer;
+    GString *text = g_string_new(NULL);
+    write_quantity(text, DIMENSION_DURATION,
+                   MIN(round / tick, INT64_MAX / 4 / ROUNDS / tick) * tick * ROUNDS);
+    return g_string_free(text, FALSE);
+}
+
 static GArray *changes_of(const exploration *x, const schedule *t)
 {
     static const char *const unneeded[] = {"workload", "duration", "warm_up", "clocks",
@@ -501,6 +524,10 @@ static GArray *changes_of(const exploration *x, const schedule *t)
         GString *duration = g_string_new(NULL);
         write_quantity(duration, DIMENSION_DURATION, t->at[x->result.steps->len]);
         add_change(changes, "duration", g_string_free(duration, FALSE));
+    }
+    char *settle = settle_of(x);
+    if (settle) {
+        add_change(changes, "settle", settle);
     }
     add_change(changes, "faults", faults_of(x, t));
     add_change(changes, "expect", expectation_of(x));

@@ -666,6 +666,11 @@ uint64_t node_steps_memory(const node_steps *s)
            map_bytes(&s->accepted) + map_bytes(&s->later) + map_bytes(&s->later_messages);
 }
 
+int64_t node_steps_drawn_timer(const node_steps *s)
+{
+    return s->choices.drawn_timer;
+}
+
 bool node_steps_are_sampled(const node_steps *s)
 {
     return s->choices.is_sampled;

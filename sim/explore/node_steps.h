@@ -266,6 +266,9 @@ uint64_t node_steps_memory(const node_steps *s); /* bytes */
 /* Only 0 was tried for some random numbers, but their value matters: they can have more than 256
  * values, or a handler draws more than 32 of them. */
 bool node_steps_are_partial(const node_steps *s);
+/* With times, if each of these numbers seems to be only the duration of a timer: a typical value of
+ * the longest such timer, ns. Otherwise 0 or less. */
+int64_t node_steps_drawn_timer(const node_steps *s);
 bool node_steps_are_sampled(const node_steps *s);    /* a few values of such numbers were tried */
 bool node_steps_fail_at_random(const node_steps *s); /* the failed step has drawn a number */
 

@@ -262,29 +262,61 @@ static void leave_out_unmet(search *x, const bool *is_final)
     }
 }
 
-/* As starvation_find(). If properties are false in turn, none of them stays false, so each
- * has its own search. *p: the property of the last search. Then only clients that wait count,
- * before and after the requests stop. */
-static uint32_t find_cycle(search *x, uint32_t *starved, GArray *cycle, const property **p)
+/* A run that never ends, see starvation_find(). */
+typedef struct endless_run {
+    uint32_t state, starved; /* state 0: there is none */
+    GArray *cycle;
+    const property *property; /* that was selected for its search; NULL: none */
+    bool postpones_timer, needs_draws;
+} endless_run;
+
+static bool wants_other_run(const endless_run *best)
+{
+    return best->state == 0 || best->needs_draws;
+}
+
+/* Replaces `best` if it finds a better run. `p`: NULL if only clients that wait count. */
+static void find_better_run(search *x, const property *p, const bool *is_final, endless_run *best)
 {
     starvation *s = x->found.starvation;
+    endless_run run = {.cycle = g_array_new(FALSE, FALSE, sizeof(origin)), .property = p};
+    run.state = p ? find_cycle_of(x, p, is_final, &run.starved, run.cycle)
+                  : starvation_find(s, &run.starved, run.cycle);
+    run.postpones_timer = starvation_postpones_timer(s);
+    run.needs_draws = starvation_needs_draws(s);
+    GArray *found = run.cycle;
+    if (run.state != 0 && (best->state == 0 || !run.needs_draws)) {
+        run.cycle = g_array_set_size(best->cycle, 0);
+        g_array_append_vals(run.cycle, found->data, found->len);
+        *best = run;
+    }
+    g_array_free(found, TRUE);
+}
+
+/* If properties are false in turn, none of them stays false, so each has its own search. Then only
+ * clients that wait count, before and after the requests stop. `cycle` becomes that of the run. */
+static endless_run find_endless_run(search *x, GArray *cycle)
+{
+    starvation *s = x->found.starvation;
+    property_judge *j = x->options->judge;
     bool *is_final = numbers_count(x->unmets) > 0 ? starvation_final_states(s) : NULL;
-    uint32_t found = 0;
-    for (uint32_t i = 0; is_final && found == 0 && i < judge_count(x->options->judge); i++) {
+    endless_run best = {.cycle = cycle};
+    for (uint32_t i = 0; is_final && wants_other_run(&best) && i < judge_count(j); i++) {
         const char *reason;
-        *p = judge_property(x->options->judge, i, &reason);
-        found = find_cycle_of(x, *p, is_final, starved, cycle);
+        find_better_run(x, judge_property(j, i, &reason), is_final, &best);
     }
-    if (found == 0) {
+    if (wants_other_run(&best)) {
         select_property(x, NULL);
-        found = starvation_find(s, starved, cycle);
+        find_better_run(x, NULL, NULL, &best);
     }
-    if (found == 0) {
+    if (best.state == 0) {
         leave_out_unmet(x, is_final);
-        found = starvation_stop_requests(s) ? starvation_find(s, starved, cycle) : 0;
+    }
+    if (wants_other_run(&best) && starvation_stop_requests(s)) {
+        find_better_run(x, NULL, NULL, &best);
     }
     g_free(is_final);
-    return found;
+    return best;
 }
 
 static void explore_state(search *x, uint32_t state, uint16_t waiting)
@@ -509,17 +541,18 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
         explore_all(x);
     }
     if (f->starvation && may_go_on(x)) {
-        const property *p = NULL;
         select_doubts(x, 0);
-        f->violating = find_cycle(x, &result->starved, cycle, &p);
-        result->postpones_timer = starvation_postpones_timer(f->starvation);
-        result->needs_draws = starvation_needs_draws(f->starvation);
+        const endless_run run = find_endless_run(x, cycle);
+        f->violating = run.state;
+        result->starved = run.starved;
+        result->postpones_timer = run.postpones_timer;
+        result->needs_draws = run.needs_draws;
         if (f->violating == 0 && x->doubts->len > 0) {
             find_lasting_doubt(x);
         }
         bool is_unmet = f->violating != 0 && result->starved == WAITING_PROPERTY;
         if (is_unmet) {
-            const unmet *u = find_unmet(x, f->violating, p);
+            const unmet *u = find_unmet(x, f->violating, run.property);
             x->steps.violated = u->property;
             result->reason = u->words[0] ? g_strdup(u->words) : NULL;
         }
@@ -682,6 +715,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     result->readers_in_c = node_steps_readers_in_c(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
+    result->drawn_timer = node_steps_drawn_timer(nodes);
     tell_cases(x, &source, result);
 }
 

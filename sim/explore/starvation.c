@@ -292,14 +292,82 @@ static bool needs_draws(const starvation *s, const state_graph *graph, const fai
     return needs;
 }
 
+/* Returns the states with a step to each state, except optional steps. Those of state s begin at
+ * first[s], and end before first[s + 1]. `first` has states + 3 zeros. */
+static uint32_t *states_before(const state_graph *graph, uint32_t *first)
+{
+    const uint64_t edges = graph->first[graph->states + 1];
+    uint32_t *before = g_new(uint32_t, edges);
+    for (uint64_t e = 0; e < edges; e++) {
+        first[graph->edges[e].to + 2] += graph->edges[e].action != ACTION_OPTIONAL;
+    }
+    for (uint32_t state = 1; state <= graph->states + 1; state++) {
+        first[state + 1] += first[state];
+    }
+    for (uint32_t state = 1; state <= graph->states; state++) {
+        for (uint64_t e = graph->first[state]; e < graph->first[state + 1]; e++) {
+            if (graph->edges[e].action != ACTION_OPTIONAL) {
+                before[first[graph->edges[e].to + 1]++] = state;
+            }
+        }
+    }
+    return before;
+}
+
+/* As `waiting` of the graph, but only the bits that no steps can clear any more. For g_free(). */
+static uint16_t *waiting_for_ever(const state_graph *graph)
+{
+    const gsize size = (gsize)graph->states + 1;
+    uint32_t *first = g_new0(uint32_t, size + 2), *before = states_before(graph, first);
+    uint32_t *left = g_new(uint32_t, size);
+    uint16_t *waiting = g_memdup2(graph->waiting, size * sizeof *waiting);
+    for (uint16_t bit = 1; bit != 0; bit = (uint16_t)(bit << 1)) {
+        uint32_t count = 0;
+        for (uint32_t state = 0; state < size; state++) { /* 0: beyond a bound */
+            if (!(waiting[state] & bit)) {
+                left[count++] = state;
+            }
+        }
+        while (count > 0) {
+            const uint32_t state = left[--count];
+            for (uint32_t i = first[state]; i < first[state + 1]; i++) {
+                if (waiting[before[i]] & bit) {
+                    waiting[before[i]] ^= bit;
+                    left[count++] = before[i];
+                }
+            }
+        }
+    }
+    g_free(first);
+    g_free(before);
+    g_free(left);
+    return waiting;
+}
+
+/* If the first cycle needs its random numbers, one after which the waiting cannot end is better. */
+static fair_cycle *best_cycle(starvation *s, const state_graph *graph)
+{
+    fair_cycle *found = fair_cycle_find(graph);
+    if (found && needs_draws(s, graph, found)) {
+        uint16_t *waiting = waiting_for_ever(graph);
+        state_graph trapped = *graph;
+        trapped.waiting = waiting;
+        fair_cycle *better = fair_cycle_find(&trapped);
+        fair_cycle_free(better ? found : NULL);
+        found = better ? better : found;
+        g_free(waiting);
+    }
+    s->needs_draws = found && needs_draws(s, graph, found);
+    return found;
+}
+
 uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle)
 {
     const state_graph graph = graph_of(s);
     state_graph all_expire = graph;
     all_expire.postpones = NULL;
-    fair_cycle *found = fair_cycle_find(&all_expire);
-    s->postpones_timer = !found && graph.postpones && (found = fair_cycle_find(&graph));
-    s->needs_draws = found && needs_draws(s, &graph, found);
+    fair_cycle *found = best_cycle(s, &all_expire);
+    s->postpones_timer = !found && graph.postpones && (found = best_cycle(s, &graph));
     uint32_t state = found ? found->state : 0;
     for (guint i = 0; found && i < found->edges->len; i++) {
         uint64_t edge = g_array_index(found->edges, uint64_t, i);

@@ -38,7 +38,8 @@ uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle);
  * does not know whether the steps are fast enough for that. So it prefers other cycles. */
 bool starvation_postpones_timer(const starvation *s);
 /* Does a step of this cycle draw a random number for which another value leaves the cycle, and can
- * end the waiting? A run repeats such a cycle for ever only with probability 0. */
+ * end the waiting? A run repeats such a cycle for ever only with probability 0. So a search
+ * prefers a cycle after which no steps can end the waiting. */
 bool starvation_needs_draws(const starvation *s);
 
 /* From now on, only clients that wait count, in runs whose requests have stopped. Returns false if

@@ -501,6 +501,31 @@ void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool 
     node_steps_refuse(s, STEP_FAILED);
 }
 
+/* Tries other values of the large random numbers. If the step sends the same, and each number
+ * changes a timer, returns the longest of these timers; otherwise -1. */
+static int64_t drawn_timer_of(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
+{
+    static const time_shift none = {0};
+    int64_t left[64], longest = 0;
+    const uint32_t timers = MIN(steps_timers(s->world), G_N_ELEMENTS(left));
+    uint32_t changed = 0;
+    s->choices.tries_all = false;
+    s->choices.sample = CHOICE_SAMPLES - 1;
+    const bool same = acts_the_same(s, node, input, r, STEPS_NOW, &none, &none, NULL);
+    for (uint32_t i = 0; i < timers; i++) {
+        left[i] = steps_timer_left(s->world, s->client.id, i);
+    }
+    node_steps_load(s, r->node);
+    for (uint32_t i = 0; i < timers; i++) {
+        const int64_t usual = steps_timer_left(s->world, s->client.id, i);
+        if (left[i] != usual && MIN(left[i], usual) >= 0) {
+            longest = MAX(longest, MAX(left[i], usual));
+            changed++;
+        }
+    }
+    return same && changed >= s->choices.large_count ? longest : -1;
+}
+
 /* A step runs with all values of its large random numbers if there are at most ALL_VALUES_MAX
  * combinations, and until a search has made ALL_VALUES_RUNS such runs. */
 enum { ALL_VALUES_MAX = 100000, ALL_VALUES_RUNS = 1000000 };
@@ -515,6 +540,10 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, cons
     }
     const uint64_t values = c->large_values;
     bool same = s->times.tick == 0; /* else timers have these durations */
+    if (s->times.tick > 0 && c->drawn_timer >= 0) {
+        const int64_t timer = drawn_timer_of(s, node, input, r);
+        c->drawn_timer = timer < 0 ? timer : MAX(c->drawn_timer, timer);
+    }
     c->tries_all = values <= ALL_VALUES_MAX && s->tried_numbers < ALL_VALUES_RUNS;
     bool is_complete = c->tries_all;
     for (c->sample = 1; c->sample < (c->tries_all ? values : CHOICE_SAMPLES) && same; c->sample++) {

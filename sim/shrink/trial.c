@@ -375,6 +375,7 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     draft_outcome outcome = result ? outcome_of(t, result) : DRAFT_WORKS;
     bool fails = counts_as_failure(t, outcome);
     t->runs += result != NULL;
+    t->all_events += result ? result->events : 0;
     g_free(t->error);
     t->error =
         result && !fails && result->status == RUN_CALLBACK ? g_strdup(result->explanation) : NULL;

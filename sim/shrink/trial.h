@@ -25,6 +25,7 @@ typedef struct trial {
     const volatile sig_atomic_t *interrupted; /* may be NULL */
     uint64_t seed;                            /* of the next run */
     uint64_t runs, runs_max; /* runs so far; runs_max: then every draft is refused */
+    uint64_t all_events;     /* of the runs so far */
 
     /* The failure, see trial_learn(). */
     const char *property;  /* that is violated; NULL: a module fails, ... */
