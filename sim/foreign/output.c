@@ -27,10 +27,20 @@ static void end_line(void)
     dasim_note(node(), "%s", w->line);
 }
 
+/* The bytes of the UTF-8 character that begins with this one; 1 if none does. */
+static size_t character_size(char first)
+{
+    unsigned char byte = (unsigned char)first;
+    return byte >= 0xF0 ? 4 : byte >= 0xE0 ? 3 : byte >= 0xC0 ? 2 : 1;
+}
+
 static void print(const char *text, size_t size)
 {
     foreign_window *w = FOREIGN_WINDOW;
     for (size_t i = 0; i < size; i++) {
+        if (w->line_size + character_size(text[i]) > FOREIGN_LINE_MAX) {
+            end_line();
+        }
         if (text[i] != '\n') {
             w->line[w->line_size++] = text[i] == '\0' ? SUBSTITUTE : text[i];
         }

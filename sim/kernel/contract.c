@@ -572,12 +572,13 @@ static bool is_plain_format(const char *format)
 enum { NOTE_MAX = 256 };
 
 /* Returns the size of the whole text, even if it is cut, or -1 if the format is wrong. */
-__attribute__((format(printf, 3, 0))) static int format_note(dasim_node *self, char *text,
-                                                             const char *format, va_list arguments)
+__attribute__((format(printf, 4, 0))) static int format_note(dasim_node *self, const char *function,
+                                                             char *text, const char *format,
+                                                             va_list arguments)
 {
     handler *h = handler_of(self);
     if (!is_plain_format(format)) {
-        misuse(self, "its dasim_note() has a format other than %%d %%u %%x %%c %%s");
+        misuse(self, "its %s() has a format other than %%d %%u %%x %%c %%s", function);
         return -1;
     }
     h->formats_note = true;
@@ -603,7 +604,7 @@ static void api_note(dasim_node *self, const char *format, ...)
     char text[NOTE_MAX];
     va_list arguments;
     va_start(arguments, format);
-    int size = format_note(self, text, format, arguments);
+    int size = format_note(self, "dasim_note", text, format, arguments);
     va_end(arguments);
     emit_note(h, text, mark_cut(text, sizeof text, size), REASON_NONE);
 }
@@ -614,7 +615,7 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
     char text[NOTE_MAX + 32];
     va_list arguments;
     va_start(arguments, format);
-    int size = format_note(self, text, format, arguments);
+    int size = format_note(self, "dasim_agree", text, format, arguments);
     va_end(arguments);
     if (size >= NOTE_MAX - 1) { /* two subjects could be cut to the same text */
         misuse(self, "the text of its dasim_agree() has more than %d bytes", NOTE_MAX - 2);
