@@ -213,8 +213,9 @@ const property **verdicts_needed(const world *w, const property *const *properti
     }
     const property **needed = g_new(const property *, all + 1);
     for (const property *const *p = properties; *p; p++) {
-        if ((*p)->liveness || expectation_find(expectations, count, (*p)->name) ||
-            is_promised(w, *p)) {
+        /* Only the processes can avoid races, so no algorithm promises race_free. */
+        if ((*p)->liveness || *p == &race_free ||
+            expectation_find(expectations, count, (*p)->name) || is_promised(w, *p)) {
             needed[kept++] = *p;
         }
     }

@@ -35,7 +35,7 @@ bool verdicts_is_optional(const world *w, const property *p, const expectation *
 char *verdicts_missing_part(const world *w, const property *p);
 
 /* `properties` without the safety properties that no algorithm promises and `expect` does not name.
- * The last entry is NULL. Free the list with g_free(). */
+ * race_free stays. The last entry is NULL. Free the list with g_free(). */
 const property **verdicts_needed(const world *w, const property *const *properties,
                                  const expectation *expectations, size_t count);
 
