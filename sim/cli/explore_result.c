@@ -8,6 +8,7 @@
 #include "explore/properties.h"
 #include "plugin/plugin.h"
 #include "run/verdicts.h"
+#include "script/objects.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -191,6 +192,15 @@ static void append_unchecked(const exploration *x, GString *text)
     }
 }
 
+static void append_mistake(const char *words, GString *text)
+{
+    char *visible = visible_text(words);
+    gsize from = text->len;
+    g_string_append_printf(text, "  %s\n", visible);
+    mark_false_verdicts(text, from);
+    g_free(visible);
+}
+
 /* Calls that fail in any run are mistakes of the scenario. As in a run, every failed call can be
  * the reason if a process fails or does not end. */
 static void append_mistakes(const exploration *x, const scenario *s, GString *text)
@@ -201,12 +211,13 @@ static void append_mistakes(const exploration *x, const scenario *s, GString *te
     for (uint32_t i = 0; i < s->process_count + s->child_count; i++) {
         const char *words;
         for (uint32_t k = 0; (words = scenario_process_failure(s, i, all_end, k)); k++) {
-            char *visible = visible_text(words);
-            gsize from = text->len;
-            g_string_append_printf(text, "  %s\n", visible);
-            mark_false_verdicts(text, from);
-            g_free(visible);
+            append_mistake(words, text);
         }
+    }
+    char *separate = scenario_separate_objects(s);
+    if (separate) {
+        append_mistake(separate, text);
+        g_free(separate);
     }
 }
 

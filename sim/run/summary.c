@@ -12,6 +12,7 @@
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "script/external.h"
+#include "script/objects.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -299,6 +300,10 @@ static void put_mistakes(page *p, const scenario *s, const run_result *r)
         for (uint32_t k = 0; (words = scenario_process_failure(s, i, all_end, k)); k++) {
             g_ptr_array_add(list, g_strdup(words));
         }
+    }
+    char *separate = scenario_separate_objects(s);
+    if (separate) {
+        g_ptr_array_add(list, separate);
     }
     guint failures = list->len;
     for (uint32_t i = 0; all > 1 && i < all; i++) {

@@ -343,12 +343,26 @@ void process_add_failure(process_handle *h, process_failure failure)
         process_failure *known = &g_array_index(h->failures, process_failure, i);
         if (known->line == failure.line && known->error == failure.error &&
             strcmp(known->call, failure.call) == 0) {
-            clear_failure(known);
-            *known = failure;
+            if (failure.is_mistake && !known->is_mistake) {
+                clear_failure(known);
+                *known = failure;
+            } else {
+                clear_failure(&failure);
+            }
             return;
         }
     }
     g_array_append_val(h->failures, failure);
+}
+
+/* Other entries of the list are remarks about calls that have succeeded. */
+static bool has_failed_call(const process_handle *h)
+{
+    bool has = false;
+    for (guint i = 0; h->failures && i < h->failures->len; i++) {
+        has |= g_array_index(h->failures, process_failure, i).error != 0;
+    }
+    return has;
 }
 
 /* EPIPE often follows from a call that failed before. */
@@ -356,7 +370,7 @@ static void remember_failure(lua_State *L, process_handle *h)
 {
     const call_asked *asked = &h->call->asked;
     const int64_t error = h->call->answer.value;
-    if (error == -DASIM_EPIPE && h->failures) {
+    if (error == -DASIM_EPIPE && has_failed_call(h)) {
         return;
     }
     char unknown[32], reason[64], *call = scenario_process_call(script_of(L)->out, h->number);

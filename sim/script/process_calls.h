@@ -139,6 +139,8 @@ int signal_broken_pipe(lua_State *L, int64_t value);
 /* Returns true if the value at `index` is a segment, a semaphore, ... Then the method is one of the
  * memory_ forms. Raises an error if the value is nil. */
 bool is_memory(lua_State *L, int index, const char *method);
+/* The running process has opened an object by its name; see objects.c. */
+void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle *d);
 /* Forms of methods that have other forms for other arguments. */
 enum {
     MEMORY_READ,

@@ -232,6 +232,7 @@ static int push_attached(lua_State *L, const call_asked *asked, const dasim_call
     g_strlcpy(d->name, name, sizeof d->name);
     g_free(name);
     give_serial(script_of(L), d);
+    objects_note(L, asked, d);
     return 1;
 }
 

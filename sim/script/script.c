@@ -298,6 +298,7 @@ static void script_free(script *s)
     g_ptr_array_free(s->algorithms, TRUE);
     g_clear_error(&s->failure);
     searched_free(s->searched);
+    objects_free(s->objects);
     g_ptr_array_free(s->pool, TRUE);
     g_free(s);
 }

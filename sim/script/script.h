@@ -161,7 +161,7 @@ typedef struct process_failure {
     const char *call; /* a constant */
     int64_t error;
     bool is_mistake; /* the call was wrong, or has reached a limit of a module */
-    char *words;     /* about the latest of them */
+    char *words;     /* about the first of them */
 } process_failure;
 
 /* A process, and the argument `p` of its function. */
@@ -221,6 +221,9 @@ typedef struct planned_call {
     bool can_act; /* the function can reach act() */
 } planned_call;
 
+typedef struct named_objects named_objects;
+void objects_free(named_objects *all); /* NULL is allowed */
+
 struct script {
     struct sandbox *box;
     lua_State *L;
@@ -279,6 +282,7 @@ struct script {
     bool outer_is_watched;  /* its tables report assignments; otherwise each call is checked */
     bool outer_is_assigned; /* since the last check */
     uint64_t last_serial;   /* of a descriptor */
+    named_objects *objects; /* see objects.c; NULL: no process has opened one */
     time_watch time_watch;
     time_tables time_tables;
     struct searched *searched; /* NULL: this is no search through all runs */

@@ -327,6 +327,73 @@ Test (summary, a_message_that_is_too_long_is_named_if_the_program_ignores_the_er
                 "must fit into the `buffer`");
 }
 
+static void summary_lacks(const char *file, const char *part)
+{
+    outcome o = perform(file, 1, NULL);
+    GString *text = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    cr_expect_null(strstr(text->str, part), "\"%s\" in:\n%s", part, text->str);
+    g_string_free(text, TRUE);
+    outcome_clear(&o);
+}
+
+#define MEMORY "channel.shared_memory {}"
+#define TWO_PROCESSES(run, first, node, second)                                                    \
+    "return scenario { nodes = 2, run = " run ", processes = {\n"                                  \
+    "process(0, function(p) " first " end),\n"                                                     \
+    "process(" node ", function(p) p:sleep('1ms') " second " end) } }"
+
+Test (summary, a_call_that_fails_again_is_named_with_its_first_failure) {
+    summary_has(TWO_PROCESSES(MEMORY,
+                              "local b = p:attach('b', 'r') for i = 1, 70 do p:read(b, i) end", "0",
+                              ""),
+                "it has no word 64\n");
+}
+
+Test (summary, two_values_for_one_semaphore_are_named) {
+    summary_has(TWO_PROCESSES(MEMORY, "p:semaphore('s', 2)", "0", "p:semaphore('s', 0)"),
+                "p2 (line 3) opens semaphore s with the value 0, but p1 (line 2) with 2;");
+    summary_has(TWO_PROCESSES(MEMORY, "p:semaphore('s', 0) p:wait(p:semaphore('s', 1))", "0", ""),
+                "with the value 1, but p1 (line 2) with 0;");
+}
+
+Test (summary, values_of_semaphores_that_can_be_intended_are_not_named) {
+    static const char *const files[] = {
+        TWO_PROCESSES(MEMORY, "p:wait(p:semaphore('s', 1))", "0", "p:semaphore('s', 1)"),
+        TWO_PROCESSES(MEMORY, "p:semaphore('s', 2)", "1", "p:semaphore('s', 0)"),
+        TWO_PROCESSES(MEMORY, "p:semaphore('s', 2) p:semaphore('s', 0)", "0", ""),
+        "return scenario { nodes = 1, run = " MEMORY ", duration = '1s', "
+        "faults = { at('1ms', crash(0)), at('2ms', recover(0)) }, processes = { "
+        "process(0, function(p) p:semaphore('s', 2) end), "
+        "process(0, { on_recover = true }, function(p) p:sleep('5ms') p:semaphore('s', 0) end) } }",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
+        summary_lacks(files[i], "with the value");
+    }
+}
+
+Test (summary, objects_of_the_same_name_that_no_processes_share_are_named) {
+    summary_has(TWO_PROCESSES(MEMORY, "p:mutex('m')", "1", "p:mutex('m')"),
+                "p1 (line 2) opens mutex m of node 0, but node 1 has another one");
+}
+
+#define OWN_FILE "p:attach('f', 'rw', { file = true })"
+
+Test (summary, objects_on_each_node_that_can_be_intended_are_not_named) {
+    static const char *const files[] = {
+        TWO_PROCESSES(MEMORY, "p:mutex('m')", "0", "p:mutex('m')"),
+        TWO_PROCESSES(MEMORY, "p:mutex('m')", "1", "p:mutex('n')"),
+        TWO_PROCESSES(MEMORY, OWN_FILE, "1", OWN_FILE),
+        TWO_PROCESSES(MEMORY, "p:mutex('m') p:fork(function() end) p:wait()", "1", "p:mutex('m')"),
+        TWO_PROCESSES("{ " MEMORY ", channel.mailbox {} }", "p:mutex('m')", "1", "p:mutex('m')"),
+        TWO_PROCESSES(MEMORY, "p:mutex('m') end), process(0, function(p) p:mutex('m')", "1",
+                      "p:mutex('m')"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
+        summary_lacks(files[i], "has another one");
+    }
+}
+
 Test (summary, a_fault_that_finds_no_target_is_named) {
     summary_has(LOCK("faults = { at('50us', crash(role('holding'))) }"),
                 DID_NOT "it found no node with the role holding\n");

@@ -1,0 +1,127 @@
+/* The first call that has opened each object of channel.shared_memory. The module answers later
+ * calls without an error, even if they expect another object or another value. A search makes the
+ * calls of many runs, so no remark says which call has come first. */
+#include "script/objects.h"
+
+#include "script/process_calls.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+typedef struct opening {
+    uint32_t node, incarnation, family;
+    int line;
+    int64_t value; /* of a semaphore */
+    char process[NAME_SIZE];
+} opening;
+
+struct named_objects {
+    GHashTable *first; /* key_of() -> opening */
+    bool is_shared;    /* two processes have opened the same object */
+    char *namesakes;   /* the remark about the first name that two nodes have; NULL: none */
+};
+
+/* `node`: NOBODY for all nodes. A name can contain any byte. */
+static char *key_of(uint32_t node, const call_asked *a)
+{
+    GString *key = g_string_new(NULL);
+    g_string_append_printf(key, "%" PRIu32 " %" PRIu32 " ", node, a->flags & DASIM_ATTACH_KIND);
+    for (size_t i = 0; i < a->size; i++) {
+        g_string_append_c(key, (char)('a' + ((uint8_t)a->text[i] >> 4)));
+        g_string_append_c(key, (char)('a' + ((uint8_t)a->text[i] & 15)));
+    }
+    return g_string_free(key, FALSE);
+}
+
+/* Takes the key. If it is new, `now` is the first opening. */
+static opening *first_opening(named_objects *all, char *key, const opening *now)
+{
+    opening *first = g_hash_table_lookup(all->first, key);
+    if (first) {
+        g_free(key);
+        return first;
+    }
+    first = g_new(opening, 1);
+    *first = *now;
+    g_hash_table_insert(all->first, key, first);
+    return first;
+}
+
+/* A process can know that it or its parent has created the semaphore, and give any value. */
+static void note_other_value(process_handle *h, const char *object, const opening *first,
+                             const opening *now)
+{
+    process_failure f = {.line = now->line,
+                         .call = "p:semaphore",
+                         .is_mistake = first->family != now->family};
+    f.words = g_strdup_printf("%s (line %d) opens %s with the value %" PRId64 ", but %s (line %d) "
+                              "with %" PRId64 "; only the first call sets the value, so give the "
+                              "same value in both",
+                              now->process, now->line, object, now->value, first->process,
+                              first->line, first->value);
+    process_add_failure(h, f);
+}
+
+static void note_namesake(named_objects *all, const char *object, const opening *first,
+                          const opening *now)
+{
+    if (all->namesakes == NULL && first->node != now->node) {
+        all->namesakes = g_strdup_printf(
+            "%s (line %d) opens %s of node %" PRIu32 ", but node %" PRIu32 " has another one, and "
+            "no two processes have opened the same object; to share it, put them on the same node",
+            first->process, first->line, object, first->node, now->node);
+    }
+}
+
+void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle *d)
+{
+    script *s = script_of(L);
+    process_handle *h = s->running;
+    if (strcmp(s->out->world.stack[d->component].algorithm->name, "shared_memory") != 0) {
+        return;
+    }
+    if (s->objects == NULL) {
+        s->objects = g_new0(named_objects, 1);
+        s->objects->first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    }
+    char object[128];
+    opening now = {.node = h->node,
+                   .incarnation = s->world ? world_incarnation(s->world, h->node) : 0,
+                   .family = h->family,
+                   .line = line_of_caller(L),
+                   .value = asked->value};
+    g_strlcpy(now.process, h->name, sizeof now.process);
+    descriptor_words(s, d, object);
+    opening *first = first_opening(s->objects, key_of(h->node, asked), &now);
+    s->objects->is_shared |= first->family != now.family;
+    if (first->incarnation != now.incarnation) {
+        *first = now; /* a crash has removed the object, unless it is a file */
+    }
+    if (d->kind == DESCRIPTOR_SEMAPHORE && first->value != now.value) {
+        note_other_value(h, object, first, &now);
+    }
+    /* A file is useful to a single process, because it survives a crash. */
+    if (d->kind != DESCRIPTOR_FILE) {
+        first = first_opening(s->objects, key_of(NOBODY, asked), &now);
+        note_namesake(s->objects, object, first, &now);
+    }
+}
+
+void objects_free(named_objects *all)
+{
+    if (all) {
+        g_hash_table_destroy(all->first);
+        g_free(all->namesakes);
+        g_free(all);
+    }
+}
+
+/* A child has the objects of its parent without a call. With a second component, the nodes can
+ * communicate, so an object on each of them can be intended. */
+char *scenario_separate_objects(const scenario *of)
+{
+    const script *s = of->script;
+    bool is_separate = s->objects && !s->objects->is_shared && s->child_names->len == 0 &&
+                       of->world.stack_size == 1;
+    return is_separate ? g_strdup(s->objects->namesakes) : NULL;
+}
