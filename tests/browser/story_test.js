@@ -370,11 +370,11 @@ function noDelayIsInvented() {
 }
 
 function partsBlameTheSameFault() {
-    for (const options of [['--from', '40ms'], ['--node', '3']]) {
+    for (const options of [['--from', '30ms'], ['--node', '3']]) {
         const text = explanationOf(runOfText('blamed', `return scenario { nodes = 4, run = mutex.coordinator {}, links = { latency = "2ms" },
             workload = lock_clients { clients = { 1, 2, 3 }, think = "3ms", hold = "4ms", entries = 2 },
-            faults = { drop("GRANT", nth(4)), at("44ms", crash(2, { lasts = "3ms" })) } }`, ...options));
-        claim(text.endsWith('Before that, the GRANT from node 0 to node 1 was lost at 29.0 ms. Another possible cause: node 2 crashed at 44.0 ms.'), `${options.join(' ')}: the page names the faults that the property names`, text);
+            faults = { drop("GRANT", nth(4)), at("31ms", crash(2, { lasts = "3ms" })) } }`, ...options));
+        claim(text.endsWith('Before that, the GRANT from node 0 to node 1 was lost at 29.0 ms. Another possible cause: node 2 crashed at 31.0 ms.'), `${options.join(' ')}: the page names the faults that the property names`, text);
     }
 }
 
