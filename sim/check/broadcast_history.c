@@ -19,7 +19,7 @@ void broadcasts_start(broadcasts *self, const property *p, const world *w)
     uint32_t nodes = world_nodes(w);
     operations_find(world_config_of(w), p, &self->reader);
     self->nodes = nodes;
-    self->sender_field = operations_sender_field(self->reader.indication);
+    self->has_origin = operations_has_origin(self->reader.indication);
     map_init(&self->known, sizeof(known_value));
     map_init(&self->namesakes, sizeof(uint64_t));
     map_init(&self->repetitions, sizeof(uint64_t));
@@ -84,7 +84,8 @@ static char *ambiguity_of(const broadcasts *self, const message *m)
                            self->reader.indication->name);
     if (first->is_shared || first->times == 0) {
         g_string_append_printf(text,
-                               ", or give %s a field `sender` with the node that broadcast it",
+                               ", or give %s a field `origin` with the node that broadcast the "
+                               "message first",
                                self->reader.indication->name);
     }
     return g_string_free(text, FALSE);
@@ -110,32 +111,88 @@ void broadcasts_qualify(const broadcasts *self, bool (*matters)(const message *m
     }
 }
 
-void broadcasts_check_senders(const broadcasts *self, finding *result)
+void broadcasts_check_origins(const broadcasts *self, finding *result)
 {
-    for (guint i = 0; self->has_wrong_sender && i < self->messages->len; i++) {
+    for (guint i = 0; self->has_wrong_origin && i < self->messages->len; i++) {
         const message *m = message_at(self, i);
         if (m->named != NOBODY) {
             set_inconclusive(result, m,
-                             g_strdup_printf("several nodes have broadcast %s, and the field `%s` "
-                                             "of %s is not always the node that broadcast the "
-                                             "message; give each message a value of its own",
+                             g_strdup_printf("several nodes have broadcast %s, and the field "
+                                             "`origin` of %s is not always the node that "
+                                             "broadcast the message first; give each message a "
+                                             "value of its own",
                                              value_text_of(&self->texts, m->value).text,
-                                             self->sender_field, self->reader.indication->name));
+                                             self->reader.indication->name));
             return;
         }
     }
 }
 
+uint32_t broadcasts_substitute(const broadcasts *self, const message *m, uint32_t node)
+{
+    m = message_at(self, m->first);
+    if (m->named == NOBODY || m->is_delivered) {
+        return 0;
+    }
+    const known_value *known = map_find(&self->known, operation_key(m->value));
+    for (uint32_t origin = 0; origin < self->nodes; origin++) {
+        const uint64_t *other = map_find(&self->namesakes, index_key(known->index - 1, origin));
+        const uint32_t each = other && *other ? (uint32_t)*other : known->index;
+        if (delivery_of(self, each - 1, node)->place > 0) {
+            return each;
+        }
+    }
+    return 0;
+}
+
+void broadcasts_append_substitute(const broadcasts *self, uint32_t substitute, GString *text)
+{
+    if (substitute > 0) {
+        g_string_append_printf(text,
+                               "; %s was delivered, but the field `origin` makes a retry at "
+                               "another node a different message",
+                               message_text(self, message_at(self, substitute - 1)).text);
+    }
+}
+
+bool broadcasts_step(safety_step *step, void *state, const world *w, const record *r, finding *v)
+{
+    broadcasts *self = state;
+    uint32_t index;
+    if (self->postponed.reason) {
+        broadcasts_take(self, r, &index);
+        return false;
+    }
+    const bool is_violated = step(state, w, r, v);
+    if (is_violated && map_count(&self->namesakes) > 0) {
+        self->postponed =
+            (finding){VERDICT_VIOLATED, r->number, r->at, g_steal_pointer(&v->reason)};
+        return false;
+    }
+    return is_violated;
+}
+
 void broadcasts_judge(void *check, const world *w, run_end end, finding *result)
 {
-    safety_judge(check, w, end, result);
-    broadcasts_check_senders(safety_state(check), result);
+    const broadcasts *self = safety_state(check);
+    if (self->postponed.reason) {
+        GString *text = g_string_new(self->postponed.reason);
+        if (!message_at(self, self->missing)->is_delivered) {
+            broadcasts_append_substitute(self, self->substitute, text);
+        }
+        *result = self->postponed;
+        result->reason = g_string_free(text, FALSE);
+    } else {
+        safety_judge(check, w, end, result);
+    }
+    broadcasts_check_origins(self, result);
 }
 
 void broadcasts_clear(void *state)
 {
     broadcasts *self = state;
     value_texts_clear(&self->texts);
+    finding_clear(&self->postponed);
     map_clear(&self->known);
     map_clear(&self->namesakes);
     map_clear(&self->repetitions);
@@ -176,12 +233,11 @@ static uint32_t add_message(broadcasts *self, const record *r, int64_t value, ui
 /* The sender of the message of this operation; NOBODY if deliveries do not show it. */
 static uint32_t sender_in(const broadcasts *self, const record *r)
 {
-    if (self->sender_field == NULL) {
+    if (!self->has_origin) {
         return NOBODY;
     }
-    return r->kind == RECORD_REQUEST
-               ? r->node
-               : (uint32_t)operations_field(&self->reader, r, self->sender_field, NULL);
+    return r->kind == RECORD_REQUEST ? r->node
+                                     : (uint32_t)operations_field(&self->reader, r, "origin", NULL);
 }
 
 /* The index of the first message with this value and the sender of the record; adds it if it is
@@ -199,7 +255,7 @@ static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
     }
     uint64_t *index = index_at(&self->namesakes, first, sender);
     if (*index == 0 && r->kind == RECORD_INDICATION && message_at(self, first)->times > 0) {
-        self->has_wrong_sender = true;
+        self->has_wrong_origin = true;
         return first;
     }
     if (*index == 0) {

@@ -4,9 +4,9 @@
  * BROADCAST sends a value to all nodes, and each DELIVER hands it over on one node. A replicated
  * log is such a broadcast, too: APPEND and APPLIED.
  *
- * Its value identifies a message. If DELIVER has a node in the field `origin` or `sender`, equal
- * values of different senders count as different values. Any other field, such as `from`, can be a
- * node that has passed the message on.
+ * Its value identifies a message. If DELIVER has a node in the field `origin`, equal values of
+ * different senders count as different values. Any other field, such as `from` or `sender`, can be
+ * a node that has passed the message on.
  *
  * If a value is broadcast several times, a delivery can be that of any of these broadcasts. A
  * property is violated only if it is false for each such matching; a node that delivers the value
@@ -75,11 +75,12 @@ typedef struct broadcasts {
     operation_reader reader;
     value_texts texts;
     uint32_t nodes;
-    map known;                /* value -> the first message with it */
-    GArray *messages;         /* message */
-    const char *sender_field; /* of DELIVER; NULL: it has none */
-    map namesakes;            /* index of that message and another sender -> index + 1 */
-    bool has_wrong_sender;    /* the field has named a node that had not broadcast the value */
+    map known;             /* value -> the first message with it */
+    GArray *messages;      /* message */
+    bool has_origin;       /* DELIVER has this field */
+    map namesakes;         /* index of that message and another sender -> index + 1 */
+    bool has_wrong_origin; /* the field has named a node that had not broadcast the value */
+    finding postponed;     /* see broadcasts_step() */
     map repetitions; /* first message and n -> index of the n-th broadcast of its value, n > 1 */
     map by_number;   /* sender and number -> index */
     map deliveries;  /* message and node -> delivery */
@@ -93,7 +94,9 @@ typedef struct broadcasts {
     GArray *needs;     /* uint32_t, `nodes` for each message */
     uint32_t *checked; /* [a][b]: a has delivered all abandoned messages up to this place at b */
     uint32_t *latest;  /* [a][b]: of the messages that both have delivered, the latest place at b */
-    uint32_t *previous; /* [node][sender]: index + 1 of the last delivery in this incarnation */
+    uint32_t *previous;  /* [node][sender]: index + 1 of the last delivery in this incarnation */
+    uint32_t missing;    /* index of the message whose absence has violated the order */
+    uint32_t substitute; /* for it at that time, see broadcasts_substitute() */
 
     setbacks *setbacks;   /* of a liveness property */
     precedents *requests; /* of no_creation and no_duplication: by the index of the first message */
@@ -110,9 +113,17 @@ void broadcasts_doubt(const broadcasts *self, const message *m, finding *result)
  * the doubt or the remark if another matching `matters` for a value that a node has delivered;
  * NULL: for each one. */
 void broadcasts_qualify(const broadcasts *self, bool (*matters)(const message *m), finding *result);
-/* Makes the finding inconclusive if it rests on a field that has named a wrong sender. */
-void broadcasts_check_senders(const broadcasts *self, finding *result);
-/* safety_judge(), and then broadcasts_check_senders(). */
+/* Makes the finding inconclusive if it rests on a field `origin` that has named a wrong node. */
+void broadcasts_check_origins(const broadcasts *self, finding *result);
+/* The message can be a retry at another node if no node has delivered it, and this node has
+ * delivered an equal value of another origin. Returns the index + 1 of that one, or else 0. */
+uint32_t broadcasts_substitute(const broadcasts *self, const message *m, uint32_t node);
+/* Appends a clause about the result of broadcasts_substitute(), unless that is 0. */
+void broadcasts_append_substitute(const broadcasts *self, uint32_t substitute, GString *text);
+/* Calls the step of a property. If `origin` tells messages apart, a later delivery can still show
+ * that the field is wrong. So a violation is then postponed until broadcasts_judge(). */
+bool broadcasts_step(safety_step *step, void *state, const world *w, const record *r, finding *v);
+/* safety_judge(), and then what only the whole run shows about `origin`. */
 void broadcasts_judge(void *check, const world *w, run_end end, finding *result);
 void broadcasts_clear(void *state);
 /* Takes the record into the state. Returns true for a delivery, with the index of its message. */
@@ -124,11 +135,15 @@ char *delivery_sentence(const broadcasts *self, const record *r, uint32_t index,
                         ...) G_GNUC_PRINTF(4, 5);
 
 #define BROADCAST_RULE(rule_name, its_start, function, its_finish, ties)                           \
+    static bool rule_name##_step(void *state, const world *w, const record *r, finding *v)         \
+    {                                                                                              \
+        return broadcasts_step(function, state, w, r, v);                                          \
+    }                                                                                              \
     static const safety_rule rule_name = {.records = RECORDS_OF_BROADCASTS,                        \
                                           .tie_records = ties,                                     \
                                           .size = sizeof(broadcasts),                              \
                                           .start = its_start,                                      \
-                                          .step = function,                                        \
+                                          .step = rule_name##_step,                                \
                                           .finish = its_finish,                                    \
                                           .clear = broadcasts_clear}
 
@@ -153,9 +168,14 @@ static inline const delivery *delivery_of(const broadcasts *self, uint32_t index
     return found ? found : &never;
 }
 
+static inline uint64_t index_key(uint32_t owner, uint64_t number)
+{
+    return (uint64_t)owner << 32 | number;
+}
+
 static inline uint64_t *index_at(map *indices, uint32_t owner, uint64_t number)
 {
-    return map_at(indices, (uint64_t)owner << 32 | number);
+    return map_at(indices, index_key(owner, number));
 }
 
 /* The index of the n-th broadcast of the value of this message, from 1. */

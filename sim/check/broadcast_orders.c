@@ -85,6 +85,8 @@ static const message *find_in_order(broadcasts *self, const record *r, uint32_t 
     }
     uint32_t sender = message_at(self, first)->sender;
     if (early) {
+        self->missing = missing->first;
+        self->substitute = broadcasts_substitute(self, missing, r->node);
         v->reason =
             delivery_sentence(self, r, first, "before %s, which node %" PRIu32 " %s before it",
                               message_text(self, missing).text, early->sender,
@@ -339,7 +341,7 @@ static void finish_total(void *state, const world *w, finding *result)
     for (guint i = self->messages->len; i-- > 0;) {
         const message *m = message_at(self, i);
         has_repetition |= m->times > 1 && m->is_delivered;
-        unknown = m->times == 0 && m->is_delivered_twice && !self->sender_field ? m : unknown;
+        unknown = m->times == 0 && m->is_delivered_twice && !self->has_origin ? m : unknown;
     }
     if (has_repetition && find_inversion(self, w, necessary_place, &found)) {
         *result = violation_of(self, found);

@@ -12,6 +12,15 @@ static void start_safety(void *state, const world *w)
     self->requests = precedents_new(self->nodes);
 }
 
+/* Only values count: if `origin` names a node that has not broadcast the value, the field is wrong,
+ * not the delivery. */
+static void start_creation(void *state, const world *w)
+{
+    broadcasts *self = state;
+    start_safety(state, w);
+    self->has_origin = false;
+}
+
 static bool step_creation(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -61,7 +70,7 @@ static void finish_duplication(void *state, const world *w, finding *result)
     broadcasts_qualify(state, can_be_duplicate, result);
 }
 
-BROADCAST_RULE(creation_rule, start_safety, step_creation, broadcasts_finish,
+BROADCAST_RULE(creation_rule, start_creation, step_creation, broadcasts_finish,
                RECORDS(RECORD_RECEIVE));
 BROADCAST_RULE(duplication_rule, start_safety, step_duplication, finish_duplication,
                RECORDS(RECORD_RECEIVE));
@@ -169,6 +178,7 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
                                self->up[witness] ? "has delivered it"
                                                  : "delivered it before it crashed");
     }
+    broadcasts_append_substitute(self, broadcasts_substitute(self, m, node), text);
     setbacks_begin_reason(self->setbacks, end);
     endless_wait wait = {node, NOBODY, since, since.record, .is_common = true};
     since = setbacks_find(self->setbacks, w, &wait, text);
@@ -220,6 +230,7 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
 {
     uint32_t *witnesses = find_witnesses(self, uniform);
     bool has_live_node = memchr(self->up, true, self->nodes) != NULL;
+    const message *retry = NULL; /* the first possible one; any other violation is clearer */
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = true};
     for (guint i = 0; i < self->messages->len && result->verdict == VERDICT_HOLDS; i++) {
         const message *due = has_live_node ? find_due(self, i, &witnesses[i]) : NULL;
@@ -228,17 +239,22 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
         }
         uint32_t node = find_lacking(self, i);
         result->is_empty = false;
-        if (node != NOBODY) {
-            *result = missing_delivery(self, w, node, due, witnesses[i], end);
-        } else {
+        if (node == NOBODY) {
             find_unequal(self, i, end, uniform, result);
+        } else if (broadcasts_substitute(self, due, node) == 0) {
+            *result = missing_delivery(self, w, node, due, witnesses[i], end);
+        } else if (retry == NULL) {
+            retry = due;
         }
+    }
+    if (retry && result->verdict == VERDICT_HOLDS) {
+        *result = missing_delivery(self, w, find_lacking(self, retry->first), retry, NOBODY, end);
     }
     g_free(witnesses);
     if (!result->is_empty) {
         broadcasts_qualify(self, NULL, result);
     }
-    broadcasts_check_senders(self, result);
+    broadcasts_check_origins(self, result);
 }
 
 static void judge_reliable(void *state, const world *w, run_end end, finding *result)

@@ -36,7 +36,7 @@ typedef struct decision {
     int64_t value, at;
     uint64_t index, record;
     uint32_t node;
-    uint32_t sender; /* that has appended the entry; NOBODY: it is not known */
+    uint32_t origin; /* the node that has appended the entry; NOBODY: it is not known */
 } decision;
 
 typedef struct decisions {
@@ -47,9 +47,9 @@ typedef struct decisions {
     GArray *all;          /* decision */
     bool *up;             /* by node */
     bool has_decision;
-    const char *sender_field; /* of APPLIED; NULL: only values count */
-    map appended;             /* pair_key() of node and value -> 1 */
-    bool has_wrong_sender;    /* the field has named a node that had not appended the value */
+    bool has_origin;       /* APPLIED has this field; false: only values count */
+    map appended;          /* pair_key() of node and value -> 1 */
+    bool has_wrong_origin; /* the field has named a node that had not appended the value */
 } decisions;
 
 static bool has_instances(const operation_reader *reader)
@@ -70,7 +70,7 @@ static void start(void *state, const world *w)
     const operation_reader *reader = &self->reader;
     if (reader->request && reader->indication && g_str_equal(reader->request->name, "APPEND") &&
         g_str_equal(reader->indication->name, "APPLIED")) {
-        self->sender_field = operations_sender_field(reader->indication);
+        self->has_origin = operations_has_origin(reader->indication);
     }
 }
 
@@ -91,7 +91,7 @@ static shown_value text_of(const decisions *self, const decision *d, const decis
     shown_value words = value_text_of(&self->texts, d->value);
     const size_t length = strlen(words.text);
     if (d->value == other->value) {
-        g_snprintf(words.text + length, sizeof words.text - length, " of node %" PRIu32, d->sender);
+        g_snprintf(words.text + length, sizeof words.text - length, " of node %" PRIu32, d->origin);
     }
     return words;
 }
@@ -142,12 +142,12 @@ static bool take_decision(decisions *self, const record *r, decision *d)
 {
     operation_step s = operations_read(&self->reader, r, &self->texts);
     *d = (decision){s.value, r->at, s.index, r->number, r->node, NOBODY};
-    if (self->sender_field && s.direction == DIRECTION_REQUEST) {
+    if (self->has_origin && s.direction == DIRECTION_REQUEST) {
         *(uint64_t *)map_at(&self->appended, pair_key(r->node, s.value)) = 1;
-    } else if (self->sender_field && s.direction == DIRECTION_INDICATION) {
-        int64_t named = operations_field(&self->reader, r, self->sender_field, NULL);
-        d->sender = map_find(&self->appended, pair_key(named, s.value)) ? (uint32_t)named : NOBODY;
-        self->has_wrong_sender |= d->sender == NOBODY;
+    } else if (self->has_origin && s.direction == DIRECTION_INDICATION) {
+        int64_t named = operations_field(&self->reader, r, "origin", NULL);
+        d->origin = map_find(&self->appended, pair_key(named, s.value)) ? (uint32_t)named : NOBODY;
+        self->has_wrong_origin |= d->origin == NOBODY;
     }
     self->has_decision |= s.direction == DIRECTION_INDICATION;
     return s.direction == DIRECTION_INDICATION;
@@ -162,37 +162,32 @@ static void finish(void *state, const world *w, finding *result)
 
 /* ----------------------------------------------------------------------------------- agreement */
 
-/* A `sender` can be the leader that has passed the entry on, so only `origin` is certain. */
-static void report_senders(const decisions *self, const decision *a, const decision *b,
+static void report_origins(const decisions *self, const decision *a, const decision *b,
                            finding *result)
 {
     char *difference = describe(self, a, b);
     *result = (finding){VERDICT_VIOLATED, b->record, b->at, difference};
-    if (self->has_wrong_sender || !g_str_equal(self->sender_field, "origin")) {
+    if (self->has_wrong_origin) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = g_strdup_printf(
-            "%s; this can be the same entry, because the field `%s` %s; give each entry a value of "
-            "its own%s",
-            difference, self->sender_field,
-            self->has_wrong_sender ? "is not always the node that appended the value"
-                                   : "can be a node that has passed it on",
-            self->has_wrong_sender ? ""
-                                   : ", or name the node that appended it in a field `origin`");
+            "%s; this can be the same entry, because the field `origin` "
+            "is not always the node that appended the value; give each entry a value of its own",
+            difference);
         g_free(difference);
     }
 }
 
 /* For decisions that agree in their values. Only the whole run shows whether the field is right. */
-static void compare_senders(const decisions *self, bool only_live, finding *result)
+static void compare_origins(const decisions *self, bool only_live, finding *result)
 {
     map first;
     map_init(&first, sizeof(decision));
     for (guint i = 0; i < self->all->len && result->verdict == VERDICT_HOLDS; i++) {
         const decision *d = &g_array_index(self->all, decision, i);
-        bool counts = d->sender != NOBODY && (!only_live || self->up[d->node]);
+        bool counts = d->origin != NOBODY && (!only_live || self->up[d->node]);
         const decision *other = counts ? find_first(&first, d) : d;
-        if (other->sender != d->sender) {
-            report_senders(self, other, d, result);
+        if (other->origin != d->origin) {
+            report_origins(self, other, d, result);
         }
     }
     map_clear(&first);
@@ -207,7 +202,7 @@ static bool step_uniform(void *state, const world *w, const record *r, finding *
     if (other) {
         v->reason = describe(self, other, &d);
     }
-    if (d.sender != NOBODY) {
+    if (d.origin != NOBODY) {
         g_array_append_val(self->all, d);
     }
     return other != NULL;
@@ -216,7 +211,7 @@ static bool step_uniform(void *state, const world *w, const record *r, finding *
 static void finish_uniform(void *state, const world *w, finding *result)
 {
     finish(state, w, result);
-    compare_senders(state, false, result);
+    compare_origins(state, false, result);
 }
 
 static const safety_rule uniform_rule = {
@@ -266,7 +261,7 @@ static void finish_agreement(void *state, const world *w, finding *result)
             *result = (finding){VERDICT_VIOLATED, d->record, d->at, describe(self, other, d)};
         }
     }
-    compare_senders(self, true, result);
+    compare_origins(self, true, result);
     result->is_empty = map_count(&first) == 0;
     map_clear(&first);
 }

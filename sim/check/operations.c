@@ -38,17 +38,11 @@ bool operations_has_field(const dasim_message *o, const char *name)
     return field_called(o, name) != NULL;
 }
 
-const char *operations_sender_field(const dasim_message *o)
+bool operations_has_origin(const dasim_message *o)
 {
-    static const char *const names[] = {"origin", "sender"};
-    for (size_t i = 0; o && i < G_N_ELEMENTS(names); i++) {
-        const dasim_field *f = field_called(o, names[i]);
-        if (f && !field_is_list(f) && f->values == NULL && f->type >= DASIM_U8 &&
-            f->type <= DASIM_NODE) {
-            return f->name;
-        }
-    }
-    return NULL;
+    const dasim_field *f = o ? field_called(o, "origin") : NULL;
+    return f && !field_is_list(f) && f->values == NULL && f->type >= DASIM_U8 &&
+           f->type <= DASIM_NODE;
 }
 
 static bool has_too_many_fields(const dasim_message *o)
@@ -89,15 +83,23 @@ static value_fields fields_named(const dasim_message *o, const char *name)
     return found;
 }
 
-/* Has the operation no other field, except for `index` and counters? */
-static bool is_all(const dasim_field *fields, value_fields value)
+/* Has the operation no other field, except for `index`, counters and perhaps `origin`? */
+static bool is_all(const dasim_field *fields, value_fields value, bool skips_origin)
 {
     bool is = true;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
         is &= (value.parts >> i & 1) || strcmp(fields[i].name, "index") == 0 ||
+              (skips_origin && strcmp(fields[i].name, "origin") == 0) ||
               is_counter(fields, fields[i].name);
     }
     return is;
+}
+
+/* In other operations, `origin` can be a part of the value, for example of a unique ID. */
+static bool names_broadcaster(const dasim_message *o)
+{
+    static const char *const names[] = {"BROADCAST", "DELIVER", "APPEND", "APPLIED", NULL};
+    return operations_has_origin(o) && g_strv_contains(names, o->name);
 }
 
 bool operations_find_value(const dasim_message *o, value_fields *found)
@@ -106,7 +108,7 @@ bool operations_find_value(const dasim_message *o, value_fields *found)
     if (has_too_many_fields(o)) {
         return false;
     }
-    if (found->parts != 0 || is_all(o->fields, *found)) {
+    if (found->parts != 0 || is_all(o->fields, *found, false)) {
         return true;
     }
     for (const dasim_field *f = o->fields; f->name; f++) {
@@ -116,7 +118,7 @@ bool operations_find_value(const dasim_message *o, value_fields *found)
             *strrchr(name, '_') = '\0';
         }
         value_fields each = fields_named(o, name);
-        if (is_all(o->fields, each)) {
+        if (is_all(o->fields, each, names_broadcaster(o) && strcmp(name, "index") != 0)) {
             *found = each;
             return true;
         }

@@ -3,7 +3,8 @@
  * declares them, whatever its service is called: in C, or in the scenario.
  *
  * An operation says what it is about in its field `value`, or in its only field. If it has a field
- * `index`, as the entries of a log have, each index stands for a decision of its own. With several
+ * `index`, as the entries of a log have, each index stands for a decision of its own. In a
+ * broadcast or a log, a field `origin` is the value only if there is no other one. With several
  * other fields and no `value` it is not clear what must be equal: the properties do not apply.
  *
  * Properties compare values as numbers. A list is represented by a 64-bit hash of its entries, and
@@ -64,8 +65,8 @@ typedef struct shown_value {
 /* Returns false if it is not clear what the value of this operation is. */
 bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
-/* The field `origin`, or else `sender`, if it is a node or an integer. NULL: there is none. */
-const char *operations_sender_field(const dasim_message *o);
+/* Has the operation a field `origin` that is a node or an integer? NULL has none. */
+bool operations_has_origin(const dasim_message *o);
 /* Has the algorithm one of the requests and one of the indications? */
 bool operations_are_in(const dasim_algorithm *a, const operation_names *names);
 /* Finds the operations of the property in property_component(). False: it cannot read them. */

@@ -417,34 +417,39 @@ Test (unusual_histories, the_reason_says_which_declaration_does_not_fit) {
     "local function d(node, sender) step(node, 'DELIVER', { " field " = sender, value = 1 }) end " \
     "step(0, 'BROADCAST', v(1)) step(1, 'BROADCAST', v(1)) "
 
-Test (unusual_histories, the_sender_of_a_delivery_tells_equal_values_apart) {
+Test (unusual_histories, the_origin_of_a_delivery_tells_equal_values_apart) {
     const char *all[] = {"total_order", "fifo_order",        "causal_order",    "no_duplication",
                          "no_creation", "reliable_delivery", "uniform_delivery"};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
         judge(all[i], WITH_NODE("origin"), BOTH_SEND_1("origin") "d(0, 1) d(0, 0) d(1, 1) d(1, 0)",
               VERDICT_HOLDS, NULL);
     }
-    judge("total_order", WITH_NODE("sender"),
-          BOTH_SEND_1("sender") "d(0, 0) d(0, 1) d(1, 1) d(1, 0)", VERDICT_VIOLATED,
+    judge("total_order", WITH_NODE("origin"),
+          BOTH_SEND_1("origin") "d(0, 0) d(0, 1) d(1, 1) d(1, 0)", VERDICT_VIOLATED,
           "after 1 of node 1, but node 0 in the other order");
-    judge("no_duplication", WITH_NODE("sender"), BOTH_SEND_1("sender") "d(0, 1) d(0, 1)",
+    judge("no_duplication", WITH_NODE("origin"), BOTH_SEND_1("origin") "d(0, 1) d(0, 1)",
           VERDICT_VIOLATED, "DELIVER 1 of node 1");
-    judge("reliable_delivery", WITH_NODE("sender"), BOTH_SEND_1("sender") "d(0, 0) d(1, 0)",
+    judge("reliable_delivery", WITH_NODE("origin"), BOTH_SEND_1("origin") "d(0, 0) d(1, 0)",
           VERDICT_VIOLATED, "never delivered 1 of node 1");
-    judge("fifo_order", WITH_NODE("sender"),
-          "step(1, 'BROADCAST', v(2)) " BOTH_SEND_1("sender") "d(0, 1)", VERDICT_VIOLATED,
+    judge("fifo_order", WITH_NODE("origin"),
+          "step(1, 'BROADCAST', v(2)) " BOTH_SEND_1("origin") "d(0, 1)", VERDICT_VIOLATED,
           "before 2");
 }
 
 Test (unusual_histories, a_node_that_passes_a_message_on_is_not_its_sender) {
     judge("total_order", WITH_NODE("from"), BOTH_SEND_1("from") "d(0, 0) d(0, 1) d(1, 1) d(1, 0)",
-          VERDICT_INCONCLUSIVE, "a field `sender`");
-    judge("no_creation", WITH_NODE("sender"),
-          "step(0, 'BROADCAST', v(2)) step(0, 'DELIVER', { sender = 1, value = 2 })", VERDICT_HOLDS,
+          VERDICT_INCONCLUSIVE, "a field `origin` with the node that broadcast the message first");
+    judge("no_duplication", WITH_NODE("sender"), BOTH_SEND_1("sender") "d(0, 0) d(0, 0)",
+          VERDICT_INCONCLUSIVE, "a field `origin`");
+    judge("reliable_delivery", WITH_NODE("sender"),
+          BOTH_SEND_1("sender") "d(0, 0) d(0, 0) d(1, 0) d(1, 0)", VERDICT_INCONCLUSIVE,
+          "a field `origin`");
+    judge("no_creation", WITH_NODE("origin"),
+          "step(0, 'BROADCAST', v(2)) step(0, 'DELIVER', { origin = 1, value = 2 })", VERDICT_HOLDS,
           NULL);
-    judge("no_duplication", WITH_NODE("sender"),
-          BOTH_SEND_1("sender") "step(0, 'BROADCAST', v(2)) "
-                                "step(0, 'DELIVER', { sender = 1, value = 2 }) d(0, 1) d(0, 1)",
+    judge("no_duplication", WITH_NODE("origin"),
+          BOTH_SEND_1("origin") "step(0, 'BROADCAST', v(2)) "
+                                "step(0, 'DELIVER', { origin = 1, value = 2 }) d(0, 1) d(0, 1)",
           VERDICT_INCONCLUSIVE, "is not always the node that broadcast");
 }
 
@@ -468,13 +473,13 @@ Test (unusual_histories, a_read_of_an_unwritten_value_is_found_among_too_many_or
         "atomic_register", VERDICT_VIOLATED);
 }
 
-Test (unusual_histories, the_sender_can_be_an_integer) {
-    const char *request = "BROADCAST = v(0)", *indication = "DELIVER = { sender = 0, value = 0 }";
-    judge("no_duplication", request, indication, BOTH_SEND_1("sender") "d(0, 0) d(0, 1)",
+Test (unusual_histories, the_origin_can_be_an_integer) {
+    const char *request = "BROADCAST = v(0)", *indication = "DELIVER = { origin = 0, value = 0 }";
+    judge("no_duplication", request, indication, BOTH_SEND_1("origin") "d(0, 0) d(0, 1)",
           VERDICT_HOLDS, NULL);
-    judge("no_duplication", request, indication, BOTH_SEND_1("sender") "d(0, 1) d(0, 1)",
+    judge("no_duplication", request, indication, BOTH_SEND_1("origin") "d(0, 1) d(0, 1)",
           VERDICT_VIOLATED, "DELIVER 1 of node 1");
-    judge("no_duplication", request, indication, BOTH_SEND_1("sender") "d(0, 100) d(0, -1)",
+    judge("no_duplication", request, indication, BOTH_SEND_1("origin") "d(0, 100) d(0, -1)",
           VERDICT_INCONCLUSIVE, "is not always the node that broadcast");
 }
 
@@ -508,7 +513,7 @@ Test (unusual_histories, a_node_that_passes_a_decision_on_does_not_violate_agree
     const char *both[] = {"agreement", "uniform_agreement"};
     for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
         judge(both[i], LOG_WITH("sender"), BOTH_APPEND_1("sender") "a(0, 1, 1) a(1, 1, 0)",
-              VERDICT_INCONCLUSIVE, "in a field `origin`");
+              VERDICT_HOLDS, NULL);
         judge(both[i], LOG_WITH("sender"),
               "step(0, 'APPEND', v(1)) step(0, 'APPLIED', { sender = 0, value = 1 }) "
               "step(1, 'APPLIED', { sender = 1, value = 1 })",
@@ -518,4 +523,57 @@ Test (unusual_histories, a_node_that_passes_a_decision_on_does_not_violate_agree
               "step(n, 'DECIDE', { origin = n, value = 1 }) end",
               VERDICT_HOLDS, NULL);
     }
+}
+
+Test (unusual_histories, a_wrong_origin_counts_even_after_a_violation) {
+    judge("no_duplication", WITH_NODE("origin"),
+          BOTH_SEND_1("origin") "d(0, 1) d(0, 1) d(1, nobody)", VERDICT_INCONCLUSIVE,
+          "is not always the node that broadcast");
+    judge("total_order", WITH_NODE("origin"),
+          BOTH_SEND_1("origin") "d(0, 0) d(0, 1) d(1, 1) d(1, 0) d(1, nobody)",
+          VERDICT_INCONCLUSIVE, "is not always the node that broadcast");
+}
+
+Test (unusual_histories, a_wrong_origin_is_no_creation_at_the_instant_of_the_broadcasts) {
+    expect_verdict("local a = algorithm { name = 'a', promises = { 'no_creation' }, "
+                   "requests = { BROADCAST = { value = 0 } }, messages = { OWN = {} }, "
+                   "indications = { DELIVER = { origin = 0, value = 0 } }, "
+                   "on_request = { BROADCAST = function(me) me:send(me.id, 'OWN') end }, "
+                   "on_message = { OWN = function(me) "
+                   "me:indicate('DELIVER', { origin = me.id + 1, value = 1 }) end } } "
+                   "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { at('1ms', "
+                   "request(0, 'BROADCAST', { value = 1 }), "
+                   "request(1, 'BROADCAST', { value = 1 })) } }",
+                   "no_creation", VERDICT_HOLDS);
+}
+
+/* The nodes apply 1 only once, and then the next command of node 1. */
+#define RETRY_OF_1                                                                                 \
+    BOTH_APPEND_1("origin")                                                                        \
+    "a(0, 1, 0) a(1, 1, 0) step(1, 'APPEND', v(2)) "                                               \
+    "step(0, 'APPLIED', { index = 2, origin = 1, value = 2 }) "
+
+Test (unusual_histories, the_reason_mentions_a_possible_retry_at_another_node) {
+    const char *all[] = {"reliable_delivery", "uniform_delivery", "fifo_order", "causal_order"};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], LOG_WITH("origin"),
+              RETRY_OF_1 "step(1, 'APPLIED', { index = 2, origin = 1, value = 2 })",
+              VERDICT_VIOLATED,
+              "; 1 of node 0 was delivered, but the field `origin` makes a retry");
+    }
+    judge("reliable_delivery", LOG_WITH("origin"), RETRY_OF_1, VERDICT_VIOLATED,
+          "node 1 has never delivered 2,");
+}
+
+Test (unusual_histories, the_only_field_besides_the_origin_is_the_value) {
+    judge("no_duplication", "BROADCAST = { msg = 0 }", "DELIVER = { msg = 0, origin = nobody }",
+          "for n = 0, 1 do step(n, 'BROADCAST', { msg = 1 }) "
+          "step(0, 'DELIVER', { msg = 1, origin = n }) end",
+          VERDICT_HOLDS, NULL);
+    judge("agreement", "APPEND = { origin = 0 }", "APPLIED = { index = 0, origin = 0 }",
+          "for n = 0, 1 do step(n, 'APPLIED', { origin = n }) end", VERDICT_VIOLATED, NULL);
+    judge("unique_ids", "GENERATE = {}", "GENERATE_OK = { origin = nobody, count = 0 }",
+          "for n = 0, 1 do step(n, 'GENERATE', {}) "
+          "step(n, 'GENERATE_OK', { origin = n, count = 1 }) end",
+          VERDICT_INCONCLUSIVE, NULL);
 }
