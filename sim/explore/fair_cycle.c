@@ -33,6 +33,11 @@ typedef struct region {
     uint32_t state; /* the first one: the shortest run leads to it */
 } region;
 
+typedef struct noted_action {
+    uint32_t state; /* the last noted one in which it is possible */
+    bool stays;     /* a step from there takes it, and stays in the region */
+} noted_action;
+
 typedef struct cycle_search {
     const state_graph *graph;
     uint32_t node;
@@ -45,6 +50,9 @@ typedef struct cycle_search {
     uint32_t left, path, seen;
     /* uint32_t: the actions that were possible in all states so far, but were not taken. */
     GArray *neglected;
+    /* By action. A state can have thousands of edges, too many to scan them for each action. */
+    noted_action *actions;
+    uint32_t noted;  /* the last state whose actions were noted */
     region best;     /* the smallest fair region; size UINT32_MAX: none yet */
     uint32_t start;  /* where the cycle begins and ends */
     uint64_t effort; /* states that were visited to make cycles */
@@ -61,13 +69,31 @@ static bool takes_or_postpones(const state_graph *g, uint64_t edge, uint32_t act
            (g->postpones && g->postpones(g->context, edge, action));
 }
 
-/* `inside`: the step stays in the region, and may also postpone the action. */
-static bool has_step(const cycle_search *x, uint32_t state, uint32_t action, bool inside)
+static void note_actions(cycle_search *x, uint32_t state)
 {
     const state_graph *g = x->graph;
+    x->noted = state;
     for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
-        if (inside ? x->marks[g->edges[e].to] == INSIDE && takes_or_postpones(g, e, action)
-                   : g->edges[e].action == action) {
+        if (g->edges[e].action != ACTION_ALONE) {
+            x->actions[g->edges[e].action] = (noted_action){state, false};
+        }
+    }
+    for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
+        if (g->edges[e].action != ACTION_ALONE && x->marks[g->edges[e].to] == INSIDE) {
+            x->actions[g->edges[e].action].stays = true;
+        }
+    }
+}
+
+/* Does a step of the noted state take or postpone the action, and stay in the region? */
+static bool has_step(const cycle_search *x, uint32_t action)
+{
+    const state_graph *g = x->graph;
+    if (x->actions[action].state == x->noted && x->actions[action].stays) {
+        return true;
+    }
+    for (uint64_t e = g->first[x->noted]; g->postpones && e < g->first[x->noted + 1]; e++) {
+        if (x->marks[g->edges[e].to] == INSIDE && g->postpones(g->context, e, action)) {
             return true;
         }
     }
@@ -81,12 +107,15 @@ static bool steps_alone(const state_graph *g, uint32_t state)
 }
 
 /* Does the state end the neglect of the action, because the action is not possible there? */
-static bool prevents(const cycle_search *x, uint32_t state, uint32_t action)
+static bool prevents(cycle_search *x, uint32_t state, uint32_t action)
 {
-    return !steps_alone(x->graph, state) && !has_step(x, state, action, false);
+    if (x->noted != state) {
+        note_actions(x, state);
+    }
+    return !steps_alone(x->graph, state) && x->actions[action].state != state;
 }
 
-static void neglect_all(cycle_search *x, uint32_t state)
+static void neglect_all(cycle_search *x, uint32_t state, bool is_for_cycle)
 {
     const state_graph *g = x->graph;
     while (steps_alone(g, state)) {
@@ -94,7 +123,8 @@ static void neglect_all(cycle_search *x, uint32_t state)
     }
     g_array_set_size(x->neglected, 0);
     for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
-        if (g->edges[e].action != ACTION_OPTIONAL) {
+        const bool is_needless = is_for_cycle && g->is_needless && g->is_needless(g->context, e);
+        if (g->edges[e].action != ACTION_OPTIONAL && !is_needless) {
             g_array_append_val(x->neglected, g->edges[e].action);
         }
     }
@@ -141,11 +171,12 @@ static bool leaves_message_waiting(cycle_search *x, const uint32_t *states, uint
 
 static bool is_fair(cycle_search *x, const uint32_t *states, uint32_t size)
 {
-    neglect_all(x, states[0]);
+    neglect_all(x, states[0], false);
     for (uint32_t i = 0; i < size && x->neglected->len > 0; i++) {
+        note_actions(x, states[i]);
         for (uint32_t k = x->neglected->len; k-- > 0;) {
             uint32_t action = g_array_index(x->neglected, uint32_t, k);
-            if (prevents(x, states[i], action) || has_step(x, states[i], action, true)) {
+            if (prevents(x, states[i], action) || has_step(x, action)) {
                 g_array_remove_index_fast(x->neglected, k);
             }
         }
@@ -274,7 +305,7 @@ static void search_regions(cycle_search *x, uint32_t node)
 
 /* -------------------------------------------------------------------------------- a short cycle */
 
-static bool ends_neglect(const cycle_search *x, const graph_edge *edge, uint32_t action)
+static bool ends_neglect(cycle_search *x, const graph_edge *edge, uint32_t action)
 {
     const uint64_t e = (uint64_t)(edge - x->graph->edges);
     return action & DELIVERY
@@ -283,7 +314,7 @@ static bool ends_neglect(const cycle_search *x, const graph_edge *edge, uint32_t
 }
 
 /* A cycle needs steps that end the neglect of each action, and then one that closes it. */
-static bool is_useful(const cycle_search *x, const graph_edge *edge)
+static bool is_useful(cycle_search *x, const graph_edge *edge)
 {
     for (uint32_t k = 0; k < x->neglected->len; k++) {
         if (ends_neglect(x, edge, g_array_index(x->neglected, uint32_t, k))) {
@@ -387,7 +418,7 @@ static GArray *cycle_from(cycle_search *x, uint32_t start)
     GArray *edges = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     uint32_t state = start;
     x->start = start;
-    neglect_all(x, start);
+    neglect_all(x, start, true);
     do {
         state = go_on(x, state, edges);
     } while (x->neglected->len > 0 || state != start || neglects_message(x, edges));
@@ -437,12 +468,22 @@ static fair_cycle *make_cycle(cycle_search *x)
 
 /* --------------------------------------------------------------------------------------- public */
 
+static gsize count_actions(const state_graph *g)
+{
+    uint32_t last = 0;
+    for (uint64_t e = 0; e < g->first[g->states + 1]; e++) {
+        last = g->edges[e].action == ACTION_ALONE ? last : MAX(last, g->edges[e].action);
+    }
+    return (gsize)last + 1;
+}
+
 static cycle_search new_search(const state_graph *graph)
 {
     cycle_search x = {.graph = graph,
                       .marks = g_new(uint32_t, (gsize)graph->states + 1),
                       .stack = g_new(uint32_t, graph->states),
                       .avoided = g_new(bool, (gsize)graph->states + 1),
+                      .actions = g_new0(noted_action, count_actions(graph)),
                       .path = graph->states,
                       .neglected = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                       .best = {.size = UINT32_MAX}};
@@ -456,6 +497,7 @@ static void clear_search(cycle_search *x)
     g_free(x->marks);
     g_free(x->stack);
     g_free(x->avoided);
+    g_free(x->actions);
     g_array_unref(x->neglected);
 }
 

@@ -36,6 +36,9 @@ typedef struct state_graph {
     const uint32_t *messages;
     /* Does the step of this edge postpone the action, as by arming its timer anew? NULL: never. */
     bool (*postpones)(const void *context, uint64_t edge, uint32_t action);
+    /* May a cycle neglect the action of this edge, because another one stands for it? NULL: never.
+     * Its region must still take it. */
+    bool (*is_needless)(const void *context, uint64_t edge);
     const void *context;
 } state_graph;
 

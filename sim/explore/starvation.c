@@ -170,6 +170,14 @@ static bool arms_anew(const void *context, uint64_t edge, uint32_t action)
            node_steps_duration(s->nodes, &result, expiry->input - INPUT_TIMER) > 0;
 }
 
+/* Each result of a step is an action. A cycle with all of them could have thousands of steps. */
+static bool is_further_result(const void *context, uint64_t edge)
+{
+    enum { RESULTS_IN_CYCLE = 16 };
+    const starvation *s = context;
+    return noted(s, g_array_index(s->taken, uint32_t, edge))->origin.choice >= RESULTS_IN_CYCLE;
+}
+
 /* A message that a node does not accept waits there, and is offered again after each handler. So it
  * cannot miss all moments at which the node accepts it. */
 static const uint32_t *messages_of_actions(starvation *s)
@@ -196,6 +204,7 @@ static state_graph graph_of(starvation *s)
                          .messages =
                              node_steps_are_selective(s->nodes) ? messages_of_actions(s) : NULL,
                          .postpones = s->arms_timers ? arms_anew : NULL,
+                         .is_needless = is_further_result,
                          .context = s};
 }
 
