@@ -30,9 +30,19 @@ static void doubt(exploration *x, const char *words)
 
 /* --------------------------------------------------------------------------- the same violation */
 
+/* The few values that were tried say nothing about the others. */
+static bool repeats_samples(const exploration *x)
+{
+    bool has = false;
+    for (guint i = x->result.repeats; i < x->result.steps->len; i++) {
+        has |= g_array_index(x->result.steps, search_step, i).is_sampled;
+    }
+    return has;
+}
+
 static bool has_random_steps(const exploration *x)
 {
-    bool has = x->result.is_partial;
+    bool has = x->result.is_partial || repeats_samples(x);
     for (guint i = 0; i < x->result.steps->len; i++) {
         has |= g_array_index(x->result.steps, search_step, i).is_random;
     }
@@ -43,7 +53,7 @@ static bool has_random_steps(const exploration *x)
 static bool repeats_draws(const exploration *x)
 {
     return x->result.repeats < x->result.steps->len &&
-           (x->result.needs_draws || x->result.is_partial);
+           (x->result.needs_draws || x->result.is_partial || repeats_samples(x));
 }
 
 /* The error names lines of `draft`, which the user never sees. */

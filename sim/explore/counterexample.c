@@ -482,6 +482,22 @@ static GArray *changes_of_order(const exploration *x, const schedule *t)
     return changes;
 }
 
+/* About how long the steps that repeat take once, ns. See schedule.c for a search without times. */
+static int64_t round_of(const exploration *x)
+{
+    const search_result *r = &x->result;
+    const uint32_t begin = step_at(x, MAX(r->repeats, 1) - 1)->at;
+    if (x->options.times.tick > 0) {
+        return (step_at(x, r->steps->len - 1)->at - begin + 1) * x->options.times.tick;
+    }
+    int64_t round = (r->steps->len - r->repeats) * DASIM_MS;
+    for (guint i = 0; i < r->timers->len; i++) {
+        const search_timer *timer = &g_array_index(r->timers, search_timer, i);
+        round = duration_after(round, timer->armed >= r->repeats ? timer->duration : 0);
+    }
+    return round;
+}
+
 /* A run whose nodes go on drawing random numbers never returns to an earlier state, so it calls a
  * wait endless only after `settle`. Returns a value for it, or NULL if it needs none, or if the
  * numbers can be the reason for a long wait. */
@@ -489,16 +505,17 @@ static char *settle_of(const exploration *x)
 {
     enum { ROUNDS = 1000 };
     const search_result *r = &x->result;
-    const int64_t tick = x->options.times.tick;
-    bool draws = r->is_partial && r->repeats < r->steps->len;
+    const bool is_timed = x->options.times.tick > 0;
+    const int64_t tick = is_timed ? x->options.times.tick : DASIM_MS;
+    bool draws = is_timed && r->is_partial && r->repeats < r->steps->len;
     for (guint i = r->repeats; i < r->steps->len; i++) {
-        draws |= step_at(x, i)->is_random;
+        draws |= is_timed ? step_at(x, i)->is_random
+                          : step_at(x, i)->is_sampled && !r->is_partial && r->drawn_timer > 0;
     }
-    if (!draws || tick == 0 || x->scenario->has_settle || r->needs_draws || r->drawn_timer < 0) {
+    if (!draws || x->scenario->has_settle || r->needs_draws || r->drawn_timer < 0) {
         return NULL;
     }
-    const uint32_t begin = step_at(x, MAX(r->repeats, 1) - 1)->at;
-    const int64_t round = (step_at(x, r->steps->len - 1)->at - begin + 1) * tick + r->drawn_timer;
+    const int64_t round = duration_after(round_of(x), r->drawn_timer);
     GString *text = g_string_new(NULL);
     write_quantity(text, DIMENSION_DURATION,
                    MIN(round / tick, INT64_MAX / 4 / ROUNDS / tick) * tick * ROUNDS);

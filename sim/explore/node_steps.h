@@ -116,6 +116,7 @@ typedef struct node_result {
     bool crashes_between;           /* two events, and not within a handler */
     bool loses_unsynced;            /* writes, in a crash */
     bool has_drawn;                 /* random numbers */
+    bool is_sampled;                /* not all values of these numbers were tried */
     uint32_t triggers;              /* see node_steps_triggers() */
     uint32_t durations;             /* see node_steps_duration() */
     uint32_t next;                  /* index of the next possible result; 0: this is the last */
@@ -266,7 +267,7 @@ uint64_t node_steps_memory(const node_steps *s); /* bytes */
 /* Only 0 was tried for some random numbers, but their value matters: they can have more than 256
  * values, or a handler draws more than 32 of them. */
 bool node_steps_are_partial(const node_steps *s);
-/* With times, if each of these numbers seems to be only the duration of a timer: a typical value of
+/* If each large number seems to be only the duration of a timer: a typical value of
  * the longest such timer, ns. Otherwise 0 or less. */
 int64_t node_steps_drawn_timer(const node_steps *s);
 bool node_steps_are_sampled(const node_steps *s);    /* a few values of such numbers were tried */

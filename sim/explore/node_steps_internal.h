@@ -159,6 +159,6 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
 void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool has_read_clock);
 /* Notes whether the result would be another one with other large random numbers. Returns false if
  * the module then fails. */
-bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, const node_result *r);
+bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r);
 
 #endif

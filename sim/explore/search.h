@@ -139,6 +139,7 @@ typedef struct search_step {
     bool is_duplicated;  /* the message has not arrived, but now there is another copy of it */
     bool loses_unsynced; /* the node crashes, and loses such writes */
     bool is_random;      /* what happens depends on random numbers */
+    bool is_sampled;     /* it can draw numbers of which not all values were tried */
     bool is_ignored;     /* the message or the request finds its node down */
     bool crashes;        /* the node crashes within the step */
     search_crash crash;

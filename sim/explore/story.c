@@ -258,6 +258,9 @@ static void tell_step(story *s, const origin *o)
         uint32_t index = node_steps_take(s->steps, s->nodes[o->node], o->input);
         step.is_random = index == 0 ? node_steps_fail_at_random(s->steps)
                                     : node_steps_result(s->steps, index)->next != 0;
+        for (uint32_t i = index; i != 0; i = node_steps_result(s->steps, i)->next) {
+            step.is_sampled |= node_steps_result(s->steps, i)->is_sampled;
+        }
         for (uint32_t i = 0; i < o->choice; i++) {
             index = node_steps_result(s->steps, index)->next;
         }

@@ -508,16 +508,19 @@ static int64_t drawn_timer_of(node_steps *s, uint32_t node, uint32_t input, cons
     static const time_shift none = {0};
     int64_t left[64], longest = 0;
     const uint32_t timers = MIN(steps_timers(s->world), G_N_ELEMENTS(left));
+    const bool is_timed = s->times.tick > 0;
     uint32_t changed = 0;
     s->choices.tries_all = false;
     s->choices.sample = CHOICE_SAMPLES - 1;
     const bool same = acts_the_same(s, node, input, r, STEPS_NOW, &none, &none, NULL);
     for (uint32_t i = 0; i < timers; i++) {
-        left[i] = steps_timer_left(s->world, s->client.id, i);
+        left[i] = is_timed ? steps_timer_left(s->world, s->client.id, i)
+                           : steps_timer_duration(s->world, s->client.id, i);
     }
     node_steps_load(s, r->node);
     for (uint32_t i = 0; i < timers; i++) {
-        const int64_t usual = steps_timer_left(s->world, s->client.id, i);
+        const int64_t usual =
+            is_timed ? steps_timer_left(s->world, s->client.id, i) : node_steps_duration(s, r, i);
         if (left[i] != usual && MIN(left[i], usual) >= 0) {
             longest = MAX(longest, MAX(left[i], usual));
             changed++;
@@ -530,7 +533,7 @@ static int64_t drawn_timer_of(node_steps *s, uint32_t node, uint32_t input, cons
  * combinations, and until a search has made ALL_VALUES_RUNS such runs. */
 enum { ALL_VALUES_MAX = 100000, ALL_VALUES_RUNS = 1000000 };
 
-bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
+bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r)
 {
     static const time_shift none = {0};
     uint32_t then;
@@ -540,7 +543,7 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, cons
     }
     const uint64_t values = c->large_values;
     bool same = s->times.tick == 0; /* else timers have these durations */
-    if (s->times.tick > 0 && c->drawn_timer >= 0) {
+    if ((s->times.tick > 0 || s->times.is_free) && c->drawn_timer >= 0) {
         const int64_t timer = drawn_timer_of(s, node, input, r);
         c->drawn_timer = timer < 0 ? timer : MAX(c->drawn_timer, timer);
     }
@@ -556,6 +559,7 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, cons
         s->tried_numbers++;
     }
     c->sample = 0;
+    r->is_sampled = !is_complete;
     c->is_sampled |= !is_complete;
     c->is_partial |= !same;
     if (world_failure(s->world)) {

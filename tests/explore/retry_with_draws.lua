@@ -3,6 +3,7 @@
 -- explore --set delay=few | 1 | every_request_granted +violated
 -- explore --set delay=short | 1 | every_request_granted +violated
 -- explore --set delay=exponential | 1 | every_request_granted +violated
+-- explore --untimed | 1 | ^The same as a scenario
 -- With `lucky`, a rare draw frees the lock, and the search tries only 0.
 -- explore --set lucky=true | 3 | ^This proves nothing: the search does not know whether these steps
 local delay, lucky = param("delay", "many"), param("lucky", false)
