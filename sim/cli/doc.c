@@ -323,10 +323,15 @@ static void append_property(GString *text, const property *p)
         append_names(text, p->operations->requests);
         g_string_append(text, "\n  Indication: ");
         append_names(text, p->operations->indications);
-        g_string_append(text, p == &consistent_cut
-                                  ? "\n\n"
-                                  : "\n  Their field `value`, or else their only field besides "
-                                    "`index`, says what they are about.\n\n");
+        if (p != &consistent_cut) {
+            g_string_append(text, "\n  Their field `value`, or else their only field besides "
+                                  "`index`, says what they are about.");
+        }
+        if (strcmp(p->operations->indications[0], "DELIVER") == 0) {
+            g_string_append(text, "\n  A further field `origin` can name the node that broadcast "
+                                  "the message first.");
+        }
+        g_string_append(text, "\n\n");
     }
     g_string_append_printf(text, "  Source: %s\n", p->reference);
 }
