@@ -348,6 +348,9 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
                         "  If this is part of a lock of your own, use p:attach(..., { atomic = "
                         "true }) for such a word.\n");
     }
+    if (x->warning[0]) {
+        append_line("  In this run, ", x->warning, ".", text);
+    }
     if (x->doubt[0]) {
         append_line("\nThis proves nothing: ", x->doubt, ".", text);
     } else if (x->witness[0]) {

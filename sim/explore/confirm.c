@@ -175,6 +175,20 @@ static bool still_fails(exploration *x, trial *t, const char *text)
     return !is_true && !t->error;
 }
 
+/* The steps of a search do not show that a full mailbox discards a text, but a run does. */
+static void keep_warning(exploration *x, trial *t, const char *text)
+{
+    const run_options options = {.events = REPEATED_EVENTS, .interrupted = x->options.interrupted};
+    scenario *s = x->scenario->process_count > 0 ? trial_load(t, text, NULL) : NULL;
+    run_result *r = s ? run_scenario(s, t->seed, &options, NULL) : NULL;
+    const warning *first = r ? notes_warning(r->notes, 0) : NULL;
+    char *words = first ? warning_words(first) : g_strdup("");
+    g_strlcpy(x->warning, words, sizeof x->warning);
+    g_free(words);
+    run_result_free(r);
+    scenario_free(s);
+}
+
 /* How many seeds this attempt tries. */
 static uint64_t seeds_of(const exploration *x, uint32_t attempt)
 {
@@ -222,6 +236,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
     }
     if (same) {
         keep_reason(x, t.reason);
+        keep_warning(x, &t, text);
     } else if (text && t.error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
     }

@@ -221,7 +221,7 @@ void world_disk(world *w, uint32_t node, const disk_config *config)
                                  : "ppb");
     }
     bool works = config->slow == 0 && config->fails == 0;
-    int size = snprintf(text, sizeof text, "the disk %s%s%s",
+    int size = snprintf(text, sizeof text, DISK_NOTE "%s%s%s",
                         config->full ? "is full"
                         : works      ? "works again"
                                      : "has a fault",

@@ -180,6 +180,9 @@ typedef struct record {
     const void *body;  /* valid during the call; aligned to 8 */
 } record;
 
+/* The text of the RECORD_NOTE about a fault of a disk begins with this. Its `component` is 0. */
+#define DISK_NOTE "the disk "
+
 static inline bool record_has_hop(const record *r)
 {
     return r->kind == RECORD_LOST && r->hop.from != r->hop.to;

@@ -3,21 +3,66 @@
 #include "observe/names.h"
 
 #include <glib.h>
+#include <inttypes.h>
+#include <string.h>
 
 struct notes {
     GArray *kept; /* note */
     uint64_t total;
+    warning warnings[WARNINGS_KEPT];
+    uint32_t warning_count;
 };
+
+static bool is_warning(const world *w, const record *r)
+{
+    const size_t length = strlen(DISK_NOTE);
+    if (r->type != NOBODY || (r->size >= length && memcmp(r->body, DISK_NOTE, length) == 0)) {
+        return false;
+    }
+    const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
+    return algorithm_provides(a, DASIM_CHANNEL) || algorithm_provides(a, DASIM_TRANSPORT);
+}
+
+static bool differ_only_in_numbers(const char *a, const char *b)
+{
+    for (;; a++, b++) {
+        a += strspn(a, "0123456789");
+        b += strspn(b, "0123456789");
+        if (*a != *b || *a == '\0') {
+            return *a == *b;
+        }
+    }
+}
+
+static void add_warning(notes *n, const record *r)
+{
+    char *text = record_text(r);
+    uint32_t i = 0;
+    while (i < n->warning_count && !differ_only_in_numbers(n->warnings[i].first.text, text)) {
+        i++;
+    }
+    if (i < n->warning_count) {
+        n->warnings[i].count++;
+    } else if (i < WARNINGS_KEPT) {
+        const note first = {r->at, r->node, g_steal_pointer(&text)};
+        n->warnings[n->warning_count++] = (warning){first, n->total, 1};
+    }
+    g_free(text);
+}
 
 static void on_record(void *self, const world *w, const record *r)
 {
-    (void)w;
     notes *n = self;
-    if (r->reason != REASON_NONE || ++n->total > NOTES_KEPT) {
+    if (r->reason != REASON_NONE) {
         return;
     }
-    note next = {r->at, r->node, record_text(r)};
-    g_array_append_val(n->kept, next);
+    if (is_warning(w, r)) {
+        add_warning(n, r);
+    }
+    if (++n->total <= NOTES_KEPT) {
+        note next = {r->at, r->node, record_text(r)};
+        g_array_append_val(n->kept, next);
+    }
 }
 
 static void clear(void *data)
@@ -36,6 +81,9 @@ notes *notes_new(void)
 void notes_free(notes *n)
 {
     if (n) {
+        for (uint32_t i = 0; i < n->warning_count; i++) {
+            clear(&n->warnings[i].first);
+        }
         g_array_free(n->kept, TRUE);
         g_free(n);
     }
@@ -51,4 +99,19 @@ const note *notes_all(const notes *n, uint32_t *kept, uint64_t *total)
     *kept = n->kept->len;
     *total = n->total;
     return (const note *)(const void *)n->kept->data;
+}
+
+const warning *notes_warning(const notes *n, uint32_t index)
+{
+    return index < n->warning_count ? &n->warnings[index] : NULL;
+}
+
+char *warning_words(const warning *w)
+{
+    GString *words = g_string_new(NULL);
+    g_string_printf(words, "at node %" PRIu32 ", %s", w->first.node, w->first.text);
+    if (w->count > 1) {
+        g_string_append_printf(words, " (%" PRIu64 " such notes in all)", w->count);
+    }
+    return g_string_free(words, FALSE);
 }

@@ -1,16 +1,28 @@
-/* The first notes of clients and components (RECORD_NOTE), for the summary and for JSON. */
+/*
+ * The first notes of clients and components (RECORD_NOTE), for the summary and for JSON.
+ *
+ * A channel or a transport writes a note if something goes wrong that no call returns as an error:
+ * a full mailbox discards a text. These notes are warnings, which other notes must not displace.
+ */
 #ifndef DASIM_OBSERVE_NOTES_H
 #define DASIM_OBSERVE_NOTES_H
 
 #include "kernel/world.h"
 
-enum { NOTES_KEPT = 1000 };
+enum { NOTES_KEPT = 1000, WARNINGS_KEPT = 5 };
 
 typedef struct note {
     int64_t at;
     uint32_t node;
     char *text; /* as the client wrote it: escape it for each output */
 } note;
+
+/* The warnings whose texts differ at most in their numbers. */
+typedef struct warning {
+    note first;
+    uint64_t index; /* of the first one among all notes */
+    uint64_t count;
+} warning;
 
 typedef struct notes notes;
 
@@ -20,5 +32,9 @@ observer notes_observer(notes *n);
 
 /* In the order of the records, at most NOTES_KEPT; *total: the number of notes in the run. */
 const note *notes_all(const notes *n, uint32_t *kept, uint64_t *total);
+/* In the order of their first records, from 0; NULL after the last. */
+const warning *notes_warning(const notes *n, uint32_t index);
+/* "at node 0, the mailbox is full: ... (9 such notes in all)". Not escaped; to be freed. */
+char *warning_words(const warning *w);
 
 #endif

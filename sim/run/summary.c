@@ -564,8 +564,24 @@ static void put_epilogue(page *p, const run_result *r)
     }
 }
 
+/* The text does not repeat those that put_notes() has shown. */
+static void put_warnings(page *p, const scenario *s, const run_result *r)
+{
+    const warning *w;
+    for (uint32_t i = 0; r->notes && (w = notes_warning(r->notes, i)); i++) {
+        char *words = warning_words(w);
+        if (w->index >= NOTES_MAX || s->process_count == 0) {
+            put_remark(p, "channel_warning", "warning", words);
+        } else {
+            keep_remark(p, "channel_warning", "warning", words);
+            g_free(words);
+        }
+    }
+}
+
 static void put_remarks(page *p, const scenario *s, const run_result *r)
 {
+    put_warnings(p, s, r);
     if (r->measure_remark) {
         put_remark(p, "cut_measure", "measure()", g_strdup(r->measure_remark));
     }

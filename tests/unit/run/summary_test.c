@@ -870,6 +870,28 @@ static GString *both_forms(const char *scenario_text)
     return text;
 }
 
+/* Three texts arrive at a mailbox with room for one, after this many notes of a process. */
+#define FULL_MAILBOX(notes)                                                                        \
+    "return scenario { nodes = 2, run = channel.mailbox { mails = 1 }, "                           \
+    "faults = { at(0, disk(0, { full = true })) }, processes = { "                                 \
+    "process(1, function(p) for i = 1, " notes " do p:note(i) end "                                \
+    "for _ = 1, 3 do p:send(0, 'x') end p:sleep('1s') end) } }"
+
+Test (summary, other_notes_do_not_displace_the_warning_of_a_channel) {
+    GString *text = both_forms(FULL_MAILBOX("2000"));
+    expect_part(text, "  warning                 at node 0, the mailbox is full: a text from");
+    expect_part(text, "node 1 is lost (2 such notes in all)\"");
+    cr_expect_null(strstr(text->str, "at node 0, the disk"));
+    g_string_free(text, TRUE);
+}
+
+Test (summary, a_warning_that_is_among_the_notes_is_not_printed_again) {
+    GString *text = both_forms(FULL_MAILBOX("2"));
+    expect_part(text, "\"kind\":\"channel_warning\"");
+    cr_expect_null(strstr(text->str, "  warning  "));
+    g_string_free(text, TRUE);
+}
+
 Test (summary, explains_exit_status_0_only_if_the_run_has_it) {
     GString *text = both_forms(
         "return scenario { nodes = 3, events = 300, workload = lock_clients { entries = 1000 }, "
