@@ -146,6 +146,30 @@ bool operations_are_alike(const operation_reader *a, const operation_reader *b)
                fixed_size(b, b->indication->fields, b->indication_value.parts);
 }
 
+static const char *first_name(const dasim_message *o, value_fields value)
+{
+    return o->fields[__builtin_ctzll(value.parts)].name;
+}
+
+/* With `origin`, another field than `value` can be a mere number of the message, such as `seq`.
+ * Only an equal name shows that it is the value of the other operation. Returns the operation for
+ * which this is not clear; NULL: there is none. */
+static const dasim_message *find_unmatched(const operation_reader *r)
+{
+    if (r->request_value.parts == 0 || r->indication_value.parts == 0 ||
+        g_str_equal(first_name(r->request, r->request_value),
+                    first_name(r->indication, r->indication_value))) {
+        return NULL;
+    }
+    const dasim_message *const both[] = {r->indication, r->request};
+    for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
+        if (names_broadcaster(both[i]) && fields_named(both[i], "value").parts == 0) {
+            return both[i];
+        }
+    }
+    return NULL;
+}
+
 /* Returns false if the property cannot compare the values. */
 static bool find_values(operation_reader *r, const operation_names *names)
 {
@@ -156,7 +180,7 @@ static bool find_values(operation_reader *r, const operation_names *names)
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
     are_clear &= names->only_indications ? b->parts != 0 : (a->parts == 0) == (b->parts == 0);
-    return are_clear && (!are_compared || operations_are_alike(r, r));
+    return are_clear && !find_unmatched(r) && (!are_compared || operations_are_alike(r, r));
 }
 
 /* A property that read only one of two such indications would give false verdicts. */
@@ -213,6 +237,11 @@ char *operations_missing(const world_config *config, const property *p)
         (has_too_many_fields(r.request) || has_too_many_fields(r.indication))) {
         return g_strdup_printf("the property can read at most %d fields of %s and %s", PARTS_MAX,
                                r.request->name, r.indication->name);
+    }
+    if (r.request && r.indication && find_unmatched(&r)) {
+        return g_strdup_printf("it is not clear which field of %s is the message; name it `value` "
+                               "in both %s and %s",
+                               find_unmatched(&r)->name, r.request->name, r.indication->name);
     }
     if (r.request && r.indication && names->only_indications) {
         value_fields value;

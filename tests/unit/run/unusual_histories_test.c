@@ -577,3 +577,23 @@ Test (unusual_histories, the_only_field_besides_the_origin_is_the_value) {
           "step(n, 'GENERATE_OK', { origin = n, count = 1 }) end",
           VERDICT_INCONCLUSIVE, NULL);
 }
+
+Test (unusual_histories, a_number_next_to_the_origin_is_not_the_value_of_the_request) {
+    const char *all[] = {"no_creation", "reliable_delivery", "total_order"};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], "BROADCAST = v(0)", "DELIVER = { origin = nobody, seq = 0 }",
+              "step(0, 'BROADCAST', v(7)) "
+              "for n = 0, 1 do step(n, 'DELIVER', { origin = 0, seq = 1 }) end",
+              VERDICT_INCONCLUSIVE, "not clear which field of DELIVER is the message");
+    }
+    judge("validity", "APPEND = { command = 0 }", "APPLIED = { index = 0, origin = nobody }",
+          "step(0, 'APPEND', { command = 7 }) step(0, 'APPLIED', { origin = 0 })",
+          VERDICT_INCONCLUSIVE, "name it `value` in both APPEND and APPLIED");
+    judge("no_creation", "BROADCAST = { msg = 0 }", "DELIVER = { origin = nobody, value = 0 }",
+          "step(0, 'BROADCAST', { msg = 7 }) step(0, 'DELIVER', { origin = 0, value = 1 })",
+          VERDICT_VIOLATED, NULL);
+    judge("total_order", "BROADCAST = {}", "DELIVER = { origin = nobody, seq = 0 }",
+          "for n = 0, 1 do for i = 0, 1 do "
+          "step(n, 'DELIVER', { origin = 0, seq = (n + i) % 2 }) end end",
+          VERDICT_VIOLATED, NULL);
+}
