@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#define OF_NODE " of node " /* between a value and its origin */
+
 static const char *const requests[] = {"BROADCAST", "APPEND", NULL};
 static const char *const indications[] = {"DELIVER", "APPLIED", NULL};
 const operation_names of_broadcasts = {requests, indications, .is_per_node = true};
@@ -26,6 +28,7 @@ void broadcasts_start(broadcasts *self, const property *p, const world *w)
     map_init(&self->by_number, sizeof(uint64_t));
     map_init(&self->deliveries, sizeof(delivery));
     self->messages = g_array_new(FALSE, FALSE, sizeof(message));
+    self->omissions = g_array_new(FALSE, FALSE, sizeof(omission));
     self->needs = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->delivered = g_new(GArray *, nodes);
     for (uint32_t node = 0; node < nodes; node++) {
@@ -68,6 +71,13 @@ static void set_inconclusive(finding *result, const message *m, char *reason)
 static char *ambiguity_of(const broadcasts *self, const message *m)
 {
     const message *first = message_at(self, m->first);
+    if (first->named != NOBODY ? !first->is_delivered
+                               : first->is_shared && !first->is_delivered_twice) {
+        return g_strdup_printf("several nodes have broadcast %s, but no node has delivered it "
+                               "twice: a message is missing, unless it was a retry at another "
+                               "node; if it was not, give each message a value of its own",
+                               value_text_of(&self->texts, m->value).text);
+    }
     GString *text = g_string_new(NULL);
     if (first->times == 0) {
         g_string_append(text, "a node has delivered");
@@ -126,33 +136,39 @@ void broadcasts_check_origins(const broadcasts *self, finding *result)
             return;
         }
     }
+    if (result->verdict == VERDICT_VIOLATED && map_count(&self->namesakes) > 0 &&
+        strstr(result->reason, OF_NODE)) {
+        operations_mention_origin(&self->reader, result);
+    }
 }
 
-uint32_t broadcasts_substitute(const broadcasts *self, const message *m, uint32_t node)
+bool broadcasts_can_be_retry(const broadcasts *self, const message *m, uint32_t node)
 {
     m = message_at(self, m->first);
     if (m->named == NOBODY || m->is_delivered) {
-        return 0;
+        return false;
     }
     const known_value *known = map_find(&self->known, operation_key(m->value));
+    const message *delivered = NULL;
     for (uint32_t origin = 0; origin < self->nodes; origin++) {
         const uint64_t *other = map_find(&self->namesakes, index_key(known->index - 1, origin));
-        const uint32_t each = other && *other ? (uint32_t)*other : known->index;
-        if (delivery_of(self, each - 1, node)->place > 0) {
-            return each;
+        const uint64_t each = origin == known->sender ? known->index : other ? *other : 0;
+        if (each > 0 && message_at(self, (uint32_t)each - 1)->is_delivered) {
+            if (delivered) {
+                return false;
+            }
+            delivered = message_at(self, (uint32_t)each - 1);
         }
     }
-    return 0;
+    return delivered && !delivered->is_delivered_twice &&
+           delivery_of(self, delivered->first, node)->place > 0;
 }
 
-void broadcasts_append_substitute(const broadcasts *self, uint32_t substitute, GString *text)
+void broadcasts_omit(broadcasts *self, const message *m, const record *r, char *reason)
 {
-    if (substitute > 0) {
-        g_string_append_printf(text,
-                               "; %s was delivered, but the field `origin` makes a retry at "
-                               "another node a different message",
-                               message_text(self, message_at(self, substitute - 1)).text);
-    }
+    const omission new = {m->first, r->node, {VERDICT_VIOLATED, r->number, r->at, reason}};
+    g_array_append_val(self->omissions, new);
+    g_array_index(self->messages, message, m->first).is_omitted = true;
 }
 
 bool broadcasts_step(safety_step *step, void *state, const world *w, const record *r, finding *v)
@@ -172,18 +188,31 @@ bool broadcasts_step(safety_step *step, void *state, const world *w, const recor
     return is_violated;
 }
 
+/* The first violation that had to wait for the end of the run; NULL: there is none. */
+static const finding *find_postponed(const broadcasts *self)
+{
+    for (guint i = 0; i < self->omissions->len; i++) {
+        const omission *each = &g_array_index(self->omissions, omission, i);
+        if (!broadcasts_can_be_retry(self, message_at(self, each->index), each->node)) {
+            return &each->violation;
+        }
+    }
+    return self->postponed.reason ? &self->postponed : NULL;
+}
+
 void broadcasts_judge(void *check, const world *w, run_end end, finding *result)
 {
     const broadcasts *self = safety_state(check);
-    if (self->postponed.reason) {
-        GString *text = g_string_new(self->postponed.reason);
-        if (!message_at(self, self->missing)->is_delivered) {
-            broadcasts_append_substitute(self, self->substitute, text);
-        }
-        *result = self->postponed;
-        result->reason = g_string_free(text, FALSE);
+    const finding *postponed = find_postponed(self);
+    if (postponed) {
+        *result = *postponed;
+        result->reason = g_strdup(postponed->reason);
     } else {
         safety_judge(check, w, end, result);
+    }
+    if (result->verdict == VERDICT_HOLDS && self->omissions->len > 0) {
+        const uint32_t index = g_array_index(self->omissions, omission, 0).index;
+        broadcasts_doubt(self, message_at(self, index), result);
     }
     broadcasts_check_origins(self, result);
 }
@@ -198,6 +227,10 @@ void broadcasts_clear(void *state)
     map_clear(&self->repetitions);
     map_clear(&self->by_number);
     map_clear(&self->deliveries);
+    for (guint i = 0; i < self->omissions->len; i++) {
+        finding_clear(&g_array_index(self->omissions, omission, i).violation);
+    }
+    g_array_free(self->omissions, TRUE);
     g_array_free(self->messages, TRUE);
     g_array_free(self->needs, TRUE);
     for (uint32_t node = 0; node < self->nodes; node++) {
@@ -365,7 +398,7 @@ shown_value message_text(const broadcasts *self, const message *m)
     const uint32_t sender = message_at(self, m->first)->named;
     const size_t length = strlen(words.text);
     if (sender != NOBODY) {
-        g_snprintf(words.text + length, sizeof words.text - length, " of node %" PRIu32, sender);
+        g_snprintf(words.text + length, sizeof words.text - length, OF_NODE "%" PRIu32, sender);
     }
     return words;
 }

@@ -6,7 +6,8 @@
  *
  * Its value identifies a message. If DELIVER has a node in the field `origin`, equal values of
  * different senders count as different values. Any other field, such as `from` or `sender`, can be
- * a node that has passed the message on.
+ * a node that has passed the message on. But if no node delivers the value twice, with whatever
+ * origin, the other broadcasts can be retries of a client: their absence is no certain violation.
  *
  * If a value is broadcast several times, a delivery can be that of any of these broadcasts. A
  * property is violated only if it is false for each such matching; a node that delivers the value
@@ -56,6 +57,7 @@ typedef struct message {
     bool is_delivered;       /* by any node */
     bool is_delivered_twice; /* by one incarnation of a node */
     bool is_shared;          /* several nodes have broadcast it */
+    bool is_omitted;         /* see broadcasts_omit() */
     int64_t delivered_at;    /* for the first time */
     uint64_t times;          /* that it was broadcast; 0: it was only delivered */
 } message;
@@ -70,6 +72,12 @@ typedef struct delivery {
     uint32_t last_place;  /* of this value, with its repetitions */
     bool is_certain;      /* at `made`, the value had been broadcast at most once */
 } delivery;
+
+/* A node has left out a message. This violates an order, unless the message is a retry. */
+typedef struct omission {
+    uint32_t index, node;
+    finding violation;
+} omission;
 
 typedef struct broadcasts {
     operation_reader reader;
@@ -94,9 +102,8 @@ typedef struct broadcasts {
     GArray *needs;     /* uint32_t, `nodes` for each message */
     uint32_t *checked; /* [a][b]: a has delivered all abandoned messages up to this place at b */
     uint32_t *latest;  /* [a][b]: of the messages that both have delivered, the latest place at b */
-    uint32_t *previous;  /* [node][sender]: index + 1 of the last delivery in this incarnation */
-    uint32_t missing;    /* index of the message whose absence has violated the order */
-    uint32_t substitute; /* for it at that time, see broadcasts_substitute() */
+    uint32_t *previous; /* [node][sender]: index + 1 of the last delivery in this incarnation */
+    GArray *omissions;  /* omission */
 
     setbacks *setbacks;   /* of a liveness property */
     precedents *requests; /* of no_creation and no_duplication: by the index of the first message */
@@ -113,13 +120,15 @@ void broadcasts_doubt(const broadcasts *self, const message *m, finding *result)
  * the doubt or the remark if another matching `matters` for a value that a node has delivered;
  * NULL: for each one. */
 void broadcasts_qualify(const broadcasts *self, bool (*matters)(const message *m), finding *result);
-/* Makes the finding inconclusive if it rests on a field `origin` that has named a wrong node. */
+/* Makes the finding inconclusive if it rests on a field `origin` that has named a wrong node.
+ * Otherwise a violation that names an origin gets a remark about this field. */
 void broadcasts_check_origins(const broadcasts *self, finding *result);
-/* The message can be a retry at another node if no node has delivered it, and this node has
- * delivered an equal value of another origin. Returns the index + 1 of that one, or else 0. */
-uint32_t broadcasts_substitute(const broadcasts *self, const message *m, uint32_t node);
-/* Appends a clause about the result of broadcasts_substitute(), unless that is 0. */
-void broadcasts_append_substitute(const broadcasts *self, uint32_t substitute, GString *text);
+/* The message can be a retry at another node if all deliveries of its value so far name one other
+ * origin, this node has made one of them, and no node has made two. */
+bool broadcasts_can_be_retry(const broadcasts *self, const message *m, uint32_t node);
+/* The delivery has overtaken a message that can be a retry. Keeps the reason for
+ * broadcasts_judge(), because later deliveries can show that it is none. */
+void broadcasts_omit(broadcasts *self, const message *m, const record *r, char *reason);
 /* Calls the step of a property. If `origin` tells messages apart, a later delivery can still show
  * that the field is wrong. So a violation is then postponed until broadcasts_judge(). */
 bool broadcasts_step(safety_step *step, void *state, const world *w, const record *r, finding *v);

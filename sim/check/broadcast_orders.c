@@ -11,14 +11,16 @@ static uint64_t count_for_order(broadcasts *self, uint32_t index, uint32_t node)
 }
 
 /* The first of the first `count` messages of this sender whose value the node has not delivered.
- * Messages that the sender has abandoned before this incarnation are not missing. */
+ * Messages that the sender has abandoned before this incarnation are not missing, nor are
+ * possible retries that broadcasts_omit() has. */
 static const message *find_missing_of(broadcasts *self, uint32_t node, uint32_t sender,
                                       uint32_t count, uint32_t incarnation)
 {
     uint32_t *known = &self->counts[(gsize)node * self->nodes + sender];
     for (uint32_t number = *known + 1; number <= count; number++) {
         const message *m = sent_by(self, sender, number);
-        if (m->is_abandoned && m->incarnation < incarnation) {
+        if ((m->is_abandoned && m->incarnation < incarnation) ||
+            (message_at(self, m->first)->is_omitted && broadcasts_can_be_retry(self, m, node))) {
             continue;
         }
         if (delivery_of(self, m->first, node)->place == 0) {
@@ -62,9 +64,10 @@ static const message *find_missing(broadcasts *self, uint32_t node, uint32_t ind
 
 /* The node delivers this value for the n-th time. Returns the earliest of its broadcasts that no
  * later message has overtaken, and that needs no missing message: this choice leaves the most
- * possibilities for later deliveries. If there is none, returns NULL and sets the reason. */
+ * possibilities for later deliveries. If there is none, returns NULL and sets the reason, and
+ * *absent if that is a missing message. */
 static const message *find_in_order(broadcasts *self, const record *r, uint32_t first, uint64_t n,
-                                    bool causal, finding *v)
+                                    bool causal, const message **absent, finding *v)
 {
     const uint32_t *counts = &self->counts[(gsize)r->node * self->nodes];
     const message *early = NULL, *missing = NULL;
@@ -85,8 +88,7 @@ static const message *find_in_order(broadcasts *self, const record *r, uint32_t 
     }
     uint32_t sender = message_at(self, first)->sender;
     if (early) {
-        self->missing = missing->first;
-        self->substitute = broadcasts_substitute(self, missing, r->node);
+        *absent = missing;
         v->reason =
             delivery_sentence(self, r, first, "before %s, which node %" PRIu32 " %s before it",
                               message_text(self, missing).text, early->sender,
@@ -140,9 +142,12 @@ static bool step_order(broadcasts *self, const record *r, bool causal, finding *
     if (n == 0 || (is_shared && n > 1)) {
         return false;
     }
-    const message *m = find_in_order(self, r, index, n, causal, v);
-    if (m == NULL) {
-        return true;
+    const message *m, *absent = NULL;
+    while ((m = find_in_order(self, r, index, n, causal, &absent, v)) == NULL) {
+        if (absent == NULL || !broadcasts_can_be_retry(self, absent, r->node)) {
+            return true;
+        }
+        broadcasts_omit(self, g_steal_pointer(&absent), r, g_steal_pointer(&v->reason));
     }
     if (is_shared) { /* it can also be that of another sender, so it overtakes nothing */
         find_missing_of(self, r->node, m->sender, m->number, m->incarnation); /* counts it */

@@ -178,7 +178,6 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
                                self->up[witness] ? "has delivered it"
                                                  : "delivered it before it crashed");
     }
-    broadcasts_append_substitute(self, broadcasts_substitute(self, m, node), text);
     setbacks_begin_reason(self->setbacks, end);
     endless_wait wait = {node, NOBODY, since, since.record, .is_common = true};
     since = setbacks_find(self->setbacks, w, &wait, text);
@@ -230,7 +229,7 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
 {
     uint32_t *witnesses = find_witnesses(self, uniform);
     bool has_live_node = memchr(self->up, true, self->nodes) != NULL;
-    const message *retry = NULL; /* the first possible one; any other violation is clearer */
+    const message *retry = NULL; /* the first possible one */
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = true};
     for (guint i = 0; i < self->messages->len && result->verdict == VERDICT_HOLDS; i++) {
         const message *due = has_live_node ? find_due(self, i, &witnesses[i]) : NULL;
@@ -241,14 +240,14 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
         result->is_empty = false;
         if (node == NOBODY) {
             find_unequal(self, i, end, uniform, result);
-        } else if (broadcasts_substitute(self, due, node) == 0) {
+        } else if (!broadcasts_can_be_retry(self, due, node)) {
             *result = missing_delivery(self, w, node, due, witnesses[i], end);
         } else if (retry == NULL) {
             retry = due;
         }
     }
     if (retry && result->verdict == VERDICT_HOLDS) {
-        *result = missing_delivery(self, w, find_lacking(self, retry->first), retry, NOBODY, end);
+        broadcasts_doubt(self, retry, result);
     }
     g_free(witnesses);
     if (!result->is_empty) {

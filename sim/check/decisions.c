@@ -174,6 +174,8 @@ static void report_origins(const decisions *self, const decision *a, const decis
             "is not always the node that appended the value; give each entry a value of its own",
             difference);
         g_free(difference);
+    } else {
+        operations_mention_origin(&self->reader, result);
     }
 }
 

@@ -45,6 +45,15 @@ bool operations_has_origin(const dasim_message *o)
            f->type <= DASIM_NODE;
 }
 
+void operations_mention_origin(const operation_reader *reader, finding *violation)
+{
+    char *reason = violation->reason;
+    violation->reason = g_strdup_printf("%s; this assumes that `origin` is the node of the request "
+                                        "%s, and not a node that has passed the message on",
+                                        reason, reader->request->name);
+    g_free(reason);
+}
+
 static bool has_too_many_fields(const dasim_message *o)
 {
     uint32_t count = 0;

@@ -4,7 +4,8 @@
  *
  * An operation says what it is about in its field `value`, or in its only field. If it has a field
  * `index`, as the entries of a log have, each index stands for a decision of its own. In a
- * broadcast or a log, a field `origin` is the value only if there is no other one. With several
+ * broadcast or a log, a field `origin` is the value only if there is no other one, and a field
+ * next to it only if the other operation has no other name for its value. With several
  * other fields and no `value` it is not clear what must be equal: the properties do not apply.
  *
  * Properties compare values as numbers. A list is represented by a 64-bit hash of its entries, and
@@ -67,6 +68,8 @@ bool operations_find_value(const dasim_message *o, value_fields *found);
 bool operations_has_field(const dasim_message *o, const char *name);
 /* Has the operation a field `origin` that is a node or an integer? NULL has none. */
 bool operations_has_origin(const dasim_message *o);
+/* Appends to the reason of a violation that it rests on this field of the indication. */
+void operations_mention_origin(const operation_reader *reader, finding *violation);
 /* Has the algorithm one of the requests and one of the indications? */
 bool operations_are_in(const dasim_algorithm *a, const operation_names *names);
 /* Finds the operations of the property in property_component(). False: it cannot read them. */

@@ -429,7 +429,7 @@ Test (unusual_histories, the_origin_of_a_delivery_tells_equal_values_apart) {
           "after 1 of node 1, but node 0 in the other order");
     judge("no_duplication", WITH_NODE("origin"), BOTH_SEND_1("origin") "d(0, 1) d(0, 1)",
           VERDICT_VIOLATED, "DELIVER 1 of node 1");
-    judge("reliable_delivery", WITH_NODE("origin"), BOTH_SEND_1("origin") "d(0, 0) d(1, 0)",
+    judge("reliable_delivery", WITH_NODE("origin"), BOTH_SEND_1("origin") "d(0, 0) d(1, 0) d(0, 1)",
           VERDICT_VIOLATED, "never delivered 1 of node 1");
     judge("fifo_order", WITH_NODE("origin"),
           "step(1, 'BROADCAST', v(2)) " BOTH_SEND_1("origin") "d(0, 1)", VERDICT_VIOLATED,
@@ -553,16 +553,41 @@ Test (unusual_histories, a_wrong_origin_is_no_creation_at_the_instant_of_the_bro
     "a(0, 1, 0) a(1, 1, 0) step(1, 'APPEND', v(2)) "                                               \
     "step(0, 'APPLIED', { index = 2, origin = 1, value = 2 }) "
 
-Test (unusual_histories, the_reason_mentions_a_possible_retry_at_another_node) {
+Test (unusual_histories, a_possible_retry_at_another_node_is_no_violation) {
     const char *all[] = {"reliable_delivery", "uniform_delivery", "fifo_order", "causal_order"};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
         judge(all[i], LOG_WITH("origin"),
               RETRY_OF_1 "step(1, 'APPLIED', { index = 2, origin = 1, value = 2 })",
-              VERDICT_VIOLATED,
-              "; 1 of node 0 was delivered, but the field `origin` makes a retry");
+              VERDICT_INCONCLUSIVE, "unless it was a retry at another node");
     }
     judge("reliable_delivery", LOG_WITH("origin"), RETRY_OF_1, VERDICT_VIOLATED,
           "node 1 has never delivered 2,");
+}
+
+Test (unusual_histories, a_possible_retry_hides_no_wrong_order) {
+    const char *both[] = {"fifo_order", "causal_order"};
+    for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
+        judge(both[i], LOG_WITH("origin"), RETRY_OF_1 "a(0, 3, 1)", VERDICT_VIOLATED,
+              "APPLIED 2 at 6.00 ms, before 1 of node 1");
+        judge(both[i], LOG_WITH("origin"),
+              RETRY_OF_1 "step(1, 'APPEND', v(3)) step(1, 'APPEND', v(4)) "
+                         "step(0, 'APPLIED', { index = 3, origin = 1, value = 4 })",
+              VERDICT_VIOLATED, "before 3");
+    }
+}
+
+Test (unusual_histories, an_origin_is_not_advised_for_a_possible_retry) {
+    judge("reliable_delivery", LOG_WITH("from"), BOTH_APPEND_1("from") "a(0, 1, 0) a(1, 1, 0)",
+          VERDICT_INCONCLUSIVE, "unless it was a retry at another node");
+}
+
+Test (unusual_histories, a_violation_says_that_it_relies_on_the_origin) {
+    const char *all[] = {"no_duplication", "reliable_delivery", "agreement", "uniform_agreement"};
+    for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
+        judge(all[i], LOG_WITH("origin"),
+              BOTH_APPEND_1("origin") "a(0, 1, 1) a(0, 2, 1) a(1, 1, 0) a(1, 2, 0)",
+              VERDICT_VIOLATED, "this assumes that `origin` is the node of the request APPEND");
+    }
 }
 
 Test (unusual_histories, the_only_field_besides_the_origin_is_the_value) {
