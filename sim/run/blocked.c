@@ -422,6 +422,8 @@ char *progress_watch_words(const progress_watch *p, const session *s)
 {
     GString *text = g_string_new(NULL);
     int64_t since = session_last_progress(s);
+    /* The first rounds of a loop count as progress, because they do not show yet that it is one. */
+    const char *or_earlier = progress_watch_sees_loop(s) && since > 0 ? " or earlier" : "";
     if (progress_watch_leaves_servers(p, s)) {
         g_string_append(text, "only processes that have called p:serve() are left: set `duration` "
                               "to choose the length of the run");
@@ -429,17 +431,17 @@ char *progress_watch_words(const progress_watch *p, const session *s)
     }
     if (progress_watch_sees_loop(s) && processes_wander(s->processes, s->world)) {
         g_string_append_printf(text,
-                               "processes have only repeated their loops since %s, but they draw "
+                               "processes have only repeated their loops since %s%s, but they draw "
                                "random numbers, so a loop can still end: set `duration` to choose "
                                "the length of the run",
-                               duration_format(since).text);
+                               duration_format(since).text, or_earlier);
         return g_string_free(text, FALSE);
     }
     if (progress_watch_sees_loop(s) && processes_cycle(s->processes, s->world)) {
         g_string_append_printf(text,
-                               "processes have only repeated the same steps since %s: set "
+                               "processes have only repeated the same steps since %s%s: set "
                                "`duration` if they are meant to go on",
-                               duration_format(since).text);
+                               duration_format(since).text, or_earlier);
         return g_string_free(text, FALSE);
     }
     if (progress_watch_cuts_processes(p) && since > p->budget.counts_from) {
@@ -452,8 +454,8 @@ char *progress_watch_words(const progress_watch *p, const session *s)
         return g_string_free(text, FALSE);
     }
     since = progress_watch_sees_loop(s) ? since : MAX(since, last_wait(s));
-    g_string_append_printf(text, "no client has made progress since %s",
-                           duration_format(since).text);
+    g_string_append_printf(text, "no client has made progress since %s%s",
+                           duration_format(since).text, or_earlier);
     append_waiting(s, text);
     bool has_loops = progress_watch_sees_loop(s) || progress_watch_cuts_processes(p);
     if (has_loops && all_loops_serve(s)) {

@@ -213,22 +213,34 @@ static bool has_long_address(const call_asked *a)
     return a->form->call == DASIM_BIND && a->size > 107;
 }
 
+/* It reads or writes a socket that has no connection, for example one that listens. */
+static bool lacks_connection(const call_asked *a, int64_t error)
+{
+    const uint32_t call = a->form->call;
+    return (call == DASIM_INPUT && (error == -DASIM_ENOTCONN || error == -DASIM_EINVAL)) ||
+           (call == DASIM_OUTPUT && (error == -DASIM_ENOTCONN || error == -DASIM_EDESTADDRREQ));
+}
+
 /* Errors of a call that is wrong, whatever the other processes do: a descriptor that is closed or
- * only for reading, a lock that the process does not hold, a socket that does not listen, or an
+ * only for reading, a lock that the process does not hold, a socket in the wrong state, or an
  * address that does not fit the descriptor, or that no transport can reach; a name that is empty or
  * too long; a message that is too long; a mutex or a semaphore that is used against its rules. */
 static bool is_wrong_call(const call_asked *a, int64_t error)
 {
     const uint32_t call = a->form->call;
+    if (lacks_connection(a, error)) {
+        return true;
+    }
     if (error == -DASIM_EACCES) {
         return dasim_is_access(call);
     }
     if (error == -DASIM_EINVAL) {
         bool is_of_memory = a->descriptor && a->descriptor->kind != DESCRIPTOR_BYTES;
-        return call == DASIM_ACCEPT || call == DASIM_ATTACH || is_of_memory || has_long_address(a);
+        return call == DASIM_BIND || call == DASIM_LISTEN || call == DASIM_ACCEPT ||
+               call == DASIM_ATTACH || is_of_memory;
     }
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT ||
-           error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK ||
+           error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK || error == -DASIM_EOPNOTSUPP ||
            error == -DASIM_ENETUNREACH || error == -DASIM_ENAMETOOLONG || error == -DASIM_EDEADLK ||
            error == -DASIM_EOVERFLOW || error == -DASIM_ENOTRECOVERABLE || error == -DASIM_EMSGSIZE;
 }
@@ -253,6 +265,10 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
     }
     if (a->form->call == DASIM_ACCEPT && error == -DASIM_EINVAL) {
         return ": it needs p:listen() first";
+    }
+    if (lacks_connection(a, error)) {
+        return ": the socket has no connection; it needs p:connect(), or must be the one that "
+               "p:accept() returns";
     }
     if (has_long_address(a) && error == -DASIM_EINVAL) {
         return ": the name of a socket has at most 107 bytes";
