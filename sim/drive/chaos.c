@@ -431,6 +431,9 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
     } else if (kind < CHAOS_DELAY) {
         g_string_append_printf(text, " %" PRId64 ".%" PRId64 " %%", d.ratio / PERCENT,
                                d.ratio * 10 / PERCENT % 10);
+        if (kind == CHAOS_REORDER) {
+            g_string_append_printf(text, " by %s on average", duration_format(d.lasts).text);
+        }
     } else if (kind == CHAOS_DELAY) {
         g_string_append_printf(text, " %s for ever, except on slower links",
                                duration_format(d.amount / 10).text);

@@ -375,7 +375,9 @@ static void append_list(const GPtrArray *groups, GString *out)
         g_free(reason);
     }
     if (groups->len > GROUPS_MAX) {
-        g_string_append_printf(out, "  and %u more kind%s: dasim report\n",
+        g_string_append_printf(out,
+                               "  and %u more kind%s: after a sweep with --out FILE, "
+                               "dasim report FILE lists all\n",
                                groups->len - GROUPS_MAX, plural_s(groups->len - GROUPS_MAX));
     }
 }

@@ -278,6 +278,15 @@ static bool lacks_requests(const scenario *s, const run_result *r, uint32_t comp
             (is_silent && component + 1 == s->world.stack_size));
 }
 
+static bool plans_request(const scenario *s)
+{
+    bool plans = false;
+    for (guint i = 0; i < s->faults->len; i++) {
+        plans |= g_array_index(s->faults, fault, i).action.kind == ACTION_REQUEST;
+    }
+    return plans;
+}
+
 /* Without this line, such a run would look like a test that was passed. */
 static void put_missing_requests(page *p, const scenario *s, const run_result *r)
 {
@@ -296,7 +305,8 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
             ? "; add clients, for example workload = lock_clients { entries = 5 }"
         : algorithm_provides(a, DASIM_ELECTION)
             ? "; it needs a fault such as at(\"1ms\", elect(0)) before the `duration`"
-            : "; add a workload, processes, or a request in `faults`";
+        : plans_request(s) ? ""
+                           : "; add a workload, processes, or a request in `faults`";
     put_remark(
         p, "no_requests", "no requests",
         g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",

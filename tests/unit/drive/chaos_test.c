@@ -163,6 +163,12 @@ Test (chaos, the_text_names_the_kinds_that_occur_and_those_that_do_not) {
     g_free(words);
 }
 
+Test (chaos, the_text_says_how_long_reordering_holds_a_message_back) {
+    char *words = chaos_words(1u << CHAOS_REORDER, 1);
+    cr_expect(strstr(words, " % by ") && strstr(words, "s on average; until "), "%s", words);
+    g_free(words);
+}
+
 Test (chaos, a_run_has_as_many_crashes_as_the_algorithm_survives) {
     dasim_algorithm a = {.assumes = DASIM_NO_CRASH, .crashes_max = 3};
     world_config config = {.stack = {{.algorithm = &a}}, .stack_size = 1};

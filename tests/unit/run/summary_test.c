@@ -902,6 +902,17 @@ Test (summary, a_warning_that_is_among_the_notes_is_not_printed_again) {
     g_string_free(text, TRUE);
 }
 
+Test (summary, does_not_advise_a_request_if_the_faults_have_one) {
+    GString *text =
+        both_forms("local a = algorithm { name = 'a', requests = { GO = {} }, on_request = { GO = "
+                   "function() end } } property('fine', 'nothing', function() end) "
+                   "return scenario { nodes = 1, run = a {}, duration = '1s', "
+                   "faults = { at(0, crash(0)), at('1ms', request(0, 'GO')) } }");
+    expect_part(text, "a has not received any request");
+    cr_expect_null(strstr(text->str, "add a workload"));
+    g_string_free(text, TRUE);
+}
+
 Test (summary, explains_exit_status_0_only_if_the_run_has_it) {
     GString *text = both_forms(
         "return scenario { nodes = 3, events = 300, workload = lock_clients { entries = 1000 }, "
