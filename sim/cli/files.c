@@ -9,7 +9,6 @@
 #include "cli/launcher.h"
 #include "cli/page.h"
 #include "cli/seal.h"
-#include "report/report.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -270,18 +269,8 @@ static bool has_source_extension(const char *file)
     return extension && g_strv_contains(extensions, extension);
 }
 
-/* A report begins with its heading, the question of the scenario, and the table of runs. */
-static bool is_report(const char *file)
-{
-    enum { HEAD_BYTES = 1 << 16 };
-    char *head = g_malloc0(HEAD_BYTES + 1);
-    FILE *f = fopen(file, "rb");
-    bool is = f && fread(head, 1, HEAD_BYTES, f) > 0 && g_str_has_prefix(head, "# ") &&
-              strstr(head, "\n" REPORT_RUNS_HEADING);
-    g_clear_pointer(&f, fclose);
-    g_free(head);
-    return is;
-}
+static const char unsealed_report[] =
+    "is not a report as dasim wrote it, so it may contain your work, which would be lost";
 
 /* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
  * of the output was forgotten. A scenario can read other data files with other parameters, so no
@@ -303,7 +292,7 @@ static const char *work_in(const char *file, output_kind kind)
         return "is source code, which would be lost";
     }
     if (kind == OUTPUT_SCENARIO) {
-        return status.st_size == 0 || seal_is_intact(file) ? NULL
+        return status.st_size == 0 || seal_is_intact(file, SEAL_LUA) ? NULL
                : cli_runs_as_scenario(file)
                    ? "is a scenario that may contain your work, which would be lost"
                    : "is not a scenario, and would be lost";
@@ -315,8 +304,9 @@ static const char *work_in(const char *file, output_kind kind)
     if (is_program) {
         return "is a program, which would be lost";
     }
-    bool is_other = kind == OUTPUT_REPORT && status.st_size > 0 && !is_report(file);
-    return is_other ? "is not a report, and would be lost" : NULL;
+    bool is_other =
+        kind == OUTPUT_REPORT && status.st_size > 0 && !seal_is_intact(file, SEAL_MARKDOWN);
+    return is_other ? unsealed_report : NULL;
 }
 
 /* In a folder that all users share, only the owner of a file can replace it. */
@@ -362,7 +352,7 @@ int cli_check_output(const char *file, output_kind kind)
     free(real);
     if (work) {
         complain("%s: this file %s; choose another file for this output%s", file, work,
-                 kind == OUTPUT_SCENARIO && cli_runs_as_scenario(file)
+                 work == unsealed_report || (kind == OUTPUT_SCENARIO && cli_runs_as_scenario(file))
                      ? ", or remove this one if you do not need it"
                      : "");
     } else if (reason) {

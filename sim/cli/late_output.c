@@ -178,7 +178,7 @@ static int ask_helper(const char *text, request r, int *number)
 int late_output_write(const char *text, size_t size, uint64_t variant, char **name)
 {
     int number = 1;
-    char *sealed = usual_name ? seal_add(text, size) : NULL;
+    char *sealed = usual_name ? seal_add(text, size, SEAL_LUA) : NULL;
     const request r = {sealed ? strlen(sealed) : size, .variant = variant};
     text = sealed ? sealed : text;
     int status = helper < 0 ? write_here(text, r, &number) : ask_helper(text, r, &number);

@@ -1,5 +1,6 @@
 /* dasim report: the results of a sweep as Markdown. */
 #include "cli/metric_option.h"
+#include "cli/seal.h"
 
 #include "report/report.h"
 
@@ -49,7 +50,7 @@ static int append_sweep(store *s, int64_t sweep, const char *compare, const char
     return status;
 }
 
-static int write_report(const GString *text, const char *file)
+static int write_report(GString *text, const char *file)
 {
     output o;
     if (file == NULL) {
@@ -59,6 +60,12 @@ static int write_report(const GString *text, const char *file)
     int status = output_open_as(&o, file, OUTPUT_REPORT);
     if (status != EXIT_AS_EXPECTED) {
         return status;
+    }
+    if (!cli_is_stdout(file)) {
+        g_string_append_c(text, '\n');
+        char *sealed = seal_add(text->str, text->len, SEAL_MARKDOWN);
+        g_string_assign(text, sealed);
+        g_free(sealed);
     }
     fwrite(text->str, 1, text->len, o.file);
     return output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;

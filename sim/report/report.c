@@ -193,7 +193,7 @@ bool report_append(store *s, const analysis *a, const char *compare, const char 
     const char *parameter = compare ? compare : compared_parameter(a);
     analysis_comparison *c = parameter ? analysis_compare(a, parameter) : NULL;
     append_heading(a, out);
-    g_string_append(out, REPORT_RUNS_HEADING);
+    g_string_append(out, "## Runs\n\n");
     report_append_cells(a, names, TEXT_TABLE_MARKDOWN, out);
     bool fine = append_verdicts(s, a, out, error);
     if (c) {

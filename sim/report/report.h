@@ -4,8 +4,6 @@
 
 #include "report/analysis.h"
 
-#define REPORT_RUNS_HEADING "## Runs\n\n" /* of the first section, which every report has */
-
 /* `compare`: the parameter whose values are compared; NULL: the first one that differs between the
  * cells and is not a number. `names`: the metrics to show, NULL-terminated; NULL: all that have a
  * value other than 0, except those that only describe the scenario. Returns false and an error if
