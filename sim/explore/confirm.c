@@ -83,8 +83,7 @@ static bool is_interrupted(const exploration *x)
 /* The first attempt is made even after `--time`: the search can have used all of it. */
 static bool may_try_more(const exploration *x)
 {
-    return !is_interrupted(x) &&
-           (x->options.end_at == 0 || g_get_monotonic_time() <= x->options.end_at);
+    return search_outside_end(&x->options) == SEARCH_COMPLETE;
 }
 
 /* A property() can be false where a limit cuts a run, and true later. */

@@ -59,7 +59,20 @@ typedef struct cycle_search {
     bool *recurs;    /* not NULL: gets the states of all fair regions, and none is the best */
     bool *avoided;   /* by state: no fair run in which the client waits comes back to it for ever */
     bool avoids_more; /* since the search for regions began */
+    uint32_t calls;   /* of must_stop() */
+    bool has_stopped; /* then the marks and the stack mean nothing */
 } cycle_search;
+
+/* Each loop whose time can grow faster than the graph calls this. */
+static bool must_stop(cycle_search *x)
+{
+    enum { CALLS_PER_CHECK = 64 }; /* a check reads the clock */
+    const state_graph *g = x->graph;
+    if (g->must_stop && !x->has_stopped && x->calls++ % CALLS_PER_CHECK == 0) {
+        x->has_stopped = g->must_stop(g->context);
+    }
+    return x->has_stopped;
+}
 
 /* --------------------------------------------------------------------------------- fair regions */
 
@@ -172,9 +185,9 @@ static bool leaves_message_waiting(cycle_search *x, const uint32_t *states, uint
 static bool is_fair(cycle_search *x, const uint32_t *states, uint32_t size)
 {
     neglect_all(x, states[0], false);
-    for (uint32_t i = 0; i < size && x->neglected->len > 0; i++) {
+    for (uint32_t i = 0; i < size && x->neglected->len > 0 && !must_stop(x); i++) {
         note_actions(x, states[i]);
-        for (uint32_t k = x->neglected->len; k-- > 0;) {
+        for (uint32_t k = x->neglected->len; k-- > 0 && !must_stop(x);) {
             uint32_t action = g_array_index(x->neglected, uint32_t, k);
             if (prevents(x, states[i], action) || has_step(x, action)) {
                 g_array_remove_index_fast(x->neglected, k);
@@ -267,7 +280,7 @@ static uint32_t next_unseen(cycle_search *x, uint32_t after)
 static void search_from(cycle_search *x, uint32_t state)
 {
     enter(x, state);
-    for (uint32_t after = 0; x->path < x->graph->states;) {
+    for (uint32_t after = 0; x->path < x->graph->states && !must_stop(x);) {
         uint32_t next = next_unseen(x, after);
         if (next != 0) {
             enter(x, next);
@@ -295,12 +308,12 @@ static void search_regions(cycle_search *x, uint32_t node)
     do {
         begin(x, node);
         x->avoids_more = false;
-        for (uint32_t s = 1; s <= x->graph->states; s++) {
+        for (uint32_t s = 1; s <= x->graph->states && !x->has_stopped; s++) {
             if (x->marks[s] == UNSEEN) {
                 search_from(x, s);
             }
         }
-    } while (x->avoids_more);
+    } while (x->avoids_more && !x->has_stopped);
 }
 
 /* -------------------------------------------------------------------------------- a short cycle */
@@ -326,7 +339,7 @@ static bool is_useful(cycle_search *x, const graph_edge *edge)
 
 /* Breadth-first search inside the region, from the first state of the stack. Returns the nearest
  * useful step, and the state in which it is possible. The stack then contains all states that were
- * found; the mark of each is the state before it. */
+ * found; the mark of each is the state before it. If the search must stop, it returns any step. */
 static uint64_t find_useful(cycle_search *x, uint32_t *state)
 {
     const state_graph *g = x->graph;
@@ -336,7 +349,7 @@ static uint64_t find_useful(cycle_search *x, uint32_t *state)
         *state = x->stack[i];
         for (uint64_t e = g->first[*state]; e < g->first[*state + 1]; e++) {
             uint32_t to = g->edges[e].to;
-            if (x->marks[to] != OUTSIDE && is_useful(x, &g->edges[e])) {
+            if (must_stop(x) || (x->marks[to] != OUTSIDE && is_useful(x, &g->edges[e]))) {
                 return e;
             }
             if (x->marks[to] == UNSEEN) {
@@ -421,18 +434,23 @@ static GArray *cycle_from(cycle_search *x, uint32_t start)
     neglect_all(x, start, true);
     do {
         state = go_on(x, state, edges);
-    } while (x->neglected->len > 0 || state != start || neglects_message(x, edges));
+    } while (!x->has_stopped &&
+             (x->neglected->len > 0 || state != start || neglects_message(x, edges)));
     return edges;
 }
 
 /* A cycle that always goes to the nearest useful step is short, but a shorter one can begin in
- * another of its states. */
+ * another of its states. NULL: the search had to stop before the first cycle was complete. */
 static GArray *short_cycle(cycle_search *x)
 {
     GArray *edges = cycle_from(x, x->best.state);
-    for (guint i = 0; i < edges->len && x->effort < EFFORT_MAX;) {
+    if (x->has_stopped) {
+        g_array_unref(edges);
+        return NULL;
+    }
+    for (guint i = 0; i < edges->len && x->effort < EFFORT_MAX && !x->has_stopped;) {
         GArray *other = cycle_from(x, state_after(x, edges, i));
-        bool is_shorter = other->len < edges->len;
+        bool is_shorter = !x->has_stopped && other->len < edges->len;
         g_array_unref(is_shorter ? edges : other);
         edges = is_shorter ? other : edges;
         i = is_shorter ? 0 : i + 1;
@@ -440,19 +458,31 @@ static GArray *short_cycle(cycle_search *x)
     return edges;
 }
 
-static fair_cycle *make_cycle(cycle_search *x)
+/* Leaves only the states of the best region unmarked. Returns false if the search must stop. */
+static bool select_best_region(cycle_search *x)
 {
-    fair_cycle *cycle = g_new(fair_cycle, 1);
     if (x->graph->messages) { /* once more, for the states that this client's runs avoid */
         x->best.size = UINT32_MAX;
         search_regions(x, x->best.node);
     }
+    if (x->has_stopped) {
+        return false;
+    }
     begin(x, x->best.node);
     search_from(x, x->best.state); /* its region is the last one, and is still in the stack */
-    for (uint32_t i = 0; i < x->best.size; i++) {
+    for (uint32_t i = 0; i < x->best.size && !x->has_stopped; i++) {
         x->marks[x->stack[i]] = UNSEEN;
     }
-    GArray *edges = short_cycle(x);
+    return !x->has_stopped;
+}
+
+static fair_cycle *make_cycle(cycle_search *x)
+{
+    GArray *edges = select_best_region(x) ? short_cycle(x) : NULL;
+    if (edges == NULL) {
+        return NULL;
+    }
+    fair_cycle *cycle = g_new(fair_cycle, 1);
     guint last = 0;
     for (guint i = 1; i < edges->len; i++) {
         last = state_after(x, edges, i) <= state_after(x, edges, last) ? i : last;
@@ -517,7 +547,7 @@ fair_cycle *fair_cycle_find(const state_graph *graph)
     for (uint32_t s = 1; s <= graph->states; s++) {
         nodes |= graph->waiting[s];
     }
-    for (; nodes != 0; nodes &= nodes - 1) {
+    for (; nodes != 0 && !x.has_stopped; nodes &= nodes - 1) {
         search_regions(&x, (uint32_t)__builtin_ctz(nodes));
     }
     fair_cycle *cycle = x.best.size == UINT32_MAX ? NULL : make_cycle(&x);

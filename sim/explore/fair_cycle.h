@@ -39,7 +39,9 @@ typedef struct state_graph {
     /* May a cycle neglect the action of this edge, because another one stands for it? NULL: never.
      * Its region must still take it. */
     bool (*is_needless)(const void *context, uint64_t edge);
-    const void *context;
+    /* Called again and again; NULL: never. If it returns true, the search ends. */
+    bool (*must_stop)(void *context);
+    void *context;
 } state_graph;
 
 typedef struct fair_cycle {
@@ -48,15 +50,15 @@ typedef struct fair_cycle {
     GArray *edges;  /* uint64_t: indexes in `edges` of the graph, in the order of the steps */
 } fair_cycle;
 
-enum { FAIR_CYCLE_BYTES = 9 }; /* that it needs for each state */
+enum { FAIR_CYCLE_BYTES = 9, FAIR_CYCLE_ACTION_BYTES = 8 }; /* for each state, and each action */
 
 /* Returns NULL if there is none: then no fair run lets a client wait for ever, unless it ends. Of
- * several cycles, it returns a short one. */
+ * several cycles, it returns a short one. After `must_stop`, NULL proves nothing. */
 fair_cycle *fair_cycle_find(const state_graph *graph);
 void fair_cycle_free(fair_cycle *cycle); /* NULL is allowed */
 
 /* Returns for each state whether a fair run can come back to it for ever, whoever waits. For
- * g_free(). */
+ * g_free(). After `must_stop`, some states can be missing. */
 bool *fair_cycle_states(const state_graph *graph);
 
 #endif

@@ -116,6 +116,14 @@ bool found_states_can_keep_steps(const found_states *f)
     return f->memory + starvation_memory(NULL, f->origins->len, f->steps) <= f->memory_max;
 }
 
+uint64_t found_states_close(found_states *f)
+{
+    const uint64_t used =
+        f->memory - visited_memory(&f->visited, 0) + starvation_memory(f->starvation, 0, 0);
+    visited_clear(&f->visited);
+    return f->memory_max - MIN(used, f->memory_max);
+}
+
 static void make_room(found_states *f, const step_block *b)
 {
     array_make_room(f->origins, b->step_count);

@@ -43,6 +43,9 @@ void found_states_take(found_states *f, const step_block *b);
 
 /* Could it keep all steps, if the search began again? */
 bool found_states_can_keep_steps(const found_states *f);
+/* No further states follow, so it frees the memory that finds known ones. Returns the bytes that
+ * are then left until the limit. */
+uint64_t found_states_close(found_states *f);
 
 static inline uint32_t found_states_count(const found_states *f)
 {

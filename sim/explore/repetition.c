@@ -84,7 +84,8 @@ bool node_steps_may_repeat(const node_steps *s, uint64_t effort)
 {
     step_list list = {s, g_array_new(FALSE, FALSE, sizeof(single_step))};
     map_each(&s->known, add_results, &list);
-    for (uint64_t done = 0; done < effort && remove_steps(&list);) {
+    for (uint64_t done = 0; done < effort && !(s->must_stop && s->must_stop(s->stop_context)) &&
+                            remove_steps(&list);) {
         done += list.steps->len;
     }
     bool may = list.steps->len > 0;

@@ -43,6 +43,13 @@ static const attempt_kind attempts[COUNTEREXAMPLE_EXACT + 1] = {
     [COUNTEREXAMPLE_EXACT] = {.is_exact = true},
 };
 
+/* It can take long to order thousands of steps. The first attempt is made even after `--time`. */
+static bool must_stop(const exploration *x, const attempt_kind *a)
+{
+    const search_end end = search_outside_end(&x->options);
+    return end == SEARCH_INTERRUPTED || (end == SEARCH_TIMEOUT && a != &attempts[0]);
+}
+
 static bool delay_until(int64_t *late, int64_t value)
 {
     bool is_later = value > *late;
@@ -157,14 +164,17 @@ static bool order_ticks(const exploration *x, const attempt_kind *a, schedule *t
             late[i] = gap * (int64_t)rng_below(rng_draw(rng_key_of(a->seed, 0, 0), i), RANDOM_GAPS);
         }
     }
-    for (guint round = 0; changes && round <= count; round++) {
+    for (guint round = 0; changes && round <= count && !must_stop(x, a); round++) {
         changes = a->ends_early && delay_due_timers(x, source, t);
-        for (guint i = x->config.nodes; i < count; i++) {
+        for (guint i = x->config.nodes, first_of_tick = 0; i < count && !must_stop(x, a); i++) {
             const search_step *s = step_at(x, i);
+            while (step_at(x, first_of_tick)->at != s->at) {
+                first_of_tick++;
+            }
             if (a->stops_timers && s->stops > 0 && source[s->stops - 1] != source[i]) {
                 changes |= delay_until(&late[source[s->stops - 1]], late[source[i]] + gap);
             }
-            for (guint k = 0; k < i; k++) {
+            for (guint k = a->ascends ? 0 : first_of_tick; k < i; k++) {
                 int64_t *later = &late[source[i]], before = late[source[k]];
                 changes |= source[i] != source[k] && must_follow(x, i, k, a->is_loose) &&
                            delay_until(later, before + gap);
@@ -178,7 +188,7 @@ static bool order_ticks(const exploration *x, const attempt_kind *a, schedule *t
         late[i] = late[source[i]] - start;
     }
     g_free(source);
-    return !changes;
+    return !changes && !must_stop(x, a);
 }
 
 /* Delays steps until the timer expires in its step, or after all steps during which it is pending.
@@ -197,26 +207,26 @@ static bool fit_timer(const exploration *x, const search_timer *t, bool is_loose
 
 /* The earliest times at which the steps of a search without times have their order, and the timers
  * their durations. Returns false if there are none. */
-static bool fit_durations(const exploration *x, bool is_loose, schedule *s)
+static bool fit_durations(const exploration *x, const attempt_kind *a, schedule *s)
 {
     const int64_t time_max = INT64_MAX / 4; /* sums do not overflow */
     const guint count = x->result.steps->len, nodes = x->config.nodes;
     bool changes = true, fits = true;
     for (guint round = 0; changes && fits && round <= count; round++) {
         changes = false;
-        for (guint i = nodes; i < count; i++) {
+        for (guint i = nodes; i < count && (fits = !must_stop(x, a)); i++) {
             int64_t after = step_is_timer(step_at(x, i)) || step_at(x, i)->is_of_start
                                 ? 0
                                 : 2 * s->gap + step_at(x, i)->slept;
             for (guint k = 0; k < i; k++) {
-                changes |= (i == count - 1 || must_follow(x, i, k, is_loose)) &&
+                changes |= (i == count - 1 || must_follow(x, i, k, a->is_loose)) &&
                            delay_until(&s->at[i], s->at[k] + after);
             }
         }
         for (guint i = 0; fits && i < x->result.timers->len; i++) {
             const search_timer *t = &g_array_index(x->result.timers, search_timer, i);
             fits = !t->expires || t->duration < time_max - s->at[t->armed];
-            changes |= fits && fit_timer(x, t, is_loose, s);
+            changes |= fits && fit_timer(x, t, a->is_loose, s);
             fits &= !step_at(x, t->armed)->is_of_start || s->at[t->armed] == 0;
         }
     }
@@ -271,7 +281,7 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
     s->at = g_new0(int64_t, count + 1);
     if (tick == 0 && (attempt == 1 || attempt == 2) && x->result.timers->len > 0) {
         s->gap = ms / 1000;
-        return fit_durations(x, a->is_loose, s);
+        return fit_durations(x, a, s);
     }
     bool is_possible =
         tick == 0 ? attempt == 0 || (a->seed > 0 && schedule_has_ties(x)) : order_ticks(x, a, s);

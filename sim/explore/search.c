@@ -309,7 +309,7 @@ static endless_run find_endless_run(search *x, GArray *cycle)
         select_property(x, NULL);
         find_better_run(x, NULL, NULL, &best);
     }
-    if (best.state == 0) {
+    if (best.state == 0 && !starvation_is_cut(s)) {
         leave_out_unmet(x, is_final);
     }
     if (wants_other_run(&best) && starvation_stop_requests(s)) {
@@ -359,12 +359,17 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     }
 }
 
-static search_end outside_end(const search *x)
+search_end search_outside_end(const search_options *o)
 {
-    const search_options *o = x->options;
     return o->interrupted && *o->interrupted                     ? SEARCH_INTERRUPTED
            : o->end_at > 0 && g_get_monotonic_time() > o->end_at ? SEARCH_TIMEOUT
                                                                  : SEARCH_COMPLETE;
+}
+
+static bool is_stopped(void *context)
+{
+    const search *x = context;
+    return search_outside_end(x->options) != SEARCH_COMPLETE;
 }
 
 /* One state can have thousands of steps, each of which leads to a new, large node. */
@@ -373,8 +378,9 @@ static bool must_stop(void *context)
     search *x = context;
     const uint64_t max = x->options->memory;
     if (x->cut == SEARCH_COMPLETE) {
-        x->cut =
-            max > 0 && node_steps_memory(x->steps.nodes) > max ? SEARCH_MEMORY : outside_end(x);
+        x->cut = max > 0 && node_steps_memory(x->steps.nodes) > max
+                     ? SEARCH_MEMORY
+                     : search_outside_end(x->options);
     }
     return x->cut != SEARCH_COMPLETE;
 }
@@ -426,7 +432,7 @@ static void explore_depth(search *x, uint32_t count)
         if (o->on_progress) {
             o->on_progress(o->progress_context, b->found, x->depth);
         }
-        x->stopped = outside_end(x);
+        x->stopped = search_outside_end(o);
         end = b->end != SEARCH_COMPLETE ? b->end : x->stopped;
         step_block_begin(b, i, end == SEARCH_COMPLETE ? MIN(count - i, BLOCK_STATES) : 0);
         explore_block(x, b);
@@ -523,11 +529,14 @@ static void prefer_shorter_run(search *x)
 }
 
 /* A step has led to a state that is not deeper. Often that is only a longer way to this state. */
-static bool may_repeat(const search *x)
+static bool may_repeat(search *x)
 {
     const search_options *o = x->options;
     bool changes_messages = o->times.tick > 0 || o->keeps || (o->follows & FOLLOW_TOKENS);
-    return changes_messages || node_steps_may_repeat(x->steps.nodes, x->found.steps);
+    node_steps_limit(x->steps.nodes, is_stopped, x);
+    const bool may = changes_messages || node_steps_may_repeat(x->steps.nodes, x->found.steps);
+    node_steps_limit(x->steps.nodes, NULL, NULL);
+    return may;
 }
 
 /* If some runs may never end: can a client wait for ever in them? Appends the steps that repeat
@@ -541,6 +550,7 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
         explore_all(x);
     }
     if (f->starvation && may_go_on(x)) {
+        starvation_limit(f->starvation, found_states_close(f), is_stopped, x);
         select_doubts(x, 0);
         const endless_run run = find_endless_run(x, cycle);
         f->violating = run.state;
@@ -561,7 +571,7 @@ static void judge_endless_runs(search *x, search_result *result, GArray *cycle)
                  : x->options->processes                    ? SEARCH_ENDLESS
                  : x->options->elects & AGREEMENT_ON_LEADER ? SEARCH_NEVER_AGREES
                                                             : SEARCH_STARVES;
-        result->may_repeat = false;
+        result->may_repeat = f->violating == 0 && starvation_is_cut(f->starvation);
     }
     x->stopped = SEARCH_COMPLETE; /* the first search was complete */
 }

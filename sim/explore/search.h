@@ -98,6 +98,9 @@ typedef enum search_end {
     SEARCH_INTERRUPTED,
 } search_end;
 
+/* SEARCH_INTERRUPTED or SEARCH_TIMEOUT; SEARCH_COMPLETE if the work may go on. */
+search_end search_outside_end(const search_options *o);
+
 /* A message of a run. */
 typedef struct search_message {
     uint32_t from, to, component, type;

@@ -26,6 +26,10 @@ struct starvation {
     bool arms_timers;     /* some step has durations */
     bool postpones_timer; /* the last cycle does */
     bool needs_draws;     /* see starvation_needs_draws() */
+    uint64_t spare;       /* see starvation_limit() */
+    bool (*must_stop)(void *context);
+    void *stop_context;
+    bool is_cut;
 };
 
 starvation *starvation_new(const client_program *clients, const node_steps *nodes)
@@ -33,6 +37,7 @@ starvation *starvation_new(const client_program *clients, const node_steps *node
     starvation *s = g_new0(starvation, 1);
     *s = (starvation){.clients = clients,
                       .nodes = nodes,
+                      .spare = UINT64_MAX,
                       .messages = g_array_new(FALSE, TRUE, sizeof(uint32_t)),
                       .first = g_array_new(FALSE, FALSE, sizeof(uint64_t)),
                       .waiting = g_array_new(FALSE, FALSE, sizeof(uint16_t)),
@@ -149,12 +154,39 @@ bool starvation_stop_requests(starvation *s)
     return has_requests;
 }
 
+/* If most messages differ, there are nearly as many different steps as edges. */
+static uint64_t memory_of_steps(const starvation *s)
+{
+    return s->steps->len * (sizeof(noted_step) + sizeof(uint32_t) + FAIR_CYCLE_ACTION_BYTES) +
+           map_bytes(&s->numbers) + map_bytes(&s->arming);
+}
+
 uint64_t starvation_memory(const starvation *s, uint64_t states, uint64_t steps)
 {
     states += s ? s->waiting->len : 0;
     steps += s ? s->edges->len : 0;
     return states * (sizeof(uint64_t) + sizeof(uint16_t) + FAIR_CYCLE_BYTES) +
-           steps * (sizeof(graph_edge) + sizeof(uint32_t));
+           steps * (sizeof(graph_edge) + sizeof(uint32_t)) + (s ? memory_of_steps(s) : 0);
+}
+
+void starvation_limit(starvation *s, uint64_t spare, bool (*must_stop)(void *context),
+                      void *context)
+{
+    s->spare = spare;
+    s->must_stop = must_stop;
+    s->stop_context = context;
+}
+
+bool starvation_is_cut(const starvation *s)
+{
+    return s->is_cut;
+}
+
+static bool must_stop(void *context)
+{
+    starvation *s = context;
+    s->is_cut = s->is_cut || (s->must_stop && s->must_stop(s->stop_context));
+    return s->is_cut;
 }
 
 static bool arms_anew(const void *context, uint64_t edge, uint32_t action)
@@ -205,6 +237,7 @@ static state_graph graph_of(starvation *s)
                              node_steps_are_selective(s->nodes) ? messages_of_actions(s) : NULL,
                          .postpones = s->arms_timers ? arms_anew : NULL,
                          .is_needless = is_further_result,
+                         .must_stop = must_stop,
                          .context = s};
 }
 
@@ -250,7 +283,15 @@ bool *starvation_final_states(starvation *s)
 {
     const state_graph graph = graph_of(s);
     bool *is_final = late_states(&graph);
-    GArray *requests = g_array_new(FALSE, FALSE, sizeof(graph_edge));
+    guint count = 0;
+    for (guint i = 0; i < s->edges->len; i++) {
+        count += is_request(s, i);
+    }
+    s->is_cut |= count * sizeof(graph_edge) + 2 * sizeof(bool) * graph.states > s->spare;
+    if (s->is_cut) {
+        return is_final;
+    }
+    GArray *requests = g_array_sized_new(FALSE, FALSE, sizeof(graph_edge), count);
     for (guint i = 0; i < s->edges->len; i++) {
         if (is_request(s, i)) {
             g_array_append_val(requests, g_array_index(s->edges, graph_edge, i));
@@ -323,6 +364,13 @@ static uint32_t *states_before(const state_graph *graph, uint32_t *first)
     return before;
 }
 
+/* Bytes that waiting_for_ever() needs in addition to starvation_memory(). */
+static uint64_t more_for_waiting(const state_graph *graph)
+{
+    const uint64_t by_state = 2 * sizeof(uint32_t) + sizeof(uint16_t) - FAIR_CYCLE_BYTES;
+    return graph->states * by_state + graph->first[graph->states + 1] * sizeof(uint32_t);
+}
+
 /* As `waiting` of the graph, but only the bits that no steps can clear any more. For g_free(). */
 static uint16_t *waiting_for_ever(const state_graph *graph)
 {
@@ -357,7 +405,7 @@ static uint16_t *waiting_for_ever(const state_graph *graph)
 static fair_cycle *best_cycle(starvation *s, const state_graph *graph)
 {
     fair_cycle *found = fair_cycle_find(graph);
-    if (found && needs_draws(s, graph, found)) {
+    if (found && more_for_waiting(graph) <= s->spare && needs_draws(s, graph, found)) {
         uint16_t *waiting = waiting_for_ever(graph);
         state_graph trapped = *graph;
         trapped.waiting = waiting;

@@ -31,6 +31,13 @@ void starvation_note_step(starvation *s, const origin *step, uint32_t durations,
  * `s` can be NULL. */
 uint64_t starvation_memory(const starvation *s, uint64_t states, uint64_t steps);
 
+/* Limits for the functions below. `spare`: the bytes that they may use in addition to
+ * starvation_memory(). `must_stop`: see state_graph. */
+void starvation_limit(starvation *s, uint64_t spare, bool (*must_stop)(void *context),
+                      void *context);
+/* Has one of them ended at a limit? Then it can have missed cycles and states. */
+bool starvation_is_cut(const starvation *s);
+
 /* Returns 0, or a state from which one of them can wait for ever; then *node is its bit, and
  * `cycle` (of origin) gets the steps that can repeat for ever from there. */
 uint32_t starvation_find(starvation *s, uint32_t *node, GArray *cycle);

@@ -295,6 +295,41 @@ Test (fair_cycle, is_found_if_and_only_if_a_set_of_states_can_repeat_fairly) {
 
 /* --------------------------------------------------------------------------------- large graphs */
 
+static bool stops_at_zero(void *checks_left)
+{
+    return --*(int *)checks_left < 0;
+}
+
+/* Two steps lead from each state to the next one of a ring, and a fair cycle takes both actions. */
+Test (fair_cycle, can_stop_at_any_moment_and_then_returns_no_part_of_a_cycle) {
+    enum { STATES = 60 };
+    uint64_t first[STATES + 2] = {[STATES + 1] = 2 * STATES};
+    graph_edge edges[2 * STATES];
+    uint16_t waiting[STATES + 1];
+    const uint32_t messages[] = {0, 1, 2};
+    for (uint32_t s = 1; s <= STATES; s++) {
+        first[s] = 2 * s - 2;
+        edges[2 * s - 2] = (graph_edge){s % STATES + 1, 1};
+        edges[2 * s - 1] = (graph_edge){s % STATES + 1, 2};
+        waiting[s] = 3;
+    }
+    int left = -1, without_cycle = 0;
+    const state_graph g = {STATES,          first,    edges,
+                           waiting,         messages, .must_stop = stops_at_zero,
+                           .context = &left};
+    for (int checks = 0; left < 0; checks++) {
+        left = checks;
+        g_free(fair_cycle_states(&g));
+        left = checks;
+        fair_cycle *found = fair_cycle_find(&g);
+        cr_assert_geq(left, -1, "it went on after it had to stop");
+        cr_assert(found ? found->edges->len == STATES : left < 0);
+        without_cycle += found == NULL;
+        fair_cycle_free(found);
+    }
+    cr_expect_gt(without_cycle, 3);
+}
+
 Test (fair_cycle, can_have_a_million_steps) {
     const uint32_t states = 1000000;
     uint64_t *first = g_new(uint64_t, states + 2);
