@@ -54,8 +54,8 @@ static size_t arrays(const world *w)
 static const char *missing(const world_config *config)
 {
     (void)config;
-    return "the state needs a field with the role \"reader\", and one with the role \"writer\"; "
-           "only an algorithm in C can declare these roles";
+    return "the property does not apply: the algorithm does not declare state fields with the "
+           "roles \"reader\" and \"writer\" (an algorithm in Lua never does)";
 }
 
 static void start(void *state, const world *w)
