@@ -344,6 +344,19 @@ static void put_later_messages(page *p, const metrics *m)
     }
 }
 
+/* Without this line, the maximum in the table would seem to be that of all counted messages. Its
+ * delay cannot count, because only some runs go on until such a message arrives. */
+static void put_later_delay(page *p, const metrics *m)
+{
+    const slow_message slowest = metrics_slowest_until(m, m->work_ends_at);
+    if (slowest.sent_at >= m->warm_up && slowest.delay > histogram_max(m->delay)) {
+        put_label(p, "not counted");
+        g_string_append_printf(p->text, "a message delay of %s: the measured time ended at %s\n",
+                               duration_format(slowest.delay).text,
+                               duration_format(m->work_ends_at).text);
+    }
+}
+
 /* Without this line, more messages could seem to be lost than were sent. */
 static void put_duplicates(page *p, const run_result *r)
 {
@@ -464,6 +477,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     put_precision(p, &m->lock_costs, "entry");
     put_precision(p, &m->memory_costs, "access");
     put_later_messages(p, m);
+    put_later_delay(p, m);
     put_duplicates(p, r);
     if (s->process_count > 0 && !m->has_lock && m->sent > 0) {
         put_traffic(p, m);
