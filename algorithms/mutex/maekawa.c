@@ -65,7 +65,8 @@ static const dasim_param params[] = {
         {"plane", DASIM_SWITCH, 0, 0, 1,
          "quorums from a projective plane if there are 3, 7, 13, 21 or 31 nodes, else a grid"},
     [VOTE_TIMEOUT] = {"vote_timeout", DASIM_DURATION, 0, 0, INT64_C(3600000) * DASIM_MS,
-                      "a voter votes again if its vote is not returned after this time; 0: never",
+                      "a voter votes again if its vote is not returned after this time; must be "
+                      "longer than any waiting time plus the critical section; 0: never",
                       .timely = true},
     {0},
 };

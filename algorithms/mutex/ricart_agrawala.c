@@ -115,11 +115,12 @@ static const dasim_param params[] = {
          "0: never",
          .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [STABLE_CLOCK] = {"stable_clock", DASIM_SWITCH, 0, 0, 1, "the clock survives a crash",
-                      .tolerates = DASIM_NO_CRASH},
+                      .tolerates = DASIM_NO_CRASH | DASIM_NO_DUPLICATES},
     [REJOIN_AFTER] =
         {"rejoin_after", DASIM_DURATION, 0, 0, HOUR,
          "a node that recovers sends no REQUEST for this time; must exceed the timeout of a "
-         "failure detector"},
+         "failure detector",
+         .tolerates = DASIM_NO_DUPLICATES},
     {0},
 };
 

@@ -107,7 +107,8 @@ enum param { REGENERATE, FIRST };
 
 static const dasim_param params[] = {
     [REGENERATE] = {"regenerate", DASIM_DURATION, 0, 0, INT64_C(3600000) * DASIM_MS,
-                    "a node that has waited for this time creates a new token; 0: never",
+                    "a node that has waited for this time creates a new token; must be longer "
+                    "than any waiting time; 0: never",
                     .timely = true},
     [FIRST] = {"first", DASIM_ID, 0, 0, UINT32_MAX - 1, "node that has the token at the start"},
     {0},

@@ -92,7 +92,8 @@ static const dasim_param params[] = {
                  "a node that has received no token for this time sends ALIVE; 0: never",
                  .needs = "acknowledge"},
     [REGENERATE] = {"regenerate", DASIM_DURATION, 0, 0, HOUR,
-                    "create a new token if none has arrived for this time; 0: never",
+                    "create a new token if none has arrived for this time; must be longer than "
+                    "two rounds, with their critical sections; 0: never",
                     .timely = true, .tolerates = DASIM_JOIN_IS_RECOVERY},
     [RECALLS] = {"recall", DASIM_SWITCH, 0, 0, 1,
                  "all nodes give up the old token before there is a new one",

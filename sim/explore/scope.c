@@ -7,6 +7,7 @@
 #include "explore/field_bounds.h"
 #include "explore/process_steps.h"
 #include "plugin/plugin.h"
+#include "run/summary.h"
 #include "script/units.h"
 
 #include <inttypes.h>
@@ -152,8 +153,9 @@ static void append_broken(const exploration *x, GString *text)
                                                            : 0;
             if (component_assumes(&x->config.stack[i]) & flag &&
                 count > assumption_exceptions(a, flag)) {
-                char *words = assumption_words(a, &assumptions[k]);
-                g_string_append_printf(text, "; %s assumes that %s", a->name, words);
+                const char *verb;
+                char *words = summary_assumption(&x->config.stack[i], &assumptions[k], &verb);
+                g_string_append_printf(text, "; %s %s %s", a->name, verb, words);
                 g_free(words);
             }
         }

@@ -40,7 +40,8 @@ bool report_append_remarks(store *s, const analysis *a, text_table_style style, 
     static const query_table table = {
         "SELECT min(l.key), sum(m.runs), m.seed, m.remark_label, m.text "
         "FROM json_each(?1) l JOIN remarks m ON m.cell = l.value WHERE m.kind NOT IN "
-        "('replaced_property', 'broken_assumption', 'wrong_suspicion', 'lost_storage') "
+        "('replaced_property', 'broken_assumption', 'timeout_rule', 'wrong_suspicion', "
+        "'lost_storage') "
         "GROUP BY m.kind, m.remark_label, m.signature ORDER BY m.kind, m.remark_label, m.signature",
         "rll",
         {"runs", "first of them", "its remark", NULL},

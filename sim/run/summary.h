@@ -6,6 +6,7 @@
 #define DASIM_RUN_SUMMARY_H
 
 #include "export/export.h"
+#include "plugin/plugin.h"
 #include "run/run.h"
 
 /* Appends the summary. `colour`: with the escape sequences of a terminal. */
@@ -22,6 +23,11 @@ void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted,
 /* Returns true if a slow message, a pause or a clock can have made a timeout of an algorithm wrong
  * until this moment. The summary says so if a property is violated. */
 bool summary_doubts_timing(const run_result *r, moment_of_run until);
+
+/* An assumption of a component, with its parameters and the components below it. Returns the words
+ * that follow the name and the verb: "assumes that" and "no node crashes", or "can fail if" and "a
+ * node crashes, even with `lease`". They must be freed, but not the verb. */
+char *summary_assumption(const component_config *c, const assumption *kind, const char **verb);
 
 /* The remarks of the summary, for all other outputs. The result must have its metrics. */
 const export_remark *summary_remarks(const scenario *s, const run_result *r, size_t *count);

@@ -1,13 +1,16 @@
 /* An algorithm keeps its promises only if its assumptions are true. If a property is violated, the
  * summary names the assumptions that the run has broken. It does the same if a module fails. */
+#include "run/summary.h"
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
+#include "base/service.h"
 #include "observe/breaches.h"
 #include "observe/names.h"
 #include "plugin/plugin.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 static const moment_of_run whole_run = {UINT64_MAX, INT64_MAX};
 
@@ -155,15 +158,77 @@ char *likely_cause(const scenario *s, const run_result *r)
     return NULL;
 }
 
-static void put_assumption(page *p, const dasim_algorithm *a, const assumption *kind,
+/* Timeouts that are off by default are there to survive some losses and crashes, and so is a
+ * failure detector or an election for crashes. The declaration keeps the assumption, because they
+ * do not help against all of them. Appends "`lease` and its election", or nothing. */
+static void append_remedies(GString *text, const component_config *c, uint32_t flag)
+{
+    const dasim_param *params = c->algorithm->params;
+    const dasim_use *uses = c->algorithm->uses;
+    for (uint32_t i = 0; params && c->params && params[i].name; i++) {
+        if (params[i].timely && params[i].value == 0 && c->params[i] != 0) {
+            g_string_append_printf(text, "%s`%s`", text->len > 0 ? " and " : "", params[i].name);
+        }
+    }
+    for (uint32_t i = 0; flag == DASIM_NO_CRASH && uses && uses[i].service; i++) {
+        bool is_detector = service_is(uses[i].service, DASIM_DETECTOR);
+        if (uses[i].optional && (c->given >> i & 1) &&
+            (is_detector || service_is(uses[i].service, DASIM_ELECTION))) {
+            g_string_append_printf(text, "%sits %s", text->len > 0 ? " and " : "",
+                                   is_detector ? "failure detector" : "election");
+        }
+    }
+}
+
+char *summary_assumption(const component_config *c, const assumption *kind, const char **verb)
+{
+    GString *remedies = g_string_new(NULL);
+    if ((kind->flag & (DASIM_RELIABLE | DASIM_NO_CRASH)) &&
+        assumption_exceptions(c->algorithm, kind->flag) == 0) {
+        append_remedies(remedies, c, kind->flag);
+    }
+    const char *event = kind->flag == DASIM_NO_CRASH ? "a node crashes" : "a message is lost";
+    char *words = remedies->len > 0 ? g_strdup_printf("%s, even with %s", event, remedies->str)
+                                    : assumption_words(c->algorithm, kind);
+    *verb = remedies->len > 0 ? "can fail if" : "assumes that";
+    g_string_free(remedies, TRUE);
+    return words;
+}
+
+static void put_assumption(page *p, const component_config *c, const assumption *kind,
                            const char *breach)
 {
-    char *assumed = assumption_words(a, kind);
+    const char *verb;
+    char *assumed = summary_assumption(c, kind, &verb);
     char *words = g_strdup_printf("%s; %s", assumed, breach);
-    char *label = g_strdup_printf("%s assumes that", a->name);
+    char *label = g_strdup_printf("%s %s", c->algorithm->name, verb);
     put_remark(p, "broken_assumption", label, words);
     g_free(label);
     g_free(assumed);
+}
+
+/* A timeout can have to be much longer than a message and its answer. Only its help says so:
+ * "...; must be longer than two rounds; ...". It matters only if a timer has expired. */
+static void put_timeout_rules(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    const component_config *c = &s->world.stack[component];
+    const dasim_param *params = c->algorithm->params;
+    moment_of_run until = last_violation(&s->world, component, r->verdicts, true);
+    if (r->breaches == NULL || until.record == 0 ||
+        !breaches_overlaps_timeout(r->breaches, component, 0, whole_run, until.record)) {
+        return;
+    }
+    for (uint32_t i = 0; params && c->params && params[i].name; i++) {
+        int64_t timeout = params[i].timely ? param_duration(c, i) : 0;
+        const char *rule = params[i].help ? strstr(params[i].help, "; must ") : NULL;
+        if (timeout > 0 && rule) {
+            rule += strlen("; ");
+            put_remark(p, "timeout_rule", "check the timeout",
+                       g_strdup_printf("`%s` of %s is %s, and %.*s", params[i].name,
+                                       c->algorithm->name, duration_format(timeout).text,
+                                       (int)strcspn(rule, ";"), rule));
+        }
+    }
 }
 
 /* Such a message looks as if it was lost: it has no RECEIVE. */
@@ -367,10 +432,11 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {
-                put_assumption(p, a, &assumptions[k], breach);
+                put_assumption(p, &s->world.stack[i], &assumptions[k], breach);
             }
             g_free(breach);
         }
+        put_timeout_rules(p, s, r, i);
         put_disturbances(p, s, r, i);
     }
 }
