@@ -74,6 +74,57 @@ Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
                  "write_invalidate assumes that every message arrives; ", true);
 }
 
+Test (explanations, an_algorithm_with_a_remedy_is_not_said_to_assume_that_there_is_no_fault) {
+    expect_words(LOCK("token_ring { regenerate = '30ms' }", "drop('TOKEN', nth(2))"),
+                 "token_ring can fail if a message is lost, even with `regenerate`; TOKEN", true);
+    expect_words(LOCK("token_ring {}", "drop('TOKEN', nth(2))"),
+                 "token_ring assumes that every message arrives; TOKEN", true);
+    expect_words(LOCK(WATCHED(""), "at('20ms', crash(0, { lasts = '2ms' }))"),
+                 "can fail if a node crashes, even with its failure detector; node 0", true);
+    expect_words(LOCK(WATCHED(""), "drop('REPLY', nth(1))"),
+                 "ricart_agrawala assumes that every message arrives; REPLY", true);
+    expect_words(LOCK("ricart_agrawala { stable_clock = true }",
+                      "duplicate('REPLY', nth(1)), drop('REPLY', nth(3))"),
+                 "arrives twice", false);
+}
+
+Test (explanations, the_rule_for_a_timeout_is_named_if_it_has_expired_before_a_violation) {
+    expect_words(LOCK("token_ring { regenerate = '30ms' }", ""),
+                 "`regenerate` of token_ring is 30.0 ms, and must be longer than two rounds", true);
+    expect_words(LOCK("suzuki_kasami { regenerate = '30ms' }", ""),
+                 "is 30.0 ms, and must be longer than any waiting time\"", true);
+    expect_words(LOCK("token_ring { regenerate = '1s' }", ""), "must be longer", false);
+    expect_words(LOCK("suzuki_kasami { regenerate = '1h' }", "duplicate('TOKEN', nth(1))"),
+                 "must be longer", false);
+}
+
+#define LATE_ARRIVAL(delay)                                                                        \
+    "local function deliver(me) me:indicate('DELIVER') end\n"                                      \
+    "local a = algorithm { name = 'a', provides = 'broadcast', messages = { M = 'news' }, "        \
+    "promises = { 'reliable_delivery' }, requests = { BROADCAST = { value = 0 } }, "               \
+    "indications = { DELIVER = { value = 0 } }, on_message = { M = deliver }, "                    \
+    "on_request = { BROADCAST = function(me) me:broadcast('M') deliver(me) end } }\n"              \
+    "return scenario { nodes = 3, run = a {}, duration = '20s', links = { latency = '1s' }, "      \
+    "faults = { at(0, request(0, 'BROADCAST')), delay('M', nth(1), '" delay "') } }"
+
+Test (explanations, the_longest_delay_is_named_if_it_ends_after_the_duration) {
+    expect_words(LATE_ARRIVAL("30s"), "not counted a message delay of 31.0 s: ", true);
+    expect_words(LATE_ARRIVAL("10s"), "not counted", false);
+}
+
+Test (explanations, a_module_without_the_roles_of_a_property_gets_no_advice_to_use_c) {
+    expect_words("return scenario { nodes = 2, run = memory.write_update {}, duration = '1ms', "
+                 "expect = { single_writer_or_readers = 'holds' } }",
+                 "the property does not apply: the algorithm does not declare state fields", true);
+}
+
+Test (explanations, a_rate_leaves_out_a_first_access_from_the_warm_up_if_it_is_lower_then) {
+    expect_words("return scenario { nodes = 3, run = memory.write_invalidate { manager = 0 }, "
+                 "links = { latency = '3ms' }, warm_up = '5ms', workload = programs { "
+                 "[1] = { wait('10ms'), read(0) }, [2] = { write(0, 7) } } }",
+                 "76.923 per second", true);
+}
+
 #define SUSPICIOUS(faults)                                                                         \
     "return scenario { nodes = 5, run = mutex.ricart_agrawala { failure_detector = "               \
     "failure_detector.heartbeat { interval = '5ms', timeout = '6ms' } }, duration = '2s', "        \
