@@ -180,7 +180,7 @@ static void keep_warning(exploration *x, trial *t, const char *text)
     const run_options options = {.events = REPEATED_EVENTS, .interrupted = x->options.interrupted};
     scenario *s = x->scenario->process_count > 0 ? trial_load(t, text, NULL) : NULL;
     run_result *r = s ? run_scenario(s, t->seed, &options, NULL) : NULL;
-    const warning *first = r ? notes_warning(r->notes, 0) : NULL;
+    const channel_warning *first = r ? notes_warning(r->notes, 0) : NULL;
     char *words = first ? warning_words(first) : g_strdup("");
     g_strlcpy(x->warning, words, sizeof x->warning);
     g_free(words);

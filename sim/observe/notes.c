@@ -9,7 +9,7 @@
 struct notes {
     GArray *kept; /* note */
     uint64_t total;
-    warning warnings[WARNINGS_KEPT];
+    channel_warning warnings[WARNINGS_KEPT];
     uint32_t warning_count;
 };
 
@@ -45,7 +45,7 @@ static void add_warning(notes *n, const record *r)
         n->warnings[i].count++;
     } else if (i < WARNINGS_KEPT) {
         const note first = {r->at, r->node, g_steal_pointer(&text)};
-        n->warnings[n->warning_count++] = (warning){first, n->total, 1};
+        n->warnings[n->warning_count++] = (channel_warning){first, n->total, 1};
     }
     g_free(text);
 }
@@ -101,12 +101,12 @@ const note *notes_all(const notes *n, uint32_t *kept, uint64_t *total)
     return (const note *)(const void *)n->kept->data;
 }
 
-const warning *notes_warning(const notes *n, uint32_t index)
+const channel_warning *notes_warning(const notes *n, uint32_t index)
 {
     return index < n->warning_count ? &n->warnings[index] : NULL;
 }
 
-char *warning_words(const warning *w)
+char *warning_words(const channel_warning *w)
 {
     GString *words = g_string_new(NULL);
     g_string_printf(words, "at node %" PRIu32 ", %s", w->first.node, w->first.text);

@@ -18,11 +18,11 @@ typedef struct note {
 } note;
 
 /* The warnings whose texts differ at most in their numbers. */
-typedef struct warning {
+typedef struct channel_warning {
     note first;
     uint64_t index; /* of the first one among all notes */
     uint64_t count;
-} warning;
+} channel_warning;
 
 typedef struct notes notes;
 
@@ -33,8 +33,8 @@ observer notes_observer(notes *n);
 /* In the order of the records, at most NOTES_KEPT; *total: the number of notes in the run. */
 const note *notes_all(const notes *n, uint32_t *kept, uint64_t *total);
 /* In the order of their first records, from 0; NULL after the last. */
-const warning *notes_warning(const notes *n, uint32_t index);
+const channel_warning *notes_warning(const notes *n, uint32_t index);
 /* "at node 0, the mailbox is full: ... (9 such notes in all)". Not escaped; to be freed. */
-char *warning_words(const warning *w);
+char *warning_words(const channel_warning *w);
 
 #endif

@@ -567,7 +567,7 @@ static void put_epilogue(page *p, const run_result *r)
 /* The text does not repeat those that put_notes() has shown. */
 static void put_warnings(page *p, const scenario *s, const run_result *r)
 {
-    const warning *w;
+    const channel_warning *w;
     for (uint32_t i = 0; r->notes && (w = notes_warning(r->notes, i)); i++) {
         char *words = warning_words(w);
         if (w->index >= NOTES_MAX || s->process_count == 0) {

@@ -118,6 +118,21 @@ static bool has_failed(const run_result *r)
     return failure && failure->error != MODULE_NO_LINK && r->breaches;
 }
 
+/* `settle` has not been enough, and a node or a disk is still slow. If that makes all answers later
+ * than the timeouts, no `settle` is enough. */
+static bool is_short_while_slow(const run_result *r)
+{
+    uint32_t count = 0;
+    const timing_fault *all =
+        r->status == RUN_SHORT && r->breaches ? breaches_timing_faults(r->breaches, &count) : NULL;
+    bool is_slow = false;
+    for (uint32_t i = 0; i < count; i++) {
+        is_slow |= (all[i].kind == TIMING_SLOW_NODE || all[i].kind == TIMING_SLOW_DISK) &&
+                   all[i].amount == INT64_MAX;
+    }
+    return is_slow;
+}
+
 /* How the run has broken an assumption that can explain a violation or a failure. NULL: it has not.
  * To be freed. */
 static char *relevant_breach(const scenario *s, const run_result *r, uint32_t component,
@@ -125,8 +140,10 @@ static char *relevant_breach(const scenario *s, const run_result *r, uint32_t co
 {
     const component_config *c = &s->world.stack[component];
     uint32_t flag = component_assumes(c) & kind->flag;
-    bool is_vague = (flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) && component_timeout(c) == 0;
-    moment_of_run until = has_failed(r) && !is_vague
+    bool is_about_time = flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY);
+    bool is_vague = is_about_time && component_timeout(c) == 0;
+    bool needs_cause = has_failed(r) || (is_about_time && is_short_while_slow(r));
+    moment_of_run until = needs_cause && !is_vague
                               ? whole_run
                               : last_violation(&s->world, component, r->verdicts, !is_vague);
     return flag && until.record > 0 ? breach_words(r, component, flag, until) : NULL;

@@ -913,6 +913,13 @@ Test (summary, does_not_advise_a_request_if_the_faults_have_one) {
     g_string_free(text, TRUE);
 }
 
+Test (summary, names_a_slow_disk_for_which_no_settle_is_enough) {
+    summary_has("return scenario { nodes = 3, run = memory.replicated { log = log.raft {} }, "
+                "duration = '3s', settle = '10s', workload = memory_clients { think = '20ms' }, "
+                "faults = { at('1s', disk(all(), { slow = '400ms' })) } }",
+                "raft assumes that");
+}
+
 Test (summary, explains_exit_status_0_only_if_the_run_has_it) {
     GString *text = both_forms(
         "return scenario { nodes = 3, events = 300, workload = lock_clients { entries = 1000 }, "
