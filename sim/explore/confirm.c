@@ -663,16 +663,18 @@ static bool lets_own_messages_wait(const exploration *x)
     return lets && !x->options.own_first;
 }
 
+/* The draws come first: a timer that expires and arms itself also postpones its expiry with other
+ * random numbers, and times do not change that. */
 static const char *why_not_repeated(const exploration *x)
 {
     return is_interrupted(x) ? "dasim was interrupted while it tried to repeat this run"
-           : x->result.postpones_timer
-               ? "these steps arm a timer anew before it expires, and no run that was tried "
-                 "repeats the violation; --timed searches only what the times of the scenario allow"
            : x->result.needs_draws
                ? "these steps repeat only as long as the algorithm draws the same random numbers "
                  "again, and no run that was tried has the violation; the search does not decide "
                  "whether other numbers always end the waiting"
+           : x->result.postpones_timer
+               ? "these steps arm a timer anew before it expires, and no run that was tried "
+                 "repeats the violation; --timed searches only what the times of the scenario allow"
            : repeats_draws(x)
                ? "the search does not know whether these steps also repeat with the random "
                  "numbers that it has left out, and no run that was tried has the violation; if "
