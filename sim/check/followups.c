@@ -252,6 +252,35 @@ static void consider_silence(void *context, uint64_t key, int64_t unused)
     take_silence(s, map_find(s->earlier, key));
 }
 
+/* Has the handler of this message or timer armed a timer that led to a message, perhaps after
+ * further timers? If the backlog begins later, this can be any timer that its node armed before. */
+static bool sends_later(const followups *f, const record *arrival)
+{
+    const uint64_t added = f->backlog.added, begin = added - MIN(added, (uint64_t)BACKLOG_RECORDS);
+    const uint64_t oldest = backlog_at(f, begin).number;
+    map *effects = map_new(); /* records of timers and requests */
+    bool sends = false;
+    for (uint64_t i = begin; !sends && i < added; i++) {
+        record r = backlog_at(f, i);
+        if (r.node != arrival->node || r.cause < arrival->number) {
+            continue;
+        }
+        bool follows = r.cause == arrival->number || r.cause < oldest || map_find(effects, r.cause);
+        if (follows && (r.kind == RECORD_TIMER || r.kind == RECORD_REQUEST)) {
+            map_put(effects, r.number, 0);
+        }
+        sends =
+            r.kind == RECORD_SEND && f->components >> r.component & 1 && map_find(effects, r.cause);
+    }
+    map_free(effects);
+    return sends;
+}
+
+static record if_dead_end(const followups *f, record arrival)
+{
+    return arrival.number > 0 && !sends_later(f, &arrival) ? arrival : (record){0};
+}
+
 record followups_last_arrival(followups *f, uint32_t node, uint64_t request)
 {
     search s = {.earlier = &f->earlier, .node = node, .request = request};
@@ -259,14 +288,15 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request)
     note_silence(f);
     map_each(&f->earlier, consider_silence, &s);
     take_silence(&s, &f->latest[node]);
-    return s.found;
+    return if_dead_end(f, s.found);
 }
 
 record followups_deferred(const followups *f, uint32_t node, uint64_t arrival)
 {
     const silence *of = &f->latest[node];
-    return of->there.number == arrival && of->deferred.number > arrival ? of->deferred
-                                                                        : (record){0};
+    return of->there.number == arrival && of->deferred.number > arrival
+               ? if_dead_end(f, of->deferred)
+               : (record){0};
 }
 
 record followups_overdue(const followups *f, int64_t now, const bool *is_paused)

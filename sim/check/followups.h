@@ -62,8 +62,8 @@ uint64_t followups_last_message(followups *f, uint32_t node);
 record followups_last_except(followups *f, uint32_t node, uint64_t since);
 /* Is a message to this node neither delivered nor lost? */
 bool followups_has_message_for(const followups *f, uint32_t node);
-/* The last message or timer because of the request, if its node then sent nothing. It has no body.
- * Number 0: none. */
+/* The last message or timer because of the request, if its node then sent nothing, and armed no
+ * timer that has sent something. It has no body. Number 0: none. */
 record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
 /* `arrival` is a result of followups_last_arrival() at another node. Returns a later message from
  * there, after which `node` sent nothing either. Number 0: none. */
