@@ -238,6 +238,12 @@ static GString *sentence(const wait_graph *graph, const GArray *requests)
     return text;
 }
 
+/* NULL: there is no holder, or it is not paused. */
+static const moment_of_run *pause_of(const granting *self, uint32_t holder)
+{
+    return holder != NOBODY ? map_find(&self->paused, wait_graph_node(self->graph, holder)) : NULL;
+}
+
 /* "node 1 has held resource 0 since 2.00 ms, and its process ended at 10.0 ms; " */
 static void append_reason(const granting *self, wait_reason *reason, GString *why)
 {
@@ -245,7 +251,7 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
     g_string_append(why, reason->text);
     if (holder != NOBODY) {
         const moment_of_run *ended = map_find(&self->ended, holder);
-        const moment_of_run *paused = map_find(&self->paused, wait_graph_node(self->graph, holder));
+        const moment_of_run *paused = pause_of(self, holder);
         const moment_of_run *stopped = ended ? ended : paused;
         if (paused && !ended) {
             setbacks_note(self->setbacks, LASTING_PAUSE, wait_graph_node(self->graph, holder));
@@ -260,25 +266,14 @@ static void append_reason(const granting *self, wait_reason *reason, GString *wh
     g_string_append(why, "; ");
 }
 
-/* A lock can take a resource from a paused holder. Then a lost message can be the cause instead. */
-static bool has_other_cause(const granting *self, const wait_reason *reason, const request *oldest)
-{
-    return reason->holder != NOBODY &&
-           map_find(&self->paused, wait_graph_node(self->graph, reason->holder)) &&
-           setbacks_has_lost(self->setbacks, oldest->node, oldest->record);
-}
-
 /* The grant need not be the cause of the wait, so the faults close to it are named, too. */
 static void name_unasked(const granting *self, const world *w, const request *oldest,
                          reason_notes *notes, GString *text)
 {
     const request *unasked = &self->unasked;
     const lock_end end = wait_graph_last_end(self->graph, oldest->resource);
-    const endless_wait wait = {oldest->node,
-                               oldest->resource,
-                               {oldest->record, oldest->since},
-                               end.served,
-                               end.crash};
+    const endless_wait wait = {oldest->node, oldest->resource, {oldest->record, oldest->since},
+                               end.served,   end.crash,        .unreleased = end.unreleased};
     closeness closest;
     setbacks_date(self->setbacks, w, &wait, &closest);
     if (closest < FAULT_NEAR) {
@@ -308,11 +303,14 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);
-        if (has_other_cause(self, &reason, oldest)) {
+        /* A lock can take a resource from a paused holder. Then a loss can be the cause instead. */
+        const moment_of_run *paused = pause_of(self, reason.holder);
+        if (paused && setbacks_has_lost(self->setbacks, oldest->node, oldest->record)) {
             const endless_wait wait = {oldest->node,
                                        oldest->resource,
                                        {oldest->record, oldest->since},
-                                       wait_graph_last_end(self->graph, oldest->resource).served};
+                                       wait_graph_last_end(self->graph, oldest->resource).served,
+                                       .unreleased = paused->record};
             setbacks_find(self->setbacks, w, &wait, why);
         } else {
             reason_notes_add(notes, reason.holder == NOBODY ? PART_CYCLE : PART_UNRELEASED, why,
@@ -327,7 +325,8 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         last = last ? last : oldest;
         lock_end end = wait_graph_last_end(self->graph, reason.resource);
         moment_of_run since = {last->record, last->since};
-        endless_wait wait = {last->node, reason.resource, since, end.served, end.crash};
+        endless_wait wait = {last->node, reason.resource, since,
+                             end.served, end.crash,       .unreleased = end.unreleased};
         since = setbacks_find(self->setbacks, w, &wait, why);
         if (reason.text) {
             g_string_append_printf(why, "%s, but the lock has granted it to others since then; ",

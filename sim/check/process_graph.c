@@ -96,7 +96,8 @@ static void date_silence(const process_graph *g, const world *w, process *p)
     lock_end end = wait_graph_last_end(g->locks, resource);
     uint64_t served = resource == NOBODY ? p->hopeless.record : end.served;
     uint32_t ignored = ~setbacks_components(w, component);
-    endless_wait wait = {p->node, resource, p->hopeless, served, end.crash, ignored};
+    endless_wait wait =
+        {p->node, resource, p->hopeless, served, end.crash, ignored, .unreleased = end.unreleased};
     bool has_request = p->body.awaits != AWAITS_ANSWER;
     closeness closest;
     moment_of_run since = setbacks_date(g->setbacks, w, &wait, &closest);

@@ -26,6 +26,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
     map_init(&s->first_losses, sizeof(setback));
+    map_init(&s->hit_requests, sizeof(uint64_t));
     map_init(&s->cuts, sizeof(uint64_t));
     map_init(&s->faults, sizeof(record));
     map_init(&s->lossy_pairs, sizeof(uint64_t));
@@ -44,6 +45,7 @@ void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
     map_clear(&s->first_losses);
+    map_clear(&s->hit_requests);
     map_clear(&s->cuts);
     map_clear(&s->faults);
     map_clear(&s->lossy_pairs);
@@ -125,6 +127,18 @@ static bool is_repetition(const setback *loss, const setback *before, bool has_o
                           : loss->fault == before->fault);
 }
 
+static void add_first_loss(setbacks *s, const record *r, uint64_t fault)
+{
+    setback first = {*r, .fault = fault};
+    if (r->reason == REASON_DOWN) {
+        first.request = followups_request(s->followups, r->cause);
+    }
+    if (first.request.record > 0) {
+        map_at(&s->hit_requests, first.request.record);
+    }
+    *(setback *)map_at(&s->first_losses, fault) = first;
+}
+
 static void on_lost(setbacks *s, const record *r)
 {
     uint64_t known = fault_of_loss(s, r), fault = known > 0 ? known : hash_of_loss(s, r);
@@ -133,7 +147,7 @@ static void on_lost(setbacks *s, const record *r)
     if (first) {
         first->has_more |= first->record.cause != r->cause; /* else it is a copy */
     } else if (map_count(&s->first_losses) < REMOTE_FAULTS_MAX) {
-        *(setback *)map_at(&s->first_losses, fault) = (setback){*r, .fault = fault};
+        add_first_loss(s, r, fault);
     }
     if (!(s->components >> r->component & 1)) {
         return;
@@ -286,6 +300,10 @@ void setbacks_observe_messages(setbacks *s, world *w)
 
 void setbacks_served(setbacks *s, uint64_t issued)
 {
+    uint64_t *is_served = map_find(&s->hit_requests, issued);
+    if (is_served) {
+        *is_served = true;
+    }
     guint old = 0;
     while (old + REMOTE_FAULTS_MAX < s->stops->len &&
            g_array_index(s->stops, record, old).number < issued) {

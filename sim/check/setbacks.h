@@ -49,12 +49,16 @@ typedef struct endless_wait {
     bool is_election;
     uint32_t leader; /* of an election: the one that the node should name */
     bool is_access;  /* to shared memory */
+    /* The record of the crash or pause of a holder that the wait leads to, if the lock has not
+     * granted its resource since then; 0: none. */
+    uint64_t unreleased;
 } endless_wait;
 
 typedef enum closeness {
     NO_FAULT,
     /* A later request was served, a later message of its type arrived on the same way, it hit
-     * another resource, service or separate request, or its node took no part in the wait. */
+     * another resource, service or separate request, or its node took no part in the wait. Or
+     * the lock has served a request although this crash lost such a message of it. */
     FAULT_REMOTE,
     FAULT_NEAR, /* nothing of this speaks against it */
     /* The request has led to the lost message, or the node held the resource. In a common wait: the

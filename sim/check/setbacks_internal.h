@@ -30,6 +30,7 @@ struct setbacks {
     uint64_t partition;  /* the record of the last one */
     record last_cut;     /* the second half of a cut in both directions can follow it */
     map first_losses;    /* fault -> setback, even if later messages have arrived */
+    map hit_requests;    /* of first losses to a node that is down: record -> 1 if it was served */
     map lost;            /* way of a message -> losses */
     map cuts;            /* link, whose ends can be NOBODY -> the fault that cuts it now */
     map faults;          /* fault -> record, the first ones of the run; crashes are in `stops` */

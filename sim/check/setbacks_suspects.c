@@ -34,20 +34,29 @@ static closeness closeness_of_stop(const setbacks *s, const world *w, const endl
     if (wait->is_common && last_message > wait->since.record && setback_lasts(w, r)) {
         return FAULT_NEAR;
     }
-    return r->number < wait->served          ? FAULT_REMOTE
+    return r->number == wait->unreleased     ? FAULT_DIRECT
+           : r->number < wait->served        ? FAULT_REMOTE
            : r->number == wait->holder_crash ? FAULT_DIRECT
            : takes_part                      ? FAULT_NEAR
                                              : FAULT_REMOTE;
 }
 
+/* A holder that never releases has blocked the wait since the last request that was served, not
+ * only since its crash or pause. */
+static uint64_t begin_of(const suspect *fault, const endless_wait *wait)
+{
+    uint64_t number = fault->record.number;
+    return number == wait->unreleased ? MIN(number, wait->served) : number;
+}
+
 /* Among equals the earlier one, except for remote faults before the wait. */
-static bool is_closer(const suspect *a, const suspect *b, uint64_t since)
+static bool is_closer(const suspect *a, const suspect *b, const endless_wait *wait)
 {
     if (a->closeness != b->closeness) {
         return a->closeness > b->closeness;
     }
-    uint64_t x = a->record.number, y = b->record.number;
-    return a->closeness == FAULT_REMOTE && MIN(x, y) <= since ? x > y : x < y;
+    uint64_t x = begin_of(a, wait), y = begin_of(b, wait);
+    return a->closeness == FAULT_REMOTE && MIN(x, y) <= wait->since.record ? x > y : x < y;
 }
 
 typedef struct ranking {
@@ -68,7 +77,7 @@ static void rank(ranking *k, const setback *candidate, closeness level)
     suspect next = {*r, candidate->fault, level};
     for (uint32_t i = 0; i < found->count; i++) {
         suspect known = found->closest[i];
-        if (is_closer(&next, &known, k->wait->since.record)) {
+        if (is_closer(&next, &known, k->wait)) {
             found->closest[i] = next;
             next = known;
         }
@@ -83,14 +92,30 @@ static void rank(ranking *k, const setback *candidate, closeness level)
     }
 }
 
+/* Has the lock served a request although the same crash lost such a message of it? Then it can do
+ * without the node, and only the crash and this first loss count. */
+static bool is_tolerated(const ranking *k, const setback *loss)
+{
+    const setback *first = map_find(&k->of->first_losses, loss->fault);
+    const uint64_t *is_served =
+        first ? map_find(&k->of->hit_requests, first->request.record) : NULL;
+    return is_served && *is_served && k->wait->resource != NOBODY &&
+           loss->fault < k->wait->served && first->record.component == loss->record.component &&
+           first->record.type == loss->record.type;
+}
+
 static void rank_way(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
     ranking *k = context;
     const losses *lost = map_find(&k->of->lost, way);
-    rank(k, &lost->first, closeness_of_loss(k->of, k->wait, &lost->first));
+    if (!is_tolerated(k, &lost->first)) {
+        rank(k, &lost->first, closeness_of_loss(k->of, k->wait, &lost->first));
+    }
     /* Repetitions can go on until the run ends, so the last one says nothing about the time. */
-    rank(k, &lost->original, closeness_of_loss(k->of, k->wait, &lost->last));
+    if (!is_tolerated(k, &lost->last)) {
+        rank(k, &lost->original, closeness_of_loss(k->of, k->wait, &lost->last));
+    }
 }
 
 static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
@@ -127,7 +152,7 @@ static bool is_late(const ranking *k, const world *w, const record *stop)
 {
     const endless_wait *wait = k->wait;
     record last = followups_last_except(k->of->followups, stop->node, stop->number);
-    return (wait->resource != NOBODY || wait->is_access) &&
+    return (wait->resource != NOBODY || wait->is_access) && stop->number != wait->unreleased &&
            stop->number > MAX(last.number, MAX(wait->since.record, wait->holder_crash)) &&
            stop->at - last.at > longest_timer(k->of, w) &&
            !followups_has_message_for(k->of->followups, stop->node);

@@ -210,6 +210,7 @@ static uint32_t on_hold(wait_graph *self, uint32_t id, uint32_t resource)
         return NOBODY;
     }
     replace_holders(self, id, resource);
+    self->ends[resource].unreleased = 0;
     add(&c->held, resource, self->now);
     add(&self->holders[resource], id, self->now);
     self->has_shared |= self->holders[resource].count > 1;
@@ -222,7 +223,9 @@ static void release(wait_graph *self, uint32_t id, uint32_t resource, bool has_c
         take_out(&self->holders[resource], id);
         lock_end *end = &self->ends[resource];
         end->at = self->now;
-        end->crash = has_crashed ? self->now.record : end->crash;
+        if (has_crashed) {
+            end->crash = end->unreleased = self->now.record;
+        }
     }
 }
 

@@ -67,9 +67,10 @@ bool wait_graph_wants(const wait_graph *g, uint32_t node, uint32_t resource);
 
 /* When the last client that held a resource lost it, and what happened before. */
 typedef struct lock_end {
-    moment_of_run at; /* record 0: no client has held it */
-    uint64_t crash;   /* the record of the last crash of this or an earlier holder; 0: none */
-    uint64_t served;  /* the record of the latest request that was granted */
+    moment_of_run at;    /* record 0: no client has held it */
+    uint64_t crash;      /* the record of the last crash of this or an earlier holder; 0: none */
+    uint64_t served;     /* the record of the latest request that was granted */
+    uint64_t unreleased; /* `crash`, if no client was granted the resource since then; else 0 */
 } lock_end;
 
 lock_end wait_graph_last_end(const wait_graph *g, uint32_t resource);

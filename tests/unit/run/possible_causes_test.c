@@ -375,3 +375,70 @@ Test (possible_causes, include_a_pause_of_a_node_that_would_have_asked_again) {
         "possible cause: the REQUEST from node 1 to node 0 was lost at 10.0 ms; also possible: "
         "node 1 was paused at 40.0 ms");
 }
+
+#define IDLE_NODE_AND_HOLDER(fault)                                                                \
+    "nodes = 4, run = mutex.suzuki_kasami {}, processes = { "                                      \
+    "process(1, function(p) p:lock(0) p:sleep('500ms') p:unlock(0) end), "                         \
+    "process(2, function(p) p:sleep('20ms') p:lock(0) p:unlock(0) end) }, "                        \
+    "faults = { at('5ms', crash(3)), at('300ms', " fault "(1)) }"
+
+Test (possible_causes, begin_with_a_holder_that_never_releases) {
+    expect_cause(IDLE_NODE_AND_HOLDER("crash"), "every_request_granted",
+                 "possible cause: node 1 crashed at 300 ms while it held resource 0; "
+                 "also possible: node 3 crashed at 5.00 ms");
+    expect_cause(IDLE_NODE_AND_HOLDER("pause"), "every_request_granted",
+                 "possible cause: node 1 was paused at 300 ms; "
+                 "also possible: node 3 crashed at 5.00 ms");
+}
+
+Test (possible_causes, begin_with_a_lost_request_that_the_holder_has_overtaken) {
+    expect_cause("nodes = 3, run = mutex.coordinator {}, processes = { "
+                 "process(1, function(p) p:lock(0) p:unlock(0) end), "
+                 "process(2, function(p) p:sleep('20ms') p:lock(0) p:sleep('1s') end) }, "
+                 "faults = { drop('REQUEST', nth(1)), at('300ms', crash(2)) }",
+                 "every_request_granted", "possible cause: the REQUEST from node 1 to node 0");
+}
+
+#define OLD_CRASH(fault)                                                                           \
+    "nodes = 5, run = mutex.suzuki_kasami {}, duration = '1s', "                                   \
+    "workload = lock_clients { think = '20ms', hold = '2ms' }, "                                   \
+    "faults = { at('100ms', crash(0)), at('500ms', " fault ") }"
+
+Test (possible_causes, end_with_a_crash_that_the_lock_has_tolerated) {
+    static const char *const runs[] = {OLD_CRASH("crash(4)"),
+                                       OLD_CRASH("crash(4, { lasts = '1us' })")};
+    for (size_t i = 0; i < G_N_ELEMENTS(runs); i++) {
+        expect_cause(runs[i], "every_request_granted",
+                     "possible cause: node 4 crashed at 500 ms; "
+                     "also possible: node 0 crashed at 100 ms; ");
+    }
+}
+
+/* The first request that misses node 1 ends with the crash of its node. */
+Test (possible_causes, do_not_count_a_crash_as_tolerated_because_others_were_served) {
+    cr_expect_eq(expect_cause("nodes = 7, run = mutex.raymond {}, processes = { "
+                              "process(3, function(p) p:sleep('10ms') p:lock(0) end), "
+                              "process(2, function(p) p:sleep('20ms') p:lock(0) p:unlock(0) end), "
+                              "process(4, function(p) p:sleep('40ms') p:lock(0) end) }, "
+                              "faults = { at('5ms', crash(1)), at('30ms', crash(3)) }",
+                              "every_request_granted", "possible cause: node 1 crashed at 5.00 ms"),
+                 40);
+}
+
+/* Node 0 refuses every request. `on_no` and `on_pause` are handlers of the client. */
+#define POLLING(on_no, on_pause)                                                                   \
+    "nodes = 2, settle = '1s', workload = lock_clients { clients = { 1 }, entries = 1 }, "         \
+    "run = algorithm { name = 'poll', provides = 'mutex', messages = { ASK = 'a', NO = 'n' }, "    \
+    "on_request = { ACQUIRE = function(me) me:send(0, 'ASK') end, RELEASE = function() end }, "    \
+    "on_message = { ASK = function(me) me:send(1, 'NO') end, NO = function(me) " on_no " end }, "  \
+    "on_timer = { pause = function(me) " on_pause " end, "                                         \
+    "retry = function(me) me:send(0, 'ASK') end } } {}"
+
+Test (possible_causes, do_not_include_a_handler_whose_timer_sends_later) {
+    expect_cause(POLLING("me:arm('retry', '3ms')", ""), "every_request_granted",
+                 "node 1 has waited");
+    expect_cause(POLLING("me:arm('pause', '3ms')", "me:arm('retry', '3ms')"),
+                 "every_request_granted", "node 1 has waited");
+    expect_cause(POLLING("me:arm('pause', '3ms')", ""), "every_request_granted",
+                 "node 1 sent nothing when it received the NO");
+}
