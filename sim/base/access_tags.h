@@ -8,6 +8,8 @@
 #ifndef DASIM_BASE_ACCESS_TAGS_H
 #define DASIM_BASE_ACCESS_TAGS_H
 
+#include "base/service.h"
+
 #include <stdint.h>
 
 enum { REQUEST_TAG = 1000000 }; /* no other client has this tag, or a higher one */
@@ -15,6 +17,8 @@ enum { REQUEST_TAG = 1000000 }; /* no other client has this tag, or a higher one
 typedef struct access_tags {
     uint32_t pending;  /* accesses that have no answer yet; a crash ends them */
     uint32_t overlaps; /* accesses so far that began while another one was pending */
+    uint32_t op;       /* 1 + the request of the pending access with the usual tag; 0: none */
+    uint32_t object;   /* of this access, or 0 */
 } access_tags;
 
 static inline uint32_t access_tags_next(const access_tags *t, uint32_t usual)
@@ -23,17 +27,30 @@ static inline uint32_t access_tags_next(const access_tags *t, uint32_t usual)
 }
 
 /* An access begins. Returns its tag. */
-static inline uint32_t access_tags_take(access_tags *t, uint32_t usual)
+static inline uint32_t access_tags_take(access_tags *t, uint32_t usual, uint32_t op,
+                                        uint32_t object)
 {
     const uint32_t tag = access_tags_next(t, usual);
+    if (tag == usual) {
+        t->op = op + 1;
+        t->object = object;
+    }
     t->overlaps += t->pending++ > 0;
     return tag;
 }
 
-/* The memory has answered an access of any client of the node. */
-static inline void access_tags_answer(access_tags *t, uint32_t usual, uint32_t tag)
+/* The memory has answered an access of any client of the node. The answer can be a duplicate, or
+ * that of an access from before a crash. So only one that fits its access frees the usual tag. */
+static inline void access_tags_answer(access_tags *t, uint32_t usual, uint32_t indication,
+                                      const dasim_access *done)
 {
-    t->pending -= t->pending > 0 && (tag == usual || tag > REQUEST_TAG);
+    if (done->tag == usual && t->op > 0 && access_ends(indication, t->op - 1) &&
+        done->object == t->object) {
+        t->op = t->object = 0;
+        t->pending--;
+    } else if (done->tag > REQUEST_TAG && t->pending > (t->op > 0)) {
+        t->pending--;
+    }
 }
 
 #endif

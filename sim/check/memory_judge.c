@@ -406,4 +406,10 @@ void memory_history_decide(const memory_history *h, const world *w, memory_model
         }
         finding_clear(&stronger);
     }
+    if (result->verdict == VERDICT_INCONCLUSIVE && model == MEMORY_SEQUENTIAL) {
+        finding weaker; /* a search for one object can end where that for all does not */
+        memory_history_judge(h, w, MEMORY_COHERENT, effort, NULL, &weaker);
+        finding_clear(weaker.verdict == VERDICT_VIOLATED ? result : &weaker);
+        *result = weaker.verdict == VERDICT_VIOLATED ? weaker : *result;
+    }
 }

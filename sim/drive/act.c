@@ -129,7 +129,7 @@ void fault_crashed(faults *f, world *w, uint32_t node)
     }
     mark->in_broadcast = 0;
     mark->requests = 0; /* the kernel drops their alarms */
-    mark->tags.pending = 0;
+    mark->tags = (access_tags){.overlaps = mark->tags.overlaps};
     mark->leads = false;
     plan_end(f, w, END_PAUSE, node, 0);
     plan_end(f, w, END_CRASH, node, mark->down_for);

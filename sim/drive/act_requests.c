@@ -22,7 +22,7 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
     const faults *f = self;
     node_mark *mark = fault_mark_of(f, w, node);
     if (mark->tags.pending > 0 && is_access(w, component, op, size)) {
-        access_tags_answer(&mark->tags, usual_tag(f), ((const dasim_access *)arg)->tag);
+        access_tags_answer(&mark->tags, usual_tag(f), op, arg);
     }
 }
 
@@ -39,7 +39,8 @@ void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index
     if (is_access(w, r->component, r->op, r->size)) {
         argument = memcpy(&access, r->argument, sizeof access);
         if (access.tag == 0) {
-            access.tag = access_tags_take(&fault_mark_of(f, w, node)->tags, usual_tag(f));
+            access.tag = access_tags_take(&fault_mark_of(f, w, node)->tags, usual_tag(f), r->op,
+                                          access.object);
         }
     }
     world_planned_request(w, node, r->component, r->op, argument, r->size);

@@ -48,7 +48,7 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
     }
     if (s->client.tags.pending > 0 && component == world_component(w, DASIM_MEMORY) &&
         op < DASIM_OWN && size == sizeof(dasim_access)) {
-        access_tags_answer(&s->client.tags, 0, ((const dasim_access *)arg)->tag);
+        access_tags_answer(&s->client.tags, 0, op, arg);
     }
     if (component == s->component && size >= sizeof *lock) {
         uint32_t held = s->client.held;
@@ -320,7 +320,7 @@ static bool step_client(node_steps *s, uint32_t index)
     if (client_action_takes_tag(&a, world_component(s->world, DASIM_MEMORY)) &&
         world_is_up(s->world, s->client.id)) {
         argument = memcpy(&access, argument, sizeof access);
-        access.tag = access_tags_take(&s->client.tags, 0);
+        access.tag = access_tags_take(&s->client.tags, 0, a.op, access.object);
     }
     return !client_act(&s->client, node_steps_program(s), index) ||
            steps_request(s->world, s->client.id, a.component, a.op, argument, a.size,

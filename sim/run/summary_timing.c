@@ -88,7 +88,15 @@ static int64_t drifted(int64_t timeout, int64_t ppb)
     return (int64_t)MIN(actual, INT64_MAX);
 }
 
-static bool is_possible(const timing *t, const timing_fault *f)
+/* The error that a drift adds to a timeout until this time. It can have begun just before. */
+static int64_t drift_error(const timing *t, const timing_fault *f, int64_t until)
+{
+    const int64_t whole = drifted(t->timeout, f->amount) - t->timeout;
+    const __int128 so_far = (__int128)(until - f->since.at) * ABS(f->amount) / 1000000000;
+    return (int64_t)MIN(ABS(whole), so_far + 1); /* rounded up */
+}
+
+static bool is_possible(const timing *t, const timing_fault *f, int64_t until)
 {
     if (f->kind == TIMING_PAUSE) {
         return !f->was_idle && f->amount >= t->slack;
@@ -99,8 +107,7 @@ static bool is_possible(const timing *t, const timing_fault *f)
     if (f->kind == TIMING_STEP && (!t->sees_steps || (f->was_idle && t->is_monotonic))) {
         return false;
     }
-    int64_t error =
-        f->kind == TIMING_STEP ? f->amount : drifted(t->timeout, f->amount) - t->timeout;
+    int64_t error = f->kind == TIMING_STEP ? f->amount : drift_error(t, f, until);
     return t->timeout > 0 && ABS(error) >= t->clock_slack;
 }
 
@@ -159,7 +166,7 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
     for (uint32_t i = 2 * count; i-- > 0;) { /* two passes: first the faults that fit */
         const timing_fault *f = &all[i % count];
         if (fits_suspicion(f, breaches_disturbances(b)) != (i >= count) || f->since.at > until.at ||
-            !is_possible(t, f) || is_harmless_pause(t, f, b, until)) {
+            !is_possible(t, f, until.at) || is_harmless_pause(t, f, b, until)) {
             continue;
         }
         if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {

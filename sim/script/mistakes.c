@@ -209,12 +209,20 @@ static void on_fact(void *context, const fact *f)
 static void refuse_repeated_key(lua_State *L)
 {
     const source *text = &script_of(L)->text;
-    size_t first, second, size = source_repeated_key(text, &first, &second);
-    if (size > 0) {
-        fail_at(L, source_line(text, second),
-                "this table already has the key '%.*s', in line %d; write it only once",
-                (int)MIN(size, 60), text->text + second, source_line(text, first));
+    repeated_key key;
+    if (!source_repeated_key(text, &key)) {
+        return;
     }
+    const int size = (int)MIN(key.size, 60);
+    if (key.is_position) {
+        fail_at(L, source_line(text, key.other),
+                "this entry has no key, so it is entry %.*s of its table and replaces the one "
+                "with this key in line %d; give it a key",
+                size, text->text + key.at, source_line(text, key.at));
+    }
+    fail_at(L, source_line(text, key.at),
+            "this table already has the key '%.*s', in line %d; write it only once", size,
+            text->text + key.at, source_line(text, key.other));
 }
 
 static void refuse_late_change(lua_State *L)

@@ -530,35 +530,60 @@ static char *constant_key(const source *s, const token *t, token *key)
     return g_strdup_printf("%s%.*s", key->is_string ? "\"" : "", (int)key->size, s->text + key->at);
 }
 
-/* One pass, so that deep tables need no more time than flat ones. */
-size_t source_repeated_key(const source *s, size_t *first, size_t *second)
+/* A bracket or a block that has not ended yet. */
+typedef struct open_part {
+    size_t at;
+    size_t listed; /* of a table: its entries without a key so far */
+    bool at_entry; /* of a table: the next token begins an entry */
+} open_part;
+
+/* If `t` begins an entry of the table, returns its key as constant_key() does. An entry without a
+ * key has its position; `key` then has the size 0. */
+static char *key_of_entry(const source *s, const token *t, open_part *table, token *key)
 {
-    GArray *open = g_array_new(FALSE, FALSE, sizeof(size_t)); /* offsets of brackets and blocks */
-    GHashTable *keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    size_t size = 0;
-    token t;
-    for (size_t at = 0; size == 0 && next(s, at, &t); at = t.at + t.size) {
-        size_t table = open->len > 0 ? g_array_index(open, size_t, open->len - 1) : 0;
-        token key;
-        char *name = open->len > 0 && s->text[table] == '{' ? constant_key(s, &t, &key) : NULL;
+    const bool at_entry = table->at_entry;
+    table->at_entry = is(s, t, ",") || is(s, t, ";");
+    char *name = at_entry ? constant_key(s, t, key) : NULL;
+    if (at_entry && name == NULL && !is(s, t, "[") && !is(s, t, "}")) {
+        *key = (token){.at = t->at};
+        name = g_strdup_printf("%zu", ++table->listed);
+    }
+    return name;
+}
+
+/* One pass, so that deep tables need no more time than flat ones. */
+bool source_repeated_key(const source *s, repeated_key *found)
+{
+    GArray *open = g_array_new(FALSE, FALSE, sizeof(open_part));
+    GHashTable *keys = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    bool is_found = false;
+    token t, key;
+    for (size_t at = 0; !is_found && next(s, at, &t); at = t.at + t.size) {
+        open_part *part = open->len > 0 ? &g_array_index(open, open_part, open->len - 1) : NULL;
+        char *name = part && s->text[part->at] == '{' ? key_of_entry(s, &t, part, &key) : NULL;
         if (name) {
-            char *place = g_strdup_printf("%zu %s", table, name);
-            *first = (uintptr_t)g_hash_table_lookup(keys, place); /* no key has the offset 0 */
-            *second = key.at;
-            size = *first > 0 ? key.size : 0;
-            g_hash_table_insert(keys, place, (void *)(uintptr_t)key.at);
+            char *place = g_strdup_printf("%zu %s", part->at, name);
+            const token *first = g_hash_table_lookup(keys, place);
+            if ((is_found = first != NULL)) {
+                const bool is_swapped = key.size == 0 && first->size > 0;
+                const token *named = is_swapped ? first : &key, *other = is_swapped ? &key : first;
+                *found = (repeated_key){named->at, named->size, other->at,
+                                        .is_position = other->size == 0 && named->size > 0};
+            }
+            g_hash_table_insert(keys, place, g_memdup2(&key, sizeof key));
             g_free(name);
         }
         int change = depth_change(s, &t);
         if (change > 0) {
-            g_array_append_val(open, t.at);
+            const open_part inner = {t.at, .at_entry = true};
+            g_array_append_val(open, inner);
         } else if (change < 0 && open->len > 0) {
             g_array_set_size(open, open->len - 1);
         }
     }
     g_hash_table_destroy(keys);
     g_array_free(open, TRUE);
-    return size;
+    return is_found;
 }
 
 size_t source_inside(const source *s, size_t offset)

@@ -54,9 +54,14 @@ size_t source_inside_call(const source *s, size_t offset);
  * it. Returns false at the end; then `begin` is the offset of the closing bracket. */
 bool source_next_entry(const source *s, size_t *at, size_t *begin, size_t *end);
 
-/* Finds the first key that a table constructor has twice, as in { a = 1, a = 2 }. Returns the size
- * of its name and sets both offsets; 0: there is none. */
-size_t source_repeated_key(const source *s, size_t *first, size_t *second);
+typedef struct repeated_key {
+    size_t at, size;  /* of its name; the second one if both entries have a name */
+    size_t other;     /* offset of the other entry */
+    bool is_position; /* the other entry has no key: { [1] = a, b } */
+} repeated_key;
+
+/* Finds the first key that a table constructor has twice, as in { a = 1, a = 2 }. */
+bool source_repeated_key(const source *s, repeated_key *found);
 /* Returns true if the source contains `name =`: as a key, a field or a variable. */
 bool source_assigns(const source *s, const char *name);
 /* The same if the value is a string that begins with a digit: name = "5ms". */

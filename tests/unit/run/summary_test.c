@@ -920,6 +920,46 @@ Test (summary, names_a_slow_disk_for_which_no_settle_is_enough) {
                 "raft assumes that");
 }
 
+Test (summary, a_late_answer_from_before_a_crash_frees_no_tag) {
+    summary_has(
+        "local m = algorithm { name = 'm', provides = 'memory', messages = { "
+        "R = { object = 0, tag = 0, value = 0 }, W = { object = 0, tag = 0, value = 0 } }, "
+        "on_request = { READ = function(me, m) me:send(0, 'R', m) end, "
+        "WRITE = function(me, m) me:send(0, 'W', m) end }, on_message = { "
+        "R = function(me, m) if me.id == 0 then me:send(1, 'R', m) "
+        "else me:indicate('READ_DONE', m) end end, "
+        "W = function(me, m) if me.id == 0 then me:send(1, 'W', m) "
+        "else me:indicate('WRITE_DONE', m) end end } } "
+        "return scenario { nodes = 2, run = m {}, links = { latency = '5ms' }, duration = '1s', "
+        "faults = { at('1ms', request(1, 'READ')), at('2ms', crash(1, { lasts = '1ms' })), "
+        "at('9ms', request(1, 'WRITE', { value = 1 })), "
+        "at('12ms', request(1, 'WRITE', { value = 2 })) } }",
+        "0 reads and 2 writes");
+}
+
+Test (summary, an_incoherent_history_is_not_sequentially_consistent_however_long_the_search) {
+    summary_has("local all = {} for i = 0, 3 do all[i + 1] = process(i, function(p) "
+                "for _ = 1, 100 do p:sleep(exponential('1ms')) "
+                "if p:random(3) == 1 then p:write(p:random(3) - 1, p:random(2) - 1) "
+                "else p:read(p:random(3) - 1) end end end) end "
+                "return scenario { nodes = 4, objects = 3, run = memory.write_update {}, "
+                "links = { latency = exponential('1ms'), fifo = true }, processes = all }",
+                "sequentially_consistent violated");
+}
+
+Test (summary, a_drift_that_has_only_just_begun_is_no_possible_cause) {
+    GString *text = both_forms(
+        "local function user(node, wait, hold) return process(node, function(p) p:sleep(wait) "
+        "p:lock(0) p:sleep(hold) p:unlock(0) end) end "
+        "return scenario { nodes = 3, run = mutex.coordinator { lease = '100ms', "
+        "request_timeout = '5ms' }, processes = { user(1, 0, '1s'), user(2, '3ms', '50ms') }, "
+        "faults = { at(0, set_drift(0, '30%')), at('89ms', set_drift(1, '-40%')), "
+        "at('2500us', partition({ 1 }, { 0, 2 }, { lasts = '500ms' })) } }");
+    expect_part(text, "the fast clock of node 0 shortens");
+    cr_expect_null(strstr(text->str, "the slow clock"));
+    g_string_free(text, TRUE);
+}
+
 Test (summary, explains_exit_status_0_only_if_the_run_has_it) {
     GString *text = both_forms(
         "return scenario { nodes = 3, events = 300, workload = lock_clients { entries = 1000 }, "
