@@ -86,38 +86,21 @@ bool property_fits(const property *p, const dasim_algorithm *a)
                          : p->service && algorithm_provides(a, p->service);
 }
 
-/* The level of the components that clients use is 0. `levels` is zero before. */
-static void find_levels(const world_config *config, uint32_t levels[STACK_MAX])
-{
-    for (uint32_t user = config->stack_size; user-- > 0;) {
-        uint32_t used = stack_used_by(config, user);
-        for (uint32_t i = 0; i < user; i++) {
-            if ((used >> i & 1) && !config->stack[i].offered) {
-                levels[i] = MAX(levels[i], levels[user] + 1);
-            }
-        }
-    }
-}
-
 uint32_t property_candidates(const world_config *config, const property *p)
 {
-    uint32_t levels[STACK_MAX] = {0}, candidates = 0, best = UINT32_MAX;
-    find_levels(config, levels);
+    uint32_t promising = 0, fitting = 0;
     for (uint32_t i = 0; (p->service || p->operations) && i < config->stack_size; i++) {
         const dasim_algorithm *a = config->stack[i].algorithm;
-        bool promises = property_is_promised_by(p, a);
-        uint32_t rank = 2 * levels[i] + !promises;
-        if (rank <= best && (promises || property_fits(p, a))) {
-            candidates = (rank == best ? candidates : 0) | 1u << i;
-            best = rank;
-        }
+        promising |= (uint32_t)property_is_promised_by(p, a) << i;
+        fitting |= (uint32_t)property_fits(p, a) << i;
     }
-    return candidates;
+    uint32_t highest = stack_highest(config, promising | fitting);
+    return (highest & promising) != 0 ? highest & promising : highest;
 }
 
 uint32_t property_component(const world_config *config, const property *p)
 {
     uint32_t candidates = property_candidates(config, p);
-    bool is_clear = candidates != 0 && (candidates & (candidates - 1)) == 0;
+    bool is_clear = candidates != 0 && !stack_are_several(candidates);
     return is_clear ? (uint32_t)__builtin_ctz(candidates) : STACK_MAX;
 }

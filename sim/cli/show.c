@@ -90,7 +90,7 @@ static bool is_list_enough(const world *w)
     uint32_t lock = world_component(w, DASIM_MUTEX);
     bool has_readers =
         lock < STACK_MAX && world_config_of(w)->stack[lock].algorithm->assumes & DASIM_SHARES;
-    return !has_readers && world_component(w, DASIM_CHANNEL) >= STACK_MAX;
+    return !has_readers && stack_providers(world_config_of(w), DASIM_CHANNEL) == 0;
 }
 
 /* `w`: from reading_open(), before its replay. */

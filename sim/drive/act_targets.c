@@ -5,11 +5,15 @@
 
 bool faults_follow_election(const world_config *config)
 {
-    bool has_election = false;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        has_election |= algorithm_provides(config->stack[i].algorithm, DASIM_ELECTION);
-    }
-    return has_election && world_role_values(config, ROLE_LEADER) == 0;
+    return stack_providers(config, DASIM_ELECTION) != 0 &&
+           world_role_values(config, ROLE_LEADER) == 0;
+}
+
+static uint64_t *term_of(const faults *f, world *w, uint32_t node, uint32_t election)
+{
+    uint64_t *terms = (uint64_t *)(void *)fault_mark_of(f, w, world_nodes(w));
+    size_t index = (size_t)__builtin_popcount(f->elections & ((1u << election) - 1));
+    return &terms[index * world_nodes(w) + node];
 }
 
 void fault_elected(faults *f, world *w, const record *r)
@@ -17,9 +21,10 @@ void fault_elected(faults *f, world *w, const record *r)
     dasim_leader named;
     if (r->type == DASIM_LEADER && r->size == sizeof named) {
         memcpy(&named, r->body, sizeof named);
-        node_mark *mark = fault_mark_of(f, w, r->node);
-        mark->leads = named.leader == r->node;
-        mark->term = named.term;
+        *term_of(f, w, r->node, r->component) = named.term;
+        if (r->component == f->election) {
+            fault_mark_of(f, w, r->node)->leads = named.leader == r->node;
+        }
     }
 }
 
@@ -40,18 +45,20 @@ static uint32_t lowest_with_role(const world *w, const target *t)
 static uint32_t node_with_role(const faults *f, world *w, const target *t)
 {
     uint32_t found = lowest_with_role(w, t);
-    bool has_terms = f->election != STACK_MAX && (t->owner == NULL || t->component == f->election);
-    if (!has_terms || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
+    bool has_field = !faults_follow_election(world_config_of(w));
+    bool is_of_component = has_field && (t->owner || (f->elections >> t->component & 1));
+    uint32_t election = is_of_component ? t->component : f->election;
+    if (!(f->elections >> election & 1) || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
         return found;
     }
-    bool has_field = !faults_follow_election(world_config_of(w));
-    if (has_field && (found == NOBODY || !world_plays_role(w, found, f->election, t->role, 0))) {
+    if (has_field && (found == NOBODY || !world_plays_role(w, found, election, t->role, 0))) {
         return found; /* the terms say nothing about the role of another component */
     }
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const node_mark *mark = fault_mark_of(f, w, node);
-        bool leads = has_field ? world_plays_role(w, node, f->election, t->role, 0) : mark->leads;
-        if (leads && (found == NOBODY || mark->term > fault_mark_of(f, w, found)->term)) {
+        bool leads = has_field ? world_plays_role(w, node, election, t->role, 0)
+                               : fault_mark_of(f, w, node)->leads;
+        if (leads &&
+            (found == NOBODY || *term_of(f, w, node, election) > *term_of(f, w, found, election))) {
             found = node;
         }
     }

@@ -164,7 +164,7 @@ static void on_record(void *self, world *w, const record *r)
 {
     faults *f = self;
     uint32_t first = f->kinds[r->kind], end = f->kinds[r->kind + 1];
-    if (r->kind == RECORD_INDICATION && r->component == f->election) {
+    if (r->kind == RECORD_INDICATION && (f->elections >> r->component & 1)) {
         fault_elected(f, w, r);
     }
     if (f->in_handlers > 0) {
@@ -320,16 +320,18 @@ faults *faults_new(world *w, const faults_config *config)
     f->logged_groups = g_ptr_array_new_with_free_func(g_free);
     number_faults(f);
     make_matchers(f);
-    f->election = can_name_role(config) ? world_component(w, DASIM_ELECTION) : STACK_MAX;
+    f->elections = can_name_role(config) ? stack_providers(world_config_of(w), DASIM_ELECTION) : 0;
+    f->election = world_component(w, DASIM_ELECTION);
+    size_t terms_size = (size_t)__builtin_popcount(f->elections) * sizeof(uint64_t);
     for (uint32_t i = 0; i < config->fault_count; i++) {
         f->in_handlers = config->faults[i].in_handlers > 0 ? i + 1 : f->in_handlers;
     }
-    bool watches = sort_by_kind(f) || f->election < STACK_MAX || f->in_handlers > 0;
+    bool watches = sort_by_kind(f) || f->elections != 0 || f->in_handlers > 0;
     driver d = {.self = f,
                 .state_bytes = sizeof(fault_state) +
                                (config->fault_count + (size_t)config->rule_count + 1) *
                                    sizeof(fault_progress) +
-                               nodes * sizeof(node_mark),
+                               nodes * (sizeof(node_mark) + terms_size),
                 .on_start = on_start,
                 .on_crash = on_crash,
                 .on_indication =

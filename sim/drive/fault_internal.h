@@ -74,7 +74,6 @@ typedef struct node_mark {
     int64_t until[END_DISK + 1]; /* planned ends; 0: none. Node 0 has that of the partition */
     int64_t down_for;            /* duration of a planned crash in a broadcast; 0: no end */
     int64_t started_at;          /* its last boot; only for fault_watch_handlers() */
-    uint64_t term;               /* of its last indication LEADER */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
     uint32_t requests;     /* of ACTION_REQUEST, whose alarms are pending */
     access_tags tags;      /* of such requests to a memory */
@@ -89,7 +88,9 @@ typedef struct fault_state {
     int64_t last_end;           /* time of the last end so far */
     uint32_t last;              /* TARGET_LAST: ID + 1; 0: there was none yet */
     uint32_t stopping, stopped; /* see faults_stop() */
-    fault_progress progress[];  /* faults, rules, faults_act(); then the node_mark of each node */
+    /* Faults, rules, faults_act(). Then the node_mark of each node. Then, for each node and
+     * election, the term of its last indication LEADER. */
+    fault_progress progress[];
 } fault_state;
 
 /* A request of a client that an alarm refers to. */
@@ -109,7 +110,8 @@ struct faults {
     faults_config config;
     world *world;
     uint32_t driver;        /* ID in the world */
-    uint32_t election;      /* the component; STACK_MAX: none, or no action needs it */
+    uint32_t elections;     /* a bit for each component that is one; 0 if no action needs them */
+    uint32_t election;      /* the one of world_component(); STACK_MAX: none */
     uint32_t in_handlers;   /* 1 + the index of the fault that has `in_handlers`; 0: none */
     GArray *requests;       /* kept_request: those that alarms refer to by their index */
     uint32_t acting;        /* during faults_act(): index in `action_lines` */
@@ -189,7 +191,7 @@ void fault_had_effect(fault_progress *p, fault_effect effect);
 bool fault_find_target(const faults *f, world *w, const action *a, const target *t,
                        const occasion *event, uint32_t except, fault_progress *p, uint64_t who,
                        uint32_t *node);
-/* The record is an indication of `election`. */
+/* The record is an indication of one of the `elections`. */
 void fault_elected(faults *f, world *w, const record *r);
 
 /* --------------------------------------------------------------------------- act_requests.c */

@@ -115,15 +115,26 @@ static bool find_service(const dasim_algorithm *a, request_service *found)
     return true;
 }
 
+uint32_t request_service_candidates(const world_config *config)
+{
+    uint32_t suitable = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        request_service unused;
+        suitable |= (uint32_t)find_service(config->stack[i].algorithm, &unused) << i;
+    }
+    return stack_highest(config, suitable);
+}
+
 bool request_service_find(const world_config *config, request_service *found)
 {
-    for (uint32_t i = config->stack_size; i-- > 0;) {
-        *found = (request_service){.component = i};
-        if (find_service(config->stack[i].algorithm, found)) {
-            return true;
-        }
+    uint32_t candidates = request_service_candidates(config);
+    *found = (request_service){0};
+    if (candidates == 0 || stack_are_several(candidates)) {
+        return false;
     }
-    return false;
+    found->component = (uint32_t)__builtin_ctz(candidates);
+    return stack_is_heard(config, found->component) &&
+           find_service(config->stack[found->component].algorithm, found);
 }
 
 /* The algorithm declares the indication CAS_FAILED, but not as an answer to this request. */
@@ -170,6 +181,9 @@ char *request_service_flaw(const world_config *config, bool needs_read)
         return !flaw && strcmp(found.name, "WRITE") == 0 ? flaw_of(a, &cas, false) : flaw;
     }
     for (uint32_t i = config->stack_size; i-- > 0 && !flaw;) {
+        if (!stack_is_heard(config, i)) {
+            continue;
+        }
         const dasim_algorithm *a = config->stack[i].algorithm;
         bool has_streams = find_request(a, "SEND", sizeof(stream_message)) > 0;
         for (size_t k = 0; k < G_N_ELEMENTS(changes) && !flaw; k++) {

@@ -55,7 +55,9 @@ typedef struct request_service {
     size_t size;                           /* of its argument */
 } request_service;
 
-/* Returns false if there is no such component. */
+/* One bit for each of the highest components that have such requests. */
+uint32_t request_service_candidates(const world_config *config);
+/* Returns false unless there is exactly one candidate, and clients receive its answers. */
 bool request_service_find(const world_config *config, request_service *found);
 
 /* What the clients need for a request that a component declares, but that they cannot send; to be

@@ -211,6 +211,20 @@ uint32_t stack_carriers_of(const world_config *config, uint32_t component);
 /* Do clients receive the indications of this component? */
 bool stack_is_heard(const world_config *config, uint32_t component);
 
+/* The following sets have one bit for each component. */
+static inline bool stack_are_several(uint32_t components)
+{
+    return (components & (components - 1)) != 0;
+}
+
+/* Those of `components` that are nearest to the clients, see providers.c. */
+uint32_t stack_highest(const world_config *config, uint32_t components);
+/* All components that provide the service. */
+uint32_t stack_providers(const world_config *config, const char *service);
+/* The highest of them. At the same level, those count whose main service it is, such as an election
+ * beside a log. */
+uint32_t stack_best_providers(const world_config *config, const char *service);
+
 /* Calls `see` at least once for each pair of neighbours. The topology is neither full nor random.
  */
 void topology_each_link(const topology *t, uint32_t nodes,

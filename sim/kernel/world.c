@@ -385,28 +385,14 @@ bool world_is_heard(const world *w, uint32_t component)
     return w->stack[component].is_heard;
 }
 
-/* Both components provide the service. */
-static bool prefers_lower(const world *w, uint32_t lower, uint32_t higher, const char *service)
-{
-    const component_info *low = &w->stack[lower], *high = &w->stack[higher];
-    if (low->is_heard != high->is_heard) {
-        return low->is_heard;
-    }
-    return service_is(low->algorithm->provides, service) &&
-           !service_is(high->algorithm->provides, service) &&
-           !(world_below(w, higher) >> lower & 1);
-}
-
 uint32_t world_component(const world *w, const char *service)
 {
-    uint32_t found = STACK_MAX;
-    for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        if (algorithm_provides(w->stack[i].algorithm, service) &&
-            (found == STACK_MAX || !prefers_lower(w, found, i, service))) {
-            found = i;
-        }
+    uint32_t best = stack_best_providers(&w->config, service);
+    if (best == 0) {
+        return STACK_MAX;
     }
-    return found;
+    uint32_t last = 31 - (uint32_t)__builtin_clz(best);
+    return w->stack[last].is_heard || !stack_are_several(best) ? last : STACK_MAX;
 }
 
 uint32_t world_below(const world *w, uint32_t component)

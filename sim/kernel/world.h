@@ -415,9 +415,9 @@ bool world_is_split(const world *w);
 /* True if clients receive the indications of this component: no other component uses it, or the
  * scenario offers it to clients as well. */
 bool world_is_heard(const world *w, uint32_t component);
-/* The component with which the clients of a service work: the highest that provides it, if possible
- * one that clients can use. Of two that do not use each other, it prefers the one whose main
- * service it is, such as an election beside a log. STACK_MAX if there is none. */
+/* The component that stands for a service, for clients and metrics: one of stack_best_providers().
+ * STACK_MAX if there is none, or if there are several and clients cannot use them. (A scenario lets
+ * clients use several only if they are channels; then this is the last one.) */
 uint32_t world_component(const world *w, const char *service);
 /* One bit for each component that `component` uses, directly or indirectly, and for itself. */
 uint32_t world_below(const world *w, uint32_t component);

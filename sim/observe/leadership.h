@@ -3,7 +3,7 @@
  *
  * The leader of a node is the one that its last LEADER indication named; after a boot or a crash it
  * has none. If several components of the stack provide an election, this follows the one that
- * clients use.
+ * world_component() chooses.
  */
 #ifndef DASIM_OBSERVE_LEADERSHIP_H
 #define DASIM_OBSERVE_LEADERSHIP_H
@@ -21,7 +21,7 @@ typedef enum leader_step {
 
 typedef struct leadership leadership;
 
-/* Returns NULL if no component of the stack provides an election. */
+/* Returns NULL if world_component() finds no election. */
 leadership *leadership_new(const world *w);
 /* The same for the election of this component. Returns NULL for STACK_MAX. */
 leadership *leadership_new_for(const world *w, uint32_t component);

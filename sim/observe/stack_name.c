@@ -65,3 +65,13 @@ component_name stack_component_name(const world_config *config, uint32_t compone
     snprintf(name.text + used, sizeof name.text - used, "%s%s", used > 0 ? "." : "", algorithm);
     return name;
 }
+
+component_name stack_pair_name(const world_config *config, uint32_t components)
+{
+    uint32_t first = (uint32_t)__builtin_ctz(components);
+    uint32_t second = (uint32_t)__builtin_ctz(components & (components - 1));
+    component_name pair;
+    g_snprintf(pair.text, sizeof pair.text, "%s and %s", stack_component_name(config, first).text,
+               stack_component_name(config, second).text);
+    return pair;
+}

@@ -19,5 +19,7 @@ typedef struct component_name {
 /* The name of the algorithm. If the stack has it twice, the name of the lowest component that uses
  * this one comes first, or "run" if there is none: "bully.heartbeat". */
 component_name stack_component_name(const world_config *config, uint32_t component);
+/* "a.bully and b.bully": the first two of `components`, which has at least two bits. */
+component_name stack_pair_name(const world_config *config, uint32_t components);
 
 #endif

@@ -87,7 +87,7 @@ static bool can_elect(const execution *x, int64_t patience)
 static bool can_catch_up(const execution *x)
 {
     const world *w = x->session->world;
-    return !x->scenario->has_settle && world_component(w, "log") < STACK_MAX &&
+    return !x->scenario->has_settle && stack_providers(world_config_of(w), "log") != 0 &&
            session_clients_wait(x->session) && world_look_ahead(w).last_message >= 0 &&
            can_elect(x, 0);
 }

@@ -524,10 +524,23 @@ static void put_unchecked_promises(page *p, const scenario *s, const run_result 
             }
         }
         if (words->len > 0) {
-            g_string_append_printf(words, " of %s, which is below another component", a->name);
+            g_string_append_printf(words, " of %s, which is below another component",
+                                   stack_component_name(&s->world, i).text);
             put_remark(p, "unchecked_promise", "not checked", g_strdup(words->str));
         }
         g_string_free(words, TRUE);
+    }
+}
+
+/* Of the metrics, only those of an election are also about a component below others. */
+static void put_unmeasured_elections(page *p, const scenario *s)
+{
+    uint32_t elections = stack_best_providers(&s->world, DASIM_ELECTION);
+    if (stack_are_several(elections)) {
+        put_remark(p, "unmeasured_election", "not measured",
+                   g_strdup_printf("the elections %s, because the metrics can describe only one; "
+                                   "test each in a scenario of its own",
+                                   stack_pair_name(&s->world, elections).text));
     }
 }
 
@@ -573,6 +586,7 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
     put_ignored_step(p, s, r);
     put_harmless_crashes(p, r);
     put_unchecked_promises(p, s, r);
+    put_unmeasured_elections(p, s);
     put_assumptions(p, s, r);
 }
 

@@ -4,6 +4,7 @@
 #include "check/lasting_faults.h"
 #include "check/operations.h"
 #include "check/safety.h"
+#include "observe/stack_name.h"
 #include "script/scenario.h"
 
 #include <string.h>
@@ -72,11 +73,9 @@ static bool applies(const world *w, const property *p)
 static char *explain_tie(const world_config *config, const property *p, uint32_t candidates)
 {
     const dasim_algorithm *first = config->stack[__builtin_ctz(candidates)].algorithm;
-    const dasim_algorithm *second =
-        config->stack[__builtin_ctz(candidates & (candidates - 1))].algorithm;
-    return g_strdup_printf("%s and %s both %s, but it can judge only one component; "
+    return g_strdup_printf("%s both %s, but it can judge only one component; "
                            "test each in a scenario of its own",
-                           first->name, second->name,
+                           stack_pair_name(config, candidates).text,
                            property_is_promised_by(p, first) ? "promise it"
                                                              : "have what it checks");
 }

@@ -180,8 +180,9 @@ static void check_lonely(lua_State *L, const char *method)
 {
     const script *s = script_of(L);
     const world_config *config = &s->out->world;
-    const dasim_algorithm *top = config->stack[config->stack_size - 1].algorithm;
-    const dasim_use *use = algorithm_provides(top, DASIM_MUTEX) ? top->uses : NULL;
+    uint32_t locks = stack_best_providers(config, DASIM_MUTEX);
+    const dasim_algorithm *top = locks != 0 ? config->stack[__builtin_ctz(locks)].algorithm : NULL;
+    const dasim_use *use = top ? top->uses : NULL;
     while (use && use->service && !service_is(use->service, DASIM_MUTEX)) {
         use++;
     }

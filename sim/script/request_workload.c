@@ -2,6 +2,7 @@
 #include "script/script.h"
 
 #include "drive/request_clients.h"
+#include "observe/stack_name.h"
 
 static const int64_t usual_final_read = INT64_C(10000000000); /* ns, as Maelstrom does it */
 
@@ -10,13 +11,28 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
     const requests_config *config = h->plan.config;
     request_service found;
     clients_check(L, h, config->clients, config->client_count);
-    bool is_found = request_service_find(&out->world, &found);
+    uint32_t candidates = request_service_candidates(&out->world);
+    uint32_t first = candidates != 0 ? (uint32_t)__builtin_ctz(candidates) : STACK_MAX;
+    if (stack_are_several(candidates) && stack_is_heard(&out->world, first)) {
+        fail_at(L, h->head.line,
+                "request_clients can use only one algorithm, but %s both have requests for them; "
+                "test each in a scenario of its own, or write processes with p:ask()",
+                stack_pair_name(&out->world, candidates).text);
+    }
     char *flaw = request_service_flaw(&out->world, config->reads > 0);
     if (flaw) {
         char words[300];
         g_strlcpy(words, flaw, sizeof words);
         g_free(flaw);
         fail_at(L, h->head.line, "request_clients needs %s", words);
+    }
+    bool is_found = request_service_find(&out->world, &found);
+    if (!is_found && candidates != 0) {
+        fail_at(L, h->head.line,
+                "request_clients cannot use %s, because only the algorithm above it receives its "
+                "answers; give that algorithm the request, or put a second %s into run",
+                stack_component_name(&out->world, first).text,
+                name_as_written(L, out->world.stack[first].algorithm->name));
     }
     if (!is_found) {
         fail_at(L, h->head.line,

@@ -118,6 +118,13 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
         name_set_add(&roles, ROLE_LEADER);
     }
     find_role(L, plan, from->role, to);
+    uint32_t elections = stack_best_providers(config, DASIM_ELECTION);
+    if (to->role == NULL && roles.found && stack_are_several(elections)) {
+        fail_at(L, plan->line,
+                "%s(): the role leader is ambiguous, because %s are both elections; give one of "
+                "them a field leader = false in `state`, and set it at its leader",
+                plan->name, stack_pair_name(config, elections).text);
+    }
     to->role = to->role ? to->role : roles.found;
     if (to->role == NULL && script_of(L)->components->len > 0 && target_role(from->role)) {
         fail_at(L, plan->line,
@@ -235,14 +242,23 @@ static void resolve_partition(lua_State *L, const action_plan *plan, event_scope
 
 static void collect_operations(const dasim_algorithm *a, named what, name_set *all);
 
+/* If several components have an operation with one name, the highest rank counts. A system call has
+ * the lowest, because scenarios cannot call it by its name. */
+static int operation_rank(const dasim_algorithm *a, uint32_t op)
+{
+    return op >= DASIM_OWN ? 3 : algorithm_provides(a, DASIM_CHANNEL) ? 1 : 2;
+}
+
 uint32_t scenario_operation(const scenario *out, bool is_request, const char *name, uint32_t *op)
 {
     uint32_t component = STACK_MAX;
+    int best = 0;
     *op = OPERATIONS_MAX;
     for (uint32_t i = out->world.stack_size; i-- > 0;) {
         uint32_t here = operation_find(out->world.stack[i].algorithm, is_request, name);
-        bool is_better = component == STACK_MAX || (here >= DASIM_OWN && *op < DASIM_OWN);
-        if (out->world.stack[i].offered && here < OPERATIONS_MAX && is_better) {
+        int rank = operation_rank(out->world.stack[i].algorithm, here);
+        if (out->world.stack[i].offered && here < OPERATIONS_MAX && rank > best) {
+            best = rank;
             component = i;
             *op = here;
         }

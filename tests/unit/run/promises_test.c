@@ -1,6 +1,7 @@
 /* A promise is judged on the component that makes it, or not at all. */
 #include "test_run.h"
 
+#include "observe/leadership.h"
 #include "observe/stack_name.h"
 
 #include <criterion/criterion.h>
@@ -185,4 +186,62 @@ Test (choice, the_name_of_a_stack_shows_what_uses_what) {
     cr_expect_str_eq(text->str, "top on (one and app on two)");
     g_string_free(text, TRUE);
     outcome_clear(&o);
+}
+
+/* -------------------------------------------------------------- the same choice for other uses */
+
+#define WATCHED_BULLY                                                                              \
+    "user('a', 'election', 'LEADER', "                                                             \
+    "election.bully { failure_detector = failure_detector.heartbeat {} })"
+#define PLAIN_BULLY "user('b', 'election', 'LEADER', election.bully {})"
+
+/* `run` has these two components, in this order unless `swaps`. */
+static outcome perform_pair(const char *a, const char *b, bool swaps, const char *more)
+{
+    char *run = g_strdup_printf("{ %s, %s }", swaps ? b : a, swaps ? a : b);
+    outcome o = perform_stack(run, more);
+    g_free(run);
+    return o;
+}
+
+Test (choice, two_equally_high_elections_have_no_metrics) {
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair(WATCHED_BULLY, PLAIN_BULLY, swaps, "");
+        cr_expect_not(o.result->metrics->has_election);
+        cr_expect(strstr(o.result->remarks, "unmeasured_election"), "%s", o.result->remarks);
+        outcome_clear(&o);
+    }
+}
+
+Test (choice, the_metrics_describe_the_highest_election) {
+    const char *deep = "algorithm { name = 'c', uses = { 'b' } } { b = " PLAIN_BULLY " }";
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair(WATCHED_BULLY, deep, swaps, "faults = { at('100ms', crash(2)) }");
+        cr_assert(o.result->metrics->has_election);
+        cr_expect_eq(leadership_agreed(o.result->metrics->election), 1, "swaps = %d", swaps);
+        outcome_clear(&o);
+    }
+}
+
+Test (choice, the_role_leader_follows_the_terms_of_the_election_that_it_names) {
+#define ALL_LEAD(name, term)                                                                       \
+    "user('over_" name "', 'election', 'LEADER', algorithm { name = '" name "',\n"                 \
+    "  provides = 'election', state = { leader = true }, on_request = { ELECT = nothing },\n"      \
+    "  on_boot = function(me) me:indicate('LEADER', { leader = me.id, term = " term                \
+    " }) end } {})"
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair(ALL_LEAD("x", "me.id + 1"), ALL_LEAD("y", "9 - me.id"), swaps,
+                                 "faults = { at('1ms', crash(role('x.leader'))) }");
+        cr_expect_not(world_is_up(o.result->world, 2), "swaps = %d", swaps);
+        outcome_clear(&o);
+    }
+}
+
+Test (choice, a_request_for_a_transport_does_not_go_to_a_channel) {
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair("transport.sliding_window {}", "channel.pipe {}", swaps,
+                                 "faults = { at('1ms', request(0, 'OUTPUT', { process = 1 })) }");
+        cr_expect_gt(o.result->metrics->sent, 0, "swaps = %d", swaps);
+        outcome_clear(&o);
+    }
 }
