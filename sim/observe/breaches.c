@@ -26,6 +26,7 @@ typedef struct component_breaches {
     uint64_t losses, crashes;
     record loss, crash, overtaken; /* number 0: there is none */
     GArray *timeouts;              /* timeout, in the order of their ends */
+    uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
     bool needs_order, is_detector, is_channel, has_request;
     bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
     bool has_timeouts;   /* it has timers, and assumes timely messages */
@@ -100,6 +101,12 @@ breaches *breaches_new(const world *w)
         map_init(&b->components[i].calls, sizeof(uint64_t));
     }
     return b;
+}
+
+void breaches_note_unhandled(breaches *b, uint32_t component, uint32_t op)
+{
+    _Static_assert(DASIM_OWN <= 64, "`unhandled` has a bit for each operation of dasim.h");
+    b->components[component].unhandled |= UINT64_C(1) << op;
 }
 
 void breaches_free(breaches *b)
@@ -228,6 +235,9 @@ static void on_operation(breaches *b, const record *r)
     component_breaches *c = &b->components[r->component];
     dasim_call call;
     c->has_request |= r->kind == RECORD_REQUEST;
+    if (r->kind == RECORD_INDICATION && r->type < DASIM_OWN && (c->unhandled >> r->type & 1)) {
+        keep(&b->others.unhandled, r);
+    }
     if (!c->is_channel || r->type >= DASIM_OWN || r->type == DASIM_WAKE || r->size < sizeof call ||
         b->others.stray.number > 0) {
         return;
@@ -384,7 +394,8 @@ observer breaches_observer(breaches *b)
     for (uint32_t i = 0; i < b->count; i++) {
         records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
         records |= b->components[i].has_timeouts ? RECORDS(RECORD_TIMER) : 0;
-        records |= b->components[i].is_detector || b->components[i].is_channel
+        records |= b->components[i].is_detector || b->components[i].is_channel ||
+                           b->components[i].unhandled != 0
                        ? RECORDS(RECORD_INDICATION)
                        : 0;
     }

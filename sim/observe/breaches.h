@@ -14,6 +14,9 @@ typedef struct breaches breaches;
 
 breaches *breaches_new(const world *w);
 void breaches_free(breaches *b); /* NULL is allowed */
+/* The component above has no handler for this indication, which is below DASIM_OWN. Call this
+ * before breaches_observer(). */
+void breaches_note_unhandled(breaches *b, uint32_t component, uint32_t op);
 observer breaches_observer(breaches *b);
 void breaches_end(breaches *b, const world *w); /* after the last record of the run */
 
@@ -73,6 +76,7 @@ typedef struct disturbances {
     uint32_t suspected; /* this node */
     record stray;       /* the first answer of a channel to a call that is not in progress */
     uint32_t answered;  /* the process that it names */
+    record unhandled;   /* the first indication of breaches_note_unhandled() */
 } disturbances;
 
 const disturbances *breaches_disturbances(const breaches *b);

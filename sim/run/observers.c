@@ -35,6 +35,19 @@ static void make_checker(execution *x)
     x->checker = checker_new(w, properties, expected, all->len);
 }
 
+static breaches *make_breaches(const execution *x)
+{
+    breaches *b = breaches_new(x->session->world);
+    for (uint32_t i = 0; i + 1 < x->scenario->world.stack_size; i++) {
+        for (uint32_t op = 0; op < DASIM_OWN; op++) {
+            if (scenario_user_without_handler(x->scenario, i, op) < STACK_MAX) {
+                breaches_note_unhandled(b, i, op);
+            }
+        }
+    }
+    return b;
+}
+
 void observers_make(execution *x)
 {
     x->digest = digest_new();
@@ -43,7 +56,7 @@ void observers_make(execution *x)
         x->result->metrics =
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
         x->result->notes = notes_new();
-        x->result->breaches = breaches_new(x->session->world);
+        x->result->breaches = make_breaches(x);
         x->result->lock_requests = lock_requests_new(x->session->world);
         x->result->reach = reach_new(x->scenario);
         make_checker(x);

@@ -5,6 +5,7 @@
 #include "base/duration.h"
 #include "observe/breaches.h"
 #include "observe/names.h"
+#include "observe/stack_name.h"
 #include "plugin/plugin.h"
 
 #include <inttypes.h>
@@ -216,6 +217,23 @@ static void put_ignored_indication(page *p, const scenario *s, const run_result 
     }
 }
 
+/* An algorithm in Lua needs no handler for rare indications, such as LOST. */
+static void put_unhandled_indication(page *p, const scenario *s, const run_result *r)
+{
+    const record *first = r->breaches ? &breaches_disturbances(r->breaches)->unhandled : NULL;
+    if (first && first->number > 0) {
+        uint32_t user = scenario_user_without_handler(s, first->component, first->type);
+        const char *name = record_type_name(r->world, first);
+        put_remark(p, "ignored_answer", "ignored",
+                   g_strdup_printf("%s indicated %s on node %" PRIu32 " (record %" PRIu64
+                                   "), but %s has no handler for it; add %s = function(me, m) "
+                                   "... end to its on_indication",
+                                   stack_component_name(&s->world, first->component).text, name,
+                                   first->node, first->number,
+                                   stack_component_name(&s->world, user).text, name));
+    }
+}
+
 /* A lock trusts its requests, so its verdicts say little after a wrong one. */
 static void put_wrong_request(page *p, const scenario *s, const run_result *r)
 {
@@ -360,6 +378,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_refused(p, r);
     put_stray_answer(p, s, r);
     put_ignored_indication(p, s, r);
+    put_unhandled_indication(p, s, r);
     put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;

@@ -381,6 +381,23 @@ uint32_t scenario_components_in_lua(const scenario *s)
     return components;
 }
 
+uint32_t scenario_user_without_handler(const scenario *s, uint32_t lower, uint32_t op)
+{
+    const dasim_algorithm *a = s->world.stack[lower].algorithm;
+    for (uint32_t i = lower + 1; i < s->world.stack_size; i++) {
+        const lua_component *c = component_in_lua(s->script, s->world.stack[i].algorithm);
+        bool is_user = c && (stack_used_by(&s->world, i) >> lower & 1);
+        for (uint32_t use = 0; is_user && use < USES_MAX; use++) {
+            if (c->lower[use] == a && operation_of(a, false, op) &&
+                operation_belongs(a, c->algorithm.uses[use].service, op) &&
+                c->indication[use][op].function == LUA_NOREF) {
+                return i;
+            }
+        }
+    }
+    return STACK_MAX;
+}
+
 static const shape *shape_in_c(lua_State *L, const dasim_message *m)
 {
     const world_config *w = &script_of(L)->out->world;

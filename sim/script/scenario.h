@@ -175,6 +175,9 @@ bool scenario_reaches(scenario *s, const world *w, const scenario_case *c);
 struct time_watch *scenario_time_watch(scenario *s);
 /* A bit for each component of the stack whose handlers are written in Lua. */
 uint32_t scenario_components_in_lua(const scenario *s);
+/* A component in Lua that receives this indication of `lower`, but has no handler for it, which is
+ * allowed for some operations below DASIM_OWN. STACK_MAX: there is none. */
+uint32_t scenario_user_without_handler(const scenario *s, uint32_t lower, uint32_t op);
 
 /* For a search through all runs (sim/explore). After scenario_begin_search(), the functions of
  * property() can read no times, and say what they have read. */

@@ -245,3 +245,27 @@ Test (choice, a_request_for_a_transport_does_not_go_to_a_channel) {
         outcome_clear(&o);
     }
 }
+
+/* ------------------------------------------------------------------ indications without handler */
+
+static bool reports_lost(const char *lease, const char *handler)
+{
+    char *run = g_strdup_printf(
+        "algorithm { name = 'holder', uses = { 'mutex' },\n"
+        "  on_boot = function(me) me:request('mutex', 'ACQUIRE', { resource = 0 }) end,\n"
+        "  on_indication = { GRANTED = nothing, %s } }\n"
+        "{ mutex = mutex.coordinator { %s } }",
+        handler, lease);
+    outcome o = perform_stack(run, "");
+    bool reports = o.result->remarks && strstr(o.result->remarks, "ignored_answer");
+    outcome_clear(&o);
+    g_free(run);
+    return reports;
+}
+
+Test (unhandled, an_indication_that_arrives_without_a_handler_is_a_remark) {
+    const char *lease = "lease = '10ms', request_timeout = '100ms'";
+    cr_expect(reports_lost(lease, ""));
+    cr_expect_not(reports_lost(lease, "LOST = nothing"));
+    cr_expect_not(reports_lost("", ""));
+}
