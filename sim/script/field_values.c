@@ -26,6 +26,22 @@ static const char *after_owner(const char *owner, const char *name)
     return fits && strchr(name + size + 1, '.') == NULL ? name + size + 1 : NULL;
 }
 
+/* "run.wrap.wrap" is also "wrap.wrap" and "wrap". */
+static const char *after_end_of_owner(const char *owner, const char *name)
+{
+    const char *field = after_owner(owner, name), *dot = strchr(owner, '.');
+    return field || dot == NULL ? field : after_end_of_owner(dot + 1, name);
+}
+
+void refuse_same_name(lua_State *L, int line, const char *subject, uint32_t a, uint32_t b)
+{
+    const world_config *config = &script_of(L)->out->world;
+    if (strcmp(stack_component_name(config, a).text, stack_component_name(config, b).text) == 0) {
+        fail_at(L, line, "%s is ambiguous, because two algorithms have the name %s; rename one",
+                subject, name_as_written(L, config->stack[a].algorithm->name));
+    }
+}
+
 const char *name_without_owner(lua_State *L, const world_config *config, uint32_t component,
                                const char *name)
 {
@@ -33,9 +49,8 @@ const char *name_without_owner(lua_State *L, const world_config *config, uint32_
         return name;
     }
     const char *algorithm = config->stack[component].algorithm->name;
-    const char *field = after_owner(algorithm, name);
-    field = field ? field : after_owner(name_as_written(L, algorithm), name);
-    field = field ? field : after_owner(stack_component_name(config, component).text, name);
+    const char *field = after_owner(name_as_written(L, algorithm), name);
+    field = field ? field : after_end_of_owner(stack_component_name(config, component).text, name);
     return field ? field : name;
 }
 
@@ -59,6 +74,8 @@ state_field state_field_find(lua_State *L, const world_config *config, const cha
         const char *field = name_without_owner(L, config, c, name);
         state_field here = find_in(config->stack[c].algorithm, c, field);
         if (here.fields && found.fields) {
+            refuse_same_name(L, line_of_caller(L), lua_pushfstring(L, "`%s`", name), c,
+                             found.component);
             const component_name upper = stack_component_name(config, found.component),
                                  lower = stack_component_name(config, c);
             fail_at(L, line_of_caller(L),

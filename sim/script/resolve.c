@@ -68,6 +68,8 @@ static void refuse_shared_role(lua_State *L, const action_plan *plan, const char
     const world_config *config = &script_of(L)->out->world;
     const component_name first = stack_component_name(config, lower),
                          second = stack_component_name(config, upper);
+    refuse_same_name(L, plan->line, lua_pushfstring(L, "%s(): the role %s", plan->name, name),
+                     lower, upper);
     fail_at(L, plan->line,
             "%s(): the role %s is ambiguous, because %s and %s both have it; write "
             "role(\"%s.%s\") or role(\"%s.%s\")",

@@ -574,7 +574,9 @@ const char *name_as_written(lua_State *L, const char *algorithm);
 /* "holder" for "coordinator.holder" if that is a name of this component; otherwise `name`. */
 const char *name_without_owner(lua_State *L, const world_config *config, uint32_t component,
                                const char *name);
-/* `name` is "FIELD", "ALGORITHM.FIELD", or has a stack_component_name() before the field. Fails if
+/* `subject` fits the components `a` and `b`. Fails if no name can tell them apart. */
+void refuse_same_name(lua_State *L, int line, const char *subject, uint32_t a, uint32_t b);
+/* `name` is "FIELD", or has a stack_component_name() or its last parts before the field. Fails if
  * it fits the fields of two components. */
 state_field state_field_find(lua_State *L, const world_config *config, const char *name);
 /* A function of property(), measure() or `reach` reads this field. Raises an error if a trace or a

@@ -269,3 +269,19 @@ Test (unhandled, an_indication_that_arrives_without_a_handler_is_a_remark) {
     cr_expect_not(reports_lost(lease, "LOST = nothing"));
     cr_expect_not(reports_lost("", ""));
 }
+
+/* ------------------------------------------------------------------------- names of components */
+
+Test (component_names, need_only_as_many_users_as_tell_them_apart) {
+    outcome o = perform(
+        "local wrap = algorithm { name = 'wrap', provides = 's', state = { is_top = false },\n"
+        "  uses = { { 's', optional = true } },\n"
+        "  on_boot = function(me) me.is_top = me:has('s') end }\n"
+        "property('named', 'all names work', function(run) local n = run.nodes[0]\n"
+        "  if n['wrap.wrap.is_top'] or n['run.wrap.wrap.is_top'] or not n['run.wrap.is_top'] then\n"
+        "    return 'wrong component' end end)\n"
+        "return scenario { nodes = 1, duration = '1s', run = wrap { s = wrap {} } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "named")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
