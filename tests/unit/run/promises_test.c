@@ -1,6 +1,7 @@
 /* A promise is judged on the component that makes it, or not at all. */
 #include "test_run.h"
 
+#include "observe/leadership.h"
 #include "observe/stack_name.h"
 
 #include <criterion/criterion.h>
@@ -184,5 +185,103 @@ Test (choice, the_name_of_a_stack_shows_what_uses_what) {
     stack_append_name(o.result->world, false, text);
     cr_expect_str_eq(text->str, "top on (one and app on two)");
     g_string_free(text, TRUE);
+    outcome_clear(&o);
+}
+
+/* -------------------------------------------------------------- the same choice for other uses */
+
+#define WATCHED_BULLY                                                                              \
+    "user('a', 'election', 'LEADER', "                                                             \
+    "election.bully { failure_detector = failure_detector.heartbeat {} })"
+#define PLAIN_BULLY "user('b', 'election', 'LEADER', election.bully {})"
+
+/* `run` has these two components, in this order unless `swaps`. */
+static outcome perform_pair(const char *a, const char *b, bool swaps, const char *more)
+{
+    char *run = g_strdup_printf("{ %s, %s }", swaps ? b : a, swaps ? a : b);
+    outcome o = perform_stack(run, more);
+    g_free(run);
+    return o;
+}
+
+Test (choice, two_equally_high_elections_have_no_metrics) {
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair(WATCHED_BULLY, PLAIN_BULLY, swaps, "");
+        cr_expect_not(o.result->metrics->has_election);
+        cr_expect(strstr(o.result->remarks, "unmeasured_election"), "%s", o.result->remarks);
+        outcome_clear(&o);
+    }
+}
+
+Test (choice, the_metrics_describe_the_highest_election) {
+    const char *deep = "algorithm { name = 'c', uses = { 'b' } } { b = " PLAIN_BULLY " }";
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair(WATCHED_BULLY, deep, swaps, "faults = { at('100ms', crash(2)) }");
+        cr_assert(o.result->metrics->has_election);
+        cr_expect_eq(leadership_agreed(o.result->metrics->election), 1, "swaps = %d", swaps);
+        outcome_clear(&o);
+    }
+}
+
+Test (choice, the_role_leader_follows_the_terms_of_the_election_that_it_names) {
+#define ALL_LEAD(name, term)                                                                       \
+    "user('over_" name "', 'election', 'LEADER', algorithm { name = '" name "',\n"                 \
+    "  provides = 'election', state = { leader = true }, on_request = { ELECT = nothing },\n"      \
+    "  on_boot = function(me) me:indicate('LEADER', { leader = me.id, term = " term                \
+    " }) end } {})"
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair(ALL_LEAD("x", "me.id + 1"), ALL_LEAD("y", "9 - me.id"), swaps,
+                                 "faults = { at('1ms', crash(role('x.leader'))) }");
+        cr_expect_not(world_is_up(o.result->world, 2), "swaps = %d", swaps);
+        outcome_clear(&o);
+    }
+}
+
+Test (choice, a_request_for_a_transport_does_not_go_to_a_channel) {
+    for (int swaps = 0; swaps < 2; swaps++) {
+        outcome o = perform_pair("transport.sliding_window {}", "channel.pipe {}", swaps,
+                                 "faults = { at('1ms', request(0, 'OUTPUT', { process = 1 })) }");
+        cr_expect_gt(o.result->metrics->sent, 0, "swaps = %d", swaps);
+        outcome_clear(&o);
+    }
+}
+
+/* ------------------------------------------------------------------ indications without handler */
+
+static bool reports_lost(const char *lease, const char *handler)
+{
+    char *run = g_strdup_printf(
+        "algorithm { name = 'holder', uses = { 'mutex' },\n"
+        "  on_boot = function(me) me:request('mutex', 'ACQUIRE', { resource = 0 }) end,\n"
+        "  on_indication = { GRANTED = nothing, %s } }\n"
+        "{ mutex = mutex.coordinator { %s } }",
+        handler, lease);
+    outcome o = perform_stack(run, "");
+    bool reports = o.result->remarks && strstr(o.result->remarks, "ignored_answer");
+    outcome_clear(&o);
+    g_free(run);
+    return reports;
+}
+
+Test (unhandled, an_indication_that_arrives_without_a_handler_is_a_remark) {
+    const char *lease = "lease = '10ms', request_timeout = '100ms'";
+    cr_expect(reports_lost(lease, ""));
+    cr_expect_not(reports_lost(lease, "LOST = nothing"));
+    cr_expect_not(reports_lost("", ""));
+}
+
+/* ------------------------------------------------------------------------- names of components */
+
+Test (component_names, need_only_as_many_users_as_tell_them_apart) {
+    outcome o = perform(
+        "local wrap = algorithm { name = 'wrap', provides = 's', state = { is_top = false },\n"
+        "  uses = { { 's', optional = true } },\n"
+        "  on_boot = function(me) me.is_top = me:has('s') end }\n"
+        "property('named', 'all names work', function(run) local n = run.nodes[0]\n"
+        "  if n['wrap.wrap.is_top'] or n['run.wrap.wrap.is_top'] or not n['run.wrap.is_top'] then\n"
+        "    return 'wrong component' end end)\n"
+        "return scenario { nodes = 1, duration = '1s', run = wrap { s = wrap {} } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "named")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
