@@ -103,7 +103,7 @@ static void report(const session *s, uint32_t process, const process_status *sta
                          .future = has_ended ? 0 : future};
     /* A request follows immediately, but other waits leave no record. */
     bool has_record = status->kind != OPERATION_AWAIT && status->kind != OPERATION_HEAR &&
-                      status->awaits != AWAITS_NOTHING;
+                      status->kind != OPERATION_SLEEP && status->awaits != AWAITS_NOTHING;
     uint64_t began = status->record + (has_record && !has_ended);
     GByteArray *bytes = g_byte_array_new();
     g_byte_array_append(bytes, (const guint8 *)&body, sizeof body);

@@ -198,6 +198,8 @@ static void append_remedies(GString *text, const component_config *c, uint32_t f
     }
 }
 
+static const char can_fail[] = "can fail if";
+
 char *summary_assumption(const component_config *c, const assumption *kind, const char **verb)
 {
     GString *remedies = g_string_new(NULL);
@@ -208,7 +210,7 @@ char *summary_assumption(const component_config *c, const assumption *kind, cons
     const char *event = kind->flag == DASIM_NO_CRASH ? "a node crashes" : "a message is lost";
     char *words = remedies->len > 0 ? g_strdup_printf("%s, even with %s", event, remedies->str)
                                     : assumption_words(c->algorithm, kind);
-    *verb = remedies->len > 0 ? "can fail if" : "assumes that";
+    *verb = remedies->len > 0 ? can_fail : "assumes that";
     g_string_free(remedies, TRUE);
     return words;
 }
@@ -218,7 +220,10 @@ static void put_assumption(page *p, const component_config *c, const assumption 
 {
     const char *verb;
     char *assumed = summary_assumption(c, kind, &verb);
-    char *words = g_strdup_printf("%s; %s", assumed, breach);
+    char *words = g_strdup_printf("%s; %s%s", assumed, breach,
+                                  verb == can_fail
+                                      ? "; that is the first such fault, and need not be the cause"
+                                      : "");
     char *label = g_strdup_printf("%s %s", c->algorithm->name, verb);
     put_remark(p, "broken_assumption", label, words);
     g_free(label);

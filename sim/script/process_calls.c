@@ -267,8 +267,10 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
         return ": it needs p:listen() first";
     }
     if (lacks_connection(a, error)) {
-        return ": the socket has no connection; it needs p:connect(), or must be the one that "
-               "p:accept() returns";
+        return error == -DASIM_EDESTADDRREQ
+                   ? ": a datagram needs an address; use p:send_to(), or p:connect() first"
+                   : ": the socket has no connection; it needs a p:connect() that succeeds, or "
+                     "must be one that p:accept() returns";
     }
     if (has_long_address(a) && error == -DASIM_EINVAL) {
         return ": the name of a socket has at most 107 bytes";

@@ -77,6 +77,8 @@ Test (explanations, a_broken_promise_names_what_the_algorithm_relied_on) {
 Test (explanations, an_algorithm_with_a_remedy_is_not_said_to_assume_that_there_is_no_fault) {
     expect_words(LOCK("token_ring { regenerate = '30ms' }", "drop('TOKEN', nth(2))"),
                  "token_ring can fail if a message is lost, even with `regenerate`; TOKEN", true);
+    expect_words(LOCK("token_ring { regenerate = '30ms' }", "drop('TOKEN', nth(2))"),
+                 "that is the first such fault, and need not be the cause", true);
     expect_words(LOCK("token_ring {}", "drop('TOKEN', nth(2))"),
                  "token_ring assumes that every message arrives; TOKEN", true);
     expect_words(LOCK(WATCHED(""), "at('20ms', crash(0, { lasts = '2ms' }))"),

@@ -827,7 +827,7 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
         {PROCESSES("1", SOCKETS(""), "p:read(p:socket('unix', 'stream'))", ""),
          "failed with EINVAL: the socket has no connection", NULL},
         {PROCESSES("1", SOCKETS(""), SOCKET("datagram") "p:write(s, 'x')", ""),
-         "failed with EDESTADDRREQ: the socket has no connection", NULL},
+         "failed with EDESTADDRREQ: a datagram needs an address", NULL},
         {PROCESSES("1", SOCKETS(""), SOCKET("datagram") "p:listen(s)", ""),
          "failed with EOPNOTSUPP", NULL},
         {PROCESSES("1", SOCKETS(""), "p:listen(p:socket('unix', 'stream'))", ""),
