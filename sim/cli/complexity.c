@@ -225,13 +225,22 @@ const command command_complexity = {
         "in the interval  the formula is in the 99.99 % interval of the mean\n"
         "reached          best or worst case: an operation has this cost, none exceeds it\n"
         "not reached      best or worst case: no operation has this cost, none exceeds it\n"
-        "undecided        mean or worst case: only one order of a ring was tried\n"
+        "undecided        only one order of a ring was tried: others need dasim_ring_node()\n"
         "WRONG            the measurement contradicts the formula; exit status 1\n"
         "FAILED           a run failed, or the algorithm does not fit the experiment; exit status "
         "1\n"
         "\n"
         "Otherwise the exit status is 3 if a metric is unknown, or if nothing was measured for a\n"
-        "named algorithm.",
+        "named algorithm.\n"
+        "\n"
+        "A message from a node to itself does not count and takes no time. The experiments use\n"
+        "these names of a module (see \"Costs\" in algorithms/README.md):\n"
+        "\n"
+        "lock              parameter coordinator: this node is not one of the n clients\n"
+        "deadlock search   parameters delay and preempt; message PROBE\n"
+        "election          the message NAME of the metric \"NAME messages if ...\"\n"
+        "failure detector  parameter interval\n"
+        "memory            parameters manager, acknowledge, sequencer and at",
     .access = CONFINES_ITSELF,
     .run = run,
 };

@@ -78,6 +78,7 @@ static void on_record(void *self, const world *w, const record *r)
 {
     access_sequence *s = self;
     (void)w;
+    s->has_self_messages |= r->kind == RECORD_SEND && r->node == r->peer;
     if (r->kind == RECORD_SEND && r->node != r->peer && s->begun > 0) {
         access_step *step = &s->steps[s->begun - 1];
         if (step->messages++ == 0) {

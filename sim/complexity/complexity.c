@@ -14,7 +14,9 @@
 enum {
     EXACT_RUNS = 3, /* are enough if all agree with the formula */
     RUNS_MIN = 40,  /* else */
-    RUNS_MAX = 400
+    RUNS_MAX = 400,
+    RING_RUNS = 62, /* an election on a ring has at least so many runs, */
+    RING_ORDERS = 6 /* in at least so many orders */
 };
 
 static const double confidence = 0.9999;
@@ -26,22 +28,32 @@ const size_t complexity_nodes_count = G_N_ELEMENTS(complexity_nodes);
 
 /* ------------------------------------------------------------------------------------- methods */
 
-static bool method_fits(const cost_method *m, const dasim_algorithm *a, const char *metric)
+/* The names under which the algorithm can use a method (char *): none, one, or one for each
+ * message. */
+static void add_names(const cost_method *m, const dasim_algorithm *a, GPtrArray *names)
 {
     if (!algorithm_provides(a, m->service)) {
-        return false;
+        return;
     }
     if (m->metric[0] != '*') {
-        return strcmp(m->metric, metric) == 0;
+        g_ptr_array_add(names, g_strdup(m->metric));
+        return;
     }
     for (const dasim_message *message = a->messages; message && message->name; message++) {
-        size_t length = strlen(message->name);
-        if (strncmp(message->name, metric, length) == 0 &&
-            strcmp(m->metric + 1, metric + length) == 0) {
-            return true;
-        }
+        g_ptr_array_add(names, g_strconcat(message->name, m->metric + 1, NULL));
     }
-    return false;
+}
+
+static bool method_fits(const cost_method *m, const dasim_algorithm *a, const char *metric)
+{
+    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+    add_names(m, a, names);
+    bool fits = false;
+    for (guint i = 0; i < names->len; i++) {
+        fits |= strcmp(names->pdata[i], metric) == 0;
+    }
+    g_ptr_array_free(names, TRUE);
+    return fits;
 }
 
 static const cost_method *const all_methods[] = {cost_methods_of_deadlocks,
@@ -54,12 +66,10 @@ static const cost_method *const all_methods[] = {cost_methods_of_deadlocks,
 /* Why there is no method for a metric. */
 static char *unknown_metric(const dasim_algorithm *a, const char *metric)
 {
-    GPtrArray *names = g_ptr_array_new();
+    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
     for (size_t i = 0; i < G_N_ELEMENTS(all_methods); i++) {
         for (const cost_method *m = all_methods[i]; m->metric; m++) {
-            if (m->metric[0] != '*' && algorithm_provides(a, m->service)) {
-                g_ptr_array_add(names, (char *)(uintptr_t)m->metric);
-            }
+            add_names(m, a, names);
         }
     }
     const char *nearest = nearest_name(metric, (const char *const *)names->pdata, names->len);
@@ -140,10 +150,11 @@ static void judge(const evidence *v, const char *when, cost_point *p)
                                                                  : COST_WRONG;
 }
 
-/* One order of a ring cannot contradict a mean, and need not be the worst one. */
+/* One order of a ring says nothing about the mean, and cannot show that a cost is the largest or
+ * the only one. */
 static bool needs_all_orders(const char *when, cost_finding result)
 {
-    return (strcmp(when, "mean") == 0 && result == COST_WRONG) ||
+    return strcmp(when, "mean") == 0 || result == COST_EXACT ||
            (strcmp(when, "worst") == 0 && result == COST_REACHED);
 }
 
@@ -152,9 +163,12 @@ static bool needs_all_orders(const char *when, cost_finding result)
 typedef enum progress { CONTINUE, STOP, INTERRUPTED } progress;
 
 /* `runs`: see cost_method.runs. */
-static bool is_enough(const evidence *v, const char *when, uint64_t runs)
+static bool is_enough(const evidence *v, const char *when, uint64_t runs, bool has_orders)
 {
     uint64_t done = v->moments.count;
+    if (has_orders && (done < RING_ORDERS || done * runs < RING_RUNS)) {
+        return false;
+    }
     bool is_mean = strcmp(when, "mean") == 0 || strcmp(when, "isolated") == 0;
     if (runs > 0 && (v->is_exact || !is_mean)) {
         return done > 0;
@@ -169,6 +183,25 @@ static bool is_enough(const evidence *v, const char *when, uint64_t runs)
     return done >= RUNS_MAX || estimate_half_width(mean) <= narrow * fabs(mean.value);
 }
 
+/* Does each round have another order of the ring? Two nodes have only one. */
+static bool varies_order(const experiment *e, uint32_t n)
+{
+    return n > 2 && cost_ring_use(e) == RING_OF_SCENARIO;
+}
+
+/* Says in which order of the ring a run has failed. */
+static void add_order(const experiment *e, uint32_t n, char **error)
+{
+    GString *text = g_string_new(*error);
+    uint32_t *ring = cost_ring(e, n);
+    for (uint32_t i = 0; i < n; i++) {
+        g_string_append_printf(text, "%s%u", i > 0 ? ", " : "; the order was ring { ", ring[i]);
+    }
+    g_free(ring);
+    g_free(*error);
+    *error = g_string_free(g_string_append(text, " }"), FALSE);
+}
+
 /* A round has each of the different runs of a method, or one random run. Only rounds are a random
  * sample: the differences between the runs of a round do not make their mean uncertain. */
 static bool measure_round(const experiment *e, const cost_method *m, uint32_t n, uint64_t runs,
@@ -176,9 +209,15 @@ static bool measure_round(const experiment *e, const cost_method *m, uint32_t n,
 {
     experiment seeded = *e;
     seeded.seed = round + 1;
+    if (varies_order(e, n)) { /* a mean needs a random sample */
+        seeded.order = cost_is_of_each(e->cost) ? round : ORDER_RANDOM + round;
+    }
     for (uint64_t i = 0; i < MAX(runs, 1) && !(e->interrupted && *e->interrupted); i++) {
         cost_sample s = {0};
         if (!m->measure(&seeded, n, runs > 0 ? i : round, &s, error)) {
+            if (seeded.order != ORDER_ASCENDING) {
+                add_order(&seeded, n, error);
+            }
             return false;
         }
         cost_sample_join(all, &s);
@@ -193,7 +232,7 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
     evidence v = {.formula = expected};
     cost_point p = {.n = n, .formula = expected, .finding = COST_FAILED};
     uint64_t runs = m->runs ? m->runs(e, n) : 1;
-    for (uint64_t round = 0; !is_enough(&v, e->cost->when, runs); round++) {
+    for (uint64_t round = 0; !is_enough(&v, e->cost->when, runs, varies_order(e, n)); round++) {
         cost_sample s = {0};
         char *error = NULL;
         bool fine = measure_round(e, m, n, runs, round, &s, &error);
@@ -215,8 +254,8 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
         p.runs += MAX(runs, 1);
     }
     judge(&v, e->cost->when, &p);
-    row->has_one_order = cost_lacks_orders(e, m);
-    if (row->has_one_order && needs_all_orders(e->cost->when, p.finding)) {
+    row->has_one_order = strstr(m->metric, "if all nodes") && cost_ring_use(e) == RING_OF_IDS;
+    if (row->has_one_order && n > 2 && needs_all_orders(e->cost->when, p.finding)) {
         p.finding = COST_UNDECIDED;
     }
     row->holds &= p.finding != COST_WRONG;
@@ -241,6 +280,20 @@ static bool has_room_for(const dasim_algorithm *a, uint32_t n)
     return a->nodes_max == 0 || n + has_coordinator <= a->nodes_max;
 }
 
+/* If a measurement is below its formula, notes the conventions that can explain it. */
+static void explain_low_costs(const experiment *e, cost_row *row)
+{
+    bool is_low = false;
+    for (guint i = 0; i < row->points->len; i++) {
+        const cost_point *p = &g_array_index(row->points, cost_point, i);
+        is_low |= p->finding == COST_WRONG && p->measured < p->formula;
+    }
+    row->has_free_messages = is_low && e->traffic->has_self_messages;
+    row->may_have_coordinator = is_low && algorithm_provides(e->algorithm, DASIM_MUTEX) &&
+                                !cost_has_param(e->algorithm, "coordinator") &&
+                                !e->traffic->lacks_centre;
+}
+
 static progress measure_row(const experiment *e, const cost_method *m, cost_row *row,
                             const uint32_t *nodes, size_t count, GError **error)
 {
@@ -258,6 +311,7 @@ static progress measure_row(const experiment *e, const cost_method *m, cost_row 
         state = measure_point(e, m, row, nodes[i], value);
     }
     formula_free(f);
+    explain_low_costs(e, row);
     if (row->points->len == 0 && row->error == NULL) {
         row->error = g_strdup("the formula does not apply to these numbers of nodes");
     }
@@ -308,13 +362,16 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
                       .rows = g_ptr_array_new_with_free_func(row_free),
                       .holds = true};
     GHashTable *cache = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    traffic seen = {0};
     progress state = CONTINUE;
     for (const dasim_cost *cost = a->costs; cost && cost->metric; cost++) {
         const cost_method *m = method_of(a, cost->metric);
         bool has_two_loads = m && m->depends_on_load && cost_is_of_each(cost);
         bool is_saturated = strcmp(cost->when, "saturated") == 0;
         for (int load = 0; load <= has_two_loads && state != INTERRUPTED && !cause; load++) {
-            experiment e = {modules, a, cost, is_saturated || load == 1, interrupted, cache, 1};
+            experiment e = {modules,     a,     cost, is_saturated || load == 1,
+                            interrupted, cache, 1,    ORDER_ASCENDING,
+                            &seen};
             cost_row *row = row_new(a, cost, m, e.is_saturated);
             g_ptr_array_add(c->rows, row);
             state = m ? measure_row(&e, m, row, nodes, count, &cause) : CONTINUE;

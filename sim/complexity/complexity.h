@@ -20,7 +20,7 @@ typedef enum cost_finding {
     COST_IN_INTERVAL, /* the formula is within the 99.99 % interval of the mean */
     COST_REACHED,     /* best or worst case: some operation has this cost, none exceeds it */
     COST_NOT_REACHED, /* best or worst case: no operation has this cost, none exceeds it */
-    COST_UNDECIDED,   /* mean or worst case: one order of a ring cannot decide it */
+    COST_UNDECIDED,   /* one order of a ring cannot decide it */
     COST_WRONG,       /* the measurement contradicts the formula */
     COST_FAILED       /* a run failed, see cost_row.error */
 } cost_finding;
@@ -43,6 +43,9 @@ typedef struct cost_row {
     char *error;        /* why it could not be measured; else NULL */
     bool has_one_order; /* the formula is about all orders of a ring, but only one was tried */
     bool holds;         /* no point is wrong or failed */
+    /* Possible reasons why a wrong point is below the formula: */
+    bool has_free_messages;    /* nodes have sent messages to themselves */
+    bool may_have_coordinator; /* one node of a lock has sent or received every message */
 } cost_row;
 
 typedef struct complexity {

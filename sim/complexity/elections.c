@@ -1,6 +1,6 @@
 /*
- * Elections: for each node that can start them, for different crashed nodes, and for different
- * orders of a ring.
+ * Elections: for each node that can start them, and for different crashed nodes. complexity.c
+ * repeats them for different orders of a ring.
  *
  * A run consists of phases of 60 s, with at most one election in each. Only the messages of the
  * last phase are counted. So each election must end: the second half of a phase must have none of
@@ -8,16 +8,11 @@
  */
 #include "complexity/internal.h"
 
-#include "base/rng.h"
 #include "observe/leadership.h"
 
 #include <string.h>
 
-enum {
-    CRASHES_NODES_MAX = 9,   /* up to so many nodes, a second node also crashes */
-    ARRANGED_NODES_MAX = 20, /* the parameter `arrangement` can describe the order of so many */
-    ARRANGEMENTS = 60        /* random ones, besides the ascending and the descending order */
-};
+enum { CRASHES_NODES_MAX = 9 }; /* up to so many nodes, a second node also crashes */
 
 /* In ms. An election is called CALL after the start of its phase, so a crash can precede it. */
 enum { PHASE = 60000, CALL = 10 };
@@ -30,7 +25,6 @@ static bool is_mean(const experiment *e)
 /* ------------------------------------------------------------------------------------- one run */
 
 typedef struct election_run {
-    const char *params;
     const char *message; /* the name of the messages that count; NULL: all */
     uint32_t phase;      /* the last one, from 0 */
     bool is_called;      /* in that phase */
@@ -122,7 +116,7 @@ static bool run_election(const experiment *e, uint32_t n, const char *plan, elec
     const char *expect = run->is_called ? "" : "expect = { agreement_on_leader = 'any' }";
     char *rest = g_strdup_printf("duration = '%ums', faults = { %s }, %s", (run->phase + 1) * PHASE,
                                  plan, expect);
-    char *text = cost_scenario(e, n, run->params ? run->params : "", rest);
+    char *text = cost_scenario(e, n, "", rest);
     bool fine = measured_run_start(e, text, e->seed, &(observer){run, on_record}, &m, error);
     run->leader = only_leader(run->leadership, n);
     leadership_free(run->leadership);
@@ -150,7 +144,8 @@ enum { WITH_LEADER = 2 }; /* the first phase that begins with a leader */
 static bool elect_first_leader(const experiment *e, uint32_t n, GString *plan, uint32_t *leader,
                                char **error)
 {
-    char *key = g_strdup_printf("first leader %u %" G_GUINT64_FORMAT, n, e->seed);
+    char *key = g_strdup_printf("first leader %u %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT, n,
+                                e->seed, e->order);
     const election_run *known = g_hash_table_lookup(e->cache, key);
     election_run run = known ? *known : (election_run){.phase = 1};
     bool fine = known || run_election(e, n, "", &run, error);
@@ -268,8 +263,8 @@ static bool measure_recovery(const experiment *e, uint32_t n, uint64_t run, cost
  * called before timeouts can start one. If the nodes send messages even earlier, the run is
  * repeated with the call in the next phase. If they ignore that call, the first run counts,
  * provided that its call has started the election. */
-static bool count_named(const experiment *e, uint32_t n, const char *params, uint32_t starter,
-                        cost_sample *s, char **error)
+static bool count_named(const experiment *e, uint32_t n, uint32_t starter, cost_sample *s,
+                        char **error)
 {
     char *message = g_strndup(e->cost->metric, strcspn(e->cost->metric, " "));
     GString *plan = g_string_new(NULL);
@@ -277,7 +272,7 @@ static bool count_named(const experiment *e, uint32_t n, const char *params, uin
     bool fine = true;
     for (uint32_t phase = 0; fine && (phase == 0 || (phase == 1 && run.sends_before)); phase++) {
         first = run;
-        run = (election_run){params, message, phase, .is_called = true};
+        run = (election_run){message, phase, .is_called = true};
         add_fault(g_string_truncate(plan, 0), phase, CALL, "elect", starter);
         fine = run_election(e, n, plan->str, &run, error);
     }
@@ -296,46 +291,15 @@ static bool count_named(const experiment *e, uint32_t n, const char *params, uin
 static bool measure_message_of_one(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                                    char **error)
 {
-    return count_named(e, n, "", (uint32_t)run, s, error);
-}
-
-static uint64_t arranged_runs(const experiment *e, uint32_t n)
-{
-    (void)n;
-    return !cost_has_param(e->algorithm, "arrangement") ? 1 : is_mean(e) ? 0 : ARRANGEMENTS + 2;
-}
-
-/* The parameters for the order of the ring. For a mean all orders are random; for a limit the first
- * two are ascending and descending. */
-static char *arrangement(const experiment *e, uint32_t n, uint64_t run)
-{
-    if (!cost_has_param(e->algorithm, "arrangement") || (!is_mean(e) && run == 0)) {
-        return g_strdup("");
-    }
-    if (!is_mean(e) && run == 1) {
-        return g_strdup("descending = true");
-    }
-    return g_strdup_printf("arrangement = %" G_GUINT64_FORMAT,
-                           rng_draw(rng_key_of(1, n, 0), run) >> 1);
+    return count_named(e, n, (uint32_t)run, s, error);
 }
 
 /* All nodes start at the same time. */
 static bool measure_message_of_all(const experiment *e, uint32_t n, uint64_t run, cost_sample *s,
                                    char **error)
 {
-    if (is_mean(e) && n > ARRANGED_NODES_MAX) {
-        return true;
-    }
-    char *params = arrangement(e, n, run);
-    bool fine = count_named(e, n, params, NOBODY, s, error);
-    g_free(params);
-    return fine;
-}
-
-bool cost_lacks_orders(const experiment *e, const cost_method *m)
-{
-    return m->runs == arranged_runs && !cost_has_param(e->algorithm, "arrangement") &&
-           g_strv_contains((const char *const[]){"best", "worst", "mean", NULL}, e->cost->when);
+    (void)run;
+    return count_named(e, n, NOBODY, s, error);
 }
 
 const cost_method cost_methods_of_elections[] = {
@@ -349,7 +313,7 @@ const cost_method cost_methods_of_elections[] = {
      measure_recovery},
     {DASIM_ELECTION, "* messages if one node starts", false, false, 2, runs_of_starters,
      measure_message_of_one},
-    {DASIM_ELECTION, "* messages if all nodes start", false, false, 2, arranged_runs,
+    {DASIM_ELECTION, "* messages if all nodes start", false, false, 2, NULL,
      measure_message_of_all},
     {0},
 };

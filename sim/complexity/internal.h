@@ -11,6 +11,22 @@
 #define COST_DELAY DASIM_MS
 #define COST_HOLD (10 * DASIM_MS)
 
+/* Orders of the IDs on the ring of dasim_ring_node(). ORDER_RANDOM + i is the i-th random one. */
+enum { ORDER_ASCENDING, ORDER_DESCENDING, ORDER_RANDOM };
+
+/* How an election uses a ring. */
+typedef enum ring_use {
+    RING_NONE,
+    RING_OF_IDS,     /* it computes its neighbours from its ID, so it has only one order */
+    RING_OF_SCENARIO /* it follows dasim_ring_node() */
+} ring_use;
+
+/* What the runs of an algorithm have shown. It can explain a cost below the formula. */
+typedef struct traffic {
+    bool has_self_messages; /* a node has sent a message to itself */
+    bool lacks_centre;      /* in some run, no node was the sender or receiver of every message */
+} traffic;
+
 /* The measurement of one formula. */
 typedef struct experiment {
     catalogue *modules;
@@ -21,6 +37,8 @@ typedef struct experiment {
     GHashTable *cache; /* results of earlier runs that other formulas need too: char * -> block of
                         * memory, both for g_free() */
     uint64_t seed;     /* changes when the runs of a method are repeated */
+    uint64_t order;    /* of the ring: ORDER_ASCENDING, ... */
+    traffic *traffic;  /* of all formulas of the algorithm, like `cache` */
 } experiment;
 
 /* The result of one run. */
@@ -48,8 +66,10 @@ extern const cost_method cost_methods_of_deadlocks[], cost_methods_of_detectors[
     cost_methods_of_elections[], cost_methods_of_locks[], cost_methods_of_memories[],
     cost_methods_of_transports[];
 
-/* Is the formula about all orders of a ring, although the module can run only one? */
-bool cost_lacks_orders(const experiment *e, const cost_method *m);
+/* Finds it out in two small elections. RING_NONE for other services. */
+ring_use cost_ring_use(const experiment *e);
+/* The nodes in the order e->order, for g_free(). */
+uint32_t *cost_ring(const experiment *e, uint32_t n);
 
 void cost_sample_join(cost_sample *s, const cost_sample *more);
 void cost_sample_add(cost_sample *s, int64_t value);
@@ -78,6 +98,7 @@ const char *cost_world_run(world *w, int64_t until);
 typedef struct measured_run {
     scenario *scenario;
     run_result *result;
+    uint32_t *ring;
 } measured_run;
 
 /* Runs the text of a scenario. Returns false if that fails or a verdict is not as expected; *error

@@ -91,18 +91,53 @@ static scenario *load(const experiment *e, const char *text, uint64_t seed, GErr
     return s;
 }
 
+/* The two nodes of the first message; NOBODY for a node that a later message has left out. */
+typedef struct centre_search {
+    traffic *traffic;
+    bool has_begun;
+    uint32_t candidates[2];
+} centre_search;
+
+static void watch_traffic(void *self, const world *w, const record *r)
+{
+    centre_search *s = self;
+    (void)w;
+    if (r->kind != RECORD_SEND) {
+        return;
+    }
+    if (r->node == r->peer) {
+        s->traffic->has_self_messages = true;
+        return;
+    }
+    if (!s->has_begun) {
+        *s = (centre_search){s->traffic, true, {r->node, r->peer}};
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(s->candidates); i++) {
+        if (s->candidates[i] != r->node && s->candidates[i] != r->peer) {
+            s->candidates[i] = NOBODY;
+        }
+    }
+    s->traffic->lacks_centre |= s->candidates[0] == NOBODY && s->candidates[1] == NOBODY;
+}
+
 bool measured_run_start(const experiment *e, const char *text, uint64_t seed, const observer *watch,
                         measured_run *run, char **error)
 {
     GError *cause = NULL;
-    run_options options = {.interrupted = e->interrupted};
-    run_observer watcher = {0};
+    centre_search search = {.traffic = e->traffic};
+    run_observer observers[2] = {{.self = &search, .on_record = watch_traffic}};
+    run_options options = {.interrupted = e->interrupted,
+                           .observers = observers,
+                           .observer_count = 1};
     if (watch) {
-        watcher = (run_observer){.self = watch->self, .on_record = watch->on_record};
-        options.observers = &watcher;
-        options.observer_count = 1;
+        observers[options.observer_count++] =
+            (run_observer){.self = watch->self, .on_record = watch->on_record};
     }
     *run = (measured_run){.scenario = load(e, text, seed, &cause)};
+    if (run->scenario && e->order != ORDER_ASCENDING) {
+        run->ring = cost_ring(e, run->scenario->world.nodes);
+        run->scenario->world.network.shape.ring = run->ring;
+    }
     run->result = run->scenario ? run_scenario(run->scenario, seed, &options, &cause) : NULL;
     *error = run->result ? problem_of(run->result) : g_strdup(cause->message);
     g_clear_error(&cause);
@@ -116,6 +151,7 @@ void measured_run_clear(measured_run *run)
 {
     run_result_free(run->result);
     scenario_free(run->scenario);
+    g_free(run->ring);
     *run = (measured_run){0};
 }
 

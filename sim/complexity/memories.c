@@ -17,6 +17,7 @@ static bool run_accesses(const experiment *e, access_sequence *a, char **error)
 {
     a->interrupted = e->interrupted;
     *error = g_strdup(access_sequence_run(a));
+    e->traffic->has_self_messages |= a->has_self_messages;
     return *error == NULL;
 }
 

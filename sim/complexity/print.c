@@ -94,9 +94,18 @@ static void append_row(const cost_row *row, GString *text)
         append_point(row, &g_array_index(row->points, cost_point, i), text);
     }
     if (row->has_one_order) {
+        g_string_append(text, "  only one order of the ring was tried; for others, the module must "
+                              "use dasim_ring_node()\n");
+    }
+    if (row->has_free_messages) {
+        g_string_append(text, "  nodes have sent messages to themselves; these do not count and "
+                              "take no time\n");
+    }
+    if (row->may_have_coordinator) {
         g_string_append(text,
-                        "  only one order of the nodes was tried; other orders of a ring need "
-                        "the parameters `arrangement` and `descending`\n");
+                        "  one node has sent or received every message, and was also one of the n "
+                        "clients. If it is a\n  coordinator, give the module a parameter "
+                        "`coordinator` (DASIM_ID): then it is an additional node\n");
     }
     if (row->error) {
         g_string_append_printf(text, "  %s\n", row->error);

@@ -229,8 +229,8 @@ const char *routes_init(world *w); /* returns an error or NULL */
 void routes_free(world *w);
 /* The reason why no message can pass from -> to at the moment, or REASON_NONE. */
 record_reason link_block(const world *w, uint32_t from, uint32_t to);
-/* Sets `neighbour_first`, `neighbours` and the ring, unless all nodes have links to each other.
- * Returns an error or NULL. */
+/* Sets the ring; also `neighbour_first` and `neighbours`, unless all nodes have links to each
+ * other. Returns an error or NULL. */
 const char *topology_build(world *w);
 static inline size_t neighbours_bytes(const world *w)
 {

@@ -180,6 +180,7 @@ static void build_lists(world *w, const edge_list *list)
 const char *topology_build(world *w)
 {
     const topology *t = &w->config.network.shape;
+    index_ring(w);
     if (t->kind == TOPOLOGY_FULL) {
         return NULL;
     }
@@ -190,7 +191,6 @@ const char *topology_build(world *w)
     if (t->kind == TOPOLOGY_RANDOM && w->node_count > 20000) {
         return "topology: a random graph has at most 20,000 nodes";
     }
-    index_ring(w);
     edge_list list = {.nodes = w->node_count};
     fill(t, &list);
     if (t->kind == TOPOLOGY_RANDOM) {

@@ -1,6 +1,7 @@
 /* Chang and Roberts without parameters for the order of the ring. A node that has a leader ignores
  * ELECT. With -DHELLO, the nodes send another message at their start, and elect after 1 s without a
- * call. With -DAT_BOOT, they elect at their start. */
+ * call. With -DAT_BOOT, they elect at their start. With -DFOLLOWS, the scenario gives the ring;
+ * with -DBROADCASTS, the leader sends ELECTED directly to all nodes. */
 #include <dasim.h>
 
 enum { ELECTION, ELECTED, GREETING };
@@ -13,7 +14,20 @@ static size_t state_size(const dasim_config *config)
 static void pass(dasim_node *self, uint32_t type, uint32_t id)
 {
     *(bool *)self->state |= type == ELECTION;
-    dasim_send(self, (self->id + 1) % self->nodes, type, &id, sizeof id);
+#ifdef BROADCASTS
+    if (type == ELECTED) {
+        for (uint32_t node = 0; id == self->id && node < self->nodes; node++) {
+            dasim_send(self, node, type, &id, sizeof id);
+        }
+        return;
+    }
+#endif
+#ifdef FOLLOWS
+    uint32_t next = dasim_ring_node(self, dasim_ring_position(self, self->id) + 1);
+#else
+    uint32_t next = (self->id + 1) % self->nodes;
+#endif
+    dasim_send(self, next, type, &id, sizeof id);
 }
 
 static void start(dasim_node *self)
