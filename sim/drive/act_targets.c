@@ -3,10 +3,10 @@
 
 #include "base/service.h"
 
-bool faults_follow_election(const world_config *config)
+bool faults_follow_election(const world_config *config, uint32_t component)
 {
-    return stack_providers(config, DASIM_ELECTION) != 0 &&
-           world_role_values(config, ROLE_LEADER) == 0;
+    return algorithm_provides(config->stack[component].algorithm, DASIM_ELECTION) &&
+           world_role_values(config, component, ROLE_LEADER) == 0;
 }
 
 static uint64_t *term_of(const faults *f, world *w, uint32_t node, uint32_t election)
@@ -22,47 +22,55 @@ void fault_elected(faults *f, world *w, const record *r)
     if (r->type == DASIM_LEADER && r->size == sizeof named) {
         memcpy(&named, r->body, sizeof named);
         *term_of(f, w, r->node, r->component) = named.term;
-        if (r->component == f->election) {
-            fault_mark_of(f, w, r->node)->leads = named.leader == r->node;
-        }
+        uint32_t *leads = &fault_mark_of(f, w, r->node)->leads, bit = 1u << r->component;
+        *leads = named.leader == r->node ? *leads | bit : *leads & ~bit;
     }
 }
 
-static uint32_t lowest_with_role(const world *w, const target *t)
+static bool is_leader_role(const target *t)
 {
-    if (t->owner == NULL) {
-        return world_role(w, t->role, t->number);
-    }
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
-        if (world_plays_role(w, node, t->component, t->role, t->number)) {
-            return node;
-        }
-    }
-    return NOBODY;
+    return t->number == 0 && strcmp(t->role, ROLE_LEADER) == 0;
 }
 
-/* An old leader that is paused or cut off still has its role, so the highest term decides. */
-static uint32_t node_with_role(const faults *f, world *w, const target *t)
+static bool has_role(const faults *f, world *w, const target *t, uint32_t component, uint32_t node)
 {
-    uint32_t found = lowest_with_role(w, t);
-    bool has_field = !faults_follow_election(world_config_of(w));
-    bool is_of_component = has_field && (t->owner || (f->elections >> t->component & 1));
-    uint32_t election = is_of_component ? t->component : f->election;
-    if (!(f->elections >> election & 1) || t->number > 0 || strcmp(t->role, ROLE_LEADER) != 0) {
-        return found;
+    if (is_leader_role(t) && faults_follow_election(world_config_of(w), component)) {
+        return fault_mark_of(f, w, node)->leads >> component & 1;
     }
-    if (has_field && (found == NOBODY || !world_plays_role(w, found, election, t->role, 0))) {
-        return found; /* the terms say nothing about the role of another component */
+    return world_plays_role(w, node, component, t->role, t->number);
+}
+
+/* An old leader that is paused or cut off still has its role, so the highest term decides. `lowest`
+ * is the lowest node on which the component has the role. */
+static uint32_t newest_with_role(const faults *f, world *w, const target *t, uint32_t component,
+                                 uint32_t lowest)
+{
+    uint32_t election = t->owner || (f->elections >> component & 1) ? component : f->election;
+    if (!is_leader_role(t) || !(f->elections >> election & 1) ||
+        !has_role(f, w, t, election, lowest)) {
+        return lowest; /* the terms say nothing about this role */
     }
+    uint32_t found = lowest;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        bool leads = has_field ? world_plays_role(w, node, election, t->role, 0)
-                               : fault_mark_of(f, w, node)->leads;
-        if (leads &&
-            (found == NOBODY || *term_of(f, w, node, election) > *term_of(f, w, found, election))) {
+        if (has_role(f, w, t, election, node) &&
+            *term_of(f, w, node, election) > *term_of(f, w, found, election)) {
             found = node;
         }
     }
     return found;
+}
+
+/* A component counts only while no node has the role in a component above it. */
+static uint32_t node_with_role(const faults *f, world *w, const target *t)
+{
+    for (uint32_t i = world_config_of(w)->stack_size; i-- > 0;) {
+        for (uint32_t node = 0; (!t->owner || i == t->component) && node < world_nodes(w); node++) {
+            if (has_role(f, w, t, i, node)) {
+                return newest_with_role(f, w, t, i, node);
+            }
+        }
+    }
+    return NOBODY;
 }
 
 /* Returns true if the node can be a random target of the action. */

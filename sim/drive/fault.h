@@ -169,9 +169,9 @@ typedef struct faults_config {
 typedef struct faults faults;
 
 #define ROLE_LEADER "leader"
-/* Returns true if the stack has an election, but no field with ROLE_LEADER. Then a node has this
- * role while its last indication LEADER names the node itself. */
-bool faults_follow_election(const world_config *config);
+/* Returns true if the component is an election without a field with ROLE_LEADER. It has this role
+ * nevertheless: on each node whose last indication LEADER names the node itself. */
+bool faults_follow_election(const world_config *config, uint32_t component);
 
 /* Registers a driver. `config` is copied, but not what it points to. */
 faults *faults_new(world *w, const faults_config *config);

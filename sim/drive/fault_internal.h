@@ -77,7 +77,7 @@ typedef struct node_mark {
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
     uint32_t requests;     /* of ACTION_REQUEST, whose alarms are pending */
     access_tags tags;      /* of such requests to a memory */
-    uint32_t leads;        /* see faults_follow_election() */
+    uint32_t leads;        /* a bit for each election whose last LEADER names this node */
 } node_mark;
 
 typedef struct fault_state {

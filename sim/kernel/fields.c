@@ -256,16 +256,12 @@ static uint32_t values_with_role(const world_config *config, const dasim_field *
     return count;
 }
 
-uint32_t world_role_values(const world_config *config, const char *role)
+uint32_t world_role_values(const world_config *config, uint32_t component, const char *role)
 {
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        uint32_t state = values_with_role(config, config->stack[i].algorithm->state, role);
-        uint32_t stable = values_with_role(config, config->stack[i].algorithm->stable, role);
-        count = state > count ? state : count;
-        count = stable > count ? stable : count;
-    }
-    return count;
+    const dasim_algorithm *a = config->stack[component].algorithm;
+    uint32_t state = values_with_role(config, a->state, role);
+    uint32_t stable = values_with_role(config, a->stable, role);
+    return state > stable ? state : stable;
 }
 
 bool world_plays_role(const world *w, uint32_t node, uint32_t component, const char *role,
@@ -275,16 +271,4 @@ bool world_plays_role(const world *w, uint32_t node, uint32_t component, const c
     return world_is_up(w, node) &&
            (plays(w, world_state(w, node, component), a->state, role, index) ||
             plays(w, world_stable(w, node, component), a->stable, role, index));
-}
-
-uint32_t world_role(const world *w, const char *role, uint32_t index)
-{
-    for (uint32_t i = w->config.stack_size; i-- > 0;) {
-        for (uint32_t node = 0; node < w->node_count; node++) {
-            if (world_plays_role(w, node, i, role, index)) {
-                return node;
-            }
-        }
-    }
-    return NOBODY;
 }

@@ -473,15 +473,14 @@ uint32_t fields_longest(const dasim_field *fields, uint32_t nodes, uint32_t reso
 /* The number of bytes that a block needs to contain all fields. */
 uint64_t fields_extent(const dasim_field *fields, uint32_t nodes, uint32_t resources);
 
-/* The lowest node that is up and plays `role`: in its state or stable storage, value number `index`
- * of a field has this name, or is not 0 and the field has this role. Looks at the top component
- * first. NOBODY if there is none. */
-uint32_t world_role(const world *w, const char *role, uint32_t index);
-/* Is the node up, and does this component of it play the role? */
+/* Is the node up, and does this component of it play the role? It does if, in its state or stable
+ * storage, value number `index` of a field has this name, or is not 0 and the field has this role.
+ */
 bool world_plays_role(const world *w, uint32_t node, uint32_t component, const char *role,
                       uint32_t index);
-/* The largest number of values that a field with this role has; 0: there is no such field. */
-uint32_t world_role_values(const world_config *config, const char *role);
+/* The largest number of values that a field of the component with this role has; 0: there is no
+ * such field. */
+uint32_t world_role_values(const world_config *config, uint32_t component, const char *role);
 
 /* --------------------------------------------------------------------------- acting (drivers) */
 

@@ -45,20 +45,20 @@ static void add_roles(const dasim_field *field, name_set *roles)
     }
 }
 
-static void collect_roles(const scenario *out, name_set *roles)
+static void collect_roles(const world_config *config, uint32_t component, name_set *roles)
 {
-    for (uint32_t i = 0; i < out->world.stack_size; i++) {
-        add_roles(out->world.stack[i].algorithm->state, roles);
-        add_roles(out->world.stack[i].algorithm->stable, roles);
+    add_roles(config->stack[component].algorithm->state, roles);
+    add_roles(config->stack[component].algorithm->stable, roles);
+    if (faults_follow_election(config, component)) {
+        name_set_add(roles, ROLE_LEADER);
     }
 }
 
-/* The algorithm's own string for the role; NULL: it has no such role. */
-static const char *role_of(const dasim_algorithm *a, const char *role)
+/* The component's own string for the role; NULL: it has no such role. */
+static const char *role_of(const world_config *config, uint32_t component, const char *role)
 {
     name_set roles = {.wanted = role};
-    add_roles(a->state, &roles);
-    add_roles(a->stable, &roles);
+    collect_roles(config, component, &roles);
     return roles.found;
 }
 
@@ -86,9 +86,9 @@ static const char *owner_name(lua_State *L, uint32_t component)
     return s->role_owners[component];
 }
 
-/* Finds the role among the fields of the components. The role of a component counts before that of
- * one below it (world_role()). Between other components, only the order of the lists in the
- * scenario would decide, so the role needs the name of one of them. */
+/* Finds the role among those of the components. The role of a component counts before that of one
+ * below it (act_targets.c). Between other components, only the order of the lists in the scenario
+ * would decide, so the role needs the name of one of them. */
 static void find_role(lua_State *L, const action_plan *plan, const char *name, target *to)
 {
     const world_config *config = &script_of(L)->out->world;
@@ -96,7 +96,7 @@ static void find_role(lua_State *L, const action_plan *plan, const char *name, t
     to->role = NULL;
     for (uint32_t i = config->stack_size; i-- > 0;) {
         const char *plain = name_without_owner(L, config, i, name);
-        const char *role = role_of(config->stack[i].algorithm, plain);
+        const char *role = role_of(config, i, plain);
         bool is_below = below >> i & 1, counts = role && (!is_below || plain != name);
         if (counts && to->role) {
             refuse_shared_role(L, plan, name, role, i, to->component);
@@ -112,22 +112,13 @@ static void find_role(lua_State *L, const action_plan *plan, const char *name, t
 
 static void resolve_role(lua_State *L, const action_plan *plan, const target_plan *from, target *to)
 {
-    name_set roles = {.wanted = from->role};
+    name_set roles = {0};
     char words[200], hint[96];
     const world_config *config = &script_of(L)->out->world;
-    collect_roles(script_of(L)->out, &roles);
-    if (faults_follow_election(config)) {
-        name_set_add(&roles, ROLE_LEADER);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        collect_roles(config, i, &roles);
     }
     find_role(L, plan, from->role, to);
-    uint32_t elections = stack_best_providers(config, DASIM_ELECTION);
-    if (to->role == NULL && roles.found && stack_are_several(elections)) {
-        fail_at(L, plan->line,
-                "%s(): the role leader is ambiguous, because %s are both elections; give one of "
-                "them a field leader = false in `state`, and set it at its leader",
-                plan->name, stack_pair_name(config, elections).text);
-    }
-    to->role = to->role ? to->role : roles.found;
     if (to->role == NULL && script_of(L)->components->len > 0 && target_role(from->role)) {
         fail_at(L, plan->line,
                 "%s(): no algorithm has a role %s; a node has it while a field %s = false of "
@@ -140,7 +131,10 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
                 plan->name, from->role, name_set_words(&roles, words),
                 did_you_mean(from->role, roles.list, hint));
     }
-    uint32_t count = MAX(MAX(config->resources, 1), world_role_values(config, to->role));
+    uint32_t count = MAX(config->resources, 1);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        count = MAX(count, world_role_values(config, i, to->role));
+    }
     if (to->number >= count) {
         fail_at(L, plan->line,
                 "%s(): the role %s is for resource %u, but the last one is %u; for node %u, write "

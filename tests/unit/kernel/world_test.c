@@ -352,18 +352,28 @@ static void set_roles(dasim_node *self, bool recovering)
     my->holds[1] = self->id == 3;
 }
 
-Test (world, a_role_belongs_to_the_lowest_live_node_that_has_it) {
+static uint32_t lowest_with_role(const world *w, const char *role, uint32_t index)
+{
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (world_plays_role(w, node, 0, role, index)) {
+            return node;
+        }
+    }
+    return NOBODY;
+}
+
+Test (world, a_role_belongs_to_the_live_nodes_whose_fields_give_it) {
     world_config c = plain(5);
     algorithms[0].state = roles;
     algorithms[0].on_boot = set_roles;
     world *w = begin(&c);
-    cr_assert_eq(world_role(w, "leader", 0), 2);
-    cr_assert_eq(world_role(w, "holder", 0), NOBODY);
-    cr_assert_eq(world_role(w, "holder", 1), 3);
-    cr_assert_eq(world_role(w, "holder", 3), NOBODY);
-    cr_assert_eq(world_role(w, "king", 0), NOBODY);
+    cr_assert_eq(lowest_with_role(w, "leader", 0), 2);
+    cr_assert_eq(lowest_with_role(w, "holder", 0), NOBODY);
+    cr_assert_eq(lowest_with_role(w, "holder", 1), 3);
+    cr_assert_eq(lowest_with_role(w, "holder", 3), NOBODY);
+    cr_assert_eq(lowest_with_role(w, "king", 0), NOBODY);
     world_crash(w, 2, false);
-    cr_assert_eq(world_role(w, "leader", 0), 3);
+    cr_assert_eq(lowest_with_role(w, "leader", 0), 3);
     world_free(w);
 }
 

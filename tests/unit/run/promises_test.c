@@ -237,6 +237,41 @@ Test (choice, the_role_leader_follows_the_terms_of_the_election_that_it_names) {
     }
 }
 
+/* An election without a field for its leader. Node 1 names itself at 100 ms. */
+#define NAMES_1(uses, lower)                                                                       \
+    "algorithm { name = 'mine', provides = 'election', on_request = { ELECT = nothing }, " uses    \
+    "  on_boot = function(me) me:arm('t', '100ms') end,\n"                                         \
+    "  on_timer = { t = function(me) me:indicate('LEADER', { leader = 1 }) end } } { " lower " }"
+
+static void expect_crashed(outcome o, uint32_t expected)
+{
+    for (uint32_t node = 0; node < 3; node++) {
+        cr_expect_eq(world_is_up(o.result->world, node), node != expected, "node %u", node);
+    }
+    outcome_clear(&o);
+}
+
+Test (choice, an_election_without_a_field_has_the_role_leader_before_the_one_below_it) {
+    const char *run =
+        NAMES_1("uses = { 'election' }, on_indication = { LEADER = nothing },",
+                "election = election.bully { failure_detector = failure_detector.heartbeat {} }");
+#define CRASH(time, whom) "faults = { at('" time "', crash(" whom ")) }"
+    expect_crashed(perform_stack(run, CRASH("200ms", "leader()")), 1);
+    expect_crashed(perform_stack(run, CRASH("200ms", "role('mine.leader')")), 1);
+    expect_crashed(perform_stack(run, CRASH("200ms", "role('bully.leader')")), 2);
+    expect_crashed(perform_stack(run, CRASH("90ms", "leader()")), 2);
+    expect_crashed(perform_stack(run, CRASH("90ms", "role('mine.leader')")), NOBODY);
+}
+
+Test (choice, a_role_can_name_an_election_without_a_field_beside_another_one) {
+    for (int swaps = 0; swaps < 2; swaps++) {
+        expect_crashed(perform_pair("user('b', 'election', 'LEADER', " NAMES_1("", "") ")",
+                                    WATCHED_BULLY, swaps,
+                                    "faults = { at('200ms', crash(role('mine.leader'))) }"),
+                       1);
+    }
+}
+
 Test (choice, a_request_for_a_transport_does_not_go_to_a_channel) {
     for (int swaps = 0; swaps < 2; swaps++) {
         outcome o = perform_pair("transport.sliding_window {}", "channel.pipe {}", swaps,
