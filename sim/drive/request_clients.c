@@ -196,6 +196,28 @@ char *request_service_flaw(const world_config *config, bool needs_read)
     return flaw;
 }
 
+char *request_service_unsent(const world_config *config)
+{
+    request_service found;
+    if (!request_service_find(config, &found)) {
+        return NULL;
+    }
+    const dasim_algorithm *a = config->stack[found.component].algorithm;
+    GString *names = g_string_new(NULL);
+    for (size_t k = 0; k < G_N_ELEMENTS(changes); k++) {
+        uint32_t op = find_request(a, changes[k].name, changes[k].size);
+        if (op != 0 && op != found.change) {
+            g_string_append_printf(names, "%s%s", names->len > 0 ? " or " : "", changes[k].name);
+        }
+    }
+    char *words = names->len == 0 ? NULL
+                                  : g_strdup_printf("request_clients send %s to %s, but never %s; "
+                                                    "to test that, write processes with p:ask()",
+                                                    found.name, a->name, names->str);
+    g_string_free(names, TRUE);
+    return words;
+}
+
 static clients_state *state_of(const request_clients *self, const world *w)
 {
     return world_driver_state((world *)(uintptr_t)w, self->load.driver);

@@ -63,6 +63,9 @@ bool request_service_find(const world_config *config, request_service *found);
 /* What the clients need for a request that a component declares, but that they cannot send; to be
  * freed. NULL: there is no such request. READ counts only with `needs_read`. */
 char *request_service_flaw(const world_config *config, bool needs_read);
+/* The clients send only one kind of change. If their component has others, too, this is a sentence
+ * that names them; to be freed. Otherwise NULL. */
+char *request_service_unsent(const world_config *config);
 
 /* Registers a driver. `config` is a requests_config; it is copied, but not what it points to. */
 client_load *request_clients_make(world *w, const void *config);

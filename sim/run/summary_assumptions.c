@@ -5,6 +5,7 @@
 
 #include "base/duration.h"
 #include "base/service.h"
+#include "drive/request_clients.h"
 #include "observe/breaches.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
@@ -357,6 +358,15 @@ static void put_disturbances(page *p, const scenario *s, const run_result *r, ui
     }
 }
 
+static bool is_used_by_another(const world_config *config, uint32_t component)
+{
+    uint32_t used = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        used |= stack_used_by(config, i);
+    }
+    return used >> component & 1;
+}
+
 /* A lock or a memory does nothing without requests. Other algorithms can act by themselves, so
  * they count only if no node has sent a message. */
 static bool lacks_requests(const scenario *s, const run_result *r, uint32_t component)
@@ -375,7 +385,7 @@ static bool lacks_requests(const scenario *s, const run_result *r, uint32_t comp
            !breaches_has_request(r->breaches, component) &&
            (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
             (algorithm_provides(a, DASIM_CHANNEL) && s->process_count > 0) ||
-            (is_silent && component + 1 == s->world.stack_size));
+            (is_silent && !is_used_by_another(&s->world, component)));
 }
 
 static bool plans_request(const scenario *s)
@@ -387,18 +397,11 @@ static bool plans_request(const scenario *s)
     return plans;
 }
 
-/* Without this line, such a run would look like a test that was passed. */
-static void put_missing_requests(page *p, const scenario *s, const run_result *r)
+static void put_no_requests(page *p, const scenario *s, uint32_t component)
 {
-    uint32_t i = s->world.stack_size;
-    while (i > 0 && !lacks_requests(s, r, i - 1)) {
-        i--;
-    }
-    if (i == 0) {
-        return;
-    }
-    const dasim_algorithm *a = s->world.stack[i - 1].algorithm;
-    bool has_clients = s->workload.make || s->process_count > 0 || i < s->world.stack_size;
+    const dasim_algorithm *a = s->world.stack[component].algorithm;
+    bool has_clients =
+        s->workload.make || s->process_count > 0 || is_used_by_another(&s->world, component);
     const char *advice =
         has_clients ? ""
         : algorithm_provides(a, DASIM_MUTEX)
@@ -411,6 +414,25 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
         p, "no_requests", "no requests",
         g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",
                         a->name, advice));
+}
+
+/* Without these lines, such a run would look like a test that was passed. */
+static void put_missing_requests(page *p, const scenario *s, const run_result *r)
+{
+    uint32_t lacking = 0;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        lacking |= (uint32_t)lacks_requests(s, r, i) << i;
+    }
+    uint32_t highest = stack_highest(&s->world, lacking);
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        if (highest >> i & 1) {
+            put_no_requests(p, s, i);
+        }
+    }
+    char *unsent = s->world.answering > 0 ? request_service_unsent(&s->world) : NULL;
+    if (unsent) {
+        put_remark(p, "unsent_requests", "not sent", unsent);
+    }
 }
 
 static void put_unused_key(page *p, const scenario *s)

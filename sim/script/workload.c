@@ -120,7 +120,7 @@ void workload_read(const reader *r, scenario *out)
     const workload_handle *h = handle_at(r->L, -1, HANDLE_WORKLOAD);
     const dasim_algorithm *top = out->world.stack[out->world.stack_size - 1].algorithm;
     if (h == NULL) {
-        bool memory = algorithm_provides(top, DASIM_MEMORY);
+        bool memory = scenario_offers(out, DASIM_MEMORY);
         fail_value(r->L, -1, &p, "", "%s",
                    memory ? "memory_clients { ... } or programs { ... }" : "lock_clients { ... }");
     }

@@ -735,6 +735,44 @@ Test (summary, says_that_properties_hold_without_any_request) {
     }
 }
 
+static void expect_line(const char *run, const char *more, const char *words, bool is_expected)
+{
+    char *source = g_strdup_printf(
+        "local function service(name, ...)\n"
+        "  local a = { name = name, provides = name, requests = {}, indications = {},\n"
+        "    answers = {}, on_request = {} }\n"
+        "  for _, op in ipairs { ... } do\n"
+        "    a.requests[op], a.indications[op .. '_OK'] = { value = 0 }, { value = 0 }\n"
+        "    a.answers[op] = op .. '_OK'\n"
+        "    a.on_request[op] = function(me, m) me:indicate(op .. '_OK', m) end\n"
+        "  end\n"
+        "  return algorithm(a) {} end\n"
+        "return scenario { nodes = 2, run = %s, %s }",
+        run, more);
+    char *text = summary_of(source);
+    cr_expect_eq(strstr(text, words) != NULL, is_expected, "%s:\n%s", run, text);
+    g_free(text);
+    g_free(source);
+}
+
+#define ONE_REQUEST "workload = request_clients { requests = 1 }"
+
+Test (summary, the_line_no_requests_does_not_depend_on_the_order_of_run) {
+    const char *ping = "no requests             b has not";
+    expect_line("{ service('a', 'ECHO'), service('b', 'PING') }", ONE_REQUEST, ping, true);
+    expect_line("{ service('b', 'PING'), service('a', 'ECHO') }", ONE_REQUEST, ping, true);
+    const char *run = "{ mutex.lamport {}, memory.write_update {} }";
+    expect_line(run, "duration = '1s'", "no requests             lamport", true);
+    expect_line(run, "duration = '1s'", "no requests             write_update", true);
+    expect_line(run, "duration = '1s'", "for example workload = lock_clients", true);
+}
+
+Test (summary, names_the_requests_that_request_clients_do_not_send) {
+    expect_line("service('a', 'WRITE', 'ADD', 'ECHO')", ONE_REQUEST,
+                "request_clients send ECHO to a, but never ADD or WRITE", true);
+    expect_line("service('a', 'ADD', 'PING')", ONE_REQUEST, "not sent", false);
+}
+
 Test (summary, names_a_message_that_is_never_accepted) {
     char *text = summary_of(
         "local a = algorithm { name = 'shy', provides = 'mutex', messages = { ASK = {} },\n"
