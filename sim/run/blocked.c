@@ -4,6 +4,7 @@
 #include "base/duration.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 enum {
     ROUNDS_MAX = 30,
@@ -283,6 +284,9 @@ bool progress_watch_round(progress_watch *p, const session *s)
     }
     int64_t backlog_before = p->backlog;
     begin_round(p, s);
+    if (p->rounds == ROUNDS_MAX / 2) {
+        p->late_from = world_now(s->world);
+    }
     if (++p->rounds <= rounds_needed(p, s)) {
         return false;
     }
@@ -418,7 +422,24 @@ static bool all_loops_serve(const session *s)
     return all;
 }
 
-char *progress_watch_words(const progress_watch *p, const session *s)
+/* "; only timers and the messages REQUEST and BUSY repeat". A message counts if it was still sent
+ * late, both in rounds and in time: one long round can be most of the time. */
+static void append_repetition(const progress_watch *p, const session *s, const last_sends *sends,
+                              GString *text)
+{
+    int64_t from = MAX(p->late_from, p->since + (world_now(s->world) - p->since) / 2);
+    char *messages = sends ? last_sends_words(sends, world_config_of(s->world), from) : NULL;
+    if (messages == NULL || strcmp(p->repeat, "events") == 0) {
+        g_string_append_printf(text, "; only %s repeat", p->repeat);
+    } else if (strcmp(p->repeat, "messages") == 0) {
+        g_string_append_printf(text, "; nodes only repeat %s", messages);
+    } else {
+        g_string_append_printf(text, "; only %s and %s repeat", p->repeat, messages);
+    }
+    g_free(messages);
+}
+
+char *progress_watch_words(const progress_watch *p, const session *s, const last_sends *sends)
 {
     GString *text = g_string_new(NULL);
     int64_t since = session_last_progress(s);
@@ -477,7 +498,7 @@ char *progress_watch_words(const progress_watch *p, const session *s)
         g_string_append(
             text, "; millions of events have not changed this: set `duration` for a longer run");
     } else if (p->repeat) {
-        g_string_append_printf(text, "; only %s repeat", p->repeat);
+        append_repetition(p, s, sends, text);
     }
     return g_string_free(text, FALSE);
 }

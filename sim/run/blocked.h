@@ -33,6 +33,7 @@
 #ifndef DASIM_RUN_BLOCKED_H
 #define DASIM_RUN_BLOCKED_H
 
+#include "run/last_sends.h"
 #include "run/session.h"
 
 #include "base/map.h"
@@ -51,6 +52,7 @@ typedef struct progress_watch {
     event_budget budget;
     int64_t round_end;     /* simulated time; INT64_MAX: the run is not watched now */
     int64_t since;         /* the beginning of the first round without progress */
+    int64_t late_from;     /* the end of the first ROUNDS_MAX / 2 of these rounds */
     uint32_t rounds;       /* without progress */
     uint32_t ends;         /* of faults and queues that were awaited since then: they can repeat */
     uint32_t fresh_starts; /* of the watch since the last progress, because faults had ended all
@@ -90,8 +92,9 @@ bool progress_watch_sees_loop(const session *s);
 bool progress_watch_leaves_servers(const progress_watch *p, const session *s);
 /* The clients are blocked, but a further repetition could have had another result. */
 bool progress_watch_is_guess(const progress_watch *p, const session *s);
-/* "no client has made progress since 52.0 ms; clients of nodes 1 and 2 wait; only timers repeat" */
-char *progress_watch_words(const progress_watch *p, const session *s);
+/* "no client has made progress since 52.0 ms; clients of nodes 1 and 2 wait; only timers repeat"
+ * It also names the messages that repeat, unless `sends` is NULL. */
+char *progress_watch_words(const progress_watch *p, const session *s, const last_sends *sends);
 
 /* After the first phase: the end of a round that begins now. Clients that neither wait nor hold
  * anything do not matter any more. It includes all events that wait at busy nodes: `settle` limits

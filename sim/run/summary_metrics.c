@@ -344,6 +344,44 @@ static void put_later_messages(page *p, const metrics *m)
     }
 }
 
+/* If clients wait for ever, the messages per entry or access end with the last completed one.
+ * Without this line, the nodes would seem to send nothing after it. */
+static void put_messages_while_waiting(page *p, const scenario *s, const metrics *m)
+{
+    const costs *lock = &m->lock_costs, *memory = &m->memory_costs;
+    bool has_entries = costs_completed(lock) > 0, has_accesses = costs_completed(memory) > 0;
+    uint32_t components =
+        (has_entries ? lock->components : 0) | (has_accesses ? memory->components : 0);
+    uint32_t count;
+    const message_count *all = metrics_messages(m, &count);
+    GString *types = g_string_new(NULL);
+    uint64_t sum = 0;
+    for (uint32_t i = 0; m->worked_until < 0 && i < count; i++) {
+        uint64_t later = all[i].sent - all[i].early - all[i].measured;
+        if (later > 0 && (components >> all[i].component & 1)) {
+            g_string_append(types, sum > 0 ? ", " : "");
+            append_type(types, s, m, i);
+            g_string_append(types, GLUE);
+            append_grouped(types, later);
+            sum += later;
+        }
+    }
+    if (sum > 0) {
+        GString *words = g_string_new(NULL);
+        append_count(words, sum, "message", "messages");
+        g_string_append_printf(words, " after the last %s: %s",
+                               !has_accesses ? "entry"
+                               : has_entries ? "entry or access"
+                                             : "access",
+                               types->str);
+        put_label(p, "not counted");
+        put_wrapped(p, words->str, LABEL_WIDTH + 2);
+        g_string_append_c(p->text, '\n');
+        g_string_free(words, TRUE);
+    }
+    g_string_free(types, TRUE);
+}
+
 /* Without this line, the maximum in the table would seem to be that of all counted messages. Its
  * delay cannot count, because only some runs go on until such a message arrives. */
 static void put_later_delay(page *p, const metrics *m)
@@ -477,6 +515,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     put_precision(p, &m->lock_costs, "entry");
     put_precision(p, &m->memory_costs, "access");
     put_later_messages(p, m);
+    put_messages_while_waiting(p, s, m);
     put_later_delay(p, m);
     put_duplicates(p, r);
     if (s->process_count > 0 && !m->has_lock && m->sent > 0) {

@@ -100,12 +100,30 @@ Test (blocked, a_wait_is_not_dated_by_the_last_of_many_equal_losses) {
 
 Test (blocked, a_run_ends_if_only_timeouts_repeat) {
     expect_blocked(CRASHED_HOLDER("20ms"), "no client has made progress since 7.00 ms; a client of "
-                                           "node 1 waits; only timers repeat");
+                                           "node 1 waits; only timers and the messages REQUEST, "
+                                           "WAIT and QUERY repeat");
 }
 
 Test (blocked, a_run_ends_if_only_heartbeats_repeat) {
     expect_blocked(LOST_REPLY(""), "no client has made progress since 8.85 ms; clients of nodes 0, "
-                                   "1, 2, 3 and 4 wait; only timers repeat");
+                                   "1, 2, 3 and 4 wait; only timers and the message HEARTBEAT "
+                                   "repeat");
+}
+
+/* The first round is most of the time, and ends with a message that is sent only once. */
+Test (blocked, a_late_message_that_does_not_repeat_is_not_named) {
+    expect_blocked("return scenario { nodes = 2, settle = '1s', links = { latency = '1ms' }, "
+                   "run = algorithm { name = 'deaf', provides = 'mutex', "
+                   "promises = { 'every_request_granted' }, messages = { ONCE = {}, BEAT = {} }, "
+                   "on_request = { ACQUIRE = function(me) end, RELEASE = function(me) end }, "
+                   "on_boot = function(me) me:arm('once', '10s') end, "
+                   "on_message = { ONCE = function(me) me:arm('beat', '5ms') end, "
+                   "BEAT = function(me) end }, "
+                   "on_timer = { once = function(me) me:send(0, 'ONCE') end, "
+                   "beat = function(me) me:send(1, 'BEAT') me:arm('beat', '5ms') end } } {}, "
+                   "workload = lock_clients { clients = { 1 }, think = '1ms', entries = 1 } }",
+                   "no client has made progress since 0; a client of node 1 waits; only "
+                   "timers and the message BEAT repeat");
 }
 
 Test (blocked, faults_that_repeat_for_ever_do_not_keep_a_run_alive) {

@@ -493,6 +493,13 @@ Test (summary, a_run_without_faults_does_not_say_that_faults_repeat) {
                 "only events repeat");
 }
 
+Test (summary, messages_of_clients_that_wait_for_ever_are_shown) {
+    summary_has("return scenario { nodes = 3, run = mutex.coordinator {}, "
+                "links = { latency = '1ms' }, faults = { at('20ms', crash(0)) }, workload = "
+                "lock_clients { clients = { 1 }, think = '10ms', hold = '1ms', entries = 2 } }",
+                "not counted             1 message after the last entry: REQUEST 1\n");
+}
+
 Test (summary, limits_apply_to_a_fixed_value) {
     summary_has(LOCK("faults = { at(0, set_links({ latency = fixed('1ms', { min = '7ms' }) })) }"),
                 "   7.00 ms\n");
