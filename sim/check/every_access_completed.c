@@ -162,6 +162,8 @@ const property every_access_completed = {
     .name = "every_access_completed",
     .subject = "access of a live client",
     .statement = "after faults stop, every access of a live client completes",
+    .detail = "A write also completes if the memory gives it up with WRITE_UNCERTAIN.\n"
+              "The line \"given up\" of `dasim run` and `dasim explore` shows that.",
     .reference = CACHIN "section 4.2, termination",
     .liveness = true,
     .service = DASIM_MEMORY,

@@ -192,6 +192,40 @@ static void append_unchecked(const exploration *x, GString *text)
     }
 }
 
+/* A run also has verdicts for properties that nothing promises or expects. Without these lines, the
+ * search would seem to have found no violation of them. */
+static void append_without_expectation(const exploration *x, GString *text)
+{
+    const scenario *s = x->scenario;
+    GPtrArray *others =
+        verdicts_without_expectation(x->world,
+                                     (const property *const *)(void *)s->properties->pdata,
+                                     (const expectation *)(const void *)s->expectations->data,
+                                     s->expectations->len);
+    const char *separator = "  no expectation          ";
+    for (guint i = 0; i < others->len; i++) {
+        const property *p = others->pdata[i];
+        if (properties_concern_clients(x, p) && !explore_decides(x, p)) {
+            g_string_append_printf(text, "%s%s", separator, p->name);
+            separator = ", ";
+        }
+    }
+    if (*separator == ',') {
+        g_string_append(text, "\n      not checked, because no algorithm promises them; to check "
+                              "one: expect = { NAME = \"holds\" }\n");
+    }
+    g_ptr_array_free(others, TRUE);
+}
+
+/* Such an answer completes a request, so the verdicts do not show it. */
+static void append_given_up(const exploration *x, GString *text)
+{
+    if (x->result.uncertain_answer) {
+        append_line("  given up                in some runs, the answer to a request is ",
+                    x->result.uncertain_answer, "", text);
+    }
+}
+
 static void append_mistake(const char *words, GString *text)
 {
     char *visible = visible_text(words);
@@ -305,6 +339,10 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     g_string_append(text, "\n\n");
     append_verdicts(x, text);
     append_unchecked(x, text);
+    if (!r->steps) {
+        append_without_expectation(x, text);
+        append_given_up(x, text);
+    }
     append_cases(x, text);
     append_mistakes(x, s, text);
     g_string_append_printf(text, "\n  %" PRIu64 " state%s, ", r->states, plural_s(r->states));

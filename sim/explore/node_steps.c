@@ -33,12 +33,22 @@ static void hear_leader(node_steps *s, const dasim_leader *named)
     }
 }
 
+static void note_answer(node_steps *s, const world *w, uint32_t component, uint32_t op)
+{
+    const dasim_message *o =
+        operation_of(world_config_of(w)->stack[component].algorithm, false, op);
+    if (s->uncertain_answer == NULL && o && o->answers && g_str_has_suffix(o->name, "_UNCERTAIN")) {
+        s->uncertain_answer = o->name;
+    }
+}
+
 static void on_indication(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                           const void *arg, size_t size)
 {
     (void)node;
     node_steps *s = self;
     const dasim_lock *lock = arg;
+    note_answer(s, w, component, op);
     if (s->processes) {
         node_steps_take_answer(s, w, component, op, arg, size);
         return;
@@ -624,6 +634,11 @@ uint32_t node_steps_timer(node_steps *s, uint32_t node, uint32_t timer)
 void node_steps_omit(node_steps *s, omission kind)
 {
     s->omissions |= kind;
+}
+
+const char *node_steps_uncertain_answer(const node_steps *s)
+{
+    return s->uncertain_answer;
 }
 
 uint32_t node_steps_omissions(const node_steps *s)

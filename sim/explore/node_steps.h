@@ -185,6 +185,9 @@ void node_steps_limit(node_steps *s, bool (*must_stop)(void *context), void *con
 
 /* What the steps until now leave out: OMITS_... */
 uint32_t node_steps_omissions(const node_steps *s);
+/* The name of an answer with which a step has given up the request of a client, such as
+ * "WRITE_UNCERTAIN"; NULL: none has. */
+const char *node_steps_uncertain_answer(const node_steps *s);
 void node_steps_omit(node_steps *s, omission kind);
 
 /* Do messages not say who has sent them? */

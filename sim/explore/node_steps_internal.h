@@ -63,13 +63,14 @@ struct node_steps {
     uint32_t reversed; /* the ties of the present step that get the other result, a bit for each */
     uint32_t used;     /* see node_steps_used() */
     bool fails_at_random;
-    bool has_extra_grants; /* in any step so far */
-    uint32_t omissions;    /* the same: OMITS_... */
-    uint32_t doom;         /* of the present step, see `client` */
-    uint32_t events;       /* of the present step that have begun */
-    bool loses_unsynced;   /* see node_result */
-    bool crashes_between;  /* see node_result */
-    GByteArray *triggers;  /* of the present step, see node_steps_triggers() */
+    bool has_extra_grants;        /* in any step so far */
+    uint32_t omissions;           /* the same: OMITS_... */
+    const char *uncertain_answer; /* see node_steps_uncertain_answer() */
+    uint32_t doom;                /* of the present step, see `client` */
+    uint32_t events;              /* of the present step that have begun */
+    bool loses_unsynced;          /* see node_result */
+    bool crashes_between;         /* see node_result */
+    GByteArray *triggers;         /* of the present step, see node_steps_triggers() */
     numbers *trigger_lists, *duration_lists;
     bool has_led;              /* the step has made its node a leader without a term */
     map known;                 /* node and input -> index of the first result */

@@ -721,6 +721,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
         story_tell(&source, f->violating, cycle, result);
     }
     result->omissions = omissions_of(x);
+    result->uncertain_answer = node_steps_uncertain_answer(x->steps.nodes);
     result->used = node_steps_used(nodes);
     result->readers_in_c = node_steps_readers_in_c(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);

@@ -199,6 +199,7 @@ typedef struct search_result {
     char *reason;       /* why a property of the scenario is false in this run; NULL: not known */
     uint32_t omissions; /* OMITS_... */
     uint32_t used;      /* see node_steps_used() */
+    const char *uncertain_answer; /* see node_steps_uncertain_answer() */
 } search_result;
 
 /* `component`: the lock. The world must be new, and still belongs to the caller. `result` is to be

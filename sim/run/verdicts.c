@@ -204,6 +204,20 @@ GPtrArray *verdicts_expected(const world *w, const property *const *properties,
     return asked;
 }
 
+GPtrArray *verdicts_without_expectation(const world *w, const property *const *properties,
+                                        const expectation *expectations, size_t count)
+{
+    const checker c = {.expectations = expectations, .expectation_count = count};
+    GPtrArray *others = g_ptr_array_new();
+    for (const property *const *p = properties; *p; p++) {
+        if (is_asked(&c, w, *p) && applies(w, *p) && !is_promised(w, *p) &&
+            !find_expectation(&c, (*p)->name)) {
+            g_ptr_array_add(others, (gpointer)(uintptr_t)*p);
+        }
+    }
+    return others;
+}
+
 const property **verdicts_needed(const world *w, const property *const *properties,
                                  const expectation *expectations, size_t count)
 {

@@ -27,6 +27,9 @@ bool verdicts_outlive_clients(const world *w, const property *const *properties,
  * promises: those that `apply` to this world, or the others. */
 GPtrArray *verdicts_expected(const world *w, const property *const *properties,
                              const expectation *expectations, size_t count, bool apply);
+/* The properties (const property *) that a run reports with "no expectation". */
+GPtrArray *verdicts_without_expectation(const world *w, const property *const *properties,
+                                        const expectation *expectations, size_t count);
 /* Is the verdict omitted if the property was never tested? Every algorithm could let nodes agree on
  * something, but few do. */
 bool verdicts_is_optional(const world *w, const property *p, const expectation *expectations,

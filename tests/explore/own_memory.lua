@@ -3,6 +3,7 @@
 -- explore --set promise=single_writer_or_readers | 3 | readers not checked: the state needs a field
 -- explore --set promise=agreement | 3 | agreement +not checked: the property needs
 -- explore --set answer=WRITE_UNCERTAIN | 0 | every_process_ends +holds in all runs
+-- explore --set answer=WRITE_UNCERTAIN | 0 | given up +in some runs, .* is WRITE_UNCERTAIN$
 -- explore --set node=2 | 1 | every_process_ends +violated
 -- explore --set object=0 | 1 | node 1 receives DONE from node 0$
 -- explore --set tag=100000000 | 1 | every_process_ends +violated
