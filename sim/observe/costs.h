@@ -51,6 +51,7 @@ typedef struct message_count {
     /* Since the completion of an entry or access with the number `completion`: all messages, and
      * those that follow from what clients did. */
     uint64_t completion, since, following;
+    int64_t last_sent_at; /* also in the warm-up; 0 if none was sent */
 } message_count;
 
 /* From the worst to the best. A cut is just before a request, or at the end of a tenth. */

@@ -36,11 +36,12 @@ static NOINLINE void on_send(metrics *m, const record *r)
     if (r->node == r->peer) {
         return;
     }
+    message_count *count = count_of(m, r);
+    count->last_sent_at = r->at;
     if (r->at < m->warm_up) {
         recent_put(&m->in_flight, r->number, ~r->at); /* for on_uncounted() */
         return;
     }
-    message_count *count = count_of(m, r);
     m->sent++;
     count->sent++;
     count->bytes += r->size;

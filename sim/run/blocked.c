@@ -422,13 +422,34 @@ static bool all_loops_serve(const session *s)
     return all;
 }
 
+/* "the messages REQUEST and BUSY": those that were sent after this time. NULL: there are none. */
+static char *messages_since(const metrics *m, const world_config *config, int64_t since)
+{
+    uint32_t types, count = 0;
+    const message_count *all = metrics_messages(m, &types);
+    const char **names = g_new0(const char *, types + 1);
+    for (uint32_t i = 0; i < types; i++) {
+        const char *name = config->stack[all[i].component].algorithm->messages[all[i].type].name;
+        if (all[i].last_sent_at > since && !g_strv_contains(names, name)) {
+            names[count++] = name;
+        }
+    }
+    GString *text = g_string_new(count == 1 ? "the message " : "the messages ");
+    for (uint32_t i = 0; i < count; i++) {
+        g_string_append(text, i == 0 ? "" : i + 1 == count ? " and " : ", ");
+        g_string_append(text, names[i]);
+    }
+    g_free(names);
+    return g_string_free(text, count == 0);
+}
+
 /* "; only timers and the messages REQUEST and BUSY repeat". A message counts if it was still sent
  * late, both in rounds and in time: one long round can be most of the time. */
-static void append_repetition(const progress_watch *p, const session *s, const last_sends *sends,
+static void append_repetition(const progress_watch *p, const session *s, const metrics *m,
                               GString *text)
 {
     int64_t from = MAX(p->late_from, p->since + (world_now(s->world) - p->since) / 2);
-    char *messages = sends ? last_sends_words(sends, world_config_of(s->world), from) : NULL;
+    char *messages = m ? messages_since(m, world_config_of(s->world), from) : NULL;
     if (messages == NULL || strcmp(p->repeat, "events") == 0) {
         g_string_append_printf(text, "; only %s repeat", p->repeat);
     } else if (strcmp(p->repeat, "messages") == 0) {
@@ -439,7 +460,7 @@ static void append_repetition(const progress_watch *p, const session *s, const l
     g_free(messages);
 }
 
-char *progress_watch_words(const progress_watch *p, const session *s, const last_sends *sends)
+char *progress_watch_words(const progress_watch *p, const session *s, const metrics *m)
 {
     GString *text = g_string_new(NULL);
     int64_t since = session_last_progress(s);
@@ -498,7 +519,7 @@ char *progress_watch_words(const progress_watch *p, const session *s, const last
         g_string_append(
             text, "; millions of events have not changed this: set `duration` for a longer run");
     } else if (p->repeat) {
-        append_repetition(p, s, sends, text);
+        append_repetition(p, s, m, text);
     }
     return g_string_free(text, FALSE);
 }

@@ -33,10 +33,10 @@
 #ifndef DASIM_RUN_BLOCKED_H
 #define DASIM_RUN_BLOCKED_H
 
-#include "run/last_sends.h"
 #include "run/session.h"
 
 #include "base/map.h"
+#include "observe/metrics.h"
 
 typedef struct event_budget {
     uint64_t next_check; /* a number of events; 0: there is none */
@@ -93,8 +93,8 @@ bool progress_watch_leaves_servers(const progress_watch *p, const session *s);
 /* The clients are blocked, but a further repetition could have had another result. */
 bool progress_watch_is_guess(const progress_watch *p, const session *s);
 /* "no client has made progress since 52.0 ms; clients of nodes 1 and 2 wait; only timers repeat"
- * It also names the messages that repeat, unless `sends` is NULL. */
-char *progress_watch_words(const progress_watch *p, const session *s, const last_sends *sends);
+ * It also names the messages that repeat, unless `m` is NULL. */
+char *progress_watch_words(const progress_watch *p, const session *s, const metrics *m);
 
 /* After the first phase: the end of a round that begins now. Clients that neither wait nor hold
  * anything do not matter any more. It includes all events that wait at busy nodes: `settle` limits

@@ -43,8 +43,7 @@ typedef struct execution {
     fault_hits *hits;       /* NULL without chaos */
     uint64_t restore_after; /* 0: never, or it is done */
     progress_watch progress;
-    last_sends *sends; /* NULL if the watch cannot end the run */
-    map *stages;       /* see progress_watch_gives_up() */
+    map *stages; /* see progress_watch_gives_up() */
     horizon horizon;
     int64_t settles_until; /* the latest end of the second phase, if that has begun */
     bool was_complete;     /* the workload, when the world stopped the last time */

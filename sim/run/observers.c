@@ -50,9 +50,6 @@ static breaches *make_breaches(const execution *x)
 
 void observers_make(execution *x)
 {
-    if (x->scenario->duration < 0 || x->scenario->process_count > 0) {
-        x->sends = last_sends_new(world_config_of(x->session->world));
-    }
     x->digest = digest_new();
     if (!x->options->without_results) {
         x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
@@ -83,10 +80,6 @@ void observers_attach(execution *x)
     observer each;
     if (x->hits) {
         each = fault_hits_observer(x->hits);
-        world_observe(w, &each);
-    }
-    if (x->sends) {
-        each = last_sends_observer(x->sends);
         world_observe(w, &each);
     }
     if (x->result->metrics && !world_is_in_epilogue(w)) {

@@ -242,7 +242,8 @@ static bool run_experiment(execution *x, int64_t end)
                 bool is_unclear = x->is_blocked && (progress_watch_sees_loop(x->session) ||
                                                     progress_watch_cuts_processes(&x->progress));
                 execution_end_early(x, is_unclear ? RUN_LIMIT : RUN_DONE,
-                                    progress_watch_words(&x->progress, x->session, x->sends));
+                                    progress_watch_words(&x->progress, x->session,
+                                                         x->result->metrics));
             }
             return true;
         }
@@ -491,7 +492,6 @@ static void finish(execution *x)
     const world *w = x->session->world;
     unseen_clear(&x->unseen);
     map_free(x->stages);
-    last_sends_free(x->sends);
     marks_clear(&x->marks);
     repetition_clear(&x->repetition);
     /* Servers have no events only because they were stopped. They can still do what is missing. */

@@ -273,7 +273,7 @@ char *execution_why_still_at_work(const execution *x)
                         "`settle` to the time that this may take");
     }
     if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
-        return progress_watch_words(&x->progress, s, x->sends);
+        return progress_watch_words(&x->progress, s, x->result->metrics);
     }
     if (can_be_lucky(x)) {
         return g_strdup("clients wait, and most answers take longer than a timeout, but not all: "

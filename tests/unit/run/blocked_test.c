@@ -162,10 +162,13 @@ Test (blocked, it_is_the_same_without_results_and_after_a_restore) {
                      perform(LOST_REPLY(""), 1, &restored)};
     for (int i = 0; i < 3; i++) {
         cr_expect_eq(all[i].result->events, all[0].result->events);
-        cr_expect_str_eq(all[i].result->explanation, all[0].result->explanation);
         cr_expect(memcmp(&all[i].result->digest, &all[0].result->digest, sizeof(digest_value)) ==
                   0);
     }
+    cr_expect_str_eq(all[2].result->explanation, all[0].result->explanation);
+    /* Only the metrics know which messages repeat. */
+    size_t same = strlen(all[1].result->explanation) - strlen("repeat");
+    cr_expect_eq(strncmp(all[1].result->explanation, all[0].result->explanation, same), 0);
     for (int i = 0; i < 3; i++) {
         outcome_clear(&all[i]);
     }
