@@ -9,7 +9,8 @@ static const option options[] = {
     {"to", "FORMAT", "one of the formats below (default: by the end of the file name)"},
     {"out", "FILE", "or -o FILE: file to write (default: standard output); may be repeated"},
     {"no-state", NULL, "for .dtrace, .html and .svg: without the states of nodes"},
-    {"trace-limit", "SIZE", "cut a page when it has this size before compression (default: 500MB)"},
+    {"trace-limit", "SIZE",
+     "cut each output at this size, a page before compression (default: 500MB)"},
     WINDOW_OPTIONS,
     {0},
 };
@@ -36,63 +37,82 @@ static bool open_outputs(const arguments *a, const window *seen, writings *x, in
 typedef struct exporting {
     writings *outputs;
     native_trace *trace;
+    const char *file;
     const world *world;
     memory_watch *memory;
-    const char **cut; /* why a page has ended early; NULL: none has */
 } exporting;
 
-/* Only a page has a limit here, because all of it stays in memory. NULL: it has room. */
-static const char *limit_of(const writing *x, memory_watch *memory)
+/* The other outputs go on. */
+static void cut_output(const exporting *e, writing *x, const char *reason)
 {
-    if (x->is_page && x->as->size(x->self) >= x->limit) {
-        return page_is_full;
+    const export_end how = native_early_end(e->trace, reason);
+    writing_end(x, e->world, &how);
+    x->is_full = true;
+    if (!output_has_failed(&x->out)) { /* writing_close() reports that */
+        complain("%s: %s", e->file, reason);
     }
-    return x->is_page && memory_watch_look(memory) ? memory_is_full : NULL;
 }
 
-/* Ends each page that is full. The replay goes on as long as another output needs it. */
+/* NULL: the page has room. */
+static const char *limit_of_page(const writing *x, memory_watch *memory)
+{
+    if (x->as->size(x->self) >= x->limit) {
+        return page_is_full;
+    }
+    return memory_watch_look(memory) ? memory_is_full : NULL;
+}
+
+/* Ends each page that is full, after the same frame as `dasim view`. The replay goes on as long as
+ * an output needs it. */
 static const char *end_full_pages(const void *context)
 {
     const exporting *e = context;
     bool is_needed = false;
     for (size_t i = 0; i < e->outputs->count; i++) {
         writing *x = &e->outputs->all[i];
-        const char *limit = x->is_full ? NULL : limit_of(x, e->memory);
+        const char *limit = x->is_page && !x->is_full ? limit_of_page(x, e->memory) : NULL;
         if (limit) {
-            const export_end how = native_early_end(e->trace, limit);
-            writing_end(x, e->world, &how);
-            x->is_full = true;
-            *e->cut = limit;
+            cut_output(e, x, limit);
         }
         is_needed |= !x->is_full;
     }
-    return is_needed ? writing_failure(e->outputs->all, e->outputs->count) : *e->cut;
+    return is_needed ? writing_failure(e->outputs->all, e->outputs->count) : "all outputs are full";
 }
 
-static void write_unless_full(void *self, const world *w, const record *r)
+/* The text of one frame can have many megabytes, so the other formats can end after any record. */
+static void write_record(void *self, const world *w, const record *r)
 {
-    if (!((const writing *)self)->is_full) {
-        writing_record(self, w, r);
+    const exporting *e = self;
+    bool is_last = r->number == native_records(e->trace); /* then no output lacks anything */
+    for (size_t i = 0; i < e->outputs->count; i++) {
+        writing *x = &e->outputs->all[i];
+        if (x->is_full) {
+            continue;
+        }
+        if (x->is_page || is_last) {
+            writing_record(x, w, r);
+        } else if (writing_fill(x, w, r)) {
+            char *reason = writing_why_full(x);
+            cut_output(e, x, reason);
+            g_free(reason);
+        }
     }
 }
 
 static int write_all(native_trace *t, const char *file, world *w, writings *x)
 {
+    exporting e = {x, t, file, w, &(memory_watch){0}};
+    world_observe(w, &(observer){&e, write_record});
     for (size_t i = 0; i < x->count; i++) {
         x->all[i].without_state |= !native_has_states(t);
-        world_observe(w, &(observer){&x->all[i], write_unless_full});
         writing_begin(&x->all[i], w, *native_about(t));
     }
-    const char *cut = NULL;
-    const exporting e = {x, t, w, &(memory_watch){0}, &cut};
     int status = reading_replay_until(t, file, end_full_pages, &e);
-    if (cut) {
-        complain("%s: %s", file, cut);
-        status = status == EXIT_AS_EXPECTED ? EXIT_INCONCLUSIVE : status;
-    }
     for (size_t i = 0; i < x->count; i++) {
         if (!x->all[i].is_full) {
             writing_end(&x->all[i], w, native_end(t));
+        } else if (status == EXIT_AS_EXPECTED) {
+            status = EXIT_INCONCLUSIVE;
         }
     }
     return writings_close(x) ? status : EXIT_FILE;

@@ -99,13 +99,20 @@ static char *why_full(void *self)
     return g_strdup(((const collection *)self)->cut);
 }
 
-static void begin(void *self, const scenario *s, const world *w, uint64_t seed)
+static void begin_page(collection *c, const world *w, export_about about)
 {
-    collection *c = self;
-    export_about about = run_about(s, seed);
+    source_file *files = files_that_fit(&about, c->limit);
+    about.files = files;
     about.window = c->window;
     about.without_state = c->without_state;
     c->run = html_run_new(w, &about);
+    g_free(files);
+}
+
+static void begin(void *self, const scenario *s, const world *w, uint64_t seed)
+{
+    export_about about = run_about(s, seed);
+    begin_page(self, w, about);
     run_about_clear(&about);
 }
 
@@ -187,10 +194,8 @@ static bool read_trace(const char *file, collection *c, int *status)
     }
     *status = EXIT_USAGE;
     if (cli_window_fits_trace(c->window, t, w)) {
-        export_about about = *native_about(t);
-        about.window = c->window;
-        about.without_state = c->without_state || !native_has_states(t);
-        c->run = html_run_new(w, &about);
+        c->without_state |= !native_has_states(t);
+        begin_page(c, w, *native_about(t));
         world_observe(w, &(observer){c, collect});
         *status = reading_replay_until(t, file, reason_to_stop, c);
         c->cut = reading_limit(t); /* a page that is full after the last record lacks nothing */

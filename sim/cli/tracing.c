@@ -161,11 +161,42 @@ int writing_open(writing *x, const char *file, const exporter *as, const window 
     return status;
 }
 
+/* At most; a page needs up to six bytes for one that is no plain character. */
+static uint64_t size_in_trace(const source_file *file)
+{
+    uint64_t size = 0;
+    for (size_t i = 0; file->bytes && i < file->size; i++) {
+        size += g_ascii_isprint(file->bytes[i]) && !strchr("<\"\\", file->bytes[i]) ? 1 : 6;
+    }
+    return size;
+}
+
+source_file *files_that_fit(const export_about *about, uint64_t limit)
+{
+    source_file *files = g_memdup2(about->files, about->file_count * sizeof *files);
+    uint64_t room = limit / 2;
+    for (size_t i = 1; i < about->file_count; i++) {
+        uint64_t size = size_in_trace(&files[i]);
+        if (size > room) {
+            complain("%s is not stored in the trace, because data files can have only half of "
+                     "--trace-limit",
+                     files[i].name);
+            files[i].bytes = NULL;
+        } else {
+            room -= size;
+        }
+    }
+    return files;
+}
+
 void writing_begin(writing *x, const world *w, export_about about)
 {
+    source_file *files = files_that_fit(&about, x->as->has_files ? x->limit : UINT64_MAX);
+    about.files = files;
     about.window = x->window;
     about.without_state = x->without_state;
     x->self = x->as->begin(x->out.file, w, &about);
+    g_free(files);
 }
 
 void page_reserve_time(const record *r, uint64_t size)
@@ -192,6 +223,39 @@ void writing_record(void *self, const world *w, const record *r)
     } else {
         write_if_selected(x, w, r);
     }
+}
+
+/* A pipe has no size; its reader decides how much it takes. */
+static NOINLINE bool check_size(writing *x)
+{
+    x->unchecked = 0;
+    off_t size = x->as->size ? (off_t)x->as->size(x->self) : ftello(x->out.file);
+    x->is_full = output_has_failed(&x->out) || (size >= 0 && (uint64_t)size >= x->limit);
+    return x->is_full;
+}
+
+/* Checks the size of the file only when much can have been written. But a full disk must be noticed
+ * immediately, before the next trace fails, too. */
+bool writing_fill(writing *x, const world *w, const record *r)
+{
+    enum { RECORD_SIZE = 512, BYTE_SIZE = 6 }; /* at most, in any format */
+    enum { CHECK_EVERY = 1 << 16 };
+    x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
+    writing_record(x, w, r);
+    bool writes_here = x->as->size == NULL; /* the others have a thread, or write at the end */
+    return (x->unchecked >= CHECK_EVERY || (writes_here && ferror_unlocked(x->out.file))) &&
+           check_size(x);
+}
+
+char *writing_why_full(const writing *x)
+{
+    if (ferror(x->out.file)) {
+        return g_strdup_printf("the trace %s can no longer be written", x->out.name);
+    }
+    return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
+                           " bytes%s: %sset --trace-limit",
+                           x->out.name, x->limit, x->is_page ? " before compression" : "",
+                           x->as->is_whole ? "" : "write a part of the run with --until, or ");
 }
 
 void writing_end(writing *x, const world *w, const export_end *how)
@@ -385,87 +449,26 @@ int reading_status(const native_trace *t, const char *file, GError *error)
 
 /* ----------------------------------------------------------------------------------- live runs */
 
-/* At most; a page needs up to six bytes for one that is no plain character. */
-static uint64_t size_in_trace(const source_file *file)
-{
-    uint64_t size = 0;
-    for (size_t i = 0; file->bytes && i < file->size; i++) {
-        size += g_ascii_isprint(file->bytes[i]) && !strchr("<\"\\", file->bytes[i]) ? 1 : 6;
-    }
-    return size;
-}
-
-/* Data files can have half of the limit; others are left out. The caller frees the list. */
-static source_file *files_that_fit(const export_about *about, uint64_t limit)
-{
-    source_file *files = g_memdup2(about->files, about->file_count * sizeof *files);
-    uint64_t room = limit / 2;
-    for (size_t i = 1; i < about->file_count; i++) {
-        uint64_t size = size_in_trace(&files[i]);
-        if (size > room) {
-            complain("%s is not stored in the trace, because data files can have only half of "
-                     "--trace-limit",
-                     files[i].name);
-            files[i].bytes = NULL;
-        } else {
-            room -= size;
-        }
-    }
-    return files;
-}
-
 static void begin_live(void *self, const scenario *s, const world *w, uint64_t seed)
 {
     writing *x = self;
     export_about about = run_about(s, seed);
     run_about_add_chaos(&about, x->chaos);
-    source_file *files = files_that_fit(&about, x->as->has_files ? x->limit : UINT64_MAX);
-    about.files = files;
     writing_begin(x, w, about);
-    g_free(files);
     run_about_clear(&about);
 }
 
-/* A pipe has no size; its reader decides how much it takes. */
-static NOINLINE void check_size(writing *x, const world *w)
-{
-    x->unchecked = 0;
-    off_t size = x->as->size ? (off_t)x->as->size(x->self) : ftello(x->out.file);
-    x->is_full = output_has_failed(&x->out) || (size >= 0 && (uint64_t)size >= x->limit);
-    if (x->is_full) {
-        world_halt(w);
-    }
-}
-
-/* Checks the size of the file only when much can have been written. But a full disk must be noticed
- * immediately, before the next trace fails, too. */
 static void write_live(void *self, const world *w, const record *r)
 {
-    enum { RECORD_SIZE = 512, BYTE_SIZE = 6 }; /* at most, in any format */
-    enum { CHECK_EVERY = 1 << 16 };
-    writing *x = self;
-    x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
-    writing_record(x, w, r);
-    bool writes_here = x->as->size == NULL; /* the others have a thread, or write at the end */
-    if (x->unchecked >= CHECK_EVERY || (writes_here && ferror_unlocked(x->out.file))) {
-        check_size(x, w);
+    if (writing_fill(self, w, r)) {
+        world_halt(w);
     }
 }
 
 static char *why_full(void *self)
 {
     const writing *x = self;
-    if (!x->is_full) {
-        return NULL;
-    }
-    if (ferror(x->out.file)) {
-        return g_strdup_printf("the trace %s can no longer be written", x->out.name);
-    }
-    return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
-                           " bytes%s: %sset --trace-limit",
-                           x->out.name, x->limit,
-                           x->as == export_find("html") ? " before compression" : "",
-                           x->as->is_whole ? "" : "write a part of the run with --until, or ");
+    return x->is_full ? writing_why_full(x) : NULL;
 }
 
 static void end_live(void *self, const scenario *s, const run_result *r)

@@ -43,6 +43,10 @@ extern const char page_is_full[];
  * longer than the run, so this ends the work early enough for `ulimit -t`. */
 void page_reserve_time(const record *r, uint64_t size);
 
+/* Data files can have half of the limit; it reports those that it leaves out. The caller frees the
+ * list. */
+source_file *files_that_fit(const export_about *about, uint64_t limit);
+
 /* A file that an exporter writes. */
 typedef struct writing {
     output out;
@@ -51,7 +55,7 @@ typedef struct writing {
     bool is_open, without_state, is_full;
     const char *chaos;  /* the value of --chaos of a live run; NULL: none */
     void *self;         /* the state of the exporter, between begin and end */
-    uint64_t limit;     /* bytes; the run ends when the file has this size */
+    uint64_t limit;     /* bytes; the run or the export ends when the file has this size */
     uint64_t unchecked; /* bytes that can have been written since the size was checked */
     bool is_page;
 } writing;
@@ -62,6 +66,10 @@ bool writing_fits(const exporter *as, const window *seen);
 int writing_open(writing *x, const char *file, const exporter *as, const window *seen);
 void writing_begin(writing *x, const world *w, export_about about);
 void writing_record(void *self, const world *w, const record *r);
+/* The same, for a file with a limit. Returns true, and sets `is_full`, if it finds that it has
+ * reached the limit or can no longer be written. */
+bool writing_fill(writing *x, const world *w, const record *r);
+char *writing_why_full(const writing *x); /* the caller frees it */
 void writing_end(writing *x, const world *w, const export_end *how);
 /* Returns false after an error, which it has reported; then there is no file. */
 bool writing_close(writing *x);
