@@ -205,7 +205,7 @@ function verdictsInWords(run) {
     const missed = run.about.missedFaults;
     if (missed.length > 0) {
         parts.push(h('span.open', { title: missed.map(missedInWords).join('\n') },
-            `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length, 'fault')} did not happen`));
+            `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length + run.about.missedFaultsLeftOut, 'fault')} did not happen`));
     }
     if (run.about.remarks.length > 0) {
         parts.push(remarksLink(run));

@@ -124,6 +124,7 @@ typedef struct export_end {
     size_t name_count;
     const export_missed_fault *missed_faults;
     size_t missed_fault_count;
+    uint32_t missed_faults_left_out; /* of that list */
     const export_remark *remarks;
     size_t remark_count;
     /* If this is only the end of a replay that was stopped: the end of the run or, if the trace is

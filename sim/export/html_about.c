@@ -250,14 +250,16 @@ static void add_missed_faults(GString *json, const export_end *how)
         add_key(json, "text", missed->text);
         g_string_append_c(json, '}');
     }
-    g_string_append_c(json, ']');
+    g_string_append_printf(json, "],\"missedFaultsLeftOut\":%" PRIu32, how->missed_faults_left_out);
 }
 
 /* The names of processes, and of the places of nodes (process -1). */
 static void add_names(GString *json, const export_end *how)
 {
+    enum { SIZE_OF_LIST_MAX = 2 << 20 }; /* bytes; --trace-limit does not count them */
+    const size_t start = json->len;
     g_string_append(json, ",\n\"names\":[");
-    for (size_t i = 0; i < how->name_count; i++) {
+    for (size_t i = 0; i < how->name_count && json->len - start < SIZE_OF_LIST_MAX; i++) {
         const export_name *n = &how->names[i];
         g_string_append_printf(json,
                                "%s{\"node\":%" PRIu32 ",\"process\":%" PRId32 ",\"since\":%" PRIu64

@@ -542,6 +542,10 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
             names[i].number = (uint32_t)code_number(c, names[i].number, UINT32_MAX);
         }
     }
+    if (has_more(c)) {
+        end->missed_faults_left_out =
+            (uint32_t)code_number(c, end->missed_faults_left_out, UINT32_MAX);
+    }
 }
 
 static void code_end(coder *c, export_end *end)

@@ -72,7 +72,8 @@ static GArray *missed_faults_of(const run_result *r)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(export_missed_fault));
     missed_fault missed;
-    for (uint32_t next = 0; faults_missed(r->session->faults, r->world, &next, &missed);) {
+    for (uint32_t next = 0; all->len < MISSED_FAULTS_LISTED &&
+                            faults_missed(r->session->faults, r->world, &next, &missed);) {
         export_missed_fault each = {(uint32_t)missed.line, as_utf8(missed_fault_words(&missed, r))};
         g_array_append_val(all, each);
     }
@@ -134,6 +135,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .name_count = name_count,
         .missed_faults = (const export_missed_fault *)(const void *)g_array_free(missed, FALSE),
         .missed_fault_count = missed_count,
+        .missed_faults_left_out = missed_faults_left_out(r),
         .remarks = remarks,
         .remark_count = remark_count,
     };

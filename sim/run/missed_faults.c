@@ -143,13 +143,24 @@ char *missed_fault_words(const missed_fault *missed, const run_result *r)
     return g_string_free(text, FALSE);
 }
 
+uint32_t missed_faults_left_out(const run_result *r)
+{
+    missed_fault missed;
+    uint32_t count = 0;
+    for (uint32_t next = 0; faults_missed(r->session->faults, r->world, &next, &missed);) {
+        count++;
+    }
+    return count - MIN(count, (uint32_t)MISSED_FAULTS_LISTED);
+}
+
 char *missed_faults_json(const run_result *r)
 {
     missed_fault missed;
     const faults *all = r->session->faults;
     uint32_t *numbers = NULL;
     GString *out = g_string_new("[");
-    for (uint32_t next = 0; faults_missed(all, r->world, &next, &missed);) {
+    for (uint32_t next = 0, count = 0;
+         count < MISSED_FAULTS_LISTED && faults_missed(all, r->world, &next, &missed); count++) {
         numbers = numbers ? numbers : faults_numbers_in_lines(all);
         guint nth = numbers[next - 1];
         char *text = missed_fault_words(&missed, r);

@@ -11,6 +11,9 @@
 void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r);
 /* "did not happen" and the reason. To be freed. */
 char *missed_fault_words(const missed_fault *missed, const run_result *r);
+/* Results and traces list only the first faults that did not happen, and count the others. */
+enum { MISSED_FAULTS_LISTED = 1000 };
+uint32_t missed_faults_left_out(const run_result *r);
 /* The value of run_result.missed_faults. To be freed. */
 char *missed_faults_json(const run_result *r);
 

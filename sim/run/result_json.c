@@ -1,8 +1,10 @@
 /* Every object has all its keys, in a fixed order; a value that the run does not have is null. */
 #include "run/summary.h"
 
+#include "run/missed_faults.h"
 #include "run/run_fields.h"
 #include "run/session.h"
+#include "run/summary_internal.h"
 
 #include "drive/chaos.h"
 #include "observe/metric_table.h"
@@ -162,7 +164,12 @@ static void append_values_read(GString *out, const run_result *r)
         return;
     }
     begin_list(out, "outcome");
+    uint32_t left_out = 0;
     for (uint32_t i = 0; load->outcome(load, r->world, i, &value); i++) {
+        if (i >= VALUES_READ_LISTED) {
+            left_out++;
+            continue;
+        }
         begin_entry(out);
         append_number(out, "node", value.node);
         append_number(out, "object", value.object);
@@ -171,6 +178,7 @@ static void append_values_read(GString *out, const run_result *r)
         g_string_append_c(out, '}');
     }
     g_string_append_c(out, ']');
+    append_number(out, "outcome_left_out", left_out);
 }
 
 /* ------------------------------------------------------------------------------------- metrics */
@@ -246,6 +254,7 @@ void result_append_json(const scenario *s, const run_result *r, GString *out)
     g_string_append_c(out, '{');
     append_scenario(out, s, r->seed);
     append_fields(out, r);
+    append_number(out, "missed_faults_left_out", r->missed_faults ? missed_faults_left_out(r) : 0);
     if (r->chaos) {
         char *words = chaos_words(r->chaos, r->seed);
         append_pair(out, "chaos", words);

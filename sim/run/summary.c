@@ -324,6 +324,10 @@ static void put_values_read(page *p, const run_result *r)
     reading value;
     uint32_t node = NOBODY;
     for (uint32_t i = 0; load && load->outcome && load->outcome(load, r->world, i, &value); i++) {
+        if (i == VALUES_READ_LISTED) {
+            g_string_append(p->text, "\n  the programs have more reads");
+            break;
+        }
         if (value.node != node) {
             char label[40];
             g_snprintf(label, sizeof label, "node %" PRIu32 " read", value.node);
@@ -606,6 +610,46 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
     put_assumptions(p, s, r);
 }
 
+/* Returns the new count. */
+static guint count_kind(GHashTable *counts, const char *kind)
+{
+    guint count = GPOINTER_TO_UINT(g_hash_table_lookup(counts, kind)) + 1;
+    g_hash_table_insert(counts, (char *)(uintptr_t)kind, GUINT_TO_POINTER(count));
+    return count;
+}
+
+/* Keeps the first remarks of each kind, so that many of one kind cannot displace another kind. One
+ * more remark of that kind counts the others. */
+static void shorten_remarks(GArray *remarks)
+{
+    enum { OF_A_KIND_MAX = 100 };
+    export_remark *all = (export_remark *)(void *)remarks->data;
+    GHashTable *counts = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < remarks->len; i++) {
+        count_kind(counts, all[i].kind);
+    }
+    GHashTable *seen = g_hash_table_new(g_str_hash, g_str_equal);
+    guint kept = 0;
+    for (guint i = 0; i < remarks->len; i++) {
+        const export_remark remark = all[i];
+        guint nth = count_kind(seen, remark.kind);
+        if (nth <= OF_A_KIND_MAX) {
+            all[kept++] = remark;
+            continue;
+        }
+        g_free((char *)(uintptr_t)remark.label);
+        g_free((char *)(uintptr_t)remark.text);
+        if (nth == OF_A_KIND_MAX + 1) {
+            guint more = GPOINTER_TO_UINT(g_hash_table_lookup(counts, remark.kind)) - OF_A_KIND_MAX;
+            char *text = g_strdup_printf("and %u more remark%s of this kind", more, plural_s(more));
+            all[kept++] = (export_remark){remark.kind, g_strdup(""), text};
+        }
+    }
+    g_array_set_size(remarks, kept);
+    g_hash_table_destroy(seen);
+    g_hash_table_destroy(counts);
+}
+
 const export_remark *summary_remarks(const scenario *s, const run_result *r, size_t *count)
 {
     page p = {.text = g_string_new(NULL),
@@ -618,6 +662,7 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
     put_epilogue(&p, r);
     put_remarks(&p, s, r);
     g_string_free(p.text, TRUE);
+    shorten_remarks(p.remarks);
     *count = p.remarks->len;
     return (const export_remark *)(const void *)g_array_free(p.remarks, FALSE);
 }

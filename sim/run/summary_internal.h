@@ -9,6 +9,9 @@
 
 enum { LABEL_WIDTH = 24 }; /* including the blank after the label */
 
+/* The summary and the result list only the first reads of `programs`. */
+enum { VALUES_READ_LISTED = 10000 };
+
 typedef enum style { PLAIN, BOLD, DIM, GREEN, RED, YELLOW } style;
 
 typedef struct page {

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum { PLACES_MAX = 2000 };
+enum { PLACES_MAX = 2000, NAME_SIZE_MAX = 200 /* bytes; a trace repeats a name for each node */ };
 
 typedef struct matrix_handle {
     handle head;
@@ -41,6 +41,9 @@ static cell *read_names(data *d, uint32_t *count)
     for (*count = 0; !d->row_ended && data_next(d, &c); ++*count) {
         if (*count == PLACES_MAX) {
             data_fail(d, &c, "at most 2000 names of places");
+        }
+        if (c.size > NAME_SIZE_MAX) {
+            data_fail(d, &c, "a name of at most 200 bytes");
         }
     }
     if (*count == 0) {
