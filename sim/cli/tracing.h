@@ -66,7 +66,7 @@ bool writing_fits(const exporter *as, const window *seen);
 int writing_open(writing *x, const char *file, const exporter *as, const window *seen);
 void writing_begin(writing *x, const world *w, export_about about);
 void writing_record(void *self, const world *w, const record *r);
-/* The same, for a file with a limit. Returns true, and sets `is_full`, if it finds that it has
+/* The same, for a file with a limit. Returns true, and sets `is_full`, if the file has
  * reached the limit or can no longer be written. */
 bool writing_fill(writing *x, const world *w, const record *r);
 char *writing_why_full(const writing *x); /* the caller frees it */
