@@ -9,8 +9,7 @@ static const option options[] = {
     {"to", "FORMAT", "one of the formats below (default: by the end of the file name)"},
     {"out", "FILE", "or -o FILE: file to write (default: standard output); may be repeated"},
     {"no-state", NULL, "for .dtrace, .html and .svg: without the states of nodes"},
-    {"trace-limit", "SIZE",
-     "cut each output at this size, a page before compression (default: 500MB)"},
+    {"trace-limit", "SIZE", "cut files at this size, a page before compression (default: 500MB)"},
     WINDOW_OPTIONS,
     {0},
 };
@@ -105,6 +104,9 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
     world_observe(w, &(observer){&e, write_record});
     for (size_t i = 0; i < x->count; i++) {
         x->all[i].without_state |= !native_has_states(t);
+        if (x->all[i].as == export_find("dtrace")) { /* it is no larger than the input */
+            x->all[i].limit = UINT64_MAX;
+        }
         writing_begin(&x->all[i], w, *native_about(t));
     }
     int status = reading_replay_until(t, file, end_full_pages, &e);

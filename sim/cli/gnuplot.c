@@ -93,6 +93,17 @@ static bool is_changed(const char *file)
     return is_changed;
 }
 
+/* Was this changed script once the one that dasim would write now? Otherwise its series can be in
+ * another order than those of the new data. */
+static bool is_from_same_script(const char *file, const figure *f)
+{
+    char *kept = NULL, *end = last_line(f->script, strlen(f->script));
+    bool is_same = g_file_get_contents(file, &kept, NULL, NULL) && strstr(kept, g_strchomp(end));
+    g_free(kept);
+    g_free(end);
+    return is_same;
+}
+
 static int write_script(const figure *f)
 {
     char *file = file_name(f, "gp");
@@ -103,9 +114,12 @@ static int write_script(const figure *f)
         status = EXIT_USAGE;
     } else if (stays) {
         complain("%s: somebody has changed this script, so it stays as it is, but dasim draws the "
-                 "figure without it; if the change is yours, run gnuplot on it, or delete it for a "
-                 "new one",
-                 file);
+                 "figure without it; %s",
+                 file,
+                 is_from_same_script(file, f)
+                     ? "if the change is yours, run gnuplot on it, or delete it for a new one"
+                     : "it is for other data or options, and can now give curves the wrong names: "
+                       "rename it, and repeat your change in a new one");
     } else {
         char *end = last_line(f->script, strlen(f->script));
         char *script = g_strconcat(f->script, end, NULL);

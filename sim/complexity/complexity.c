@@ -150,12 +150,11 @@ static void judge(const evidence *v, const char *when, cost_point *p)
                                                                  : COST_WRONG;
 }
 
-/* One order of a ring says nothing about the mean, and cannot show that a cost is the largest or
- * the only one. */
+/* One order of a ring says nothing about the mean, and cannot show that a cost is the largest, the
+ * smallest or the only one. */
 static bool needs_all_orders(const char *when, cost_finding result)
 {
-    return strcmp(when, "mean") == 0 || result == COST_EXACT ||
-           (strcmp(when, "worst") == 0 && result == COST_REACHED);
+    return strcmp(when, "mean") == 0 || result == COST_EXACT || result == COST_REACHED;
 }
 
 /* ----------------------------------------------------------------------------------- measuring */

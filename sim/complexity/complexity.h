@@ -18,8 +18,8 @@ enum { COMPLEXITY_NODES_MAX = 1024 };
 typedef enum cost_finding {
     COST_EXACT,       /* every run agrees with the formula */
     COST_IN_INTERVAL, /* the formula is within the 99.99 % interval of the mean */
-    COST_REACHED,     /* best or worst case: some operation has this cost, none exceeds it */
-    COST_NOT_REACHED, /* best or worst case: no operation has this cost, none exceeds it */
+    COST_REACHED,     /* best or worst case: some operation has this cost, none is beyond it */
+    COST_NOT_REACHED, /* best or worst case: no operation has this cost, none is beyond it */
     COST_UNDECIDED,   /* one order of a ring cannot decide it */
     COST_WRONG,       /* the measurement contradicts the formula */
     COST_FAILED       /* a run failed, see cost_row.error */

@@ -150,15 +150,17 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
 }
 
 /* The line below the title; "" if all runs of the chosen cells are as expected. */
-static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
+static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool has_intervals)
 {
     analysis_cell sum = {0};
-    uint64_t runs = 0, missing = 0;
+    uint64_t runs = 0, missing = 0, single = 0;
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < f->cells->len; i++) {
         guint cell = g_array_index(f->cells, guint, i);
         const analysis_cell *c = f->analysis->cells->pdata[cell];
-        missing += c->seeds->len - analysis_mean(&m->cells[cell]).runs;
+        const uint64_t values = analysis_mean(&m->cells[cell]).runs;
+        missing += c->seeds->len - values;
+        single += values == 1;
         sum.unanswered += c->unanswered;
         for (size_t k = 0; k < ANALYSIS_GAPS; k++) {
             sum.gaps[k] += c->gaps[k];
@@ -189,6 +191,11 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m)
         append_share(text, sum.gaps[k], runs, analysis_gaps[k].words);
     }
     append_share(text, missing, runs, "had no value");
+    if (has_intervals && single > 0) {
+        g_string_append_printf(text, "%s%" PRIu64 " %s from a single run, without an interval",
+                               text->len > 0 ? "; " : "", single,
+                               plural_of(single, "point is", "points are"));
+    }
     return g_string_free(text, FALSE);
 }
 
@@ -201,7 +208,8 @@ plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, 
     p->settings = g_string_new(NULL);
     p->data = g_string_new(NULL);
     const char *title = f->choice->title;
-    char *details = faults_in_words(f, m);
+    char *details =
+        faults_in_words(f, m, g_str_equal(script, "lines.gp") || g_str_equal(script, "dots.gp"));
     plot_append_title(p->settings, f->paper, title ? title : f->analysis->question, details);
     g_free(details);
     return p;
