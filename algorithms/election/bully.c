@@ -110,7 +110,7 @@ typedef struct stable {
 static const char *const phases[] = {"normal", "waits_for_ok", "waits_for_coordinator", NULL};
 
 static const dasim_field state_fields[] = {
-    {"term", DASIM_U64, offsetof(state, term), .help = "of the leader"},
+    {"term", DASIM_U64, offsetof(state, term), .help = "of the leader; 0 without `terms`"},
     {"leader", DASIM_NODE, offsetof(state, leader), .help = "the leader that this node knows"},
     {"phase", DASIM_U8, offsetof(state, phase), .values = phases, .help = "of the election"},
     {"leads", DASIM_BOOL, offsetof(state, leads), .role = "leader",
@@ -121,7 +121,8 @@ static const dasim_field state_fields[] = {
 };
 
 static const dasim_field stable_fields[] = {
-    {"highest_term", DASIM_U64, offsetof(stable, term), .help = "the highest known term"},
+    {"highest_term", DASIM_U64, offsetof(stable, term),
+     .help = "the highest known term; 0 without `terms`"},
     {0},
 };
 

@@ -162,9 +162,9 @@ static const dasim_field state_fields[] = {
     {"clock", DASIM_U64, offsetof(state, clock),
      .help = "highest timestamp that was received or used"},
     {"resting", DASIM_BOOL, offsetof(state, resting),
-     .help = "this node has recovered, and sends no REQUEST yet"},
+     .help = "with rejoin_after: this node has recovered, and sends no REQUEST yet"},
     {"amnesic", DASIM_BOOL, offsetof(state, amnesic),
-     .help = "its stable storage was lost: it sends no messages"},
+     .help = "with stable_clock: its stable storage was lost, so it sends no messages"},
     {"timestamp", DASIM_U64, OF_RESOURCE(timestamp), DASIM_PER_RESOURCE, sizeof(resource_state),
      .help = "timestamp of the request of this node"},
     {"phase", DASIM_U32, OF_RESOURCE(phase), DASIM_PER_RESOURCE, sizeof(resource_state),
@@ -183,7 +183,8 @@ static const dasim_field state_fields[] = {
 static const dasim_field stable_fields[] = {
     {"saved_clock", DASIM_U64, offsetof(stable_state, clock),
      .help = "the clock, with stable_clock"},
-    {"kept", DASIM_U64, offsetof(stable_state, kept), .help = "0: the stable storage was lost"},
+    {"kept", DASIM_U64, offsetof(stable_state, kept),
+     .help = "with stable_clock: 0 if the stable storage was lost"},
     {0},
 };
 

@@ -137,12 +137,16 @@ typedef struct token_number {
         sizeof(resource_state)
 
 static const dasim_field state_fields[] = {
-    {"call_at", DASIM_TIME, offsetof(state, call_at), .help = "when this node sends ALIVE"},
-    {"repeat_at", DASIM_TIME, OF_RESOURCE(repeat_at), .help = "when TOKEN or RECALL is repeated"},
-    {"deadline", DASIM_TIME, OF_RESOURCE(deadline), .help = "when the token counts as lost"},
+    {"call_at", DASIM_TIME, offsetof(state, call_at),
+     .help = "with silence: when this node sends ALIVE"},
+    {"repeat_at", DASIM_TIME, OF_RESOURCE(repeat_at),
+     .help = "with acknowledge: when TOKEN or RECALL is repeated"},
+    {"deadline", DASIM_TIME, OF_RESOURCE(deadline),
+     .help = "with regenerate: when the token counts as lost"},
     {"passing_to", DASIM_NODE, OF_RESOURCE(passing_to),
-     .help = "node that has not acknowledged TOKEN"},
-    {"tries", DASIM_U32, OF_RESOURCE(tries), .help = "messages without an answer"},
+     .help = "with acknowledge: node that has not acknowledged TOKEN"},
+    {"tries", DASIM_U32, OF_RESOURCE(tries),
+     .help = "with acknowledge: messages without an answer"},
     {"token", DASIM_BOOL, OF_RESOURCE(token), .role = "token_holder",
      .help = "this node has the token"},
     {"wanted", DASIM_BOOL, OF_RESOURCE(wanted), .help = "the client waits"},
@@ -150,18 +154,19 @@ static const dasim_field state_fields[] = {
     {"void_after", DASIM_BOOL, OF_RESOURCE(void_after),
      .help = "the token was given up, but is still in use"},
     {"recalling", DASIM_BOOL, OF_RESOURCE(recalling),
-     .help = "waits until all nodes have given up the old token"},
-    {"suspected", DASIM_BOOL, DASIM_AFTER, DASIM_PER_NODE, .help = "left out of the ring"},
+     .help = "with recall: waits until all nodes have given up the old token"},
+    {"suspected", DASIM_BOOL, DASIM_AFTER, DASIM_PER_NODE,
+     .help = "with acknowledge: left out of the ring"},
     {"given_up", DASIM_BOOL, DASIM_AFTER, DASIM_PER_RESOURCE_AND_NODE,
-     .help = "nodes that have answered the RECALL"},
+     .help = "with recall: nodes that have answered the RECALL"},
     {0},
 };
 
 static const dasim_field stable_fields[] = {
     {"epoch", DASIM_U32, offsetof(token_number, epoch), DASIM_PER_RESOURCE, sizeof(token_number),
-     .help = "highest epoch"},
+     .help = "with acknowledge, regenerate or fencing: highest epoch"},
     {"count", DASIM_U32, offsetof(token_number, count), DASIM_PER_RESOURCE, sizeof(token_number),
-     .help = "highest count in this epoch"},
+     .help = "with acknowledge, regenerate or fencing: highest count in this epoch"},
     {0},
 };
 
