@@ -154,9 +154,14 @@ size_t world_image_size(const world *w)
     return c.size;
 }
 
+bool world_can_save(const world *w)
+{
+    return w->call_count == 0 && w->post_count == 0;
+}
+
 void world_save(const world *w, void *image)
 {
-    ALWAYS(w->call_count == 0 && w->post_count == 0);
+    ALWAYS(world_can_save(w));
     cursor c = {.to = image};
     walk((world *)(uintptr_t)w, &c);
 }

@@ -654,6 +654,8 @@ void world_replay_until(world *w, int64_t at); /* time advances without records 
  * no physical memory in an image from calloc(). */
 size_t world_image_size(const world *w);
 void world_save(const world *w, void *image);
+/* False while work is pending that began between two events. world_run() does it first. */
+bool world_can_save(const world *w);
 void world_restore(world *w, const void *image, size_t size);
 
 /* Worlds with the same hash will do the same things at the same times. */

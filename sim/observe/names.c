@@ -400,6 +400,10 @@ bool record_passes_service(const world *w, const record *r)
            strcmp(record_type_name(w, r), PROGRAMS_SERVICE_MESSAGE) == 0;
 }
 
+const dasim_field *const record_fields_of_dasim[] = {slow_fields, clock_fields,  partition_fields,
+                                                     join_fields, client_fields, process_fields,
+                                                     NULL};
+
 const dasim_field *record_fields(const world *w, const record *r)
 {
     const dasim_algorithm *algorithm = algorithm_of(w, r);

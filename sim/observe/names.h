@@ -25,6 +25,8 @@ const char *record_component_name(const world *w, const record *r);
 /* The declared fields of the body; NULL if there are none. The body may be too short for all of
  * them. */
 const dasim_field *record_fields(const world *w, const record *r);
+/* Those of its results that no algorithm declares; ends with NULL. */
+extern const dasim_field *const record_fields_of_dasim[];
 
 /* The text in the body of a NOTE or CHECK, which may be cut off within a character: the caller
  * frees it with g_free(). */

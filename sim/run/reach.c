@@ -16,6 +16,7 @@ struct reach {
     uint32_t driver;
     guint left;      /* cases that are not reached */
     uint64_t record; /* the last that announced a change; 0: none since the cases were checked */
+    bool has_begun;  /* there has been such a record */
 };
 
 static void on_record(void *self, world *w, const record *r)
@@ -28,6 +29,16 @@ static void on_record(void *self, world *w, const record *r)
         world_post(w, x->driver, 0);
     }
     x->record = r->number;
+    x->has_begun = true;
+}
+
+void reach_after_function(reach *r, world *w)
+{
+    if (r && scenario_take_change_of_cases(r->scenario) && r->has_begun && r->left > 0 &&
+        r->record == 0) {
+        world_post(w, r->driver, 0);
+        r->record = world_records(w);
+    }
 }
 
 static void on_post(void *self, world *w, uint64_t data)

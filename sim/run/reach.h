@@ -21,6 +21,9 @@ reach *reach_new(scenario *s);
 void reach_free(reach *r); /* NULL is allowed */
 /* Before the world starts. Like an observer, it can continue with a world that was restored. */
 void reach_follow(reach *r, world *w);
+/* After a process or a function for on() or call() has run: a case can read its variables. `r` can
+ * be NULL. */
+void reach_after_function(reach *r, world *w);
 const reached_case *reach_cases(const reach *r, uint32_t *count);
 /* {"two candidates":{"record":29,"at_ns":32000000},"three":null} */
 char *reach_json(const reach *r);

@@ -49,6 +49,7 @@ static void prepare_world(execution *x)
     observers_attach(x);
     if (x->result->reach) {
         reach_follow(x->result->reach, w);
+        x->session->reach = x->result->reach;
     }
     limit_pending(w, x->options->memory);
 }
@@ -141,7 +142,7 @@ bool execution_run_until(execution *x, int64_t limit, world_status *status)
     for (;;) {
         const volatile sig_atomic_t *interrupted = x->options->interrupted;
         uint64_t done = world_events(x->session->world), events = SLICE, left;
-        if (x->restore_after > 0 && done >= x->restore_after) {
+        if (x->restore_after > 0 && done >= x->restore_after && world_can_save(x->session->world)) {
             move_to_restored_world(x);
         }
         if (interrupted && *interrupted) {

@@ -4,6 +4,8 @@
  */
 #include "run/session.h"
 
+#include "run/reach.h"
+
 #include "base/duration.h"
 #include "drive/chaos.h"
 #include "observe/names.h"
@@ -45,6 +47,7 @@ static void on_record(void *self, world *w, const record *r)
     } else if (idle && s->actions->len > 0) {
         world_post(w, s->callback_driver, 0);
     }
+    reach_after_function(s->reach, w);
 }
 
 static void on_post(void *self, world *w, uint64_t data)
@@ -71,6 +74,7 @@ static void on_call(void *context, world *w, int function)
     if (s->actions->len > 0) {
         world_post(w, s->callback_driver, 0);
     }
+    reach_after_function(s->reach, w);
 }
 
 static bool can_act(void *context, int function)
@@ -99,6 +103,7 @@ static void on_resume(void *context, world *w, uint32_t process, const answer *l
     } else if (s->actions->len > 0) {
         world_post(w, s->callback_driver, 0);
     }
+    reach_after_function(s->reach, w);
 }
 
 static void on_dead(void *context, uint32_t process)

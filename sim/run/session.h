@@ -26,6 +26,7 @@ typedef struct session {
     GArray *actions; /* requested by callbacks; executed at the end of the event */
     bool failed;     /* a callback failed */
     acting_call last_acting;
+    struct reach *reach; /* that follows this world; NULL: none */
 } session;
 
 /* `chaos`: kinds of random faults (drive/chaos.h); 0: none. Returns NULL and a message (see

@@ -462,9 +462,40 @@ static void put_replaced_properties(page *p, const run_result *r)
     }
 }
 
+/* Without these lines, the verdicts of such functions would seem to be about the algorithm. */
+static void put_doubtful_functions(page *p, const scenario *s, const run_result *r)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (scenario_is_useless(v->property)) {
+            put_remark(p, "missing_return", "no return",
+                       g_strdup_printf("%s can never be violated, because its function has no "
+                                       "`return` with a reason",
+                                       v->property->name));
+        }
+        if (v->finding.verdict == VERDICT_VIOLATED && scenario_has_remembered(v->property)) {
+            put_remark(p, "remembering_property", "check the function",
+                       g_strdup_printf("%s has changed a variable outside of its function in an "
+                                       "earlier call; each call sees all earlier operations again, "
+                                       "so a variable that collects them belongs inside",
+                                       v->property->name));
+        }
+    }
+    for (guint i = 0; s->measures->pdata[i]; i++) {
+        const property *measure = s->measures->pdata[i];
+        if (scenario_is_useless(measure)) {
+            put_remark(p, "missing_return", "no return",
+                       g_strdup_printf("the measure %s never has a value, because its function "
+                                       "has no `return` with one",
+                                       measure->name));
+        }
+    }
+}
+
 void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
     put_replaced_properties(p, r);
+    put_doubtful_functions(p, s, r);
     put_unused_key(p, s);
     put_missing_requests(p, s, r);
     put_refused(p, r);

@@ -399,6 +399,17 @@ static void put_single_lines(page *p, const metrics *m)
     }
 }
 
+static void put_missing_measures(page *p, const scenario *s, const run_result *r)
+{
+    for (guint i = 0; r->measure_remark == NULL && s->measures->pdata[i]; i++) {
+        const metric_kind *kind = metric_find(((const property *)s->measures->pdata[i])->name);
+        if (kind && metric_read(kind, r->metrics).denominator == 0) {
+            put_label(p, kind->title);
+            g_string_append(p->text, "no value\n");
+        }
+    }
+}
+
 /* -------------------------------------------------------------------------- table of durations */
 
 static void put_durations(page *p, const metric_kind *kind, const histogram *times)
@@ -457,6 +468,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         append_duration(p->text, s->warm_up);
         g_string_append_c(p->text, '\n');
         put_single_lines(p, m); /* only those of measure() have values */
+        put_missing_measures(p, s, r);
         put_table(p, m);
         g_string_append_c(p->text, '\n');
         return;
@@ -483,6 +495,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_traffic(p, m);
     }
     put_single_lines(p, m);
+    put_missing_measures(p, s, r);
     put_table(p, m);
     g_string_append_c(p->text, '\n');
 }

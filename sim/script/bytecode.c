@@ -118,6 +118,17 @@ static void mark_assigned(const body *b)
     }
 }
 
+/* A tail call is followed by an OP_RETURN with any number of values. */
+static bool returns_value(const body *b)
+{
+    bool returns = false;
+    for (size_t n = 0; n < b->count; n++) {
+        decoded i = decode(b, n); /* B: 1 + the number of values; 0: any number */
+        returns |= i.operation == OP_RETURN1 || (i.operation == OP_RETURN && i.b != 1);
+    }
+    return returns;
+}
+
 static void read_function(input *in, const variable *enclosing, body *parent, size_t at);
 
 /* The functions within `b`. They are in the order of the instructions that make them. */
@@ -166,6 +177,7 @@ static void read_function(input *in, const variable *enclosing, body *parent, si
     for (size_t names = take_size(in); names > 0; names--) {
         take_string(in);
     }
+    in->returns_value = b.is_outermost && returns_value(&b);
     if (in->only_marks) {
         mark_assigned(&b);
     } else {
@@ -191,7 +203,7 @@ static int append(lua_State *L, const void *bytes, size_t size, void *context)
     return 0;
 }
 
-void bytecode_read(lua_State *L, void (*report)(void *context, const fact *f), void *context)
+static input read_all(lua_State *L, void (*report)(void *context, const fact *f), void *context)
 {
     int function = lua_gettop(L);
     output out = {NULL, 0};
@@ -206,11 +218,22 @@ void bytecode_read(lua_State *L, void (*report)(void *context, const fact *f), v
     out = (output){lua_newuserdatauv(L, out.size, 0), 0};
     lua_pushvalue(L, function);
     lua_dump(L, append, &out, 0);
-    input in = {L, out.bytes, out.bytes + out.size, report, context};
+    input in = {L, out.bytes, out.bytes + out.size, report, context, .only_marks = report == NULL};
     const unsigned char *header = take(&in, HEADER_SIZE + 1);
     if (memcmp(header, LUA_SIGNATURE "\x54", 5) != 0) {
         luaL_error(L, "this version of Lua has another bytecode");
     }
     read_function(&in, variables, NULL, 0);
     lua_settop(L, function);
+    return in;
+}
+
+void bytecode_read(lua_State *L, void (*report)(void *context, const fact *f), void *context)
+{
+    read_all(L, report, context);
+}
+
+bool bytecode_returns_value(lua_State *L)
+{
+    return read_all(L, NULL, NULL).returns_value;
 }

@@ -29,6 +29,7 @@ typedef enum fact_kind {
     FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .., or of count() */
     FACT_ASSERTS_FUNCTION, /* that of assert() or me:check() is a local function */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
+    FACT_READS_ZERO,       /* reads the entry [0], written in this way, of `path` */
     FACT_CALLS_METHOD,     /* calls the method `name` of `object` */
     FACT_DISCARDS          /* calls the global function `name`, and does not use its result */
 } fact_kind;
@@ -86,5 +87,7 @@ typedef struct fact {
 /* Calls `report` for each fact about the Lua function on top of the stack and the functions in it.
  * For a protected call. */
 void bytecode_read(lua_State *L, void (*report)(void *context, const fact *f), void *context);
+/* Does that function itself have a `return` with a value? */
+bool bytecode_returns_value(lua_State *L);
 
 #endif

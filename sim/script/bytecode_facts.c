@@ -159,6 +159,17 @@ static void read_find(const input *in, const body *b, size_t n)
     }
 }
 
+/* Instruction n reads entry 0 of the value in this register. */
+static void read_zero(const input *in, const body *b, size_t n, uint32_t table)
+{
+    value_path path;
+    flow_path(flow_origin(b, n, table), &path);
+    if (path.root[0] && path.count > 0) {
+        in->report(in->context,
+                   &(fact){.kind = FACT_READS_ZERO, .line = b->lines[n], .path = &path});
+    }
+}
+
 /* Instruction n calls assert(), whose first argument is in this register. */
 static void read_assertion(const input *in, const body *b, size_t n, uint32_t condition)
 {
@@ -276,6 +287,11 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             break;
         case OP_GETUPVAL:
             read_use(in, code, n, &variables[b], none);
+            break;
+        case OP_GETI:
+            if (c == 0) {
+                read_zero(in, code, n, b);
+            }
             break;
         case OP_CALL:
             if (c == 1) { /* 1 + the number of results */

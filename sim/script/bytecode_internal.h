@@ -15,6 +15,7 @@ typedef struct input {
     void (*report)(void *context, const fact *f);
     void *context;
     bool only_marks; /* nothing is reported; functions only mark the variables that they assign */
+    bool returns_value; /* the outermost function can do so */
 } input;
 
 typedef struct text {

@@ -122,6 +122,7 @@ int callbacks_find_acting(lua_State *L)
     for (guint i = 0; i < all->len; i++) {
         record_callback *callback = &g_array_index(all, record_callback, i);
         sandbox_works_for(L, callback->plan.line);
+        record_check_comparisons(L, callback->function);
         callback->can_act = reaches_act(&search, callback->function);
         script_of(L)->on_steers_processes |= callback->can_act;
     }
@@ -330,6 +331,7 @@ static bool run_function(script *s, const world *w, int reference, int line, san
     lua_pushinteger(s->L, reference);
     lua_pushlightuserdata(s->L, (void *)r);
     lua_pushinteger(s->L, line);
+    cases_note_acting(s);
     return call_during_run(s, w, actions, 3, random, SANDBOX_CALLBACK_INSTRUCTIONS);
 }
 

@@ -645,3 +645,12 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
         check_operation_name(L, f, is_run);
     }
 }
+
+void comparison_check_zero(lua_State *L, const fact *f)
+{
+    const char *list = f->path->steps[0];
+    if (f->path->count == 1 && strcmp(f->path->root, "run") == 0 &&
+        (strcmp(list, "history") == 0 || is_operation(L, list))) {
+        fail_at(L, f->line, "run.%s[0] is always nil; the first entry is run.%s[1]", list, list);
+    }
+}

@@ -239,6 +239,7 @@ void scenario_resume(scenario *of, const world *w, uint32_t process, const answe
     s->answer = *last;
     s->next = next;
     h->has_asked_time &= last->at_once;
+    cases_note_acting(s);
     uint64_t draws = sandbox_draws(s->box);
     sandbox_outcome outcome = go_on(s, h, last, &error);
     script_stop_at_limit(w);

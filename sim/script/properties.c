@@ -14,6 +14,7 @@
  * run that ends within an event, because the function sees a state that no complete event leaves.
  */
 #include "sandbox/sandbox.h"
+#include "script/data_search.h"
 #include "script/history.h"
 #include "script/script.h"
 
@@ -39,13 +40,16 @@ typedef struct own_property {
     char operation[NAME_SIZE]; /* of the option `at`, if it is one; "" */
     bool is_measure;
     measured_value value; /* of a measure, in the last run */
+    bool is_useless;      /* see scenario_is_useless() */
+    bool has_remembered;  /* see scenario_has_remembered() */
 } own_property;
 
 /* A check of one run. */
 typedef struct own_check {
     const own_property *of;
-    finding violation; /* found during the run */
-    bool lacks_states; /* the function needs states that the trace does not contain */
+    finding violation;     /* found during the run */
+    bool lacks_states;     /* the function needs states that the trace does not contain */
+    bool has_changed_data; /* a call has changed data outside of the function */
     sandbox_stream random;
 } own_check;
 
@@ -55,7 +59,7 @@ typedef struct answer_of_check {
     char *reason; /* NULL: the property holds */
     measured_value value;
     const operation_entry *shown;
-    bool reads_nodes;
+    bool reads_nodes, changes_data;
 } answer_of_check;
 
 /* ------------------------------------------------------------------------- calling the function */
@@ -70,7 +74,7 @@ static int ask_function(lua_State *L)
     lua_rawgeti(L, LUA_REGISTRYINDEX, of->function);
     run_push(L);
     if (of->has_at) {
-        shared_data_call(L, 2, of->line);
+        a->changes_data = remembered_data_call(L, 2, of->line);
     } else {
         lua_call(L, 1, 2); /* at the end of the run, when a change has no effect on it */
     }
@@ -153,6 +157,8 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
         g_clear_pointer(&a->reason, g_free);
         return false;
     }
+    ((own_property *)(uintptr_t)of)->has_remembered = c->has_changed_data;
+    c->has_changed_data |= a->changes_data;
     return true;
 }
 
@@ -354,6 +360,16 @@ bool scenario_has_moments(const property *p)
     return scenario_owns(p) && ((const own_property *)(const void *)p)->has_at;
 }
 
+bool scenario_has_remembered(const property *p)
+{
+    return scenario_owns(p) && ((const own_property *)(const void *)p)->has_remembered;
+}
+
+bool scenario_is_useless(const property *p)
+{
+    return scenario_owns(p) && ((const own_property *)(const void *)p)->is_useless;
+}
+
 bool scenario_selects(const property *p, const world *w, const record *r)
 {
     return scenario_owns(p) && is_selected((const own_property *)(const void *)p, w, r);
@@ -479,6 +495,41 @@ void properties_resolve(lua_State *L)
             operation_resolve(L, p->line, p->operation);
         } else {
             pattern_resolve(L, &p->at, &p->at.event);
+        }
+    }
+}
+
+static void look_for_failure(data_search *search, const fact *f)
+{
+    search->has_reached_goal |= f->kind == FACT_READS_GLOBAL &&
+                                (strcmp(f->name, "error") == 0 || strcmp(f->name, "assert") == 0);
+}
+
+/* A function that can raise an error checks something in this way. */
+static bool is_useless(lua_State *L, int function)
+{
+    int top = lua_gettop(L);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, function);
+    bool is = !lua_iscfunction(L, -1) && !bytecode_returns_value(L);
+    if (is) {
+        data_search search = {L, look_for_failure, .follows_fields = true};
+        data_search_begin(&search);
+        data_search_visit(&search, function);
+        is = !search.has_reached_goal;
+    }
+    lua_settop(L, top);
+    return is;
+}
+
+void properties_find_useless(lua_State *L)
+{
+    const GPtrArray *const lists[] = {script_of(L)->out->properties, script_of(L)->out->measures};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        for (void **each = lists[i]->pdata; *each; each++) {
+            own_property *p = *each;
+            if (scenario_owns(*each)) {
+                p->is_useless = is_useless(L, p->function);
+            }
         }
     }
 }

@@ -4,7 +4,9 @@
  *
  * The functions see the nodes as those of property() do, but no operations and no time. So a case
  * depends only on the present states, not on how the run came there. Its function is called again
- * only after a change of a value that it has read: most events change none.
+ * only after a change of a value that it has read: most events change none. Reads of variables
+ * cannot be followed. So if any are shared with a process, on() or call(), each call of one of
+ * these counts as a change.
  */
 #include "sandbox/sandbox.h"
 #include "script/script.h"
@@ -147,6 +149,21 @@ void case_reads_field(const script *s, uint32_t node, uint32_t component, bool i
     }
     g_array_append_val(s->asked->reads, r);
     g_byte_array_append(s->asked->bytes, block_of(s->world, &r) + r.offset, r.size);
+}
+
+void cases_note_acting(script *s)
+{
+    for (guint i = 0; s->shared_data != 0 && i < s->out->cases->len; i++) {
+        ((script_case *)s->out->cases->pdata[i])->was_called = false;
+        s->cases_can_differ = true;
+    }
+}
+
+bool scenario_take_change_of_cases(scenario *of)
+{
+    bool can_differ = of->script->cases_can_differ;
+    of->script->cases_can_differ = false;
+    return can_differ;
 }
 
 static bool sees_the_same(const script_case *c, const world *w)

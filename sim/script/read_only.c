@@ -7,6 +7,7 @@
  * content of a table during the run.
  */
 #include "sandbox/sandbox.h"
+#include "script/comparisons.h"
 #include "script/data_search.h"
 #include "script/script.h"
 
@@ -47,6 +48,8 @@ static void on_fact(data_search *data, const fact *f)
     } else if (fact_uses_all_globals(f) && s->global) {
         lua_pushstring(L, s->global);
         check_use(s, s->global);
+    } else if (s->user == NULL && f->kind == FACT_READS_ZERO) {
+        comparison_check_zero(L, f);
     } else if (f->kind == FACT_READS_GLOBAL) {
         lua_pushstring(L, f->name);
         check_use(s, f->name);
@@ -128,7 +131,12 @@ int check_read_only(lua_State *L)
         data_search_begin(&s.data); /* both kinds of functions can call the same function */
         search_users(&s, of, acting);
     }
-    shared_data_find(L, list_watching(L, of->out, false), acting);
+    const int *during_run = list_watching(L, of->out, false);
+    shared_data_find(L, during_run, acting);
+    if (of->checks_during_run) {
+        remembered_data_find(L, during_run);
+    }
+    properties_find_useless(L);
     return 0;
 }
 

@@ -1,11 +1,16 @@
 /* The table `e` that a function for on() receives: a record with names instead of numbers. */
 #include "sandbox/sandbox.h"
+#include "script/bytecode.h"
 #include "script/script.h"
 #include "script/shape.h"
 
 #include "observe/names.h"
 
 #include <lauxlib.h>
+#include <string.h>
+#include <strings.h>
+
+static char record_key, body_key; /* in the registry: the metatables of `e` and `e.body` */
 
 static void set_number(lua_State *L, const char *key, uint64_t value)
 {
@@ -50,6 +55,82 @@ void field_push(lua_State *L, const dasim_field *field, int64_t value)
     }
 }
 
+/* The table on top of the stack calls `get` for keys that it does not have. `key`: where the
+ * registry keeps the metatable. */
+static void protect_names(lua_State *L, const char *key, lua_CFunction get)
+{
+    if (lua_rawgetp(L, LUA_REGISTRYINDEX, key) == LUA_TNIL) {
+        lua_pop(L, 1);
+        const luaL_Reg functions[] = {{"__index", get}, {NULL, NULL}};
+        luaL_newlib(L, functions);
+        lua_pushvalue(L, -1);
+        lua_rawsetp(L, LUA_REGISTRYINDEX, key);
+    }
+    lua_setmetatable(L, -2);
+}
+
+/* Calls `visit` for each message, request and indication of the stack. */
+static void visit_declared(lua_State *L, void (*visit)(name_set *, const dasim_message *),
+                           name_set *names)
+{
+    const world_config *config = &script_of(L)->out->world;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        for (const dasim_message *m = a->messages; m && m->name; m++) {
+            visit(names, m);
+        }
+        for (uint32_t op = 0; op < 2 * OPERATIONS_MAX; op++) {
+            const dasim_message *m = operation_of(a, op % 2, op / 2);
+            if (m) {
+                visit(names, m);
+            }
+        }
+    }
+}
+
+static void add_fields(name_set *names, const dasim_field *fields)
+{
+    for (; fields && fields->name; fields++) {
+        name_set_add(names, fields->name);
+    }
+}
+
+static void add_fields_of(name_set *names, const dasim_message *m)
+{
+    add_fields(names, m->fields);
+}
+
+static void refuse_unknown_field(lua_State *L, const char *name)
+{
+    name_set known = {.wanted = name};
+    visit_declared(L, add_fields_of, &known);
+    for (const dasim_field *const *fields = record_fields_of_dasim; *fields; fields++) {
+        add_fields(&known, *fields);
+    }
+    if (known.found == NULL) {
+        char found[128], hint[96];
+        fail_at(L, line_of_caller(L), "no message or operation has a field %s%s",
+                describe(L, 2, found), did_you_mean(name, known.list, hint));
+    }
+}
+
+/* __index of `e.body`. One function can see several kinds of records, so the field of another one
+ * is nil. A table in the registry notes such names, because they can be read at each record. */
+static int get_missing_field(lua_State *L)
+{
+    if (lua_type(L, 2) != LUA_TSTRING) {
+        return 0;
+    }
+    const char *name = lua_tostring(L, 2);
+    luaL_getsubtable(L, LUA_REGISTRYINDEX, "known fields of bodies");
+    if (lua_getfield(L, -1, name) == LUA_TNIL) {
+        refuse_unknown_field(L, name);
+        lua_pushboolean(L, true);
+        lua_setfield(L, -3, name);
+    }
+    return 0;
+}
+
 static void set_body(lua_State *L, const world *w, const record *r)
 {
     const dasim_field *fields = r->body && r->size > 0 ? record_fields(w, r) : NULL;
@@ -59,6 +140,7 @@ static void set_body(lua_State *L, const world *w, const record *r)
             field_push_all(L, world_config_of(w), fields, i, r->body, r->size);
             lua_setfield(L, -2, fields[i].name);
         }
+        protect_names(L, &body_key, get_missing_field);
         lua_setfield(L, -2, "body");
     }
 }
@@ -100,19 +182,6 @@ static int get_missing(lua_State *L)
     return 1;
 }
 
-static void protect_names(lua_State *L)
-{
-    static const char key;
-    if (lua_rawgetp(L, LUA_REGISTRYINDEX, &key) == LUA_TNIL) {
-        lua_pop(L, 1);
-        static const luaL_Reg functions[] = {{"__index", get_missing}, {NULL, NULL}};
-        luaL_newlib(L, functions);
-        lua_pushvalue(L, -1);
-        lua_rawsetp(L, LUA_REGISTRYINDEX, &key);
-    }
-    lua_setmetatable(L, -2);
-}
-
 void record_push(lua_State *L, const world *w, const record *r)
 {
     bool arrives = r->kind == RECORD_RECEIVE;
@@ -143,5 +212,77 @@ void record_push(lua_State *L, const world *w, const record *r)
         lua_setfield(L, -2, "text");
     }
     set_body(L, w, r);
-    protect_names(L);
+    protect_names(L, &record_key, get_missing);
+}
+
+/* ------------------------------------------------------------- comparisons that are never true */
+
+static void check_kind(lua_State *L, const fact *f)
+{
+    name_set kinds = {.wanted = f->text};
+    char words[200];
+    for (uint32_t kind = 0; kind < RECORD_KINDS; kind++) {
+        if (kind_word((record_kind)kind)) {
+            name_set_add(&kinds, kind_word((record_kind)kind));
+        }
+    }
+    if (kinds.found == NULL) {
+        fail_at(L, f->line, "%s.kind is never \"%.60s\"; the kinds are %s", f->path->root, f->text,
+                name_set_words(&kinds, words));
+    }
+}
+
+static void add_name_of(name_set *names, const dasim_message *m)
+{
+    name_set_add(names, m->name);
+}
+
+/* One function can serve several algorithms, so only small letters for capitals are a mistake. */
+static void check_name(lua_State *L, const fact *f)
+{
+    name_set names = {.wanted = f->text};
+    const world_config *config = &script_of(L)->out->world;
+    sandbox_charge(L, OPERATIONS_MAX * config->stack_size);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const char *const *timer = config->stack[i].algorithm->timers;
+        for (; timer && *timer; timer++) {
+            name_set_add(&names, *timer);
+        }
+    }
+    visit_declared(L, add_name_of, &names);
+    for (size_t i = 0; names.found == NULL && i < names.count; i++) {
+        if (strcasecmp(names.list[i], f->text) == 0) {
+            fail_at(L, f->line, "no record has the name \"%.60s\"; did you mean '%s'?", f->text,
+                    names.list[i]);
+        }
+    }
+}
+
+/* The function can change `e`, so a text that the file has elsewhere, too, can be right. */
+static void check_comparison(void *context, const fact *f)
+{
+    static const char *const numbers[] = {"node", "from", "to", "number", "cause", NULL};
+    lua_State *L = context;
+    const source *text = &script_of(L)->text;
+    if (f->kind != FACT_COMPARES || f->with != COMPARED_TEXT || f->path->argument != 1 ||
+        f->path->count != 1 || source_passes_other(text, f->line, f->path->root) ||
+        source_makes_text(text, f->text)) {
+        return;
+    }
+    if (strcmp(f->name, "kind") == 0) {
+        check_kind(L, f);
+    } else if (strcmp(f->name, "name") == 0) {
+        check_name(L, f);
+    } else if (g_strv_contains(numbers, f->name)) {
+        fail_at(L, f->line, "%s.%s is a number, so it is never a text", f->path->root, f->name);
+    }
+}
+
+void record_check_comparisons(lua_State *L, int function)
+{
+    lua_rawgeti(L, LUA_REGISTRYINDEX, function);
+    if (!lua_iscfunction(L, -1)) {
+        bytecode_read(L, check_comparison, L);
+    }
+    lua_pop(L, 1);
 }

@@ -170,6 +170,8 @@ const GError *scenario_callback_error(const scenario *s);
 GError *scenario_take_error(scenario *s);
 /* Are the nodes now as the case says? False if its function failed: scenario_callback_error(). */
 bool scenario_reaches(scenario *s, const world *w, const scenario_case *c);
+/* Since the last call, has a function run that can have changed a variable that a case reads? */
+bool scenario_take_change_of_cases(scenario *s);
 
 /* What its functions have done with times, see time_watch.h. The caller can reset it. */
 struct time_watch *scenario_time_watch(scenario *s);
@@ -265,5 +267,10 @@ typedef struct measured_value {
     int64_t numerator, denominator; /* ns, or millionths */
 } measured_value;
 measured_value scenario_measured(const struct property *p);
+/* The function of this property() or measure() has no `return` with a value, and does not use
+ * error() or assert(). */
+bool scenario_is_useless(const struct property *p);
+/* Before its last call, the function of this property() has changed data outside of it. */
+bool scenario_has_remembered(const struct property *p);
 
 #endif

@@ -267,16 +267,19 @@ struct script {
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
-    uint64_t kept_values;   /* the size of the copies of this call, see run_table.c */
-    bool reads_nodes;       /* this call has read a node */
-    bool reads_history;     /* this call has read run.history */
-    int watching_line;      /* of the last such function that was called */
-    bool hides_states;      /* a trace does not contain them at this record */
-    bool lacks_states;      /* it needs states that the trace does not contain */
-    const char *nil_field;  /* the last field that it has read of a node that is down; NULL: none */
-    uint32_t down_node;     /* this node */
-    int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
-    int64_t shared_credit;  /* entries of tables that its checksums may still visit */
+    bool cases_can_differ;                  /* see scenario_take_change_of_cases() */
+    uint64_t kept_values;  /* the size of the copies of this call, see run_table.c */
+    bool reads_nodes;      /* this call has read a node */
+    bool reads_history;    /* this call has read run.history */
+    int watching_line;     /* of the last such function that was called */
+    bool hides_states;     /* a trace does not contain them at this record */
+    bool lacks_states;     /* it needs states that the trace does not contain */
+    const char *nil_field; /* the last field that it has read of a node that is down; NULL: none */
+    uint32_t down_node;    /* this node */
+    int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
+    int64_t shared_credit; /* entries of tables that its checksums may still visit */
+    int remembered_data;   /* as `shared_data`: all that functions with `at` reach */
+    int64_t remembered_credit;
     int outer_data;         /* as `shared_data`: all that these functions reach, in a search */
     uint64_t outer_sum;     /* its checksum at the start */
     bool outer_is_watched;  /* its tables report assignments; otherwise each call is checked */
@@ -493,6 +496,7 @@ int callbacks_find_acting(lua_State *L); /* sets `can_act` and `on_steers_proces
 /* Reads the result of the function of measure(), which is in this line. */
 void measured_take(lua_State *L, int index, const char *name, int line, measured_value *value);
 void properties_resolve(lua_State *L);
+void properties_find_useless(lua_State *L); /* for scenario_is_useless() */
 
 bool pattern_matches(const pattern_plan *plan, const world *w, const record *r);
 /* Calls a function during the run. The C function and its arguments are on top of the stack.
@@ -505,6 +509,7 @@ bool call_during_run(script *s, const world *w, GArray *actions, int arguments,
 void case_reads_node(const script *s, uint32_t node);
 void case_reads_field(const script *s, uint32_t node, uint32_t component, bool is_stable,
                       const dasim_field *fields, uint32_t which);
+void cases_note_acting(script *s); /* a process runs, or a function for on() or call() */
 void cases_clear(const scenario *out);
 int case_function(const scenario_case *c); /* reference in Lua's registry */
 
@@ -523,6 +528,10 @@ bool shared_data_exists(lua_State *L, const int *first, const int *second);
 /* As lua_call() for a watching function with one argument, but fails at `line` if it changes such
  * data. Other values can stay on the stack below the results. */
 void shared_data_call(lua_State *L, int results, int line);
+/* The same for a function with `at`. Returns true if it has changed any data outside of it; only
+ * the first calls are compared. */
+void remembered_data_find(lua_State *L, const int *functions);
+bool remembered_data_call(lua_State *L, int results, int line);
 /* Pops a table. The result changes if the table changes, or a table one or two levels below it. */
 uint64_t tables_checksum(lua_State *L);
 /* The same for a search through all runs, and for all data outside of these functions. Large data
@@ -560,6 +569,9 @@ const struct operation_entry *run_record(lua_State *L, int index);
 
 /* Pushes a record as a table, for functions of on(). */
 void record_push(lua_State *L, const world *w, const record *r);
+/* Fails if the function for on() with this reference compares a field of its argument with a text
+ * that no record has. */
+void record_check_comparisons(lua_State *L, int function);
 /* A field of the state or the stable storage of a component: fields[index]. */
 typedef struct state_field {
     const dasim_field *fields; /* NULL: there is no such field */

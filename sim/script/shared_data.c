@@ -21,6 +21,8 @@
 /* Entries of tables that the checksums may visit: at first, and more with each call. If the shared
  * tables are larger, only some calls are checked, so that a run does not take quadratic time. */
 enum { ENTRIES_AT_FIRST = 1 << 22, ENTRIES_PER_CALL = 1000 };
+/* The same for a remark about functions that remember: they do so from their first calls on. */
+enum { REMEMBERED_ENTRIES = 10000 };
 
 /* The list of shared data has three entries for each part: its name, a holder, and a number. A
  * positive number is that of an upvalue of the holder. */
@@ -317,24 +319,56 @@ void shared_data_call(lua_State *L, int results, int line)
     }
 }
 
-/* ------------------------------------------------------------------ a search through all runs */
-
-/* Of all parts of `outer_data`. */
-static uint64_t sum_outer(lua_State *L)
+/* Of all parts of the list with this reference, which can be 0. */
+static uint64_t sum_list(lua_State *L, int reference)
 {
     luaL_checkstack(L, 8, "shared data");
-    lua_rawgeti(L, LUA_REGISTRYINDEX, script_of(L)->outer_data);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, reference);
     GHashTable *seen = g_hash_table_new(NULL, NULL);
     int list = lua_gettop(L);
     uint64_t sum = 0;
-    for (size_t first = 0; script_of(L)->outer_data && first < lua_rawlen(L, list);
-         first += PART_SIZE) {
+    for (size_t first = 0; reference && first < lua_rawlen(L, list); first += PART_SIZE) {
         push_part(L, list, (lua_Integer)first);
         sum = mix(sum, take_sum(L, seen));
     }
     g_hash_table_destroy(seen);
     lua_pop(L, 1);
     return sum;
+}
+
+/* --------------------------------------------------------------------- functions that remember */
+
+void remembered_data_find(lua_State *L, const int *functions)
+{
+    script_of(L)->remembered_data = find_parts(L, functions, functions);
+    script_of(L)->remembered_credit = REMEMBERED_ENTRIES;
+}
+
+/* These entries have a credit of their own. */
+static uint64_t sum_remembered(lua_State *L)
+{
+    script *s = script_of(L);
+    const int64_t credit = s->shared_credit;
+    uint64_t sum = sum_list(L, s->remembered_data);
+    s->remembered_credit -= 1 + credit - s->shared_credit;
+    s->shared_credit = credit;
+    return sum;
+}
+
+bool remembered_data_call(lua_State *L, int results, int line)
+{
+    const script *s = script_of(L);
+    bool compares = s->remembered_data != 0 && s->remembered_credit > 0 && s->searched == NULL;
+    uint64_t before = compares ? sum_remembered(L) : 0;
+    shared_data_call(L, results, line);
+    return compares && sum_remembered(L) != before;
+}
+
+/* ------------------------------------------------------------------ a search through all runs */
+
+static uint64_t sum_outer(lua_State *L)
+{
+    return sum_list(L, script_of(L)->outer_data);
 }
 
 /* __newindex of a table that reports assignments. */

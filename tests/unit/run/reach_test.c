@@ -100,3 +100,53 @@ Test (reach, is_shown_in_the_summary) {
     g_string_free(text, TRUE);
     outcome_clear(&o);
 }
+
+/* `variables` stands before the scenario, and makes `count` 2. Returns when that was reached. */
+static int64_t time_of_count(const char *variables, const char *keys)
+{
+    char *text = g_strdup_printf("local count = 0 %s return scenario { nodes = 3, %s, "
+                                 "run = mutex.coordinator {}, "
+                                 "reach = { two = function(run) return count == 2 end } }",
+                                 variables, keys);
+    outcome o = perform(text, 1, NULL);
+    uint32_t count;
+    const reached_case *two = reach_cases(o.result->reach, &count);
+    int64_t at = two->record > 0 ? two->at : -1;
+    outcome_clear(&o);
+    g_free(text);
+    return at;
+}
+
+Test (reach, sees_variables_that_other_functions_change) {
+    cr_expect_gt(time_of_count("on('GRANT', function() count = count + 1 end)",
+                               "workload = lock_clients { entries = 2 }"),
+                 0);
+    cr_expect_eq(time_of_count("", "duration = '1s', faults = { "
+                                   "at('7ms', call(function() count = 2 end)), "
+                                   "at('8ms', call(function() count = 3 end)) }"),
+                 7000000);
+    cr_expect_geq(time_of_count("", "processes = { process(0, function(p) p:sleep('5ms') "
+                                    "count = 2 end) }"),
+                  5000000);
+}
+
+/* The end of faults and the report of processes write records between events. */
+Test (reach, follows_variables_in_a_run_that_is_restored_after_any_event) {
+    static const char text[] =
+        "local n = 0 on('any', function() n = n + 1 end)\n"
+        "measure('n', 'records', function() return n end)\n"
+        "local function client(p) p:lock(0) p:sleep('9ms') p:unlock(0) p:sleep('1s') end\n"
+        "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '15ms',\n"
+        "faults = { at('10ms', pause(1, { lasts = '1s' })), at('12ms', cut(2, 1, { lasts = '1s' "
+        "})) },\n"
+        "processes = { process(1, client), process(2, client) },\n"
+        "reach = { many = function() return n > 20 end, none = function() return n < 0 end } }";
+    outcome plain = perform(text, 1, NULL);
+    cr_expect_null(strstr(plain.result->reached, "\"many\":null"));
+    for (uint64_t events = 1; events <= plain.result->events; events++) {
+        outcome o = perform(text, 1, &(run_options){.restore_after = events});
+        cr_expect_str_eq(o.result->reached, plain.result->reached);
+        outcome_clear(&o);
+    }
+    outcome_clear(&plain);
+}

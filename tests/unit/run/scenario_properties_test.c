@@ -44,7 +44,7 @@ Test (scenario_properties, the_function_sees_all_operations_in_their_order) {
             "n = n + 1 end return '' .. n",
             "36");
     returns("for i, e in pairs(run.GRANTED) do if e.name ~= 'GRANTED' then return e.name end end "
-            "return tostring(run.GRANTED[13]) .. tostring(run.GRANTED[0])",
+            "return tostring(run.GRANTED[13]) .. tostring(run.GRANTED[#run.GRANTED - 12])",
             "nilnil");
     returns("local e = run.ACQUIRE[1] return e.name .. e.node .. e.resource .. tostring(e.at) .. "
             "tostring(run.history[1].fencing)",

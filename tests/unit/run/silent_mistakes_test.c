@@ -93,3 +93,69 @@ Test (silent_mistakes, the_hint_for_the_time_of_an_operation_is_at) {
     error_of("on_boot = function(me) me:indicate('DONE') end", "print(run.DONE[1].time)",
              "no operation has a field \"time\"; did you mean 'at'?");
 }
+
+/* Does the summary of a lock after these definitions contain the words? */
+static bool summary_has(const char *definitions, const char *words)
+{
+    char *text = g_strdup_printf("%s\nreturn scenario { nodes = 3, run = mutex.coordinator {}, "
+                                 "workload = lock_clients { hold = '5ms', entries = 1 } }",
+                                 definitions);
+    outcome o = perform(text, 1, NULL);
+    GString *summary = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, summary);
+    bool has = strstr(summary->str, words) != NULL;
+    g_string_free(summary, TRUE);
+    outcome_clear(&o);
+    g_free(text);
+    return has;
+}
+
+#define ONCE(outside, inside)                                                                      \
+    outside " property('once', 'x', function(run) " inside " for _, e in ipairs(run.GRANTED) do "  \
+            "if seen[e.node] then return 'twice', e end seen[e.node] = true end end, "             \
+            "{ at = 'GRANTED' })"
+
+Test (silent_mistakes, a_violation_after_a_change_of_outer_data_is_a_remark) {
+    static const char label[] = "check the function";
+    cr_expect(summary_has(ONCE("local seen = {}", ""), label));
+    cr_expect(summary_has(ONCE("seen = {}", ""), label));
+    cr_expect_not(summary_has(ONCE("", "local seen = {}"), label));
+    cr_expect_not(summary_has(ONCE("local first = { true }", "local seen = { first[1] }"), label));
+    cr_expect_not(summary_has("local n = 0 property('p', 'x', function(run) n = n + 1 "
+                              "if n > 9 then return 'many' end end, { at = 'GRANTED' })",
+                              label));
+}
+
+Test (silent_mistakes, a_function_that_cannot_return_a_value_is_a_remark) {
+    static const char label[] = "no return";
+    cr_expect(summary_has("property('p', 'x', function(run) "
+                          "local function check() return 'no' end check() end)",
+                          label));
+    cr_expect(summary_has("measure('m', 'x', function(run) local n = #run.history end)", label));
+    cr_expect_not(summary_has("local function check(run) end "
+                              "property('p', 'x', function(run) return check(run) end)",
+                              label));
+    cr_expect_not(summary_has("local function check(run) assert(#run.GRANTED == 3) end "
+                              "property('p', 'x', function(run) check(run) end)",
+                              label));
+}
+
+Test (silent_mistakes, the_summary_shows_a_measure_without_a_value) {
+    cr_expect(summary_has("measure('age', 'x', function(run) return nil end)", "no value\n"));
+    cr_expect_not(summary_has("measure('age', 'x', function(run) return 0 end)", "no value"));
+    cr_expect_not(summary_has("measure('age', 'x', function(run) return 0 * ms end)", "no value"));
+}
+
+Test (silent_mistakes, the_field_of_another_record_is_nil_in_a_body) {
+    cr_expect(summary_has("on('any', function(e) if e.body and e.kind == 'sent' then "
+                          "assert(e.body.fencing == nil and e.body[1] == nil) end end)",
+                          "3 completed"));
+}
+
+Test (silent_mistakes, the_help_of_a_counter_names_the_parameter_that_it_needs) {
+    scenario *s = scenario_of_text(
+        "return scenario { nodes = 2, run = mutex.coordinator {}, duration = '1s' }", 1);
+    const dasim_field *requests = s->world.stack[0].algorithm->stable;
+    cr_expect_not_null(strstr(requests->help, "request_timeout"), "%s", requests->help);
+    scenario_free(s);
+}
