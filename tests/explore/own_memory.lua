@@ -1,6 +1,6 @@
 -- Does a search treat the promises and the answers of a memory as a run does?
 -- explore | 0 | linearizable +holds in all runs
--- explore --set promise=single_writer_or_readers | 3 | readers not checked: the property does not apply
+-- explore --set promise=single_writer_or_readers | 3 | not checked: the property does not
 -- explore --set promise=agreement | 3 | agreement +not checked: the property needs
 -- explore --set answer=WRITE_UNCERTAIN | 0 | every_process_ends +holds in all runs
 -- explore --set answer=WRITE_UNCERTAIN | 0 | given up +in some runs, .* is WRITE_UNCERTAIN$
