@@ -196,6 +196,13 @@ COLD static void note_waiting_request(world *w, const core *c, uint32_t slot)
     event_at(w, slot)->cause = w->cause;
 }
 
+/* A client does not wait for the service time of a slow node, but it waits for the disk. */
+static bool is_busy_for_clients(const world *w, const core *c, uint32_t node)
+{
+    return c->flags & CORE_SLOW ? disk_busy_until(w, node) > w->g.now
+                                : (c->flags & CORE_WAITING) != 0;
+}
+
 static void alarm(world *w, uint32_t slot)
 {
     const event *e = event_at(w, slot);
@@ -206,8 +213,8 @@ static void alarm(world *w, uint32_t slot)
     core *c = core_of(w, e->node);
     if (!(c->flags & CORE_UP) || c->incarnation != e->generation) {
         event_drop(w, slot);
-    } else if ((c->flags & CORE_PAUSED) ||
-               (c->flags & (CORE_WAITING | CORE_SLOW)) == CORE_WAITING || wait_has_alarm(w, c)) {
+    } else if ((c->flags & CORE_PAUSED) || is_busy_for_clients(w, c, e->node) ||
+               wait_has_alarm(w, c)) {
         uint32_t node = e->node; /* a record can move the events */
         if (e->asked > 0) {
             note_waiting_request(w, c, slot);

@@ -155,3 +155,29 @@ Test (busy_nodes, a_message_that_has_waited_comes_first_when_a_link_stops_keepin
     cr_expect_str_eq(text, "B1;B2;");
     g_free(text);
 }
+
+#define LOOK_AT(time) "at('" time "', request(0, 'LOOK')), "
+
+Test (busy_nodes, a_request_waits_for_the_disk_of_a_slow_node) {
+    expect_last_notes("service_time = '5ms',", SLOW_WRITE LOOK_AT("3ms") "drop('M', each())",
+                      "21ms;");
+    expect_last_notes("", SLOW_WRITE LOOK_AT("3ms") "at('2ms', slow(0, '5ms'))", "21ms;22ms;");
+    expect_longest_response(SLOW_DISK "at(0, slow(0, '1us')), at('1ms', go, go, go)", 40);
+}
+
+Test (busy_nodes, a_request_waits_for_a_service_time_only_if_it_finds_the_disk_busy) {
+#define SERVED_AT_26MS SLOW_WRITE "drop('M', each(), { from = 0 }), at('1ms', request(1, 'SEND')), "
+    expect_last_notes("service_time = '5ms',", SERVED_AT_26MS LOOK_AT("22ms"), "22ms;26ms;");
+    expect_last_notes("service_time = '5ms',", SERVED_AT_26MS LOOK_AT("3ms"), "26ms;26ms;");
+}
+
+Test (busy_nodes, a_service_time_goes_on_during_the_sync_of_a_request) {
+    expect_last_notes("service_time = '5ms',",
+                      SLOW_DISK "at(0, request(1, 'SEND')), at('2ms', request(0, 'WRITE'))",
+                      "22ms;28ms;");
+}
+
+Test (busy_nodes, a_node_that_is_slow_by_zero_has_its_service_time) {
+    expect_last_notes("service_time = '5ms',",
+                      "at(0, slow(0, '9ms'), slow(0, '0ms'), request(1, 'SEND'))", "6ms;");
+}
