@@ -226,10 +226,29 @@ static void on_send(void *self, world *w, const record *send, interception *what
         const message_rule *rule = &f->config.rules[i];
         const body_change *change = change_for(rule, send->component);
         if (change && is_triggered(f, w, f->config.fault_count + i, send)) {
+            fault_progress *p = &fault_state_of(f, w)->progress[f->config.fault_count + i];
+            p->first_hit = p->first_hit > 0 ? p->first_hit : send->number;
+            p->last_hit = send->number;
             fault_note_time(f, w);
             interception_add(what, &rule->what);
             change_body(change, send, what);
         }
+    }
+}
+
+/* The message can have waited for a disk, so it need not be the last one that a rule has hit. But a
+ * rule hits all matching messages from its first to its last one. */
+static void on_wasted(void *self, world *w, const record *send)
+{
+    faults *f = self;
+    world_allows_effort(w, f->config.rule_count);
+    for (uint32_t i = 0; i < f->config.rule_count; i++) {
+        const message_rule *rule = &f->config.rules[i];
+        const uint32_t index = f->config.fault_count + i;
+        fault_progress *p = &fault_state_of(f, w)->progress[index];
+        p->wasted += !rule->what.drop && p->first_hit <= send->number &&
+                     send->number <= p->last_hit && change_for(rule, send->component) &&
+                     matcher_matches(&f->matchers[index], &f->config, w, send);
     }
 }
 
@@ -340,7 +359,8 @@ faults *faults_new(world *w, const faults_config *config)
                 .is_stale = is_stale,
                 .on_post = on_post,
                 .on_record = watches ? on_record : NULL,
-                .on_send = config->rule_count > 0 ? on_send : NULL};
+                .on_send = config->rule_count > 0 ? on_send : NULL,
+                .on_wasted = on_wasted};
     f->driver = world_drive(w, &d);
     plan_first(f, w, true); /* before the nodes start, and their clients set alarms */
     return f;

@@ -255,6 +255,7 @@ typedef enum fault_effect {
     EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough, a request for its node */
     EFFECT_REPLACED,   /* such a crash was replaced by another crash of its node */
     EFFECT_NO_SYNC,    /* it needs a disk, but no algorithm has used one */
+    EFFECT_WASTED,     /* all messages that a rule has hit were lost anyway */
     EFFECT_DONE
 } fault_effect;
 
@@ -263,7 +264,7 @@ typedef struct missed_fault {
     int line;
     fault_effect effect;
     const event_pattern *event; /* that it waited for; NULL: it was planned for the time `at` */
-    uint64_t seen;              /* matching events */
+    uint64_t seen;              /* matching events; with EFFECT_WASTED: the lost messages */
     uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests */
     uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;

@@ -29,6 +29,8 @@ typedef struct matcher {
 } matcher;
 
 void matcher_init(matcher *m, const event_pattern *event);
+/* The kind of the record must be that of the pattern. */
+bool matcher_matches(matcher *m, const faults_config *config, const world *w, const record *r);
 /* Returns true if the record matches and is one of those that count. Its kind must be that of the
  * pattern. *count is the number of matching records so far. */
 bool matcher_counts(matcher *m, const faults_config *config, const world *w, const record *r,
@@ -56,6 +58,8 @@ typedef struct fault_progress {
     int64_t first_end;       /* by `lasts`, of its first occurrence; 0: none */
     int64_t early_repair;    /* planned time of its first occurrence, if that was at the stop */
     planned_end end;         /* the same of its last occurrence */
+    uint64_t first_hit, last_hit; /* of a message rule: SEND records; 0: none */
+    uint64_t wasted;              /* messages that the rule has hit, and that were lost anyway */
 } fault_progress;
 
 enum {

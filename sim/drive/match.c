@@ -55,7 +55,7 @@ static bool is_target(const target *t, uint32_t node)
     return t->kind == TARGET_ANY || t->number == node;
 }
 
-static bool matches(matcher *m, const faults_config *config, const world *w, const record *r)
+bool matcher_matches(matcher *m, const faults_config *config, const world *w, const record *r)
 {
     bool arrives = r->kind == RECORD_RECEIVE;
     return is_target(&m->event.from, arrives ? r->peer : r->node) &&
@@ -65,6 +65,6 @@ static bool matches(matcher *m, const faults_config *config, const world *w, con
 bool matcher_counts(matcher *m, const faults_config *config, const world *w, const record *r,
                     uint64_t *count)
 {
-    return matches(m, config, w, r) && ++*count >= m->event.nth &&
+    return matcher_matches(m, config, w, r) && ++*count >= m->event.nth &&
            *count - m->event.nth < m->event.times;
 }

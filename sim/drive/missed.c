@@ -10,7 +10,15 @@ static bool rule_is_missed(const message_rule *rule, const fault_progress *p, mi
                           .event = &rule->event,
                           .seen = p->count,
                           .is_change = rule->change.value != NULL};
-    return p->count < rule->event.nth;
+    if (p->count < rule->event.nth) {
+        return true;
+    }
+    if (p->wasted < MIN(p->count - rule->event.nth + 1, rule->event.times)) {
+        return false;
+    }
+    out->effect = EFFECT_WASTED;
+    out->seen = p->wasted;
+    return true;
 }
 
 static bool needs_disk(const action *a)

@@ -454,12 +454,26 @@ static interception intercept(world *w, const event *head, const void *body)
     return all;
 }
 
+COLD static void report_wasted(world *w, const event *head)
+{
+    const record send = event_send_record(head);
+    for (uint32_t i = 0; i < w->driver_count; i++) {
+        if (w->drivers[i].on_wasted) {
+            w->drivers[i].on_wasted(w->drivers[i].self, w, &send);
+        }
+    }
+}
+
 /* The path of a message over one link if anything but its latency can matter. */
 static void pass_link(transmission *t, const event *head, const void *body,
                       const interception *by_drivers)
 {
     int64_t leaves = 0;
     record_reason reason = try_to_send(t, head->size, by_drivers->drop, &leaves);
+    if (reason != REASON_NONE &&
+        (by_drivers->delay > 0 || by_drivers->duplicate || by_drivers->changed)) {
+        report_wasted(t->w, head);
+    }
     if (reason == REASON_QUEUE && leaves > t->w->g.now) { /* it passes the uplink first */
         event later = *head;
         later.kind = EVENT_RELAY | (head->kind & EVENT_FLAGS);
@@ -541,7 +555,8 @@ static void depart(world *w, event head, const void *body)
     ALWAYS(map_take(&w->held, pair_key(head.peer, head.number), &held));
     interception by_drivers = {.drop = held.drop,
                                .duplicate = (uint8_t)held.duplicate,
-                               .delay = held.delay};
+                               .delay = held.delay,
+                               .changed = (head.kind & EVENT_CHANGED) != 0};
     memcpy(by_drivers.copy_delay, held.copy_delay, sizeof held.copy_delay);
     head.kind = EVENT_MESSAGE | (head.kind & EVENT_FLAGS);
     transmission t = first_link(w, &head, held.n);

@@ -83,6 +83,9 @@ typedef struct driver {
     void (*on_post)(void *self, world *w, uint64_t data);
     /* A message is being sent; `send` is its SEND record. */
     void (*on_send)(void *self, world *w, const record *send, interception *result);
+    /* A message that on_send() has delayed, duplicated or changed is lost as it enters its first
+     * link, so this had no effect. `send` is its SEND record, without times and body. */
+    void (*on_wasted)(void *self, world *w, const record *send);
 } driver;
 
 /* The purpose of a random draw. Append only: another number changes the draws, and so the

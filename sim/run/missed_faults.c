@@ -47,15 +47,39 @@ static const char *wrong_state(action_kind kind)
                                       : ": the node was down already";
 }
 
+static void append_end(GString *text, const char *word, const target *end)
+{
+    if (end->kind == TARGET_NODE) {
+        g_string_append_printf(text, " %s node %" PRIu32, word, end->number);
+    }
+}
+
+/* "lost GRANT number 2 from node 0 to node 1": all that decides which records count. A name alone
+ * means messages that are sent, as in the numbers of the summary. */
+static void append_pattern(GString *text, const event_pattern *event)
+{
+    static const char *const kinds[RECORD_KINDS] = {
+        [RECORD_RECEIVE] = "received ", [RECORD_LOST] = "lost ",
+        [RECORD_REQUEST] = "request ",  [RECORD_INDICATION] = "indication ",
+        [RECORD_TIMER] = "timer ",
+    };
+    const record_kind kind = event->kind;
+    const bool has_peer = kind == RECORD_SEND || kind == RECORD_RECEIVE || kind == RECORD_LOST ||
+                          kind == RECORD_LINKS;
+    g_string_append_printf(text, "%s%s number ", event->type && kinds[kind] ? kinds[kind] : "",
+                           event->type ? event->type : record_kind_name(kind));
+    append_grouped(text, event->nth);
+    append_end(text, has_peer ? "from" : "at", &event->from);
+    append_end(text, "to", &event->to);
+}
+
 /* The run can go on after its workload has ended, but then there are no new faults. */
 static void append_missed_trigger(GString *text, const missed_fault *missed, int64_t worked_until,
                                   int64_t stopped_at)
 {
     if (missed->event) {
-        const char *type =
-            missed->event->type ? missed->event->type : record_kind_name(missed->event->kind);
-        g_string_append_printf(text, ": it waited for %s number ", type);
-        append_grouped(text, missed->event->nth);
+        g_string_append(text, ": it waited for ");
+        append_pattern(text, missed->event);
         g_string_append(text, missed->seen > 0 ? ", but saw only " : ", but saw none");
         if (missed->seen > 0) {
             append_grouped(text, missed->seen);
@@ -112,6 +136,10 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
                                   : " completely: the crash lost no writes, because ");
         g_string_append(text,
                         "no algorithm with stable storage has called me:sync() or dasim_sync()");
+        break;
+    case EFFECT_WASTED:
+        g_string_append(text, missed->seen == 1 ? ": the message was lost anyway"
+                                                : ": all of its messages were lost anyway");
         break;
     case EFFECT_REPLACED:
         g_string_append(text, ": another crash() of the node replaced it while it waited");

@@ -317,6 +317,47 @@ static bool all_faults_happen(const char *file)
 
 #define DID_NOT "fault in line 2         did not happen: "
 
+Test (summary, a_fault_that_waited_names_its_whole_pattern) {
+    summary_has(LOCK("faults = { drop('GRANT', nth(1), { from = 1, to = 0 }) }"),
+                DID_NOT "it waited for GRANT number 1 from node 1 to node 0, but saw none\n");
+    summary_has(LOCK("faults = { when({ received = 'GRANT', node = 1 }, nth(9), crash(1)) }"),
+                DID_NOT "it waited for received GRANT number 9 to node 1, but saw only 2\n");
+    summary_has(LOCK("faults = { when({ lost = 'GRANT' }, crash(1)) }"),
+                DID_NOT "it waited for lost GRANT number 1, but saw none\n");
+    summary_has(LOCK("faults = { when({ request = 'ACQUIRE', node = 2 }, nth(9), crash(1)) }"),
+                DID_NOT "it waited for request ACQUIRE number 9 at node 2, but saw only 2\n");
+    summary_has(LOCK("faults = { when({ crash = true, node = 2 }, crash(1)) }"),
+                DID_NOT "it waited for CRASH number 1 at node 2, but saw none\n");
+}
+
+/* Node 0 calls me:sync() and sends two messages, at 1 ms. */
+#define TWO_MESSAGES(faults)                                                                       \
+    "local a = algorithm { name = 'a', provides = 'c', requests = { GO = {} }, "                   \
+    "messages = { M = { k = 0 } }, stable = { n = 0 }, on_message = { M = function() end }, "      \
+    "on_request = { GO = function(me) me:sync() me:send(1, 'M', {}) me:send(1, 'M', {}) end } }\n" \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { "                        \
+    "at('1ms', request(0, 'GO')), " faults " } }"
+
+Test (summary, a_rule_whose_messages_are_lost_anyway_is_named) {
+    const char *lost = DID_NOT "the message was lost anyway\n";
+    summary_has(TWO_MESSAGES("drop('M', nth(1)), duplicate('M', nth(1))"), lost);
+    summary_has(TWO_MESSAGES("at(0, cut(0, 1)), delay('M', nth(2), '5ms')"), lost);
+    summary_has(TWO_MESSAGES("at(0, disk(0, { slow = '5ms' })), at('3ms', cut(0, 1)), "
+                             "change('M', nth(1), { k = 1 })"),
+                lost);
+    summary_has(TWO_MESSAGES("at(0, set_links { loss = '100%' }), duplicate('M', each())"),
+                DID_NOT "all of its messages were lost anyway\n");
+}
+
+Test (summary, a_rule_has_happened_if_one_of_its_messages_has_left) {
+    cr_expect(all_faults_happen(TWO_MESSAGES("drop('M', nth(1)), duplicate('M', each())")));
+    cr_expect(all_faults_happen(TWO_MESSAGES("drop('M', nth(1)), duplicate('M', nth(2))")));
+    cr_expect(all_faults_happen(TWO_MESSAGES("at('3ms', cut(0, 1)), delay('M', nth(1), '5ms')")));
+    summary_has(TWO_MESSAGES("drop('M', nth(2)), delay('M', nth(1), '1ms'),\n"
+                             "duplicate('M', nth(2))"),
+                "fault in line 3 ");
+}
+
 #define IGNORES_ERROR(call)                                                                        \
     "return scenario { nodes = 1, run = { channel.socket {}, channel.mailbox {} }, "               \
     "processes = { process(0, function(p) " call " end) } }"
