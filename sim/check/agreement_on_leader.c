@@ -280,7 +280,7 @@ static void append_missing_call(GString *reason, const leader_agreement *self, c
                                        : "; the algorithm above has not called an election");
     } else if (r->number > 0 && r->kind == RECORD_CRASH &&
                r->node == leadership_of(self->history, wrong)) {
-        g_string_append(reason, ", and no client has called an election");
+        g_string_append(reason, ", and no client has called an election since then");
     } else if (r->number > 0 && r->kind == RECORD_BOOT && r->type == 0 && r->at > 0 && is_top) {
         g_string_append_printf(reason,
                                ", when node %" PRIu32 " joined without calling an election: "

@@ -501,11 +501,13 @@ static void put_doubtful_functions(page *p, const scenario *s, const run_result 
                                        v->property->name));
         }
         if (v->finding.verdict == VERDICT_VIOLATED && scenario_has_remembered(v->property)) {
-            put_remark(p, "remembering_property", "check the function",
-                       g_strdup_printf("%s has changed a variable outside of its function in an "
-                                       "earlier call; each call sees all earlier operations again, "
-                                       "so a variable that collects them belongs inside",
-                                       v->property->name));
+            put_remark(
+                p, "remembering_property", "check the function",
+                g_strdup_printf(
+                    "%s has changed a variable outside of its function in an "
+                    "earlier call. If it collects operations there, the violation can be false, "
+                    "because each call sees all earlier operations again",
+                    v->property->name));
         }
     }
     for (guint i = 0; s->measures->pdata[i]; i++) {

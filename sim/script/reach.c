@@ -5,8 +5,8 @@
  * The functions see the nodes as those of property() do, but no operations and no time. So a case
  * depends only on the present states, not on how the run came there. Its function is called again
  * only after a change of a value that it has read: most events change none. Reads of variables
- * cannot be followed. So if any are shared with a process, on() or call(), each call of one of
- * these counts as a change.
+ * cannot be followed. So it is also called again if a variable has changed that it shares with a
+ * process, on() or call(). If they share a table, each call of one of these counts as a change.
  */
 #include "sandbox/sandbox.h"
 #include "script/script.h"
@@ -153,14 +153,24 @@ void case_reads_field(const script *s, uint32_t node, uint32_t component, bool i
 
 void cases_note_acting(script *s)
 {
-    for (guint i = 0; s->shared_data != 0 && i < s->out->cases->len; i++) {
-        ((script_case *)s->out->cases->pdata[i])->was_called = false;
+    s->has_acted = s->shared_data != 0 && s->out->cases->len > 0;
+}
+
+/* Forgets the results of the cases if a function can have changed a variable that they read. */
+static void notice_changes(script *s)
+{
+    if (s->has_acted && shared_data_can_differ(s)) {
+        for (guint i = 0; i < s->out->cases->len; i++) {
+            ((script_case *)s->out->cases->pdata[i])->was_called = false;
+        }
         s->cases_can_differ = true;
     }
+    s->has_acted = false;
 }
 
 bool scenario_take_change_of_cases(scenario *of)
 {
+    notice_changes(of->script);
     bool can_differ = of->script->cases_can_differ;
     of->script->cases_can_differ = false;
     return can_differ;
@@ -201,6 +211,7 @@ bool scenario_reaches(scenario *of, const world *w, const scenario_case *which)
 {
     script *s = of->script;
     script_case *c = (script_case *)(uintptr_t)which;
+    notice_changes(s);
     if (sees_the_same(c, w)) {
         return c->was_true;
     }

@@ -109,8 +109,10 @@ static void refuse_unknown_field(lua_State *L, const char *name)
     }
     if (known.found == NULL) {
         char found[128], hint[96];
+        const char *similar = did_you_mean(name, known.list, hint);
         fail_at(L, line_of_caller(L), "no message or operation has a field %s%s",
-                describe(L, 2, found), did_you_mean(name, known.list, hint));
+                describe(L, 2, found),
+                *similar ? similar : "; if only some algorithms have it, use rawget(e.body, name)");
     }
 }
 

@@ -267,6 +267,8 @@ struct script {
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
+    bool has_acted;                         /* see cases_note_acting() */
+    uint64_t shared_sum;                    /* see shared_data_can_differ() */
     bool cases_can_differ;                  /* see scenario_take_change_of_cases() */
     uint64_t kept_values;  /* the size of the copies of this call, see run_table.c */
     bool reads_nodes;      /* this call has read a node */
@@ -523,6 +525,8 @@ int check_read_only(lua_State *L);
 /* Finds the data that both kinds of functions can reach (shared_data.c). The lists have references
  * in Lua's registry, and end with LUA_NOREF. */
 void shared_data_find(lua_State *L, const int *watching, const int *acting);
+/* False if no table is shared, and all shared variables are as at the last call. */
+bool shared_data_can_differ(script *s);
 /* Can functions of both lists reach the same variable or table? */
 bool shared_data_exists(lua_State *L, const int *first, const int *second);
 /* As lua_call() for a watching function with one argument, but fails at `line` if it changes such

@@ -319,6 +319,29 @@ void shared_data_call(lua_State *L, int results, int line)
     }
 }
 
+bool shared_data_can_differ(script *s)
+{
+    lua_State *L = s->L;
+    if (!lua_checkstack(L, 8)) {
+        return true;
+    }
+    lua_rawgeti(L, LUA_REGISTRYINDEX, s->shared_data);
+    const int list = lua_gettop(L);
+    const uint64_t before = s->shared_sum;
+    bool has_table = false;
+    s->shared_sum = 0;
+    for (size_t first = 0; !has_table && first < lua_rawlen(L, list); first += PART_SIZE) {
+        push_part(L, list, (lua_Integer)first);
+        has_table = lua_istable(L, -1);
+        const bool is_text = lua_type(L, -1) == LUA_TSTRING; /* another can get its address */
+        s->shared_sum =
+            mix(s->shared_sum + (is_text ? g_str_hash(lua_tostring(L, -1)) : 0), identity(L, -1));
+        lua_pop(L, 1);
+    }
+    lua_pop(L, 1);
+    return has_table || s->shared_sum != before;
+}
+
 /* Of all parts of the list with this reference, which can be 0. */
 static uint64_t sum_list(lua_State *L, int reference)
 {

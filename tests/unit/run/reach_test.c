@@ -89,6 +89,16 @@ Test (reach, asks_only_after_a_change) {
     outcome_clear(&o);
 }
 
+Test (reach, a_variable_that_is_shared_but_stays_the_same_is_no_change) {
+    outcome o = perform("local n, calls = 3, 0 on('any', function(e) return e.node == n end) "
+                        "return scenario { nodes = 3, run = mutex.coordinator {}, "
+                        "workload = lock_clients { entries = 5 }, reach = { often = function() "
+                        "calls = calls + 1 return calls > n end } }",
+                        1, NULL);
+    cr_expect_str_eq(o.result->reached, "{\"often\":null}");
+    outcome_clear(&o);
+}
+
 Test (reach, is_shown_in_the_summary) {
     outcome o =
         lock_with("reach = { " HOLDER("node 1 holds it", 1) HOLDER("never", 7) " }", "", NULL);
