@@ -79,7 +79,8 @@ static void append_call(const exploration *x, const search_step *step, bool has_
     append_visible(text, scenario_process_name(x->scenario, step->process));
     g_string_append_c(text, ' ');
     process_steps_describe(p, step->was, step->answer, text);
-    if (step->answer == 0 && v->next == PROCESS_CALLS && !v->awaits) {
+    /* If the node crashes within the call, even a call that never waits has no answer. */
+    if (step->answer == 0 && v->next == PROCESS_CALLS && !v->awaits && !step->crashes) {
         g_string_append(text, ", but must wait");
     }
     if (v->line > 0 && has_lines) {
