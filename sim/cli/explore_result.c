@@ -3,6 +3,7 @@
 
 #include "base/plural.h"
 #include "base/duration.h"
+#include "explore/hidden_races.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "explore/properties.h"
@@ -58,6 +59,7 @@ static void append_inconclusive(const search_extent *e, GString *text)
 static void append_verdict(const exploration *x, const char *name, bool is_final,
                            const search_extent *e, GString *text)
 {
+    char *hidden = g_str_equal(name, "race_free") ? hidden_race(x) : NULL;
     g_string_append_printf(text, "  %-23s ", name);
     if (x->doubt[0]) {
         g_string_append(text, "inconclusive, see below");
@@ -65,6 +67,11 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
         g_string_append(text, "violated");
     } else if (!e->has_run || e->end != SEARCH_COMPLETE) {
         append_inconclusive(e, text);
+    } else if (hidden) {
+        g_string_append(text, "inconclusive: ");
+        gsize from = text->len;
+        g_string_append(text, hidden);
+        mark_false_verdicts(text, from);
     } else {
         g_string_append(
             text, e->may_repeat && is_final
@@ -76,6 +83,7 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
         }
     }
     g_string_append_c(text, '\n');
+    g_free(hidden);
 }
 
 static bool violates_assertion(const exploration *x)

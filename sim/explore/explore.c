@@ -5,6 +5,7 @@
 #include "base/duration.h"
 #include "explore/field_bounds.h"
 #include "explore/judge.h"
+#include "explore/hidden_races.h"
 #include "explore/properties.h"
 #include "explore/process_steps.h"
 #include "explore/sharing.h"
@@ -833,6 +834,9 @@ explore_verdict explore_verdict_of(const exploration *x)
     for (int i = 0; i < LOCK_SEARCHES && is_complete; i++) {
         is_cut |= x->of_lock[i].extent.end != SEARCH_COMPLETE;
     }
+    char *hidden = is_complete ? hidden_race(x) : NULL;
+    is_cut |= hidden != NULL;
+    g_free(hidden);
     return x->doubt[0] != '\0' || is_cut || explore_limit(x) ||
                    (is_complete && properties_are_left_out(x))
                ? EXPLORE_UNKNOWN

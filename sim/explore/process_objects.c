@@ -467,11 +467,10 @@ static void compare_openings(process_steps *p, const process_call *c, uint32_t s
         g_array_set_size(p->openings, name + 1);
     }
     opening *first = &g_array_index(p->openings, opening, name);
-    const opening now = {c->call.value, flags & of_object, true};
-    p->first_matters |=
-        (flags & DASIM_ATTACH_EXCLUSIVE) || !(flags & DASIM_ATTACH_CREATE) ||
-        (kind <= DASIM_ATTACH_FILE && (flags & all) != all) ||
-        (first->is_known && (first->value != now.value || first->flags != now.flags));
+    opening now = {c->call.value, flags & of_object, true, first->is_disputed};
+    now.is_disputed |= first->is_known && (first->value != now.value || first->flags != now.flags);
+    p->first_matters |= (flags & DASIM_ATTACH_EXCLUSIVE) || !(flags & DASIM_ATTACH_CREATE) ||
+                        (kind <= DASIM_ATTACH_FILE && (flags & all) != all) || now.is_disputed;
     *first = now;
     p->first_matters =
         p->first_matters || p->scenario->stack[component_of(c)].is_of_user || can_be_full(p, c);
@@ -493,6 +492,49 @@ static bool is_for_memories(const process_steps *p, const process_call *c)
         is &= param_of(p, (uint32_t)__builtin_ctz(left), "words") != NULL;
     }
     return is;
+}
+
+bool process_opens_disputed(process_steps *p, const process_view *v)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    return v->opens && g_array_index(p->openings, opening, name_of(p, c, size)).is_disputed;
+}
+
+uint32_t process_wanted_mutex(const process_steps *p, const process_view *v)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    const open_object *o = c->op == DASIM_WAIT ? lock_of(p, v->objects, c) : NULL;
+    return o && kind_of(o) == DASIM_ATTACH_MUTEX ? o->name : 0;
+}
+
+bool process_only_closes(const process_steps *p, const process_view *v)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    bool only = (c->op == DASIM_EXIT || c->op == DASIM_DETACH || c->op == DASIM_CLOSE) &&
+                is_for_memories(p, c) && v->held == 0;
+    const open_object *all = v->objects ? numbers_bytes(p->objects, v->objects, &size) : NULL;
+    for (uint32_t i = 0; all && i < size / sizeof *all; i++) {
+        only &= all[i].depth == 0;
+    }
+    return only;
+}
+
+bool process_hold_same_mutex(const process_steps *p, uint32_t objects, uint32_t others)
+{
+    uint32_t size = 0, other_size = 0;
+    const open_object *a = objects ? numbers_bytes(p->objects, objects, &size) : NULL;
+    const open_object *b = others ? numbers_bytes(p->objects, others, &other_size) : NULL;
+    bool hold = false;
+    for (uint32_t i = 0; i < size / sizeof *a; i++) {
+        for (uint32_t k = 0; k < other_size / sizeof *b; k++) {
+            hold |= kind_of(&a[i]) == DASIM_ATTACH_MUTEX && a[i].name == b[k].name &&
+                    a[i].depth > 0 && b[k].depth > 0;
+        }
+    }
+    return hold;
 }
 
 static void append_name(const process_steps *p, const open_object *o, GString *text);

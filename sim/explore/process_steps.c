@@ -405,6 +405,10 @@ uint32_t process_steps_hear(process_steps *p, uint32_t number, uint32_t given)
         }
         uint64_t next = wakes ? wake(p, index) : advance(p, now->process, index, given);
         *(uint64_t *)map_at(&p->after, key) = next;
+        if (!wakes) {
+            const process_move move = {index, given, (uint32_t)next / 2};
+            g_array_append_val(p->moves, move);
+        }
         return (uint32_t)next;
     }
     return (uint32_t)*known;
@@ -447,6 +451,7 @@ process_steps *process_steps_new(scenario *s, const char **reason)
                          .buffer = g_byte_array_new(),
                          .actions = g_array_new(FALSE, TRUE, sizeof(action)),
                          .positions = g_array_new(FALSE, TRUE, sizeof(position)),
+                         .moves = g_array_new(FALSE, FALSE, sizeof(process_move)),
                          .identities = numbers_new(),
                          .calls = numbers_new(),
                          .answers = numbers_new(),
@@ -482,6 +487,7 @@ void process_steps_free(process_steps *p)
         g_byte_array_free(p->buffer, TRUE);
         g_array_free(p->actions, TRUE);
         g_array_free(p->positions, TRUE);
+        g_array_free(p->moves, TRUE);
         numbers_free(p->identities);
         numbers_free(p->calls);
         numbers_free(p->answers);
@@ -595,6 +601,7 @@ void process_steps_begin(process_steps *p, bool finds_races)
 {
     if (p->killer > 0 && !p->assumed_kills) { /* the ends of processes become steps */
         map_clear(&p->after);
+        g_array_set_size(p->moves, 0);
         memset(p->has_started, 0, sizeof p->has_started);
         for (uint32_t i = 0; i < p->count; i++) {
             scenario_process_dead(p->scenario, i);
@@ -639,5 +646,6 @@ uint64_t process_steps_memory(const process_steps *p)
     return p == NULL ? 0
                      : p->positions->len * sizeof(position) + numbers_memory(p->identities) +
                            numbers_memory(p->calls) + numbers_memory(p->answers) +
-                           map_bytes(&p->after) + map_bytes(&p->sleeps);
+                           p->moves->len * sizeof(process_move) + map_bytes(&p->after) +
+                           map_bytes(&p->sleeps);
 }

@@ -19,6 +19,11 @@ typedef struct position {
     char *words; /* "p:open("fifo")"; PROCESS_FAILS: the error; else NULL */
 } position;
 
+/* An answer that leads from one position to another; `to` is 0 if the process is then over. */
+typedef struct process_move {
+    uint32_t from, answer, to;
+} process_move;
+
 /* An answer, followed by its text. */
 typedef struct process_answer {
     uint32_t op, kind; /* process_call_kind */
@@ -30,6 +35,7 @@ typedef struct opening {
     int64_t value; /* of a semaphore */
     uint32_t flags;
     bool is_known;
+    bool is_disputed; /* it is opened with different values or options */
 } opening;
 
 struct process_steps {
@@ -44,6 +50,7 @@ struct process_steps {
     GByteArray *buffer;
     GArray *actions;   /* stays empty */
     GArray *positions; /* position; the first is unused */
+    GArray *moves;     /* process_move */
     numbers *identities, *calls, *answers;
     numbers *names;      /* of objects: their node, kind and name */
     numbers *objects;    /* lists of open_object */
@@ -88,5 +95,14 @@ void process_find_access(process_steps *p, process_view *v);
 uint32_t process_improvised(process_steps *p, uint32_t objects, const process_call *c);
 /* See `converts` of process_call. */
 bool process_converts_lock(const process_steps *p, uint32_t objects, const process_call *c);
+
+/* Does the process open an object next whose value or options depend on its creator? */
+bool process_opens_disputed(process_steps *p, const process_view *v);
+/* The mutex that it locks next, or tries to lock: its number in `names`; 0: none. */
+uint32_t process_wanted_mutex(const process_steps *p, const process_view *v);
+/* Does it end or close something next, only in a shared memory, and while it holds no lock? */
+bool process_only_closes(const process_steps *p, const process_view *v);
+/* Is a mutex locked in both of these lists of open objects? */
+bool process_hold_same_mutex(const process_steps *p, uint32_t objects, uint32_t others);
 
 #endif

@@ -65,7 +65,8 @@ static bool writes_now(const process_steps *p, node_steps *s, const uint32_t *no
 }
 
 /* If two accesses are possible at the same time, nothing orders them. And if nothing orders two
- * accesses of a run, then there is a run in which both are possible at the same time. */
+ * accesses of a run, then there is a run in which both are possible at the same time; for the
+ * exceptions, see hidden_races.h. */
 bool state_race(const process_steps *p, node_steps *s, const uint32_t *nodes,
                 const uint32_t *numbers, uint32_t race[2])
 {

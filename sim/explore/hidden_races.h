@@ -1,0 +1,18 @@
+/*
+ * A search finds a race if both accesses are possible at the same time. That finds all races only
+ * if a process learns nothing about another one without happened-before (check/race_node.h): then a
+ * run without the steps that did not happen before the two accesses is a run, too.
+ *
+ * Some answers of a shared memory break this rule: a try that fails, and an answer to an ATTACH
+ * that depends on which process was first. Here they are called hints. A hint can hide a race if an
+ * access depends on it, and no common mutex orders this access and a conflicting one.
+ */
+#ifndef DASIM_EXPLORE_HIDDEN_RACES_H
+#define DASIM_EXPLORE_HIDDEN_RACES_H
+
+#include "explore/explore.h"
+
+/* After a complete search for races: why it can have missed one, for g_free(); NULL: it cannot. */
+char *hidden_race(const exploration *x);
+
+#endif
