@@ -11,6 +11,7 @@
 
 typedef struct detection {
     wait_graph *graph;
+    recent_cycles recent;
     uint32_t component, resources;
     GArray *reporters;   /* uint32_t: clients that have been in a cycle since their report */
     uint64_t reports;    /* of cycles that may have existed */
@@ -30,6 +31,7 @@ static void *make(const property *p, const world *w)
     detection *self = g_new0(detection, 1);
     self->component = property_component(world_config_of(w), &deadlock_detected);
     self->graph = wait_graph_new(w, self->component);
+    self->recent = recent_cycles_new(world_nodes(w));
     self->resources = world_config_of(w)->resources;
     self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->requested_at = g_new0(int64_t, world_nodes(w));
@@ -110,10 +112,10 @@ static void on_record(void *state, const world *w, const record *r)
         keep_unreported(self, r);
     }
     measure_round_trip(self, step, r);
+    recent_cycles_record(&self->recent, self->graph, step, r);
     if (step == LOCK_DEADLOCK) {
-        /* A victim ends the cycle, which others can report at the same instant. */
         if (wait_graph_node_may_be_in_cycle(self->graph, r->node) ||
-            (self->reports > 0 && r->at == self->last_at)) {
+            recent_cycles_of(&self->recent, r)) {
             on_report(self, r);
         } else {
             self->other_reports++;
@@ -242,6 +244,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 static void destroy(void *state)
 {
     detection *self = state;
+    recent_cycles_clear(&self->recent);
     wait_graph_free(self->graph);
     g_array_free(self->reporters, TRUE);
     g_free(self->requested_at);

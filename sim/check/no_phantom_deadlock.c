@@ -12,6 +12,8 @@
 #include "check/safety.h"
 #include "check/wait_case.h"
 
+#include <string.h>
+
 typedef struct report {
     wait_case *cycles;
     uint32_t node;
@@ -20,9 +22,8 @@ typedef struct report {
 
 typedef struct reports {
     wait_graph *graph;
-    uint32_t component, resources, nodes;
-    int64_t ended_at;   /* the last instant at which a cycle ended */
-    wait_case **was_in; /* by node: its cycles until then; NULL: none */
+    uint32_t component, resources;
+    recent_cycles recent;
     bool *has_reported; /* by node: its report has taken these cycles */
     GArray *open;       /* report */
     report unknown; /* the first one that records cannot decide, without cycles; record 0: none */
@@ -35,10 +36,8 @@ static void start(void *state, const world *w)
     self->component = property_component(world_config_of(w), &no_phantom_deadlock);
     self->graph = wait_graph_new(w, self->component);
     self->resources = world_config_of(w)->resources;
-    self->nodes = world_nodes(w);
-    self->ended_at = -1;
-    self->was_in = g_new0(wait_case *, self->nodes);
-    self->has_reported = g_new0(bool, self->nodes);
+    self->recent = recent_cycles_new(world_nodes(w));
+    self->has_reported = g_new0(bool, world_nodes(w));
     self->open = g_array_new(FALSE, FALSE, sizeof(report));
 }
 
@@ -51,15 +50,12 @@ static void clear(void *state)
 {
     reports *self = state;
     wait_graph_free(self->graph);
-    for (uint32_t i = 0; i < self->nodes; i++) {
-        wait_case_free(self->was_in[i]);
-    }
+    recent_cycles_clear(&self->recent);
     for (guint i = 0; i < self->open->len; i++) {
         wait_case_free(g_array_index(self->open, report, i).cycles);
     }
     g_array_free(self->open, TRUE);
     g_free(self->has_reported);
-    g_free(self->was_in);
 }
 
 /* A client of the node that waits; the node itself if there is none. */
@@ -96,19 +92,6 @@ static char *sentence(const wait_graph *graph, const record *r)
     return g_string_free(text, FALSE);
 }
 
-/* Called before a record that may end a cycle. */
-static void remember_cycles(reports *self, const record *r)
-{
-    if (r->at != self->ended_at && wait_graph_node_may_be_in_cycle(self->graph, r->node)) {
-        self->ended_at = r->at;
-        for (uint32_t i = 0; i < self->nodes; i++) {
-            wait_case_free(self->was_in[i]);
-            self->was_in[i] = wait_case_of_node(self->graph, i);
-            self->has_reported[i] = false;
-        }
-    }
-}
-
 static wait_evidence evidence_of(const wait_case *cycles)
 {
     return cycles ? wait_case_evidence(cycles, NULL, NULL) : WAIT_ABSENT;
@@ -127,14 +110,13 @@ static bool is_open(const reports *self, const wait_case *cycles)
 /* Returns false if the node is certainly in no cycle. */
 static bool accept_report(reports *self, const record *r)
 {
-    bool has_ended = r->at == self->ended_at;
-    if (has_ended && self->has_reported[r->node]) {
+    if (r->at == self->recent.at && self->has_reported[r->node]) {
         return true;
     }
     report new = {wait_case_of_node(self->graph, r->node), r->node, {r->number, r->at}};
-    if (has_ended && evidence_of(self->was_in[r->node]) > evidence_of(new.cycles)) {
+    if (evidence_of(recent_cycles_of(&self->recent, r)) > evidence_of(new.cycles)) {
         wait_case_free(new.cycles);
-        new.cycles = g_steal_pointer(&self->was_in[r->node]);
+        new.cycles = g_steal_pointer(&self->recent.of_node[r->node]);
         self->has_reported[r->node] = true;
     }
     wait_evidence evidence = evidence_of(new.cycles);
@@ -185,13 +167,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     reports *self = state;
     uint32_t resource;
     lock_step change = lock_step_of(self->component, self->resources, r, &resource);
-    if (change != LOCK_ACQUIRE && change != LOCK_DEADLOCK && (RECORDS(r->kind) & WAIT_RECORDS)) {
-        remember_cycles(self, r);
-    }
-    for (uint32_t i = 0; r->at == self->ended_at && i < self->nodes; i++) {
-        if (self->was_in[i]) {
-            wait_case_record(self->was_in[i], r);
-        }
+    if (recent_cycles_record(&self->recent, self->graph, change, r)) {
+        memset(self->has_reported, 0, self->recent.nodes * sizeof(bool));
     }
     if (check_open(self, r, v)) {
         return true;

@@ -306,3 +306,43 @@ finding wait_case_doubt(wait_evidence evidence, moment_of_run moment, const char
                      "at %s %s; this depends on why a reader has not joined other readers, and %s",
                      duration_format(moment.at).text, claim, why)};
 }
+
+/* ------------------------------------------------------------------ cycles that have just ended */
+
+recent_cycles recent_cycles_new(uint32_t nodes)
+{
+    return (recent_cycles){.at = -1, .nodes = nodes, .of_node = g_new0(wait_case *, nodes)};
+}
+
+void recent_cycles_clear(recent_cycles *self)
+{
+    for (uint32_t i = 0; i < self->nodes; i++) {
+        wait_case_free(self->of_node[i]);
+    }
+    g_free(self->of_node);
+}
+
+bool recent_cycles_record(recent_cycles *self, wait_graph *g, lock_step step, const record *r)
+{
+    bool can_end =
+        step != LOCK_ACQUIRE && step != LOCK_DEADLOCK && (RECORDS(r->kind) & WAIT_RECORDS);
+    bool is_new = can_end && r->at != self->at && wait_graph_node_may_be_in_cycle(g, r->node);
+    if (is_new) {
+        self->at = r->at;
+        for (uint32_t i = 0; i < self->nodes; i++) {
+            wait_case_free(self->of_node[i]);
+            self->of_node[i] = wait_case_of_node(g, i);
+        }
+    }
+    for (uint32_t i = 0; r->at == self->at && i < self->nodes; i++) {
+        if (self->of_node[i]) {
+            wait_case_record(self->of_node[i], r);
+        }
+    }
+    return is_new;
+}
+
+const wait_case *recent_cycles_of(const recent_cycles *self, const record *r)
+{
+    return r->at == self->at ? self->of_node[r->node] : NULL;
+}

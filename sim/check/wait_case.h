@@ -49,4 +49,20 @@ GArray *wait_case_cycle(const wait_case *c, const world *w, const run_end *end);
  * true. */
 finding wait_case_doubt(wait_evidence evidence, moment_of_run moment, const char *claim);
 
+/* The cycles of the last instant at which one may have ended. A report at that instant is about
+ * them, too: the order of its records means nothing. */
+typedef struct recent_cycles {
+    int64_t at;
+    uint32_t nodes;
+    wait_case **of_node; /* NULL: the node was in none */
+} recent_cycles;
+
+recent_cycles recent_cycles_new(uint32_t nodes);
+void recent_cycles_clear(recent_cycles *self);
+/* Call it before the graph sees the record, which means `step` for the lock. Returns true if the
+ * cycles of an earlier instant were replaced. */
+bool recent_cycles_record(recent_cycles *self, wait_graph *g, lock_step step, const record *r);
+/* Those of the node of the record, if they are of its instant; otherwise NULL. */
+const wait_case *recent_cycles_of(const recent_cycles *self, const record *r);
+
 #endif

@@ -192,17 +192,25 @@ static bool needs(const property_judge *j, const judged *each, const world *w, c
            !(p->operations && is_operation(r) && !reads(p->operations, record_type_name(w, r)));
 }
 
-uint32_t judge_fact(property_judge *j, const world *w, const record *r)
+/* A report of a deadlock is also about a cycle that the same step has ended. So these properties
+ * see the operations of one step at one instant; for the others, each fact has its own. */
+static bool needs_instants(const property *p)
+{
+    return p == &no_phantom_deadlock || p == &deadlock_detected;
+}
+
+uint32_t judge_fact(property_judge *j, const world *w, const record *r, bool continues)
 {
     if ((r->kind == RECORD_BOOT && !r->type) ||
         (r->kind == RECORD_NOTE && r->reason != REASON_AGREE)) {
         return 0;
     }
-    bool is_needed = false;
+    bool is_needed = false, has_instants = false;
     for (guint i = 0; i < j->all->len; i++) {
         is_needed |= needs(j, at(j, i), w, r);
+        has_instants |= needs_instants(at(j, i)->property);
     }
-    return is_needed ? past_fact(j->past, w, r) : 0;
+    return is_needed ? past_fact(j->past, w, r, continues && has_instants && is_operation(r)) : 0;
 }
 
 uint32_t judge_selects(property_judge *j, const world *w, const record *r)
@@ -211,7 +219,7 @@ uint32_t judge_selects(property_judge *j, const world *w, const record *r)
     while (i < j->all->len && !scenario_selects(at(j, i)->property, w, r)) {
         i++;
     }
-    return i < j->all->len ? past_fact(j->past, w, r) : 0;
+    return i < j->all->len ? past_fact(j->past, w, r, false) : 0;
 }
 
 void judge_begin(property_judge *j, const world *w)
@@ -333,19 +341,21 @@ bool judge_lacks_operations(const property_judge *j)
 
 /* --------------------------------------------------------------------------------- the verdicts */
 
-static void show_to(const property_judge *j, const judged *each, record r, uint64_t number)
+static void show_to(const property_judge *j, const judged *each, record r, uint64_t number,
+                    uint64_t instant)
 {
     r.number = number;
-    r.at = r.local = (int64_t)number * 1000000;
+    r.at = r.local = (int64_t)instant * 1000000;
     if (records_of(each->property) & RECORDS(r.kind)) {
         each->property->on_record(each->check, j->world, &r);
     }
 }
 
-static void show(const property_judge *j, record r, uint64_t number)
+/* `first`: the number of the first record of the same instant. */
+static void show(const property_judge *j, record r, uint64_t number, uint64_t first)
 {
     for (guint i = 0; i < j->all->len; i++) {
-        show_to(j, at(j, i), r, number);
+        show_to(j, at(j, i), r, number, needs_instants(at(j, i)->property) ? first : number);
     }
 }
 
@@ -359,10 +369,14 @@ static void show_past(property_judge *j, uint32_t number)
         at(j, i)->check = at(j, i)->property->make(at(j, i)->property, j->world);
     }
     for (uint32_t i = 0; i < nodes; i++) {
-        show(j, (record){.kind = RECORD_BOOT, .node = i, .peer = NOBODY}, i + 1);
+        show(j, (record){.kind = RECORD_BOOT, .node = i, .peer = NOBODY}, i + 1, i + 1);
     }
-    for (uint32_t i = 0; i < length; i++) {
-        show(j, past_record(j->past, facts[i]), nodes + i + 1);
+    bool follows_operation = false; /* time can pass after a crash */
+    for (uint32_t i = 0, first = 0; i < length; i++) {
+        const record r = past_record(j->past, facts[i]);
+        first = follows_operation && past_continues(j->past, facts[i]) ? first : i;
+        follows_operation = is_operation(&r);
+        show(j, r, nodes + i + 1, nodes + first + 1);
     }
     g_free(facts);
     j->is_showing = true;
@@ -591,7 +605,8 @@ const property *judge_moment(property_judge *j, uint32_t number, uint32_t r)
     for (guint i = 0; i < j->all->len && !violated; i++) {
         judged *each = at(j, i);
         if (each->reason == NULL && scenario_selects(each->property, j->world, &selected)) {
-            show_to(j, each, selected, world_nodes(j->world) + past_length(j->past, number) + 1);
+            const uint64_t next = world_nodes(j->world) + past_length(j->past, number) + 1;
+            show_to(j, each, selected, next, next);
             reads_nodes |= needs_of(j, each).nodes;
             violated = is_violated(j, each, false) ? each->property : NULL;
         }

@@ -26,8 +26,9 @@ void judge_free(property_judge *j); /* NULL is allowed */
 /* A search begins, in a world of its own that has not started. */
 void judge_begin(property_judge *j, const world *w);
 
-/* Must the search remember this record? Then returns its number, else 0. */
-uint32_t judge_fact(property_judge *j, const world *w, const record *r);
+/* Must the search remember this record? Then returns its number, else 0. `continues`: its step has
+ * a fact already. */
+uint32_t judge_fact(property_judge *j, const world *w, const record *r, bool continues);
 /* Is a property to be checked when this record is written? Then returns the number of the record,
  * for judge_moment(), else 0. */
 uint32_t judge_selects(property_judge *j, const world *w, const record *r);

@@ -22,6 +22,19 @@ Test (deadlock_detected, holds_if_each_cycle_is_reported_or_gone) {
     JUDGE_ALL(&deadlock_detected, cases, false);
 }
 
+Test (deadlock_detected, a_report_counts_for_a_cycle_that_has_ended_at_its_instant) {
+    static const judged_case cases[] = {
+        {"the victim leaves first", OPPOSITE "7E0.0 7V0.1", VERDICT_HOLDS, 0, 0,
+         "reported once, by node 0 at 7 ns"},
+        {"both report", OPPOSITE "7E0.0 7V0.1 7V1.0", VERDICT_HOLDS, 0, 0,
+         "reported 2 times, first by node 0 at 7 ns"},
+        {"a node outside of the cycle", OPPOSITE "7V0.1 7E0.0 7V2.1", VERDICT_HOLDS, 0, 0,
+         "reported once, by node 0 at 7 ns; 1 more report is of a node in no cycle"},
+        HOLDS("too late", OPPOSITE "7E0.0 8V0.1"),
+    };
+    JUDGE_ALL(&deadlock_detected, cases, true);
+}
+
 Test (deadlock_detected, reports_outside_of_a_cycle_are_counted_separately) {
     static const judged_case cases[] = {
         {"one", OPPOSITE "7V0.0 8E0.0 9G1.0 10V1.1", VERDICT_HOLDS, 0, 0,
