@@ -54,6 +54,31 @@ static void append_inconclusive(const search_extent *e, GString *text)
     }
 }
 
+static GPtrArray *without_expectation(const exploration *x)
+{
+    const scenario *s = x->scenario;
+    return verdicts_without_expectation(x->world,
+                                        (const property *const *)(void *)s->properties->pdata,
+                                        (const expectation *)(const void *)s->expectations->data,
+                                        s->expectations->len);
+}
+
+/* A search checks some properties of its clients even if a run has no expectation for them. Their
+ * violation leaves all others inconclusive. */
+static void append_remedy(const exploration *x, const char *name, GString *text)
+{
+    GPtrArray *others = without_expectation(x);
+    for (guint i = 0; i < others->len; i++) {
+        if (g_str_equal(((const property *)others->pdata[i])->name, name)) {
+            g_string_append_printf(
+                text,
+                "      no algorithm promises it; to check the others: expect = { %s = \"any\" }\n",
+                name);
+        }
+    }
+    g_ptr_array_free(others, TRUE);
+}
+
 /* `is_final`: the property says what must happen in the end. `e`: of the search for it. */
 static void append_verdict(const exploration *x, const char *name, bool is_final,
                            const search_extent *e, GString *text)
@@ -76,6 +101,9 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
         }
     }
     g_string_append_c(text, '\n');
+    if (g_strcmp0(name, explore_violated(x)) == 0) {
+        append_remedy(x, name, text);
+    }
 }
 
 static bool violates_assertion(const exploration *x)
@@ -196,12 +224,7 @@ static void append_unchecked(const exploration *x, GString *text)
  * search would seem to have found no violation of them. */
 static void append_without_expectation(const exploration *x, GString *text)
 {
-    const scenario *s = x->scenario;
-    GPtrArray *others =
-        verdicts_without_expectation(x->world,
-                                     (const property *const *)(void *)s->properties->pdata,
-                                     (const expectation *)(const void *)s->expectations->data,
-                                     s->expectations->len);
+    GPtrArray *others = without_expectation(x);
     const char *separator = "  no expectation          ";
     for (guint i = 0; i < others->len; i++) {
         const property *p = others->pdata[i];
