@@ -260,7 +260,8 @@ static void check_name(lua_State *L, const fact *f)
     }
 }
 
-/* The function can change `e`, so a text that the file has elsewhere, too, can be right. */
+/* The function can change `e`, so a text can be right if the file has it elsewhere, too, or assigns
+ * the field. */
 static void check_comparison(void *context, const fact *f)
 {
     static const char *const numbers[] = {"node", "from", "to", "number", "cause", NULL};
@@ -268,7 +269,7 @@ static void check_comparison(void *context, const fact *f)
     const source *text = &script_of(L)->text;
     if (f->kind != FACT_COMPARES || f->with != COMPARED_TEXT || f->path->argument != 1 ||
         f->path->count != 1 || source_passes_other(text, f->line, f->path->root) ||
-        source_makes_text(text, f->text)) {
+        source_makes_text(text, f->text) || source_assigns_field(text, f->path->root, f->name)) {
         return;
     }
     if (strcmp(f->name, "kind") == 0) {

@@ -304,6 +304,33 @@ bool source_assigns(const source *s, const char *name)
     return is_spent(s);
 }
 
+/* Do only further variables of a list, such as `, a.b, c`, stand between this name and a `=`? */
+static bool is_assigned_in_list(const source *s, token name)
+{
+    token separator;
+    while (!is_assigned(s, &name)) {
+        if (!next(s, name.at + name.size, &separator) ||
+            !(is(s, &separator, ",") || is(s, &separator, ".")) ||
+            !next(s, separator.at + separator.size, &name)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool source_assigns_field(const source *s, const char *table, const char *field)
+{
+    token t, dot, name;
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
+        if (is(s, &t, table) && next(s, t.at + t.size, &dot) && is(s, &dot, ".") &&
+            next(s, dot.at + dot.size, &name) && is(s, &name, field) &&
+            is_assigned_in_list(s, name)) {
+            return true;
+        }
+    }
+    return is_spent(s);
+}
+
 bool source_assigns_quantity(const source *s, const char *name)
 {
     token t, equals, value;
