@@ -138,12 +138,12 @@ static char *sentence(const graph *g, uint32_t hint, uint32_t index, uint32_t ot
     append_visible(text, scenario_process_name(g->p->scenario, at->process));
     g_string_append_c(text, ' ');
     process_steps_describe(g->p, m->from * 2, m->answer, text);
-    g_string_append_printf(text,
-                           " (line %" PRIu32 "). The answer depends on another process, but "
-                           "orders nothing. So it can hide a race between lines %" PRIu32
-                           " and %" PRIu32 " from a search; try dasim sweep",
-                           at->view.line, position_at(g->p, other)->view.line,
-                           position_at(g->p, index)->view.line);
+    g_string_append_printf(
+        text,
+        " (line %" PRIu32 "). The answer depends on another process, but "
+        "orders nothing. So a search can miss a race between an access in line %" PRIu32
+        " and one in line %" PRIu32 ", unless a mutex protects both; try dasim sweep",
+        at->view.line, position_at(g->p, other)->view.line, position_at(g->p, index)->view.line);
     return g_string_free(text, FALSE);
 }
 

@@ -429,7 +429,8 @@ static void put_harmless(page *p, const char *label, const char *head, char *det
 static void put_shortened_faults(page *p, const scenario *s, const run_result *r)
 {
     const int64_t at = r->stopped_at >= 0 ? r->stopped_at : r->ended_at;
-    if (s->duration < 0 || at < s->duration) {
+    const bool is_by_duration = s->duration >= 0 && at >= s->duration;
+    if (!is_by_duration && r->status != RUN_DONE) {
         return;
     }
     GArray *all = faults_shortened(r->session->faults, at);
@@ -443,7 +444,8 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
         } else {
             g_string_append(details, ", before `lasts` had passed");
         }
-        g_string_append(details, "; increase `duration`");
+        g_string_append(details,
+                        is_by_duration ? "; increase `duration`" : "; the workload had ended");
         put_harmless(p, fault_label(f->line).text, f->is_repair ? "came early" : "was cut short",
                      g_string_free(details, FALSE));
     }

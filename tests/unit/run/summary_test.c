@@ -606,6 +606,13 @@ Test (summary, a_fault_that_duration_cuts_short_is_named) {
                      "it ended at 1.00 s, before `lasts` had passed;");
 }
 
+Test (summary, the_end_of_the_workload_can_cut_a_fault_short) {
+    summary_has("return scenario { nodes = 3, duration = '40s', run = mutex.coordinator {}, "
+                "workload = lock_clients { clients = { 0, 1 }, entries = 10 }, "
+                "faults = { at('1ms', partition({ 2 }, { 0, 1 }, { lasts = '30s' })) } }",
+                "before `lasts` had passed; the workload had ended");
+}
+
 Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
     expect_shortened("at('100ms', pause(1, { lasts = '900ms' }))", NULL);
     expect_shortened("at('100ms', pause(1))", NULL);
