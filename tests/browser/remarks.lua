@@ -1,5 +1,7 @@
 -- Does the page say that the crash came too late for the properties of dasim?
-property("mine", "the run goes on after the workload", function(run) end)
+property("mine", "the run goes on after the workload", function(run)
+  if #run.GRANTED == 0 then return "nobody has entered" end
+end)
 return scenario {
   nodes = 3,
   run = mutex.coordinator {},
