@@ -36,9 +36,9 @@ int64_t take_integer(lua_State *L, int index, const location *p, int64_t min, in
     return value;
 }
 
-/* Reports why the value is no quantity of dimension `d`. */
+/* Reports why the value is no quantity of dimension `d`. `max`: the largest one that is allowed. */
 G_GNUC_NORETURN static void fail_quantity(lua_State *L, int index, const location *p, dimension d,
-                                          units_error error, const char *unit)
+                                          int64_t max, units_error error, const char *unit)
 {
     static const char *const usual[DIMENSIONS] = {"", "ms", "%", "B", "Mbit/s"};
     static const char *const kinds[DIMENSIONS] = {"", "a duration", "a ratio", "a size", "a rate"};
@@ -48,8 +48,9 @@ G_GNUC_NORETURN static void fail_quantity(lua_State *L, int index, const locatio
     location_words(p, words);
     describe(L, index, found);
     if (error == UNITS_NO_UNIT) {
-        double value = lua_tonumber(L, index); /* also of a string */
-        bool is_fraction = d == DIMENSION_RATIO && value > -1 && value < 1;
+        double value = lua_tonumber(L, index);             /* also of a string */
+        bool is_certain = value == 1 && max == 1000000000; /* a probability, unlike a drift */
+        bool is_fraction = d == DIMENSION_RATIO && ((value > -1 && value < 1) || is_certain);
         bool is_in_bytes = d == DIMENSION_RATE && value >= 1000; /* the unit of the tables */
         fail_at(L, line, "%s is %s, but %s needs a unit; did you mean \"%.14g%s\"?", words, found,
                 kinds[d], is_fraction ? value * 100 : value, is_in_bytes ? "B/s" : usual[d]);
@@ -95,7 +96,7 @@ int64_t take_quantity(lua_State *L, int index, const location *p, dimension d, i
     const char *unit = "";
     units_error error = to_quantity(L, index, &q, &unit);
     if (error != UNITS_FINE) {
-        fail_quantity(L, index, p, d, error, unit);
+        fail_quantity(L, index, p, d, max, error, unit);
     }
     if (q.dimension != d && q.dimension != DIMENSION_NUMBER) {
         fail_value(L, index, p, "", "%s", dimension_expected(d));
