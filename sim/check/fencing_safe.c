@@ -2,12 +2,12 @@
  * Safety of a resource that is protected by fencing tokens: late holders may access it, but it can
  * reject them.
  *
- * The model: a resource remembers the largest fencing token that it has seen, and rejects an access
- * with a smaller one. A client accesses the resource with the token of its grant when it enters and
- * when it releases. Two holders at the same time do no harm if their tokens differ, because the
- * first access with the larger token excludes the other holder. With equal tokens, or without
- * tokens (0), the resource accepts both: this is the violation. If the property holds, the finding
- * says how many late accesses the resource rejected.
+ * The model: a resource rejects an access if it has seen a larger fencing token, unless both
+ * clients only read (observe/fence.h). A client accesses the resource with the token of its grant
+ * when it enters and when it releases. Two holders at the same time do no harm if their tokens
+ * differ, because the first access with the larger token excludes the other holder. With equal
+ * tokens, or without tokens (0), the resource accepts both: this is the violation. If the property
+ * holds, the finding says how many late accesses the resource rejected.
  *
  * As for mutual_exclusion, a holder that leaves at the instant of a grant is still there, unless
  * the next holder can know that it has left.
@@ -15,19 +15,19 @@
 #include "check/departures.h"
 #include "check/lock_history.h"
 #include "check/safety.h"
+#include "observe/fence.h"
 
 /* A node as the holder of one resource. Lists refer to a node by its ID + 1; 0: none. */
 typedef struct holder {
     uint64_t token;
     uint32_t next; /* in the list of the holders */
-    bool accepted; /* the resource accepted its last access */
     bool reads;    /* it was granted the resource only to read, which does other readers no harm */
     bool wants_to_read; /* its last request was to read, even if that has ended */
 } holder;
 
 typedef struct guarded {
-    uint64_t largest; /* the largest token that this resource has seen */
-    uint32_t first;   /* list of the holders, in the order of their grants */
+    fence fence;
+    uint32_t first; /* list of the holders, in the order of their grants */
 } guarded;
 
 typedef struct fencing {
@@ -40,6 +40,7 @@ typedef struct fencing {
         int64_t at;
         uint64_t token, largest;
         uint32_t node, resource;
+        bool is_lone_grant; /* it came with a grant, and the resource had no other holder */
     } first;
     guarded guarded[]; /* by resource; then one holder for each resource and node */
 } fencing;
@@ -102,26 +103,32 @@ static char *sentence(const record *r, uint32_t resource, uint64_t token, uint32
     return result;
 }
 
+/* Returns true if the resource would accept an access of this holder now. */
+static bool is_accepted(const guarded *g, const holder *h)
+{
+    return h->token >= fence_minimum(&g->fence, h->reads);
+}
+
 /* Returns true if the resource also accepts another holder with the same token. */
 static bool access_by(fencing *self, const record *r, uint32_t resource, finding *v)
 {
     guarded *g = &self->guarded[resource];
     holder *h = holder_at(self, r->node, resource);
-    h->accepted = h->token >= g->largest;
-    if (!h->accepted) {
+    if (!fence_access(&g->fence, h->token, h->reads)) {
         if (self->rejected++ == 0) {
             self->first.at = r->at;
             self->first.token = h->token;
-            self->first.largest = g->largest;
+            self->first.largest = fence_minimum(&g->fence, h->reads);
             self->first.node = r->node;
             self->first.resource = resource;
+            self->first.is_lone_grant =
+                r->kind != RECORD_REQUEST && g->first == r->node + 1 && h->next == 0;
         }
         return false;
     }
-    g->largest = h->token;
     for (uint32_t link = g->first; link != 0;) {
         const holder *other = holder_at(self, link - 1, resource);
-        if (other != h && other->accepted && other->token == h->token &&
+        if (other != h && is_accepted(g, other) && other->token == h->token &&
             !(other->reads && h->reads)) {
             v->reason = sentence(r, resource, h->token, link - 1);
             return true;
@@ -147,7 +154,8 @@ static bool on_granted(fencing *self, const record *r, uint32_t resource, findin
         return true;
     }
     lock_user user = {r->node, resource, h->token, h->reads};
-    uint32_t rival = h->accepted ? departures_rival(self->left, r, user) : NOBODY;
+    uint32_t rival =
+        is_accepted(&self->guarded[resource], h) ? departures_rival(self->left, r, user) : NOBODY;
     v->reason = rival != NOBODY ? sentence(r, resource, h->token, rival) : NULL;
     return rival != NOBODY;
 }
@@ -157,7 +165,7 @@ static void leave(fencing *self, const record *r, uint32_t resource)
     uint32_t *link = find_link(self, r->node, resource);
     if (*link != 0) {
         holder *h = holder_at(self, r->node, resource);
-        if (h->accepted) {
+        if (is_accepted(&self->guarded[resource], h)) {
             departures_add(self->left, r, (lock_user){r->node, resource, h->token, h->reads});
         }
         *link = h->next;
@@ -218,11 +226,14 @@ static void finish(void *state, const world *w, finding *result)
     char *token = token_text(self->first.token), *largest = token_text(self->first.largest);
     result->reason =
         g_strdup_printf("%" PRIu64 " late access%s at %s: node %" PRIu32
-                        " had token %s, but resource %" PRIu32 " had seen %s",
+                        " had token %s, but resource %" PRIu32 " had seen %s%s",
                         self->rejected,
                         self->rejected == 1 ? " was rejected," : "es were rejected, the first",
                         duration_format(self->first.at).text, self->first.node, token,
-                        self->first.resource, largest);
+                        self->first.resource, largest,
+                        self->first.is_lone_grant ? "; there was no other holder, but this grant "
+                                                    "had a smaller token than an earlier grant"
+                                                  : "");
     g_free(token);
     g_free(largest);
 }

@@ -130,7 +130,7 @@ typedef struct metrics {
     int64_t handed_over_from, handed_over_at; /* from `freed` to the last grant, until it counts in
                                                * `synchronisation`; from -1: it does, or is none */
     bool is_between_readers;                  /* that release and that grant were of shared locks */
-    uint64_t *fences; /* by resource: the highest fencing token that it has seen */
+    struct fence *fences;                     /* by resource */
 
     GArray *timed_requests; /* NULL, or an array of the caller that receives each timed_request */
 } metrics;

@@ -3,6 +3,7 @@
 #include "observe/metrics_locks.h"
 
 #include "observe/early_waits.h"
+#include "observe/fence.h"
 #include "observe/paused_requests.h"
 #include "plugin/plugin.h"
 
@@ -225,7 +226,7 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     m->requests_of[r->node].held++;
     m->requests_of[r->node].granted_at = r->at;
     use->token = ((const dasim_lock *)r->body)->fencing;
-    m->fences[resource] = MAX(m->fences[resource], use->token);
+    fence_access(&m->fences[resource], use->token, use->is_shared);
     take_wait(m, use, only_client_of(r->node));
     m->waiters[resource] -= !use->is_abandoned;
     m->all_waiters--;
@@ -300,7 +301,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     }
     early_messages_release(m->early, r, resource);
     /* For example, the lease has expired during a pause, and the resource rejects the access. */
-    if (open->token < m->fences[resource]) {
+    if (!fence_access(&m->fences[resource], open->token, open->is_shared)) {
         on_entry_lost(m, r->node, resource);
         return;
     }
@@ -430,7 +431,7 @@ void metrics_lock_begin(metrics *m, const world *w, uint32_t component)
     m->handed_over_from = -1;
     m->freed = g_new(int64_t, m->resources);
     m->freed_by_reader = g_new0(bool, m->resources);
-    m->fences = g_new0(uint64_t, m->resources);
+    m->fences = g_new0(fence, m->resources);
     for (uint32_t i = 0; i < m->resources; i++) {
         m->freed[i] = -1;
     }

@@ -52,6 +52,37 @@ Test (fencing_safe, holds_if_the_tokens_of_two_holders_differ) {
     JUDGE_ALL(&fencing_safe, cases, false);
 }
 
+Test (fencing_safe, only_a_writer_excludes_a_reader) {
+    static const judged_case cases[] = {
+        HOLDS("two readers", "0O0 0O1 1G0#5 2G1#6 3R0 4R1"),
+        HOLDS("the grants of two readers overtake each other", "0O0 0O1 1G1#6 2G0#5 3R0 4R1"),
+        HOLDS_WITH_REASON(
+            "a writer excludes a reader", "0O0 0A1 0O2 1G0#5 2G1#6 3E1 4G2#7 5R0",
+            "1 late access was rejected, at 5 ns: node 0 had token 5, but resource 0 had seen 6"),
+        HOLDS_WITH_REASON(
+            "a reader excludes a writer", "0A0 0O1 1G0#5 2G1#6 3R0 4R1",
+            "1 late access was rejected, at 3 ns: node 0 had token 5, but resource 0 had seen 6"),
+        HOLDS("an excluded writer does no harm to a reader with its token",
+              "0A0 0O1 0O2 1G0#5 2G1#6 3G2#5"),
+        {"a reader with the token of a writer", "0A0 0O1 1G0#5 2G1#5", VERDICT_VIOLATED, 4, 2,
+         "at 2 ns resource 0 accepts nodes 0 and 1 at the same time: both have fencing token 5"},
+    };
+    JUDGE_ALL(&fencing_safe, cases, true);
+}
+
+Test (fencing_safe, says_if_tokens_do_not_grow) {
+    static const judged_case cases[] = {
+        HOLDS_WITH_REASON("a smaller token after a release", "1G1#2 2R1 3G0#1 4R0",
+                          "2 late accesses were rejected, the first at 3 ns: node 0 had token 1, "
+                          "but resource 0 had seen 2; there was no other holder, but this grant "
+                          "had a smaller token than an earlier grant"),
+        HOLDS_WITH_REASON(
+            "a late release is no such grant", "1G0#1 2G1#2 3R1 4R0",
+            "1 late access was rejected, at 4 ns: node 0 had token 1, but resource 0 had seen 2"),
+    };
+    JUDGE_ALL(&fencing_safe, cases, true);
+}
+
 Test (fencing_safe, is_violated_by_two_holders_with_equal_tokens) {
     static const judged_case cases[] = {
         {"no tokens", "1A2 1A3 2G3 1234567890G2 3R3", VERDICT_VIOLATED, 4, 1234567890,

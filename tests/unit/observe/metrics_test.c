@@ -275,6 +275,10 @@ Test (metrics, an_entry_that_the_resource_rejects_is_not_completed) {
         {"the late grant of a lower token", "0A0 0A1 1G0#2 5G1#1 7R0 8R1", 1, 1},
         {"the resource accepts equal tokens", "0A0 0A1 1G0#1 5G1#1 7R0 8R1", 2, 0},
         {"no tokens", "0A0 0A1 1G0 5G1 7R0 8R1", 2, 0},
+        {"two readers", "0O0 0O1 1G0#1 5G1#2 7R0 8R1", 2, 0},
+        {"a writer excludes a reader", "0O0 0A1 1G0#1 5G1#2 7R0 8R1", 1, 1},
+        {"a reader excludes a writer", "0A0 0O1 1G0#1 5G1#2 7R0 8R1", 1, 1},
+        {"a rejected writer excludes no reader", "0O0 0O1 0A2 1G0#1 2G1#3 3G2#2 7R0 8R1 9R2", 2, 1},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         run r = played(0, cases[i].text);
