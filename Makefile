@@ -29,7 +29,7 @@ say = $(if $(V),,@printf '  %-6s %s\n' $(1) '$(patsubst $(BUILD_DIR)/%,%,$(2))')
 goals   := $(or $(MAKECMDGOALS),all)
 needs   := $(if $(filter-out clean help uninstall lint format,$(goals)),build) \
            $(if $(filter test coverage,$(goals)),test) \
-           $(if $(filter test soak fuzz,$(goals)),sanitizers) \
+           $(if $(filter soak fuzz,$(goals))$(and $(filter test,$(goals)),$(THOROUGH)$(SANITIZE)),sanitizers) \
            $(if $(filter demo figures test,$(goals)),figures) \
            $(if $(filter test-browser contact-sheets,$(goals)),browser live) \
            $(if $(filter live,$(goals)),live) \

@@ -1,6 +1,7 @@
 #include "observe/notes.h"
 
 #include "observe/names.h"
+#include "text/digits.h"
 
 #include <glib.h>
 #include <inttypes.h>
@@ -10,6 +11,7 @@ struct notes {
     GArray *kept; /* note */
     uint64_t total;
     channel_warning warnings[WARNINGS_KEPT];
+    char *wordings[WARNINGS_KEPT]; /* their texts without numbers */
     uint32_t warning_count;
 };
 
@@ -23,30 +25,21 @@ static bool is_warning(const world *w, const record *r)
     return algorithm_provides(a, DASIM_CHANNEL) || algorithm_provides(a, DASIM_TRANSPORT);
 }
 
-static bool differ_only_in_numbers(const char *a, const char *b)
-{
-    for (;; a++, b++) {
-        a += strspn(a, "0123456789");
-        b += strspn(b, "0123456789");
-        if (*a != *b || *a == '\0') {
-            return *a == *b;
-        }
-    }
-}
-
 static void add_warning(notes *n, const record *r)
 {
-    char *text = record_text(r);
+    char *text = record_text(r), *wording = without_numbers(text, strlen(text));
     uint32_t i = 0;
-    while (i < n->warning_count && !differ_only_in_numbers(n->warnings[i].first.text, text)) {
+    while (i < n->warning_count && strcmp(n->wordings[i], wording) != 0) {
         i++;
     }
     if (i < n->warning_count) {
         n->warnings[i].count++;
     } else if (i < WARNINGS_KEPT) {
         const note first = {r->at, r->node, g_steal_pointer(&text)};
+        n->wordings[i] = g_steal_pointer(&wording);
         n->warnings[n->warning_count++] = (channel_warning){first, n->total, 1};
     }
+    g_free(wording);
     g_free(text);
 }
 
@@ -83,6 +76,7 @@ void notes_free(notes *n)
     if (n) {
         for (uint32_t i = 0; i < n->warning_count; i++) {
             clear(&n->warnings[i].first);
+            g_free(n->wordings[i]);
         }
         g_array_free(n->kept, TRUE);
         g_free(n);

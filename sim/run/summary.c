@@ -13,6 +13,7 @@
 #include "observe/stack_name.h"
 #include "script/external.h"
 #include "script/objects.h"
+#include "text/digits.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -247,16 +248,6 @@ static void put_programs(page *p, const scenario *s, const run_result *r)
     }
 }
 
-/* Returns false if the set has these words already, perhaps with other numbers. Else adds them. */
-static bool is_new_mistake(GHashTable *seen, const char *words)
-{
-    GString *letters = g_string_new(NULL);
-    for (; *words; words++) {
-        g_string_append_len(letters, words, !g_ascii_isdigit(*words));
-    }
-    return g_hash_table_add(seen, g_string_free(letters, FALSE));
-}
-
 /* The first `failures` of the list are calls, the others global variables. The text shows only the
  * first mistakes. The remarks also have each different one, because a sweep counts them. */
 static void put_mistake_list(page *p, const GPtrArray *list, guint failures)
@@ -264,7 +255,8 @@ static void put_mistake_list(page *p, const GPtrArray *list, guint failures)
     GHashTable *seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint i = 0; i < list->len; i++) {
         const char *words = list->pdata[i];
-        if (is_new_mistake(seen, words) || i < FAILED_MAX) {
+        bool is_new = g_hash_table_add(seen, without_numbers(words, strlen(words)));
+        if (is_new || i < FAILED_MAX) {
             keep_remark(p, i < failures ? "process_error" : "global_variable", "", words);
         }
         if (i < FAILED_MAX) {

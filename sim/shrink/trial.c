@@ -3,6 +3,7 @@
 #include "observe/breaches.h"
 #include "run/session.h"
 #include "run/summary.h"
+#include "text/digits.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -266,15 +267,12 @@ bool trial_take_whole_run(trial *t)
  * but not its numbers, which are lines, times and records. */
 static bool is_same_reason(const char *a, const char *b)
 {
-    static const char numbers[] = "0123456789.";
-    for (;; a++, b++) {
-        a += strspn(a, numbers);
-        b += strspn(b, numbers);
-        bool ends = *a == ';' || *a == '\0';
-        if (ends || *a != *b) {
-            return ends && (*b == ';' || *b == '\0');
-        }
-    }
+    char *words_a = without_numbers(a, strcspn(a, ";"));
+    char *words_b = without_numbers(b, strcspn(b, ";"));
+    bool is_same = strcmp(words_a, words_b) == 0;
+    g_free(words_b);
+    g_free(words_a);
+    return is_same;
 }
 
 typedef enum draft_outcome {
