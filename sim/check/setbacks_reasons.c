@@ -170,6 +170,7 @@ typedef struct row_search {
     const map *lost;
     uint64_t since;
     const losses *longest; /* NULL: none yet */
+    bool has_routes;       /* a lost message was on a route of several links */
 } row_search;
 
 static void consider_row(void *context, uint64_t way, int64_t unused)
@@ -178,6 +179,7 @@ static void consider_row(void *context, uint64_t way, int64_t unused)
     enum { IN_A_ROW_MIN = 3 };
     row_search *s = context;
     const losses *each = map_find(s->lost, way), *best = s->longest;
+    s->has_routes |= record_has_hop(&each->last.record);
     bool is_longer =
         best == NULL || each->in_a_row > best->in_a_row ||
         (each->in_a_row == best->in_a_row && each->last.record.number < best->last.record.number);
@@ -190,18 +192,22 @@ static void consider_row(void *context, uint64_t way, int64_t unused)
  * loss of 100 % shows only in that no repetition of a message arrives. */
 static void append_lossy_link(const setbacks *s, const world *w, uint64_t since, GString *text)
 {
-    row_search found = {&s->lost, since, NULL};
+    row_search found = {&s->lost, since, NULL, false};
     map_each(&s->lost, consider_row, &found);
     if (found.longest) {
         const record *r = &found.longest->last.record;
         bool is_one_hop = record_has_hop(r) && !found.longest->has_several_hops;
         g_string_append_printf(text,
                                ", the %s from node %" PRIu32 " to node %" PRIu32
-                               " has lost every %s since %s (",
+                               " has lost every %s",
                                found.longest->has_several_hops ? "route" : "link",
                                is_one_hop ? r->hop.from : r->node, is_one_hop ? r->hop.to : r->peer,
-                               record_type_name(w, r),
-                               duration_format(found.longest->row_since).text);
+                               record_type_name(w, r));
+        if (found.has_routes && !found.longest->has_several_hops) { /* others use the link, too */
+            g_string_append_printf(text, " of node %" PRIu32 " for node %" PRIu32, r->node,
+                                   r->peer);
+        }
+        g_string_append_printf(text, " since %s (", duration_format(found.longest->row_since).text);
         append_grouped(text, found.longest->in_a_row);
         g_string_append(text, " in a row)");
     }

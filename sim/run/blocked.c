@@ -13,6 +13,7 @@ enum {
     EVENTS_OF_LOOPS_MAX = 20000,    /* if processes repeat the same steps: see process_repeat.c */
     BUDGET = 2000000,               /* events without progress, ... */
     BUDGET_PER_PAIR = 16,           /* ... or so many for each pair of nodes */
+    BUDGET_OF_ROUTES_MAX = 32000000,
     BUDGETS_OF_LOOPS = 5,
     CHECKS_PER_BUDGET = 8,
     NODES_NAMED_MAX = 5
@@ -228,6 +229,8 @@ progress_watch progress_watch_begin(const session *s, bool goes_on, uint64_t bud
     if (s->load_count > 0 && s->scenario->duration < 0) {
         uint64_t nodes = world_nodes(s->world);
         uint64_t size = MAX(budget > 0 ? budget : BUDGET, BUDGET_PER_PAIR * nodes * nodes);
+        /* Each link of a route is an event. */
+        size = MAX(size, MIN(nodes * nodes * world_route_links(s->world), BUDGET_OF_ROUTES_MAX));
         p.budget =
             (event_budget){.size = size, .next_check = size / CHECKS_PER_BUDGET, .checked_at = -1};
         begin_round(&p, s);

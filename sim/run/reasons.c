@@ -46,12 +46,14 @@ char *flood_words(const session *s)
                                f.messages, a->messages[f.type].name, a->name);
     }
     bool by_timer = world_last_handler(s->world, &last) && last.function == ON_TIMER;
-    return g_strdup_printf("stopped because of a flood: %" PRIu64 " %s messages of %s are in "
-                           "flight; %s",
-                           f.messages, a->messages[f.type].name, a->name,
-                           by_timer
-                               ? "the last handler was on_timer: is the time of a timer too short?"
-                               : "does a node answer each of them with several others?");
+    bool by_routes = world_route_links(s->world) > 1 && world_duplicate(s->world, f.component, 0);
+    const char *hint = by_timer ? "the last handler was on_timer: is the time of a timer too short?"
+                                : "does a node answer each of them with several others?";
+    return g_strdup_printf(
+        "stopped because of a flood: %" PRIu64 " %s messages of %s are in flight; %s%s", f.messages,
+        a->messages[f.type].name, a->name,
+        by_routes ? "each link of a route can duplicate the duplicates again; otherwise, " : "",
+        hint);
 }
 
 /* What has failed, and where. */

@@ -281,8 +281,11 @@ static void judge_guess(execution *x)
         if (session_last_progress(s) > x->unseen.from) {
             execution_end_early(
                 x, RUN_LIMIT,
-                g_strdup_printf("%s; clients continued after faults had stopped at %s",
-                                x->result->explanation, duration_format(x->unseen.from).text));
+                g_strdup_printf("%s; %s %s", x->result->explanation,
+                                x->progress.budget.is_used_up
+                                    ? "clients still continued after the workload was ended at"
+                                    : "clients continued after faults had stopped at",
+                                duration_format(x->unseen.from).text));
         }
     }
 }

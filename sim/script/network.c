@@ -149,8 +149,8 @@ static int make_link(lua_State *L)
 {
     link_handle *h = handle_new(L, HANDLE_LINK, sizeof *h);
     location from = argument_of(L, "link", 1), to = argument_of(L, "link", 2);
-    target_take(L, 1, &from, &h->from);
-    target_take(L, 2, &to, &h->to);
+    target_take_fixed(L, 1, &from, &h->from);
+    target_take_fixed(L, 2, &to, &h->to);
     check_ends(L, h->head.line, "link", &h->from, &h->to);
     key_list keys = keys_and("both");
     reader r = reader_of_argument(L, 3, "link", keys.names, false);
@@ -163,9 +163,6 @@ static uint32_t end_of_link(lua_State *L, const link_handle *h, const target_pla
 {
     if (end->target.kind == TARGET_ANY) {
         return NOBODY;
-    }
-    if (end->target.kind != TARGET_NODE) {
-        fail_at(L, h->head.line, "an end of link() must be a node or any()");
     }
     check_node(L, h->head.line, "link()", end->target.number);
     return end->target.number;

@@ -45,10 +45,7 @@ static void set_type(lua_State *L, const location *p, pattern_plan *plan, const 
 static void take_end(lua_State *L, const location *p, target *end)
 {
     target_plan plan;
-    target_take(L, -1, p, &plan);
-    if (plan.target.kind != TARGET_NODE && plan.target.kind != TARGET_ANY) {
-        fail_value(L, -1, p, "", "a node or any()");
-    }
+    target_take_fixed(L, -1, p, &plan);
     if (end->kind == TARGET_NODE &&
         (plan.target.kind != TARGET_NODE || plan.target.number != end->number)) {
         fail_value(L, -1, p, "", "left out, because the pattern already names node %u there",

@@ -97,6 +97,16 @@ void target_take(lua_State *L, int index, const location *p, target_plan *plan)
     }
 }
 
+void target_take_fixed(lua_State *L, int index, const location *p, target_plan *plan)
+{
+    const target_handle *h = handle_at(L, index, HANDLE_TARGET);
+    if (h ? h->plan.target.kind != TARGET_NODE && h->plan.target.kind != TARGET_ANY
+          : lua_type(L, index) != LUA_TNUMBER) {
+        fail_value(L, index, p, "", "a node or any()");
+    }
+    target_take(L, index, p, plan);
+}
+
 void check_ends(lua_State *L, int line, const char *name, const target_plan *from,
                 const target_plan *to)
 {

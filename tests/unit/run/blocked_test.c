@@ -390,6 +390,13 @@ static void expect_verdict(const char *text, const char *name, verdict expected)
     outcome_clear(&o);
 }
 
+/* It needs more events for its first entry than 16 for each pair of nodes. */
+Test (blocked, long_routes_get_more_events) {
+    expect_verdict("return scenario { nodes = 60, run = mutex.ricart_agrawala {}, topology = "
+                   "line(), routing = 'shortest', workload = lock_clients { entries = 1 } }",
+                   "every_request_granted", VERDICT_HOLDS);
+}
+
 /* A lock whose request starts a timer. Message number 2500 grants it. */
 #define LATE_LOCK(tick, keys)                                                                      \
     "local a = algorithm { name = 'a', provides = 'mutex', state = { n = 0 }, "                    \

@@ -52,6 +52,10 @@ Test (explanations, a_link_that_loses_everything_is_named) {
     expect_words(LOCK(REPEATING, "at('1ms', set_links({ loss = '100%' }, { from = 0, to = 1 }))"),
                  "; the link from node 0 to node 1 has lost every REQUEST since 5.00 ms (", true);
     expect_words(LOCK("coordinator {}", "drop('GRANT', nth(1))"), "has lost every", false);
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '1s' }, "
+                 "topology = line(), routing = 'shortest', workload = lock_clients { clients = "
+                 "{ 1, 2 }, entries = 1 }, links = { link(1, 0, { loss = '100%' }) } }",
+                 "from node 1 to node 0 has lost every REQUEST of node 1 for node 0 since", true);
 }
 
 Test (explanations, a_delayed_message_that_is_still_in_flight_is_named) {

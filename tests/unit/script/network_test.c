@@ -119,7 +119,9 @@ static const struct {
 } wrong[] = {
     {"links = { link(0, 5, {}) }", "case.lua:2: link(): there is no node 5; the nodes are 0 to 4"},
     {"links = { link(0, coordinator(), {}) }",
-     "case.lua:2: an end of link() must be a node or any()"},
+     "case.lua:2: argument 2 of link() is a target, but must be a node or any()"},
+    {"links = { link({ 0, 1 }, 2, {}) }",
+     "case.lua:2: argument 1 of link() is a table, but must be a node or any()"},
     {"links = { link(0, 1) }",
      "case.lua:2: wrong number of arguments; write link(from, to, { latency = \"80ms\" })"},
     {"links = { crash(0) }",
