@@ -111,7 +111,7 @@ static uint64_t size(const void *self)
 const exporter export_csv_intervals = {
     .name = "csv-intervals",
     .extension = ".intervals.csv",
-    .title = "table: when clients wait and hold, when nodes and links have failed",
+    .title = "table: when clients wait for and hold locks; failed nodes and links",
     .lacks_types = true,
     .begin = begin,
     .on_record = on_record,

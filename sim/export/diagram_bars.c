@@ -365,6 +365,20 @@ static bool has_room_for_group(const drawing *d, const interval *own, int64_t bo
     return top >= d->top;
 }
 
+/* Does another partition of the node begin so soon that both would look like one? */
+static bool has_next_partition(const drawing *d, const interval *own)
+{
+    const GArray *all = d->picture->intervals;
+    for (guint k = 0; k < all->len; k++) {
+        const interval *other = &g_array_index(all, interval, k);
+        if (other->node == own->node && other->from >= own->to && shows_partition(d, other) &&
+            left_of(d, other) < right_of(d, own) + PARTITION_GAP) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void diagram_draw_partitions(drawing *d)
 {
     GArray *names = g_array_new(FALSE, FALSE, sizeof(box));
@@ -375,7 +389,7 @@ void diagram_draw_partitions(drawing *d)
             int64_t y = diagram_y(d, i->node) - d->step / 2;
             box place = {left_of(d, i), MAX(y, d->top), right_of(d, i),
                          MIN(y + d->step, d->bottom)};
-            if (place.right < d->right && place.right - place.left > 2 * PARTITION_GAP) {
+            if (place.right - place.left > 2 * PARTITION_GAP && has_next_partition(d, i)) {
                 place.right -= PARTITION_GAP;
             }
             diagram_rectangle(d, DIAGRAM_PARTITIONED, &place);

@@ -101,7 +101,10 @@ static void *begin(FILE *file, const world *w, const export_about *about, bool i
         g_string_append(s->out.text, "  %% ");
     }
     append_words(s, *about->question ? about->question : about->scenario);
-    g_string_append_printf(s->out.text, " (seed %" G_GUINT64_FORMAT ")\n", about->seed);
+    g_string_append_printf(s->out.text, " (seed %" G_GUINT64_FORMAT "%s", about->seed,
+                           *about->settings ? ", " : "");
+    append_words(s, about->settings);
+    g_string_append(s->out.text, ")\n");
     for (uint32_t node = 0; world_nodes(w) <= NODES_MAX && node < world_nodes(w); node++) {
         add_lane(s, node);
     }
