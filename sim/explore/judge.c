@@ -52,6 +52,7 @@ struct property_judge {
     bool is_per_node;    /* ... nor of others */
     bool forgets;        /* all are about entries of a lock; then most of them can be forgotten, */
     map after;           /* and this is what then follows from a past and a fact */
+    bool has_instants;   /* a property needs_instants(); then `after` is for PAST_TIME */
 };
 
 static judged *at(const property_judge *j, uint32_t i)
@@ -192,25 +193,24 @@ static bool needs(const property_judge *j, const judged *each, const world *w, c
            !(p->operations && is_operation(r) && !reads(p->operations, record_type_name(w, r)));
 }
 
-/* A report of a deadlock is also about a cycle that the same step has ended. So these properties
- * see the operations of one step at one instant; for the others, each fact has its own. */
+/* A report of a deadlock is also about a cycle that has ended at the same instant. So these
+ * properties see when time passes; for the others, each fact has its own instant. */
 static bool needs_instants(const property *p)
 {
     return p == &no_phantom_deadlock || p == &deadlock_detected;
 }
 
-uint32_t judge_fact(property_judge *j, const world *w, const record *r, bool continues)
+uint32_t judge_fact(property_judge *j, const world *w, const record *r)
 {
     if ((r->kind == RECORD_BOOT && !r->type) ||
         (r->kind == RECORD_NOTE && r->reason != REASON_AGREE)) {
         return 0;
     }
-    bool is_needed = false, has_instants = false;
+    bool is_needed = false;
     for (guint i = 0; i < j->all->len; i++) {
         is_needed |= needs(j, at(j, i), w, r);
-        has_instants |= needs_instants(at(j, i)->property);
     }
-    return is_needed ? past_fact(j->past, w, r, continues && has_instants && is_operation(r)) : 0;
+    return is_needed ? past_fact(j->past, w, r) : 0;
 }
 
 uint32_t judge_selects(property_judge *j, const world *w, const record *r)
@@ -219,7 +219,7 @@ uint32_t judge_selects(property_judge *j, const world *w, const record *r)
     while (i < j->all->len && !scenario_selects(at(j, i)->property, w, r)) {
         i++;
     }
-    return i < j->all->len ? past_fact(j->past, w, r, false) : 0;
+    return i < j->all->len ? past_fact(j->past, w, r) : 0;
 }
 
 void judge_begin(property_judge *j, const world *w)
@@ -232,6 +232,7 @@ void judge_begin(property_judge *j, const world *w)
         judged *each = at(j, i);
         const property *p = each->property;
         each->component = property_component(world_config_of(w), p);
+        j->has_instants |= needs_instants(p);
         if (p->operations) {
             operations_find(world_config_of(w), p, &each->operations);
         }
@@ -328,6 +329,35 @@ uint32_t judge_after(property_judge *j, uint32_t before, uint32_t fact)
     return (uint32_t)(*known - 1);
 }
 
+static bool is_report(const property_judge *j, uint32_t fact)
+{
+    const record r = past_record(j->past, fact);
+    return r.kind == RECORD_INDICATION && r.type == DASIM_DEADLOCK;
+}
+
+/* It matters only when the present instant has begun, and each instant with a report. So the last
+ * PAST_TIME moves to the end if no report follows it: this keeps the number of states small. */
+uint32_t judge_after_time(property_judge *j, uint32_t before)
+{
+    if (!j->has_instants || before == 0) {
+        return before;
+    }
+    uint64_t *known = map_at(&j->after, (uint64_t)before << 32 | PAST_TIME);
+    if (*known == 0) {
+        uint32_t count, after = 0, *facts = facts_of(j, before, &count), last = count - 1;
+        while (last > 0 && facts[last] != PAST_TIME && !is_report(j, facts[last])) {
+            last--;
+        }
+        for (uint32_t i = 0; i < count; i++) {
+            after =
+                i == last && facts[i] == PAST_TIME ? after : past_after(j->past, after, facts[i]);
+        }
+        g_free(facts);
+        *known = past_after(j->past, after, PAST_TIME);
+    }
+    return (uint32_t)*known;
+}
+
 uint64_t judge_memory(const property_judge *j)
 {
     return j ? past_memory(j->past) + map_bytes(&j->moments) + map_bytes(&j->after) + j->known->len
@@ -371,12 +401,12 @@ static void show_past(property_judge *j, uint32_t number)
     for (uint32_t i = 0; i < nodes; i++) {
         show(j, (record){.kind = RECORD_BOOT, .node = i, .peer = NOBODY}, i + 1, i + 1);
     }
-    bool follows_operation = false; /* time can pass after a crash */
     for (uint32_t i = 0, first = 0; i < length; i++) {
-        const record r = past_record(j->past, facts[i]);
-        first = follows_operation && past_continues(j->past, facts[i]) ? first : i;
-        follows_operation = is_operation(&r);
-        show(j, r, nodes + i + 1, nodes + first + 1);
+        if (facts[i] == PAST_TIME) {
+            first = i + 1;
+        } else {
+            show(j, past_record(j->past, facts[i]), nodes + i + 1, nodes + first + 1);
+        }
     }
     g_free(facts);
     j->is_showing = true;

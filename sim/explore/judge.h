@@ -26,14 +26,15 @@ void judge_free(property_judge *j); /* NULL is allowed */
 /* A search begins, in a world of its own that has not started. */
 void judge_begin(property_judge *j, const world *w);
 
-/* Must the search remember this record? Then returns its number, else 0. `continues`: its step has
- * a fact already. */
-uint32_t judge_fact(property_judge *j, const world *w, const record *r, bool continues);
+/* Must the search remember this record? Then returns its number, else 0. */
+uint32_t judge_fact(property_judge *j, const world *w, const record *r);
 /* Is a property to be checked when this record is written? Then returns the number of the record,
  * for judge_moment(), else 0. */
 uint32_t judge_selects(property_judge *j, const world *w, const record *r);
 /* What has happened after one more fact. */
 uint32_t judge_after(property_judge *j, uint32_t before, uint32_t fact);
+/* The same after time has passed. In a search without times, it passes after each step. */
+uint32_t judge_after_time(property_judge *j, uint32_t before);
 
 /* `number`: of the past. Is judge_state() to be called? If not, all properties hold, whatever the
  * nodes are. */

@@ -89,7 +89,7 @@ static void on_record(void *self, world *w, const record *r)
     if (s->judge == NULL) {
         return;
     }
-    uint32_t fact = judge_fact(s->judge, w, r, s->facts->len > s->first_fact);
+    uint32_t fact = judge_fact(s->judge, w, r);
     step_moment moment = {s->facts->len - s->first_fact, judge_selects(s->judge, w, r), 0,
                           r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION};
     if (moment.record != 0) {

@@ -10,7 +10,7 @@
 /* What remains of a record. */
 typedef struct fact_head {
     uint32_t node, peer, kind, component, type, reason, size;
-    uint32_t continues; /* the body follows, and must be aligned to 8 bytes */
+    uint32_t unused; /* the body follows, and must be aligned to 8 bytes */
 } fact_head;
 
 typedef struct link {
@@ -45,11 +45,10 @@ void past_free(past *p)
     }
 }
 
-uint32_t past_fact(past *p, const world *w, const record *r, bool continues)
+uint32_t past_fact(past *p, const world *w, const record *r)
 {
     uint32_t peer = r->kind == RECORD_SEND || r->kind == RECORD_RECEIVE ? r->peer : NOBODY;
-    const fact_head head = {r->node, peer,      r->kind, r->component,
-                            r->type, r->reason, r->size, continues};
+    const fact_head head = {r->node, peer, r->kind, r->component, r->type, r->reason, r->size, 0};
     g_byte_array_set_size(p->buffer, 0);
     g_byte_array_append(p->buffer, (const guint8 *)&head, sizeof head);
     if (r->size > 0) {
@@ -57,14 +56,6 @@ uint32_t past_fact(past *p, const world *w, const record *r, bool continues)
         steps_forget_times(w, record_fields(w, r), p->buffer->data + sizeof head, r->size);
     }
     return numbers_of(p->facts, p->buffer->data, p->buffer->len);
-}
-
-bool past_continues(const past *p, uint32_t fact)
-{
-    uint32_t size;
-    fact_head head;
-    memcpy(&head, numbers_bytes(p->facts, fact, &size), sizeof head);
-    return head.continues;
 }
 
 uint32_t past_after(past *p, uint32_t before, uint32_t fact)

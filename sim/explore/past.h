@@ -3,8 +3,8 @@
  * crashes of nodes, and whatever else a property needs, in their order. Two runs in which the same
  * has happened in the same order have the same number; 0 is the beginning.
  *
- * Without times: such a record says only that it is later than the one before, or that it belongs
- * to the same step.
+ * A fact has no time: it says only that it comes after the one before. PAST_TIME between two facts
+ * says that time has passed.
  */
 #ifndef DASIM_EXPLORE_PAST_H
 #define DASIM_EXPLORE_PAST_H
@@ -20,10 +20,10 @@ typedef struct past past;
 past *past_new(void);
 void past_free(past *p); /* NULL is allowed */
 
-/* The number of the record, without its time and its own number. `continues`: it belongs to the
- * same step as the fact before it. */
-uint32_t past_fact(past *p, const world *w, const record *r, bool continues);
-bool past_continues(const past *p, uint32_t fact);
+#define PAST_TIME UINT32_MAX /* a fact without a record */
+
+/* The number of the record, without its time and its own number. */
+uint32_t past_fact(past *p, const world *w, const record *r);
 /* What has happened after one more fact. */
 uint32_t past_after(past *p, uint32_t before, uint32_t fact);
 

@@ -99,6 +99,14 @@ static void apply_answers(successors *s, const node_result *r)
     }
 }
 
+static void note_time_in_past(successors *s)
+{
+    if (s->options->judge) {
+        const uint32_t place = row_past(&s->row);
+        row_set(&s->row, place, judge_after_time(s->options->judge, s->row.numbers[place]));
+    }
+}
+
 static void apply(successors *s, const node_result *r)
 {
     transit t = {.wait = {0, INTERVAL_ENDLESS}};
@@ -110,6 +118,9 @@ static void apply(successors *s, const node_result *r)
         uint32_t fact = node_steps_fact(s->nodes, r->first_fact + i);
         row_set(&s->row, row_past(&s->row),
                 judge_after(s->options->judge, s->row.numbers[row_past(&s->row)], fact));
+    }
+    if (r->facts > 0 && !is_timed(s)) {
+        note_time_in_past(s);
     }
     for (uint32_t i = 0; i < r->count && !is_flooded; i++) {
         const node_output *out = node_steps_output(s->nodes, r->first + i);
@@ -613,6 +624,7 @@ static void step_time(successors *s)
                     channels_pass(s->channels, number, ticks, nodes[place % s->row.n]));
         }
     }
+    note_time_in_past(s);
     if (s->row.fingerprint == before) {
         row_undo(&s->row); /* the same state: nothing depends on the time any more */
     } else {
