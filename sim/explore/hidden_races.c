@@ -34,6 +34,11 @@ static const process_call *call_at(const process_steps *p, const position *at)
 
 /* ------------------------------------------------------------------------------------ hints */
 
+void process_steps_note_room(process_steps *p, uint32_t node)
+{
+    p->made_room |= UINT32_C(1) << node;
+}
+
 /* Can the answer, or what it leads to, need a step of another process that is not ordered before
  * it? An answer that only says that something has not happened yet needs none. */
 static bool is_hint(const graph *g, const process_move *m)
@@ -49,6 +54,9 @@ static bool is_hint(const graph *g, const process_move *m)
         bool is_first =
             result == -DASIM_ENOENT || (result >= 0 && (c->call.flags & DASIM_ATTACH_EXCLUSIVE));
         return !is_first && (has_alternative || process_opens_disputed(g->p, &at->view));
+    }
+    if (c->op == DASIM_INPUT && c->call.descriptor < 0) {
+        return result >= 0 && (g->p->made_room >> c->node & 1);
     }
     if (c->op == DASIM_WAIT && result == -DASIM_EAGAIN && has_alternative) {
         bool is_semaphore = c->improvised != 0;
@@ -134,16 +142,21 @@ static char *sentence(const graph *g, uint32_t hint, uint32_t index, uint32_t ot
 {
     const process_move *m = move_at(g->p, hint);
     const position *at = position_at(g->p, m->from);
+    const char *cause = call_at(g->p, at)->op == DASIM_INPUT
+                            ? "The answer can depend on the end of a process, which makes room "
+                              "in the full mailbox"
+                            : "The answer depends on another process";
     GString *text = g_string_new(NULL);
     append_visible(text, scenario_process_name(g->p->scenario, at->process));
     g_string_append_c(text, ' ');
     process_steps_describe(g->p, m->from * 2, m->answer, text);
     g_string_append_printf(
         text,
-        " (line %" PRIu32 "). The answer depends on another process, but "
+        " (line %" PRIu32 "). %s, but "
         "orders nothing. So a search can miss a race between an access in line %" PRIu32
         " and one in line %" PRIu32 ", unless a mutex protects both; try dasim sweep",
-        at->view.line, position_at(g->p, other)->view.line, position_at(g->p, index)->view.line);
+        at->view.line, cause, position_at(g->p, other)->view.line,
+        position_at(g->p, index)->view.line);
     return g_string_free(text, FALSE);
 }
 

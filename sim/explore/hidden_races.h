@@ -4,8 +4,9 @@
  * run without the steps that did not happen before the two accesses is a run, too.
  *
  * Some answers of a shared memory break this rule: a try that fails, and an answer to an ATTACH
- * that depends on which process was first. Here they are called hints. A hint can hide a race if an
- * access depends on it, and no common mutex orders this access and a conflicting one.
+ * that depends on which process was first. So does a text that has found room in a mailbox because
+ * the end of a process has removed other texts. Here they are called hints. A hint can hide a race
+ * if an access depends on it, and no common mutex orders this access and a conflicting one.
  */
 #ifndef DASIM_EXPLORE_HIDDEN_RACES_H
 #define DASIM_EXPLORE_HIDDEN_RACES_H

@@ -140,6 +140,28 @@ static bool has_answer(const node_steps *s, guint first, uint32_t process)
     return has;
 }
 
+/* Is the component a mailbox that has no room for another text? */
+static bool is_full_mailbox(const node_steps *s, uint32_t component)
+{
+    /* Its first field counts the texts, and its first parameter limits them. */
+    const component_config *c = &world_config_of(s->world)->stack[component];
+    const dasim_field *mails = c->algorithm->state;
+    return g_str_equal(c->algorithm->name, "mailbox") && mails && c->algorithm->params &&
+           g_strcmp0(mails->name, "mails") == 0 &&
+           field_value(world_state(s->world, s->client.id, component), mails, mails->offset, 0) ==
+               c->params[0];
+}
+
+static bool call_channel(node_steps *s, uint32_t component, const process_call *c, size_t size)
+{
+    const bool can_make_room = c->op == DASIM_EXIT && is_full_mailbox(s, component);
+    const bool fine = request(s, component, c->op, &c->call, size);
+    if (can_make_room && !is_full_mailbox(s, component)) {
+        process_steps_note_room(s->processes, s->client.id);
+    }
+    return fine;
+}
+
 /* A channel needs some time for a call, and then the call has its effect at one instant. Until then
  * nobody notices it, so both are one step. */
 static bool call_channels(node_steps *s, const process_call *c, size_t size)
@@ -161,7 +183,7 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
         node_steps_omit(s, OMITS_WEAK_SIGNAL);
     }
     for (uint32_t left = c->components; left != 0 && fine; left &= left - 1) {
-        fine = request(s, (uint32_t)__builtin_ctz(left), c->op, &c->call, size);
+        fine = call_channel(s, (uint32_t)__builtin_ctz(left), c, size);
     }
     /* The timer of a connection that is still in progress is no part of its call. */
     bool is_over = c->op == DASIM_CONNECT && s->answers->len > answers;

@@ -152,6 +152,9 @@ object_roles process_steps_roles(const process_steps *p, uint32_t number);
 /* Has process `other` opened the object of its next call? */
 bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_t other);
 
+/* The end of a process has made room in the full mailbox of this node; see hidden_races.h. */
+void process_steps_note_room(process_steps *p, uint32_t node);
+
 /* Does no other process notice what this one does next? */
 bool process_steps_are_private(const process_steps *p, uint32_t number);
 /* Does it open an object next, and does it not matter which process does so first? */
