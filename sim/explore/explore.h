@@ -9,6 +9,7 @@
 #ifndef DASIM_EXPLORE_EXPLORE_H
 #define DASIM_EXPLORE_EXPLORE_H
 
+#include "base/map.h"
 #include "check/property.h"
 #include "explore/links.h"
 #include "explore/times.h"
@@ -133,8 +134,10 @@ void explore_append_bounds(const exploration *x, GString *text);
 /* "\n  assumed: ...": the line for what a search cannot know about modules in C; nothing if none of
  * them has read its clock. */
 void explore_append_assumption(const exploration *x, GString *text);
-/* "VOTE granted=true": a message of this run, with what tells it apart from others. */
-void explore_append_message(const exploration *x, const search_message *m, GString *text);
+/* "VOTE granted=true": a message of this run, with what tells it apart from others. `shown`: a map
+ * of uint64_t, at first empty, in which it remembers these fields for each type of message. */
+void explore_append_message(const exploration *x, const search_message *m, map *shown,
+                            GString *text);
 /* The steps of the run that violates the property, a line each, after `indent`. `has_lines`: they
  * name the lines of the scenario. */
 void explore_append_steps(const exploration *x, const char *indent, bool has_lines, GString *text);

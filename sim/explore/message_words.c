@@ -65,10 +65,15 @@ static void append_text(const exploration *x, const record *r, GString *text)
     }
 }
 
-void explore_append_message(const exploration *x, const search_message *m, GString *text)
+void explore_append_message(const exploration *x, const search_message *m, map *shown,
+                            GString *text)
 {
     const record r = record_of(x, m);
-    uint64_t fields = different_fields(x, m, &r);
+    const uint64_t type = (uint64_t)m->component << 32 | m->type;
+    if (map_find(shown, type) == NULL) {
+        *(uint64_t *)map_at(shown, type) = different_fields(x, m, &r);
+    }
+    const uint64_t fields = *(const uint64_t *)map_find(shown, type);
     g_string_append(text, record_type_name(x->world, &r));
     if (fields != 0) {
         g_string_append_c(text, ' ');

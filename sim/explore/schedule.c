@@ -71,27 +71,12 @@ static guint restart_of(const exploration *x, guint i)
     return !step_at(x, i)->is_message && step_at(x, i)->input == INPUT_RESTART ? i : 0;
 }
 
-/* If step i comes between a step of its node and a timer of 0 that this step arms, it needs the
- * same time. Returns that step, or else i. */
-static guint tied_to(const exploration *x, guint i)
-{
-    const search_step *s = step_at(x, i);
-    for (guint k = i + 1; k < x->result.repeats && step_at(x, k)->at == s->at; k++) {
-        const search_step *later = step_at(x, k), *arms = step_at(x, later->armed);
-        if (later->node == s->node && step_is_timer(later) && later->armed < i &&
-            arms->at == s->at) {
-            return later->armed;
-        }
-    }
-    return i;
-}
-
 /* Equal times leave the order of tied steps to the kernel. A pause keeps their order. */
 bool schedule_joins_next(const exploration *x, const schedule *t, guint i)
 {
     return step_at(x, i)->is_first ||
            (t->pauses && !step_at(x, i)->is_of_start && i + 1 < x->result.repeats &&
-            step_at(x, i + 1)->node == step_at(x, i)->node && tied_to(x, i + 1) <= i);
+            step_at(x, i + 1)->node == step_at(x, i)->node && step_at(x, i + 1)->tied_to <= i);
 }
 
 /* The last step before `end` that is handled at the same instant as step i. */
@@ -105,21 +90,18 @@ static guint last_of_instant(const exploration *x, const schedule *t, guint i, g
 
 /* The step whose time decides when step i happens: a timer expires as long after its tick as it was
  * armed, also one that was armed by another timer. Late timers expire when their node resumes. 0:
- * the start of the nodes, which cannot be late. */
-static guint source_of(const exploration *x, const schedule *t, guint i)
+ * the start of the nodes, which cannot be late. `sources`: those of the earlier steps. */
+static guint source_of(const exploration *x, const schedule *t, const guint *sources, guint i)
 {
-    while (!step_at(x, i)->is_of_start) {
-        const guint earlier = step_is_timer(step_at(x, i))
-                                  ? last_of_instant(x, t, step_at(x, i)->armed, i)
-                              : restart_of(x, i) > 0 ? restart_of(x, i)
-                              : t->pauses            ? i
-                                                     : tied_to(x, i);
-        if (earlier == i) {
-            return i;
-        }
-        i = earlier;
+    const search_step *s = step_at(x, i);
+    if (s->is_of_start) {
+        return 0;
     }
-    return 0;
+    const guint earlier = step_is_timer(s)       ? last_of_instant(x, t, s->armed, i)
+                          : restart_of(x, i) > 0 ? restart_of(x, i)
+                          : t->pauses            ? i
+                                                 : s->tied_to;
+    return earlier == i ? i : sources[earlier];
 }
 
 /* Must step i come after step k of the same tick? A module fails because of what its node has done
@@ -159,12 +141,13 @@ static bool order_ticks(const exploration *x, const attempt_kind *a, schedule *t
     guint *source = g_new(guint, count + 1);
     bool changes = true;
     for (guint i = 0; i < count; i++) {
-        source[i] = source_of(x, t, i);
+        source[i] = source_of(x, t, source, i);
         if (a->seed > 0 && step_at(x, i)->at > 0) {
             late[i] = gap * (int64_t)rng_below(rng_draw(rng_key_of(a->seed, 0, 0), i), RANDOM_GAPS);
         }
     }
     for (guint round = 0; changes && round <= count && !must_stop(x, a); round++) {
+        int64_t latest_timer[SEARCH_NODES_MAX] = {0}; /* of each node so far; none is below 0 */
         changes = a->ends_early && delay_due_timers(x, source, t);
         for (guint i = x->config.nodes, first_of_tick = 0; i < count && !must_stop(x, a); i++) {
             const search_step *s = step_at(x, i);
@@ -174,12 +157,14 @@ static bool order_ticks(const exploration *x, const attempt_kind *a, schedule *t
             if (a->stops_timers && s->stops > 0 && source[s->stops - 1] != source[i]) {
                 changes |= delay_until(&late[source[s->stops - 1]], late[source[i]] + gap);
             }
-            for (guint k = a->ascends ? 0 : first_of_tick; k < i; k++) {
-                int64_t *later = &late[source[i]], before = late[source[k]];
+            int64_t *later = &late[source[i]];
+            for (guint k = first_of_tick; k < i; k++) {
                 changes |= source[i] != source[k] && must_follow(x, i, k, a->is_loose) &&
-                           delay_until(later, before + gap);
-                changes |= a->ascends && s->is_message && s->node == step_at(x, k)->node &&
-                           step_is_timer(step_at(x, k)) && delay_until(later, before);
+                           delay_until(later, late[source[k]] + gap);
+            }
+            changes |= a->ascends && s->is_message && delay_until(later, latest_timer[s->node]);
+            if (step_is_timer(s)) {
+                delay_until(&latest_timer[s->node], *later);
             }
         }
     }
@@ -205,6 +190,28 @@ static bool fit_timer(const exploration *x, const search_timer *t, bool is_loose
     return changes;
 }
 
+/* Delays step i of a search without times until after those that it must follow. `own`: the step of
+ * its node before it. Three of them are enough, since the others precede these. The last step
+ * follows all. */
+static bool fit_step(const exploration *x, guint i, guint own, bool is_loose, schedule *s)
+{
+    const search_step *step = step_at(x, i);
+    const int64_t after = step_is_timer(step) || step->is_of_start ? 0 : 2 * s->gap + step->slept;
+    const guint sent = step->is_message
+                           ? g_array_index(x->result.messages, search_message, step->input).sent
+                           : own;
+    const guint before[] = {i - 1, own, sent};
+    bool changes = false;
+    for (size_t k = 0; k < G_N_ELEMENTS(before); k++) {
+        changes |= must_follow(x, i, before[k], is_loose) &&
+                   delay_until(&s->at[i], s->at[before[k]] + after);
+    }
+    for (guint k = 0; i + 1 == x->result.steps->len && k < i; k++) {
+        changes |= delay_until(&s->at[i], s->at[k] + after);
+    }
+    return changes;
+}
+
 /* The earliest times at which the steps of a search without times have their order, and the timers
  * their durations. Returns false if there are none. */
 static bool fit_durations(const exploration *x, const attempt_kind *a, schedule *s)
@@ -214,14 +221,11 @@ static bool fit_durations(const exploration *x, const attempt_kind *a, schedule 
     bool changes = true, fits = true;
     for (guint round = 0; changes && fits && round <= count; round++) {
         changes = false;
-        for (guint i = nodes; i < count && (fits = !must_stop(x, a)); i++) {
-            int64_t after = step_is_timer(step_at(x, i)) || step_at(x, i)->is_of_start
-                                ? 0
-                                : 2 * s->gap + step_at(x, i)->slept;
-            for (guint k = 0; k < i; k++) {
-                changes |= (i == count - 1 || must_follow(x, i, k, a->is_loose)) &&
-                           delay_until(&s->at[i], s->at[k] + after);
-            }
+        guint own[SEARCH_NODES_MAX] = {0};
+        for (guint i = 0; i < count && (fits = !must_stop(x, a)); i++) {
+            const uint32_t node = step_at(x, i)->node;
+            changes |= i >= nodes && fit_step(x, i, own[node], a->is_loose, s);
+            own[node] = i;
         }
         for (guint i = 0; fits && i < x->result.timers->len; i++) {
             const search_timer *t = &g_array_index(x->result.timers, search_timer, i);
@@ -328,7 +332,7 @@ bool schedule_has_ties(const exploration *x)
     bool has = false;
     for (guint i = x->config.nodes; i < x->result.repeats && !has; i++) {
         const search_step *s = step_at(x, i);
-        has = s->is_first || tied_to(x, i) != i ||
+        has = s->is_first || s->tied_to != i ||
               (s->stops > 0 && step_at(x, s->stops - 1)->at == s->at);
     }
     return has;
@@ -361,12 +365,12 @@ int64_t schedule_latency_before_wait(const exploration *x, const schedule *t,
 int64_t schedule_arrival(const exploration *x, const schedule *t, const search_message *m)
 {
     guint pause = 0, resume = 0;
-    for (guint i = 0; i < m->arrived; i++) {
+    for (guint i = 0; x->options.pauses > 0 && t->seed % 3 == 1 && i < m->arrived; i++) {
         if (step_at(x, i)->node == m->to && is_pause(step_at(x, i))) {
             *(step_at(x, i)->input == INPUT_PAUSE ? &pause : &resume) = i;
         }
     }
-    if (t->seed % 3 != 1 || resume <= pause || m->sent > resume ||
+    if (resume <= pause || m->sent > resume ||
         step_at(x, resume)->at != step_at(x, m->arrived)->at) {
         return t->at[m->arrived];
     }
@@ -379,11 +383,12 @@ int64_t schedule_arrival(const exploration *x, const schedule *t, const search_m
  * includes their handlers, but a run offers the message before each of them. */
 static bool waits_among_own(const exploration *x, const search_message *m)
 {
+    const bool waits = m->arrived == 0 && m->sent < x->result.repeats;
     bool has_own = false;
-    for (guint i = x->result.repeats; i < x->result.steps->len; i++) {
+    for (guint i = x->result.repeats; waits && i < x->result.steps->len; i++) {
         has_own |= step_at(x, i)->node == m->to && step_at(x, i)->sends_own;
     }
-    return has_own && m->arrived == 0 && m->sent < x->result.repeats;
+    return has_own;
 }
 
 bool schedule_can_pass_message(const exploration *x)

@@ -138,6 +138,9 @@ typedef struct search_step {
     uint32_t armed; /* if a timer expires: the index of the step in which it was armed, or in which
                      * its node resumed because it should have expired before */
     uint32_t stops; /* if it stops a timer that is due: 1 + the index of the step that armed it */
+    /* If it comes between a step of its node and a timer of 0 which that step arms, it needs the
+     * same time: then the index of that step; otherwise its own. */
+    uint32_t tied_to;
     bool is_message;
     bool is_duplicated;  /* the message has not arrived, but now there is another copy of it */
     bool loses_unsynced; /* the node crashes, and loses such writes */

@@ -9,14 +9,14 @@
 
 #include <inttypes.h>
 
-static void append_message(const exploration *x, const search_step *step, GString *text)
+static void append_message(const exploration *x, const search_step *step, map *shown, GString *text)
 {
     const search_message *m = &g_array_index(x->result.messages, search_message, step->input);
     bool arrives = !m->is_lost && !step->is_duplicated && !step->is_ignored;
     if (arrives) {
         g_string_append_printf(text, "node %" PRIu32 " receives ", m->to);
     }
-    explore_append_message(x, m, text);
+    explore_append_message(x, m, shown, text);
     g_string_append_printf(text, " from node %" PRIu32, m->from);
     if (step->is_ignored && !m->is_lost && !step->is_duplicated) {
         g_string_append_printf(text, " finds node %" PRIu32 " down", m->to);
@@ -129,14 +129,14 @@ static void append_grants(const exploration *x, const search_step *step, bool is
     }
 }
 
-static void append_step(const exploration *x, const search_step *step, bool has_lines,
+static void append_step(const exploration *x, const search_step *step, bool has_lines, map *shown,
                         GString *text)
 {
     bool is_action = !step->is_message && input_action(step->input) != UINT32_MAX;
     if (step->is_call) {
         append_call(x, step, has_lines, text);
     } else if (step->is_message) {
-        append_message(x, step, text);
+        append_message(x, step, shown, text);
     } else if (is_action) {
         append_action(x, step, text);
         g_string_append(text, step->is_ignored ? ", but the node is down" : "");
@@ -204,6 +204,8 @@ static bool is_minor(const exploration *x, const search_step *step)
 void explore_append_steps(const exploration *x, const char *indent, bool has_lines, GString *text)
 {
     guint number = 0;
+    map shown;
+    map_init(&shown, sizeof(uint64_t));
     for (guint i = 0; i < x->result.steps->len; i++) {
         const search_step *step = &g_array_index(x->result.steps, search_step, i);
         if (i == x->result.repeats) {
@@ -217,12 +219,13 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
                                        duration_format(step->at * x->options.times.tick).text);
             }
             GString *words = g_string_new(NULL);
-            append_step(x, step, has_lines, words);
+            append_step(x, step, has_lines, &shown, words);
             append_visible(text, words->str); /* a line end would end a comment of Lua */
             g_string_free(words, TRUE);
             g_string_append_c(text, '\n');
         }
     }
+    map_clear(&shown);
     if (x->result.end == SEARCH_JUDGED && x->result.stops_clients) {
         g_string_append_printf(text,
                                "%sThe clients think until `duration` is over, and make no %s.\n",

@@ -1,6 +1,8 @@
 #include "explore/story.h"
 
+#include "base/map.h"
 #include "explore/process_steps.h"
+#include "explore/schedule.h"
 #include "explore/state_checks.h"
 
 #include <string.h>
@@ -8,9 +10,12 @@
 typedef struct story {
     node_steps *steps;
     search_result *result;
-    uint32_t nodes[SEARCH_NODES_MAX];       /* what each node is */
-    GArray *numbers;                        /* uint32_t: number of each message of the result */
-    uint32_t n, now;                        /* now: ticks since the start */
+    uint32_t nodes[SEARCH_NODES_MAX]; /* what each node is */
+    GArray *numbers;                  /* uint32_t: number of each message of the result */
+    GArray *present; /* guint: indexes of the messages that can still arrive, ascending */
+    bool keeps;      /* a message can arrive again and again */
+    map counts;      /* link, component and type -> uint64_t: messages so far */
+    uint32_t n, now; /* now: ticks since the start */
     uint32_t armed[SEARCH_NODES_MAX][64];   /* the step that armed each timer */
     uint32_t pending[SEARCH_NODES_MAX][64]; /* 1 + its index in `timers` of the result; 0: none */
     uint64_t late[SEARCH_NODES_MAX];        /* timers that have expired while their node paused */
@@ -26,20 +31,32 @@ static search_message *message_at(const story *s, guint i)
     return &g_array_index(s->result->messages, search_message, i);
 }
 
+static guint present_at(const story *s, guint i)
+{
+    return g_array_index(s->present, guint, i);
+}
+
+/* Returns its index. */
+static uint32_t append_message(story *s, search_message m, uint32_t number)
+{
+    const guint index = s->numbers->len;
+    g_array_append_val(s->result->messages, m);
+    g_array_append_val(s->numbers, number);
+    g_array_append_val(s->present, index);
+    return index;
+}
+
 static void add_message(story *s, uint32_t from, const node_output *out)
 {
-    search_message m = {.from = from, .to = out->to, .nth = 1, .sent = s->result->steps->len};
+    search_message m = {.from = from, .to = out->to, .sent = s->result->steps->len};
     const void *body = node_steps_message(s->steps, out->message, &m.component, &m.type, &m.size);
     m.body = s->result->bodies->len;
     g_byte_array_append(s->result->bodies, body, m.size);
     g_byte_array_set_size(s->result->bodies, (m.body + m.size + 7) / 8 * 8);
-    for (guint i = 0; i < s->result->messages->len; i++) {
-        const search_message *other = message_at(s, i);
-        m.nth += other->from == m.from && other->to == m.to && other->component == m.component &&
-                 other->type == m.type && !other->is_copy;
-    }
-    g_array_append_val(s->result->messages, m);
-    g_array_append_val(s->numbers, out->message);
+    const uint64_t kind = (m.from * s->n + m.to) * STACK_MAX + m.component;
+    uint64_t *count = map_at(&s->counts, kind << 32 | m.type);
+    m.nth = (uint32_t)++ * count;
+    append_message(s, m, out->message);
 }
 
 static uint32_t add_copy(story *s, uint32_t index, uint32_t sent)
@@ -49,9 +66,7 @@ static uint32_t add_copy(story *s, uint32_t index, uint32_t sent)
     copy.is_copy = true;
     copy.sent = sent;
     copy.arrived = 0;
-    g_array_append_val(s->result->messages, copy);
-    g_array_append_val(s->numbers, number);
-    return s->numbers->len - 1;
+    return append_message(s, copy, number);
 }
 
 /* The oldest one with this number that has not arrived. If all have, messages stay, and it is a
@@ -59,7 +74,8 @@ static uint32_t add_copy(story *s, uint32_t index, uint32_t sent)
 static uint32_t find_message(story *s, const origin *o)
 {
     guint arrived = 0;
-    for (guint i = 0; i < s->numbers->len; i++) {
+    for (guint k = 0; k < s->present->len; k++) {
+        const guint i = present_at(s, k);
         const search_message *m = message_at(s, i);
         if (m->to == o->node && g_array_index(s->numbers, uint32_t, i) == o->input) {
             if (m->arrived == 0) {
@@ -76,7 +92,8 @@ static void hand_on(story *s, uint32_t index)
 {
     const search_message *m = message_at(s, index);
     uint32_t number = g_array_index(s->numbers, uint32_t, index);
-    for (guint i = 0; node_steps_token(s->steps, number) != NO_TOKEN && i < s->numbers->len; i++) {
+    for (guint k = 0; node_steps_token(s->steps, number) != NO_TOKEN && k < s->present->len; k++) {
+        const guint i = present_at(s, k);
         uint32_t *other = &g_array_index(s->numbers, uint32_t, i);
         if (*other == number && message_at(s, i)->to == m->to && message_at(s, i)->arrived == 0) {
             *other = node_steps_copy(s->steps, number);
@@ -96,6 +113,11 @@ static void take_message(story *s, uint32_t index, fate f)
     if (!m->is_lost) {
         hand_on(s, index);
     }
+    for (guint k = 0; !s->keeps && k < s->present->len; k++) {
+        if (present_at(s, k) == index) {
+            g_array_remove_index(s->present, k);
+        }
+    }
 }
 
 /* Nodes and messages have other numbers when time has passed. */
@@ -108,8 +130,8 @@ static void pass_time(story *s, uint32_t ticks)
         }
         s->nodes[i] = node_steps_pass(s->steps, s->nodes[i], ticks);
     }
-    for (guint i = 0; i < s->numbers->len; i++) {
-        uint32_t *number = &g_array_index(s->numbers, uint32_t, i);
+    for (guint k = 0; k < s->present->len; k++) {
+        uint32_t *number = &g_array_index(s->numbers, uint32_t, present_at(s, k));
         *number = node_steps_pass_message(s->steps, *number, ticks);
     }
 }
@@ -217,6 +239,7 @@ static void tell_step(story *s, const origin *o)
     search_step step = {.node = o->node,
                         .input = o->input,
                         .at = s->now,
+                        .tied_to = s->result->steps->len,
                         .is_of_start = o->input == INPUT_BOOT,
                         .is_message = o->input < INPUT_BOOT};
     const node_view *before = node_steps_view(s->steps, s->nodes[o->node]);
@@ -312,12 +335,33 @@ static uint32_t find_raised(const story *s)
     return s->numbers_of_processes[i];
 }
 
+/* Sets `tied_to` of the steps of the node, from the last one to the first. */
+static void tie_steps(GArray *all, uint32_t node)
+{
+    search_step *steps = (search_step *)(void *)all->data;
+    uint32_t *arming = g_new(uint32_t, all->len), count = 0; /* for later timers of 0 */
+    for (guint i = all->len; i-- > 0;) {
+        while (count > 0 && arming[count - 1] >= i) {
+            count--;
+        }
+        if (steps[i].node == node) {
+            steps[i].tied_to = count > 0 ? arming[count - 1] : i;
+            if (step_is_timer(&steps[i]) && steps[steps[i].armed].at == steps[i].at) {
+                arming[count++] = steps[i].armed;
+            }
+        }
+    }
+    g_free(arming);
+}
+
 void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
                 search_result *result)
 {
     story s = {.steps = from->nodes,
                .result = result,
                .numbers = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
+               .present = g_array_new(FALSE, FALSE, sizeof(guint)),
+               .keeps = from->options->keeps,
                .n = from->n,
                .processes = from->options->processes};
     GArray *path = g_array_new(FALSE, FALSE, sizeof(uint32_t));
@@ -325,6 +369,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
     result->messages = g_array_new(FALSE, TRUE, sizeof(search_message));
     result->timers = g_array_new(FALSE, TRUE, sizeof(search_timer));
     result->bodies = g_byte_array_new();
+    map_init(&s.counts, sizeof(uint64_t));
     memcpy(s.nodes, from->first, from->n * sizeof *s.nodes);
     for (uint32_t i = 0; s.processes && i < process_steps_count(s.processes); i++) {
         s.numbers_of_processes[i] = process_steps_start(s.processes, i);
@@ -347,10 +392,15 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
         result->end = SEARCH_STARVES;
     }
     note_due_timers(&s);
+    for (uint32_t node = 0; node < s.n; node++) {
+        tie_steps(result->steps, node);
+    }
     result->repeats = result->steps->len;
     for (guint i = 0; cycle && i < cycle->len; i++) {
         tell_step(&s, &g_array_index(cycle, origin, i));
     }
     g_array_free(path, TRUE);
     g_array_free(s.numbers, TRUE);
+    g_array_free(s.present, TRUE);
+    map_clear(&s.counts);
 }
