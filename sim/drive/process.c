@@ -431,7 +431,8 @@ static void go_on(const processes *self, world *w, uint32_t id)
     const process *p = &process_state_of(self, w)->processes[id];
     answer last = {ANSWER_START, false, p->value};
     if (p->phase == PHASE_READY) {
-        last.kind = p->timed_out ? ANSWER_TIMED_OUT : ANSWER_DONE;
+        bool has_lost = p->kind == OPERATION_LOCK && !process_holds(self, w, id, p->object);
+        last.kind = p->timed_out ? ANSWER_TIMED_OUT : has_lost ? ANSWER_LOST : ANSWER_DONE;
         if (p->kind == OPERATION_AWAIT && !p->timed_out) {
             process_free_child(self, w, id);
         }

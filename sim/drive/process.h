@@ -83,7 +83,12 @@ typedef struct operation {
     const char *name;
 } operation;
 
-typedef enum answer_kind { ANSWER_START, ANSWER_DONE, ANSWER_TIMED_OUT } answer_kind;
+typedef enum answer_kind {
+    ANSWER_START,
+    ANSWER_DONE,
+    ANSWER_TIMED_OUT,
+    ANSWER_LOST /* LOCK is done, but the process has lost the resource before it could continue */
+} answer_kind;
 
 typedef struct answer {
     answer_kind kind;

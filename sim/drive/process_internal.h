@@ -331,6 +331,7 @@ size_t process_locks_size(const processes *self);
 void process_lock(const processes *self, world *w, uint32_t id, uint32_t resource, bool shared);
 /* The LOCK of the process has timed out. */
 void process_leave_queue(const processes *self, world *w, uint32_t id, uint32_t resource);
+bool process_holds(const processes *self, const world *w, uint32_t id, uint32_t resource);
 /* False: the process does not hold the resource. */
 bool process_unlock(const processes *self, world *w, uint32_t id, uint32_t resource);
 void process_on_granted(const processes *self, world *w, uint32_t node, const dasim_lock *lock);

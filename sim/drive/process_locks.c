@@ -130,6 +130,12 @@ void process_leave_queue(const processes *self, world *w, uint32_t id, uint32_t 
     }
 }
 
+bool process_holds(const processes *self, const world *w, uint32_t id, uint32_t resource)
+{
+    process_state *s = process_state_of(self, w);
+    return lock_of(self, s, process_node(self, s, id), resource)->holder == id + 1;
+}
+
 bool process_unlock(const processes *self, world *w, uint32_t id, uint32_t resource)
 {
     process_state *s = process_state_of(self, w);

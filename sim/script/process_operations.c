@@ -122,6 +122,9 @@ static int push_answer(lua_State *L, script *s, operation_kind kind)
     switch (kind) {
     case OPERATION_LOCK:
         hold(s->running, (uint32_t)resource, resource & READS, value);
+        if (s->answer.kind == ANSWER_LOST) {
+            process_lease_expired(s->running, (uint32_t)resource);
+        }
         return push_token(L, value);
     case OPERATION_UNLOCK:
         let_go(s->running, (uint32_t)resource);

@@ -79,6 +79,18 @@ Test (process_run, a_reentrant_lock_ends_with_its_lease) {
                  "n1 p1: false;n1 p1: false;");
 }
 
+Test (process_run, a_lease_can_expire_before_the_first_lock_returns) {
+    expect_notes("run = mutex.coordinator { lease = '20ms', request_timeout = '50ms', fencing = "
+                 "true }, faults = { when({ indication = 'GRANTED', node = 1 }, "
+                 "pause(self(), { lasts = '30ms' })) }",
+                 "process(1, function(p) p:note(p:lock(0)) "
+                 "p:note(p:lock(0, { reentrant = true })) p:note(p:unlock(0)) "
+                 "p:note(p:unlock(0)) end),\n"
+                 "process(2, function(p) p:sleep('25ms') p:note(p:lock(0)) p:sleep('15ms') "
+                 "p:unlock(0) end)",
+                 "n1 p1: 1;n2 p2: 2;n1 p1: 3;n1 p1: true;n1 p1: false;");
+}
+
 /* The reader on node 1 gives up, and a writer on the same node is next. */
 Test (process_run, a_writer_does_not_take_the_grant_of_a_reader) {
     expect_notes("run = mutex.read_write { coordinator = 0 }",
