@@ -331,7 +331,11 @@ guint list_other_processes(const process_graph *g, GString *text, bool serving)
             }
             g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);
             append_place(text, p);
-            g_string_append(text, is_on_paused_node(g, p) ? " on a paused node" : "");
+            if (is_on_paused_node(g, p)) {
+                g_string_append(text, g->paused[p->node].record > 0
+                                          ? " on a paused node"
+                                          : " on a node that was paused until faults stopped");
+            }
         }
     }
     if (count > NAMED_MAX) {

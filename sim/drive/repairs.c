@@ -9,6 +9,8 @@
  */
 #include "drive/fault_internal.h"
 
+#include "drive/shortened.h"
+
 enum { RANDOM_REPAIRS_MAX = 10000 }; /* at the stop; further repetitions are left out */
 
 static void collect_outage(void *outages, outage found)
@@ -252,6 +254,32 @@ void faults_stop(faults *f, world *w)
     g_array_free(alarms, TRUE);
     s->stopped = true;
     world_calm(w);
+}
+
+/* Does faults_stop() end the outage because of this alarm? */
+static bool ends_at_stop(const faults *f, planned_end alarm, const outage *o)
+{
+    if (alarm_kind_of(alarm.data) == ALARM_FAULT) {
+        const action *a = &f->config.faults[f->with_number[alarm.data]].action;
+        return is_repair(f, a) && can_end(f, a, o);
+    }
+    return fault_end_is_of(alarm.data, o) && fault_end_time(f, alarm.at, alarm.data) == alarm.at;
+}
+
+bool faults_stop_wakes_node(const faults *f)
+{
+    GArray *outages = outages_now(f), *alarms = pending_alarms(f);
+    bool wakes = false;
+    for (guint i = 0; i < outages->len && !wakes; i++) {
+        const outage *o = &g_array_index(outages, outage, i);
+        bool is_of_node = o->kind == OUTAGE_DOWN || o->kind == OUTAGE_PAUSE;
+        for (guint k = 0; is_of_node && k < alarms->len && !wakes; k++) {
+            wakes = ends_at_stop(f, g_array_index(alarms, planned_end, k), o);
+        }
+    }
+    g_array_free(alarms, TRUE);
+    g_array_free(outages, TRUE);
+    return wakes;
 }
 
 static bool has_end(const faults *f, const outage *o, const GArray *alarms, bool is_cut)

@@ -15,4 +15,7 @@ typedef struct shortened_fault {
  * shortened_fault with at most one for each line, to be freed. */
 GArray *faults_shortened(const faults *f, int64_t at);
 
+/* Would faults_stop() recover or resume a node now? */
+bool faults_stop_wakes_node(const faults *f);
+
 #endif

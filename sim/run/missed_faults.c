@@ -74,9 +74,11 @@ static void append_pattern(GString *text, const event_pattern *event)
 }
 
 /* The run can go on after its workload has ended, but then there are no new faults. */
-static void append_missed_trigger(GString *text, const missed_fault *missed, int64_t worked_until,
-                                  int64_t stopped_at)
+static void append_missed_trigger(GString *text, const missed_fault *missed, const run_result *r)
 {
+    const int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
+    const int64_t stopped_at = r->stopped_at < r->ended_at ? r->stopped_at : -1;
+    const int64_t duration = r->session->scenario->duration;
     if (missed->event) {
         g_string_append(text, ": it waited for ");
         append_pattern(text, missed->event);
@@ -93,7 +95,12 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
     } else if (missed->at > 0) {
         g_string_append(text, ": it was planned for ");
         append_duration(text, missed->at);
-        if (worked_until >= 0 && worked_until < missed->at) {
+        /* The run has outlasted its workload, so a longer workload would not help. */
+        if (worked_until >= 0 && worked_until < duration && duration <= r->ended_at &&
+            duration < missed->at) {
+            g_string_append(text, ", but `duration` is ");
+            append_duration(text, duration);
+        } else if (worked_until >= 0 && worked_until < missed->at) {
             g_string_append(text, ", but the workload ended at ");
             append_duration(text, worked_until);
         }
@@ -108,7 +115,6 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, int
 
 void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r)
 {
-    int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
     uint32_t sends;
     switch (missed->effect) {
     case EFFECT_NO_TARGET:
@@ -156,8 +162,7 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
                                plural_s(sends));
         break;
     default:
-        append_missed_trigger(text, missed, worked_until,
-                              r->stopped_at < r->ended_at ? r->stopped_at : -1);
+        append_missed_trigger(text, missed, r);
         if (missed->is_change && world_config_of(r->world)->stack_size > 1) {
             g_string_append(text, "; it counts only messages whose fields can hold its values");
         }

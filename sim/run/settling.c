@@ -3,6 +3,7 @@
 
 #include "base/duration.h"
 #include "drive/request_clients.h"
+#include "drive/shortened.h"
 
 #include <inttypes.h>
 
@@ -177,6 +178,31 @@ static void stop_faults(execution *x)
     }
 }
 
+/* Clients that are down count as finished. If the stop of faults has brought back one that has work
+ * left, the work has lasted for the whole `duration`, as if its node had recovered just before. */
+static void note_unfinished_work(execution *x)
+{
+    world *w = x->session->world;
+    if (!session_is_complete(x->session) && !world_is_in_epilogue(w)) {
+        x->result->worked_until = x->scenario->duration;
+        world_set_worked_until(w, x->result->worked_until);
+    }
+}
+
+/* A node that has just recovered or resumed handles the events that are due, even if no client
+ * waits for it. Returns false if the run must end now. */
+static bool finish_instant(execution *x)
+{
+    const int64_t now = world_now(x->session->world);
+    world_status status = WORLD_STOPPED;
+    while (status == WORLD_STOPPED) {
+        if (!execution_run_until(x, now, &status)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* A timer of an election can end an agreement, or make a second leader. To be freed; NULL: no such
  * timer is pending. A failure detector always has timers. They count only if a busy node can
  * hold back its heartbeats, and not all timeouts have passed since the last change. */
@@ -203,10 +229,12 @@ static char *run_settling(execution *x, int64_t since)
     if (execution_has_unawaited_request(x)) {
         x->horizon = MAX(x->horizon, HORIZON_QUIET);
     }
+    bool follows_duration = x->scenario->duration >= 0 && since >= x->scenario->duration;
+    bool wakes_node = follows_duration && faults_stop_wakes_node(x->session->faults);
     /* Processes on paused nodes count as idle, and so do clients that are down before their final
      * read. But some of these faults end now. */
-    bool takes_place =
-        !is_idle(x, rounds) || x->unseen.paused->len > 0 || has_final_reads(x->scenario);
+    bool takes_place = !is_idle(x, rounds) || wakes_node || x->unseen.paused->len > 0 ||
+                       has_final_reads(x->scenario);
     if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
         x->settles_until = end_of_settling(x);
     }
@@ -214,10 +242,16 @@ static char *run_settling(execution *x, int64_t since)
     if (takes_place) {
         bool was_quiet = settling_has_been_quiet(x->session);
         stop_faults(x);
+        if (follows_duration) {
+            note_unfinished_work(x);
+        }
         if (has_final_reads(x->scenario)) {
             request_clients_set_deadline(x->session->load, x->session->world, end);
         }
         session_drain(x->session);
+        if (wakes_node && is_idle(x, rounds) && !finish_instant(x)) {
+            return NULL;
+        }
         if (!settle(x, end, &rounds, &quiet)) {
             return NULL;
         }

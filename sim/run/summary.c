@@ -436,7 +436,9 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
     GArray *all = faults_shortened(r->session->faults, at);
     for (guint i = 0; i < MIN(all->len, MISSED_MAX); i++) {
         const shortened_fault *f = &g_array_index(all, shortened_fault, i);
-        GString *details = g_string_new(f->is_repair ? ": at " : ": it ended at ");
+        GString *details = g_string_new(f->is_repair         ? ": at "
+                                        : r->stopped_at >= 0 ? ": it ended at "
+                                                             : ": the run ended at ");
         append_duration(details, at);
         if (f->is_repair) {
             g_string_append(details, " instead of ");

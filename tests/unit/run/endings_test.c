@@ -634,11 +634,15 @@ static const struct ending {
      "process(1, { on_recover = true }, function(p) if p:now() < 1 * s then "
      "while true do p:sleep('1s') end end for _ = 1, 5000 do p:sleep('1s') end end)",
      VERDICT_HOLDS, NULL},
+    {"a process that starts again when the duration cuts a crash short",
+     MAIL ", duration = '2ms', faults = { at('1ms', crash(1, { lasts = '1s' })) }",
+     "process(1, { name = 'b', on_recover = true }, function(p) p:sleep('5ms') end)",
+     VERDICT_INCONCLUSIVE, "not ended: b "},
     {"a process on a node that is resumed after the run",
      MAIL ", duration = '2ms', faults = { at('1ms', pause(1, { lasts = '1s' })) }",
      B_ON_1("p:sleep('5ms')"), VERDICT_INCONCLUSIVE,
-     "not ended: b (line 2) in p:sleep(...) on a paused node; the run ended before the end of a "
-     "pause: set a `duration` longer than this run"},
+     "not ended: b (line 2) in p:sleep(...) on a node that was paused until faults stopped; the "
+     "run ended before the end of a pause: set a `duration` longer than this run"},
 };
 
 Test (endings, every_wait_without_end_is_found_and_no_other) {

@@ -219,3 +219,30 @@ Test (lasting_faults, a_later_crash_does_not_hide_a_lost_release) {
               "%s", reason);
     outcome_clear(&o);
 }
+
+/* Node 0 fails an assertion when it recovers, or when its timer expires. No client waits for it. */
+static run_status status_after(const char *faults_text)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a', "
+        "provides = 'mutex', on_boot = function(me, recovering) "
+        "me:check(not recovering, 'boot') if me.id == 0 then me:arm('t', '980ms') end end, "
+        "on_timer = { t = function(me) me:check(false, 'timer') end }, on_request = { ACQUIRE = "
+        "function(me) me:indicate('GRANTED') end, RELEASE = function() end } } {}, workload = "
+        "lock_clients { clients = { 1 }, think = '300ms', hold = '5ms' }, faults = { %s } }",
+        faults_text);
+    outcome o = perform(text, 1, NULL);
+    run_status status = o.result->status;
+    outcome_clear(&o);
+    g_free(text);
+    return status;
+}
+
+Test (lasting_faults, a_node_runs_again_at_the_end_of_the_duration_even_if_no_client_waits) {
+    cr_expect_eq(status_after("at('950ms', crash(0, { lasts = '5s' }))"), RUN_CHECK);
+    cr_expect_eq(status_after("at('950ms', pause(0, { lasts = '5s' }))"), RUN_CHECK);
+    cr_expect_eq(status_after("at('950ms', crash(0)), at('5s', recover(0))"), RUN_CHECK);
+    cr_expect_eq(status_after("at('950ms', pause(0)), at('5s', resume(0))"), RUN_CHECK);
+    cr_expect_eq(status_after("at('950ms', crash(0))"), RUN_DONE);
+    cr_expect_eq(status_after("at('950ms', pause(0))"), RUN_DONE);
+}

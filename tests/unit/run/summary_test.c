@@ -613,6 +613,37 @@ Test (summary, the_end_of_the_workload_can_cut_a_fault_short) {
                 "before `lasts` had passed; the workload had ended");
 }
 
+/* The only client needs 440 ms for its entries, and has made 4 of them after 100 ms. */
+#define ONE_CLIENT(faults)                                                                         \
+    "return scenario { nodes = 3, duration = '1s', run = mutex.coordinator { lease = '50ms', "     \
+    "request_timeout = '10ms' }, workload = lock_clients { clients = { 1 }, hold = '10ms', "       \
+    "think = '10ms', entries = 20 }, faults = { " faults " } }"
+
+Test (summary, a_fault_that_lasts_until_the_end_of_the_run_is_not_said_to_have_ended) {
+    summary_has(ONE_CLIENT("at('1ms', pause(2, { lasts = '5s' }))"),
+                "was cut short: the run ended at ");
+    summary_has(ONE_CLIENT("at('1ms', partition({ 2 }, { lasts = '5s' }))"),
+                "was cut short: the run ended at ");
+}
+
+Test (summary, the_rate_includes_an_outage_of_the_client_that_duration_cuts_short) {
+    static const char rate[] = "4 completed, 4.000 per second";
+    summary_has(ONE_CLIENT("at('100ms', crash(1, { lasts = '900ms' }))"), rate);
+    summary_has(ONE_CLIENT("at('100ms', crash(1, { lasts = '901ms' }))"), rate);
+    summary_has(ONE_CLIENT("at('100ms', crash(1)), at('2s', recover(1))"), rate);
+}
+
+Test (summary, the_rate_excludes_an_outage_after_the_work) {
+    summary_has(ONE_CLIENT("at('1ms', crash(2, { lasts = '5s' }))"), "20 completed, 45.");
+}
+
+Test (summary, duration_is_the_obstacle_if_the_run_has_outlasted_the_workload) {
+    summary_has(ONE_CLIENT("at('100ms', crash(1)), at('2s', recover(1))"),
+                "came early: at 1.00 s instead of 2.00 s; increase `duration`");
+    summary_has(ONE_CLIENT("at('1ms', crash(2, { lasts = '5s' })), at('2s', crash(0))"),
+                "it was planned for 2.00 s, but `duration` is 1.00 s");
+}
+
 Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
     expect_shortened("at('100ms', pause(1, { lasts = '900ms' }))", NULL);
     expect_shortened("at('100ms', pause(1))", NULL);
