@@ -17,16 +17,29 @@ typedef struct identity {
     uint64_t path;     /* then: how the process came here */
 } identity;
 
-void process_steps_refuse(process_steps *p, uint32_t process, const char *reason)
+/* `where`: the words before the line of the call at which the process has stopped. */
+static void refuse(process_steps *p, uint32_t process, const char *reason, const char *where)
 {
     const char *name = scenario_process_name(p->scenario, process);
     int line = scenario_process_surprise_line(p->scenario, process);
+    where = line > 0 ? "line" : where;
     line = line > 0 ? line : scenario_process_line(p->scenario, process);
     if (p->error[0] == '\0' && line > 0) {
-        g_snprintf(p->error, sizeof p->error, "process %s %s (line %d)", name, reason, line);
+        g_snprintf(p->error, sizeof p->error, "process %s %s (%s %d)", name, reason, where, line);
     } else if (p->error[0] == '\0') {
         g_snprintf(p->error, sizeof p->error, "process %s %s", name, reason);
     }
+}
+
+void process_steps_refuse(process_steps *p, uint32_t process, const char *reason)
+{
+    refuse(p, process, reason, "line");
+}
+
+/* For what the process has done on its way to the call. */
+static void refuse_earlier_step(process_steps *p, uint32_t process, const char *reason)
+{
+    refuse(p, process, reason, "before its call in line");
 }
 
 static position *position_at(const process_steps *p, uint32_t index)
@@ -79,7 +92,7 @@ static void refuse_changed_variables(process_steps *p, uint32_t process)
 {
     uint64_t now = scenario_process_variables(p->scenario, process);
     if (now == 0 || now != p->variables[process]) {
-        process_steps_refuse(
+        refuse_earlier_step(
             p, process,
             "changes a variable outside of its function, which a search cannot follow; use a "
             "word of p:attach() instead");
@@ -112,7 +125,7 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given, bool
         }
     } while ((next.kind == OPERATION_SLEEP || next.kind == OPERATION_NOTE) && ++rests < RESTS_MAX);
     if (p->actions->len > 0 || scenario_process_surprises(p->scenario, process) > 0) {
-        process_steps_refuse(p, process, "uses the time, random numbers, state() or act()");
+        refuse_earlier_step(p, process, "uses the time, random numbers, state() or act()");
     } else if (rests == RESTS_MAX) {
         process_steps_refuse(p, process,
                              "only sleeps, again and again; to wait for another process, it must "

@@ -67,6 +67,14 @@ void check_family(lua_State *L, const descriptor_handle *d, const char *method)
 /* s:wait() and pipe[1], as in other languages. */
 static int refuse_member(lua_State *L)
 {
+    static const char *const calls[] =
+        {[DESCRIPTOR_BYTES] = "p:read(d), p:write(d, text) or p:close(d)",
+         [DESCRIPTOR_SEGMENT] = "p:read(m, 0) or p:write(m, 0, 42)",
+         [DESCRIPTOR_FILE] = "p:read(f, 0), p:write(f, 0, 42) or p:flock(f, \"exclusive\")",
+         [DESCRIPTOR_SEMAPHORE] = "p:wait(s) or p:post(s)",
+         [DESCRIPTOR_MUTEX] = "p:lock(m) or p:unlock(m)",
+         [DESCRIPTOR_MONITOR] =
+             "p:enter(m), p:wait(m, \"full\"), p:signal(m, \"full\") or p:leave(m)"};
     char words[128], key[128];
     const descriptor_handle *d = handle_at(L, 1, HANDLE_DESCRIPTOR);
     descriptor_words(script_of(L), d, words);
@@ -81,8 +89,8 @@ static int refuse_member(lua_State *L)
     }
     if (lua_type(L, 2) == LUA_TSTRING) {
         fail_at(L, line_of_caller(L),
-                "%s has no method %s; the process has: write p:%.30s(...) with it as an argument",
-                words, describe(L, 2, key), lua_tostring(L, 2));
+                "%s has no method or field %s; pass it to a call of the process, such as %s", words,
+                describe(L, 2, key), calls[d->kind]);
     }
     fail_at(L, line_of_caller(L),
             "%s is not a table; a call that returns two values needs two variables: "

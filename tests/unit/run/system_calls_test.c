@@ -305,7 +305,8 @@ static const struct {
     {BOTH, "p:signal(\"SIGPIPE\", 1)",
      "argument 2 of p:signal() is 1, but must be \"default\", \"ignore\" or a function"},
     {BOTH, "local r = p:pipe() r:read()",
-     "pipe 3 has no method \"read\"; the process has: write p:read(...) with it as an argument"},
+     "pipe 3 has no method or field \"read\"; pass it to a call of the process, such as p:read(d), "
+     "p:write(d, text) or p:close(d)"},
     {BOTH, "local r = p:pipe() p:write(r[1], 'x')",
      "pipe 3 is not a table; a call that returns two values needs two variables: local r, w = "
      "p:pipe()"},
