@@ -43,11 +43,10 @@ static void disarm_all(world *w, core *c)
     }
 }
 
-static void zero_states(world *w, core *c)
+static void zero_states(world *w, uint32_t node)
 {
-    unsigned char *node_block = (unsigned char *)c;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        memset(node_block + w->stack[i].state_offset, 0, w->stack[i].state_size);
+        memset(state_of(w, node, &w->stack[i]), 0, w->stack[i].state_size);
     }
 }
 
@@ -66,7 +65,7 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     c->wake_pending = WAKE_NONE;
     c->crash_after = 0;
     drop_waiting(w, c);
-    zero_states(w, c);
+    zero_states(w, node);
     if (loss == STABLE_LOST && w->stable_stride > 0) {
         memset(w->stable + (size_t)node * w->stable_stride, 0, w->stable_stride);
         c->flags |= CORE_LOST;

@@ -15,8 +15,9 @@
  *   bytes of the stack lie between them, and a full check compares these bytes, too.
  * - The next input takes the place of this one. So world_check_all_writes() also searches the state
  *   and the stable storage for pointers to it.
- * - The timers and counters of a node are before its state. The kernel changes them if the handler
- *   calls it, so a full check compares them before each such call and copies them again after it.
+ * - A gap with the pattern lies before each state. To look at it after each handler would cost too
+ *   much, so world_check_gaps() looks at all gaps at the end of a run. A write that skips the gap
+ *   can change another state, but not the data of the kernel: they are in another block.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
@@ -105,7 +106,7 @@ const char *guard_explain_address(const world *w, const void *address)
 {
     static char text[128];
     const component_info *l = &w->stack[w->handler.component];
-    if (block_is_near(w->nodes, nodes_bytes(w), address)) {
+    if (block_is_near(w->states, states_bytes(w), address)) {
         if (l->algorithm->foreign) { /* its `state_size` includes the heap */
             return "it used an address far outside of its state, its variables and its heap";
         }
@@ -172,35 +173,60 @@ static uint32_t skipped_after(uint32_t checks)
     return skipped < SKIPPED_MAX ? (uint32_t)skipped : SKIPPED_MAX;
 }
 
-void guard_remember_kernel_data(world *w)
+void guard_set_gaps(world *w)
 {
-    const size_t end = w->stack[0].state_offset - GUARD_BEFORE;
-    const size_t size = end < NEAR_BYTES ? end : NEAR_BYTES;
-    remember(&w->guarded[GUARDED_KERNEL_DATA], (unsigned char *)w->handler.core + end - size, size);
+    for (uint32_t node = 0; HAS_GUARDS && !w->replays && node < w->node_count; node++) {
+        for (uint32_t i = 0; i < w->config.stack_size; i++) {
+            memset(state_of(w, node, &w->stack[i]) - STATE_GAP, GUARD_PATTERN, STATE_GAP);
+        }
+    }
+}
+
+/* If the gap before this state has changed, notes that and restores the pattern. */
+static void look_at_gap(world *w, uint32_t node, uint32_t component)
+{
+    unsigned char *state = state_of(w, node, &w->stack[component]);
+    for (int32_t offset = -STATE_GAP; offset < 0; offset += GUARD_AFTER) {
+        if (LIKELY(guard_holds(state + offset))) {
+            continue;
+        }
+        int32_t changed = offset;
+        while (state[changed] == GUARD_PATTERN) {
+            changed++;
+        }
+        if (w->g.gap_write.offset == 0) {
+            w->g.gap_write = (gap_write){node, component, changed};
+        }
+        guard_set(state + offset);
+    }
 }
 
 /* An earlier handler without a full check can have written to the unused bytes around the state. If
  * this one wrote the same values again, the comparison would find nothing. */
-static void clear_gaps(const handler *h)
+static void clear_gaps(world *w)
 {
-    memset((unsigned char *)h->core + h->info->state_offset - GUARD_BEFORE, 0, GUARD_BEFORE);
-    memset(h->state_end + GUARD_AFTER, 0, READABLE_AFTER_STATE - GUARD_AFTER);
+    const handler *h = &w->handler;
+    look_at_gap(w, h->node, h->component);
+    if (h->component + 1 < w->config.stack_size) {
+        look_at_gap(w, h->node, h->component + 1);
+    } else if (h->node + 1 < w->node_count) {
+        look_at_gap(w, h->node + 1, 0);
+    }
+    memset(h->state_end + GUARD_AFTER, GUARD_PATTERN, READABLE_AFTER_STATE - GUARD_AFTER);
 }
 
 void guard_remember(world *w, unsigned char *gap, const void *input, size_t size)
 {
     const handler *h = &w->handler;
     const component_info *l = &w->stack[h->component];
-    const unsigned char *node = (const unsigned char *)h->core;
-    const uint32_t first = w->stack[0].state_offset - GUARD_BEFORE;
+    const unsigned char *node = state_of(w, h->node, l) - l->state_offset;
     w->g.unchecked = w->checks_all || steps_have_begun(w) ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
-    clear_gaps(h);
+    clear_gaps(w);
     remember(&w->guarded[GUARDED_STACK], memset(gap, GUARD_PATTERN, STACK_GAP), STACK_GAP);
-    guard_remember_kernel_data(w);
-    remember_near(w, GUARDED_BEFORE_NODE, w->nodes, nodes_bytes(w), node,
+    remember_near(w, GUARDED_BEFORE_NODE, w->states, states_bytes(w), node,
                   h->state_end + GUARD_AFTER);
-    const uint32_t below = l->state_offset - first;
+    const uint32_t below = l->state_offset;
     const uint32_t size_below = w->checks_all || below < BELOW_MAX ? below : BELOW_MAX;
     remember(&w->guarded[GUARDED_COMPONENTS_BELOW], node + l->state_offset - size_below,
              size_below);
@@ -290,7 +316,7 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     } else {
         const unsigned char *begin =
             is_stable ? w->stable + (size_t)w->handler.node * w->stable_stride + l->stable_offset
-                      : (const unsigned char *)w->handler.core + l->state_offset;
+                      : state_of(w, w->handler.node, l);
         snprintf(text, sizeof text, "it wrote %s of its %s, at byte %td; %s is %" PRIu32 " bytes",
                  at < begin ? "before the start" : "after the end",
                  is_stable ? "stable storage" : "state", at - begin,
@@ -300,16 +326,28 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     module_fail_later(w, MODULE_WRITE, text);
 }
 
-/* The kernel needs these data to end the run, so they get their old values back. */
-void guard_check_kernel_data(world *w)
+void world_check_gaps(world *w)
 {
-    const guarded_bytes *g = &w->guarded[GUARDED_KERNEL_DATA];
-    const unsigned char *at = changed_byte(g->from, g->copy, g->size);
-    if (at) {
-        memcpy((unsigned char *)(uintptr_t)g->from, g->copy, g->size);
-        report_write(w, at, GUARDED_KERNEL_DATA);
-        guard_remember_kernel_data(w);
+    for (uint32_t node = 0; HAS_GUARDS && node < w->node_count; node++) {
+        for (uint32_t i = 0; i < w->config.stack_size; i++) {
+            look_at_gap(w, node, i);
+        }
     }
+    const gap_write *found = &w->g.gap_write;
+    if (found->offset == 0 || w->g.failed) {
+        return;
+    }
+    char text[sizeof w->g.failure.text];
+    snprintf(text, sizeof text,
+             "it wrote before the start of its state, at byte %" PRId32
+             ", unless that write came from another node or component; `dasim verify` names the "
+             "handler",
+             found->offset);
+    w->handler.node = found->node;
+    w->handler.component = found->component;
+    w->handler.function = EARLIER_HANDLER;
+    w->cause = 0; /* the record that was handled is unknown */
+    module_fail_later(w, MODULE_WRITE, text);
 }
 
 /* Does the block contain the address of the input of the handler, or of its envelope? */
@@ -353,9 +391,6 @@ void guard_check(world *w)
 {
     guarded_part part;
     module_check_processor(w);
-    if (w->handler.checks == CHECKS_FULL) {
-        guard_check_kernel_data(w);
-    }
     const unsigned char *at = w->handler.checks == CHECKS_FULL || !guard_holds(w->handler.state_end)
                                   ? find_write(w, &part)
                                   : NULL;
