@@ -39,12 +39,12 @@ static char *name_of(uint64_t variant, int number)
     return name;
 }
 
-/* A named pipe would block its reader. */
+/* A named pipe would block its reader, and a link can lead to any file. */
 static bool has_text(const char *name, const char *text)
 {
     char *old = NULL;
-    bool has = g_file_test(name, G_FILE_TEST_IS_REGULAR) &&
-               g_file_get_contents(name, &old, NULL, NULL) && g_str_equal(old, text);
+    bool has = !cli_is_special(name) && g_file_get_contents(name, &old, NULL, NULL) &&
+               g_str_equal(old, text);
     g_free(old);
     return has;
 }
