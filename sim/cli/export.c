@@ -198,6 +198,7 @@ const command command_export = {
             "incomplete\n"
             "or damaged, the records before the damage are exported, and the exit status is 4. "
             "With two\n"
-            "traces and --to html, the page shows where they begin to differ.",
+            "traces and --to html, the page shows where they begin to differ.\n"
+            "In a pipe, --trace-limit does not cut text, jsonl, csv and shiviz.",
     .run = run,
 };
