@@ -487,14 +487,11 @@ void cli_set_starting(bool is)
 
 /* The first signal asks the command to end and to write what it has, however long that takes. One
  * Ctrl-C can arrive as two or three signals, because `timeout`, shells and other programs pass on
- * those that they receive. So these change nothing, and only another one abandons the results.
- * But only a terminal sends SIGINT with SI_KERNEL, once for each key. So a second such signal is a
- * second Ctrl-C, and abandons them, too. */
-static void on_signal(int number, siginfo_t *info, void *context)
+ * those that they receive. So these change nothing, and only another one abandons the results. */
+static void on_signal(int number)
 {
     enum { WARNS = 3, ABANDONS = 4 };
-    static volatile sig_atomic_t count, has_key;
-    (void)context;
+    static volatile sig_atomic_t count;
     if (number == SIGXCPU && cli_signal != 0) { /* the system repeats it every second */
         return;
     }
@@ -504,9 +501,7 @@ static void on_signal(int number, siginfo_t *info, void *context)
         raise(number);
         return;
     }
-    bool is_key = number == SIGINT && info->si_code == SI_KERNEL;
-    count = is_key && has_key ? ABANDONS : count + 1;
-    has_key |= is_key;
+    count = count + 1;
     if (count == 1) {
         cli_signal = number;
     } else if (count == WARNS) {
@@ -570,8 +565,7 @@ void cli_catch_signals(void)
     /* SIGXCPU: `ulimit -t`. Batch systems announce the end of a job with SIGUSR1 or SIGUSR2. */
     static const int caught[] = {SIGINT, SIGTERM, SIGHUP, SIGALRM, SIGXCPU, SIGUSR1, SIGUSR2};
     /* Without SA_RESTART, a write to a pipe that is full would fail. */
-    struct sigaction on_interrupt = {.sa_sigaction = on_signal,
-                                     .sa_flags = SA_SIGINFO | SA_RESTART};
+    struct sigaction on_interrupt = {.sa_handler = on_signal, .sa_flags = SA_RESTART};
     struct sigaction before;
     sigemptyset(&on_interrupt.sa_mask);
     for (size_t i = 0; i < G_N_ELEMENTS(caught); i++) {

@@ -411,7 +411,7 @@ const command command_run = {
         "because\n"
         "a limit was reached or a property does not apply;\n"
         "4 a file cannot be read or written. After SIGINT, the results so far are written;\n"
-        "a second Ctrl-C on the terminal abandons them, and so does the fourth signal of any kind.",
+        "the second and the third signal are ignored, and the fourth abandons the results.",
     .access = CONFINES_ITSELF, /* after the start of a debugger */
     .run = run,
 };
