@@ -84,6 +84,8 @@ typedef struct registers {
     finding unrequested;  /* the first such READ_OK; record 0: none */
     finding unjudged;     /* the first answer that cannot be judged; record 0: none */
     bool has_result;      /* of a READ or CAS */
+    bool has_change;      /* an answer shows that a WRITE or CAS has taken effect */
+    bool has_uncertain_read, has_uncertain_change;
 
     unknown_request unknown; /* the first one that can change any register */
 } registers;
@@ -360,6 +362,10 @@ static void on_answer(registers *self, const record *r, const operation_reader *
         b->last = (moment_of_run){r->number, r->at};
     }
     bool is_uncertain = kind >= UNCERTAIN_WRITE;
+    self->has_uncertain_read |= kind == UNCERTAIN_READ;
+    self->has_uncertain_change |= is_uncertain && kind != UNCERTAIN_READ;
+    self->has_change |=
+        kind == WRITE || kind == CAS || (kind == READ && value != operations_zero(reader));
     const open_request request =
         end_request(self, found.request, r, is_uncertain, kind == READ ? value : kind == CAS);
     if (b->doubted > found.request && !is_uncertain) {
@@ -503,6 +509,9 @@ static void judge(void *state, const world *w, run_end run, finding *result)
                                   "same time, or more keys");
     }
     result->is_empty = !self->has_result;
+    result->given_up = self->has_uncertain_change && !self->has_change ? "write"
+                       : self->has_uncertain_read && !self->has_result ? "read"
+                                                                       : NULL;
     operations_apply_doubt(&self->unjudged, result);
 }
 

@@ -285,6 +285,21 @@ static void append_waiting_time(const final_reads *self, uint32_t node, GString 
     }
 }
 
+/* Has the service given up a change, while no answer shows that any change has taken effect? */
+static bool has_only_uncertain_changes(const final_reads *self)
+{
+    const bool is_counter = strcmp(self->reader.request->name, additions[0]) == 0;
+    bool has_failure = false, has_effect = self->last_done > 0;
+    for (uint32_t node = 0; node < self->reader.nodes && !has_effect; node++) {
+        const GArray *values = self->of_node[node].values;
+        has_effect = values->len > 0 && (!is_counter || g_array_index(values, int64_t, 0) != 0);
+    }
+    for (guint i = 1; i <= self->changes->len && !has_effect; i++) {
+        has_failure |= change_at(self, i)->failures > 0;
+    }
+    return has_failure;
+}
+
 static void judge_reads(const final_reads *self, run_end end, judge_of_read judge, finding *result)
 {
     bool has_read = false;
@@ -342,6 +357,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                 : "no node has completed a read after the last change");
     }
     result->is_empty = !has_read;
+    result->given_up = has_only_uncertain_changes(self) ? "change" : NULL;
     /* A change without an acknowledgement may count or not, so a remark is enough. */
     if (has_read && result->verdict == VERDICT_HOLDS) {
         result->reason = g_strdup(self->unjudged.reason);

@@ -367,6 +367,20 @@ static void judge(judgement *j)
     }
 }
 
+/* Has the memory given up a write, while no access shows that any write has taken effect? */
+static bool has_only_uncertain_writes(const memory_history *h)
+{
+    bool has_uncertain = false;
+    for (guint i = 0; i < h->accesses->len; i++) {
+        const memory_access *a = &g_array_index(h->accesses, memory_access, i);
+        if (a->done != MEMORY_NEVER && !a->is_uncertain && (a->is_write || a->value != 0)) {
+            return false;
+        }
+        has_uncertain |= a->is_uncertain;
+    }
+    return has_uncertain;
+}
+
 void memory_history_judge(const memory_history *h, const world *w, memory_model model,
                           uint64_t effort, uint64_t *spent, finding *result)
 {
@@ -374,6 +388,7 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
     *result = (finding){.verdict = VERDICT_HOLDS};
     judge(&j);
     result->is_empty = !j.has_read;
+    result->given_up = has_only_uncertain_writes(h) ? "write" : NULL;
     if (result->verdict == VERDICT_INCONCLUSIVE) {
         result->is_interrupted = j.late_effort >= LATE_EFFORT_MAX;
         const char *why = result->is_interrupted ? "was interrupted" : "reached its limit";

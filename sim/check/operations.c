@@ -540,6 +540,13 @@ void operations_check_answer(const world *w, const record *indication, const cha
     g_string_free(names, TRUE);
 }
 
+bool operations_gives_up(const world *w, const record *indication, uint32_t op)
+{
+    const dasim_algorithm *a = world_config_of(w)->stack[indication->component].algorithm;
+    const char *name = operation_name(a, false, indication->type);
+    return g_strcmp0(ending_of(name, operation_name(a, true, op)), "_UNCERTAIN") == 0;
+}
+
 void operations_apply_doubt(const finding *doubt, finding *result)
 {
     if (doubt->record > 0 && result->verdict == VERDICT_HOLDS) {

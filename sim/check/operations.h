@@ -115,6 +115,8 @@ void operations_doubt(const record *overlap, finding *result);
  * one of them, the property cannot judge it: sets `doubt`, unless that has a record already. */
 void operations_check_answer(const world *w, const record *indication, const char *const *known,
                              finding *doubt);
+/* Is this indication the answer NAME_UNCERTAIN to the request `op`? */
+bool operations_gives_up(const world *w, const record *indication, uint32_t op);
 /* A property that holds becomes inconclusive if `doubt` has a record. */
 void operations_apply_doubt(const finding *doubt, finding *result);
 

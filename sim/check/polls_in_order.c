@@ -75,6 +75,7 @@ typedef struct streams {
     finding unjudged; /* see operations_check_answer() */
     unknown_request unknown;
     bool has_polled; /* a poll has returned a message */
+    bool has_uncertain_send;
 } streams;
 
 #define MESSAGE(self, index) (&g_array_index((self)->messages, message, index))
@@ -279,6 +280,7 @@ static void on_indication(streams *self, const world *w, const record *r, const 
     } else {
         static const char *const known[] = {"SEND_OK", "POLL_OK", "COMMITTED_OK", NULL};
         operations_check_answer(w, r, known, &self->unjudged);
+        self->has_uncertain_send |= operations_gives_up(w, r, self->reader.request_op);
         last->send_waits &= !operations_can_end(w, r, self->reader.request_op);
         last->poll_waits &= !operations_can_end(w, r, self->poll);
     }
@@ -539,6 +541,13 @@ static void check_origins(streams *self)
     }
 }
 
+/* See finding.given_up. */
+static const char *given_up(const streams *self)
+{
+    bool has_effect = self->has_polled || self->last_acknowledged.record > 0;
+    return self->has_uncertain_send && !has_effect ? "SEND" : NULL;
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     streams *self = state;
@@ -559,6 +568,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = !self->has_polled;
+    result->given_up = given_up(self);
     operations_apply_unknown(&self->unknown, result);
     operations_apply_doubt(&self->unjudged, result);
     operations_doubt(&self->overlap, result);
@@ -593,7 +603,8 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
     const streams *self = state;
     uint64_t since = self->last_acknowledged.record;
     bool has_final_poll = false;
-    *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = since == 0};
+    *result =
+        (finding){.verdict = VERDICT_HOLDS, .is_empty = since == 0, .given_up = given_up(self)};
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         moment_of_run answer = self->last[node].empty_answer;
         bool is_final = answer.record > 0 && self->last[node].poll_began > since;

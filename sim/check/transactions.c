@@ -584,6 +584,22 @@ static void find_first(const transactions *self, unsigned kinds, guint count, fi
     }
 }
 
+/* Has the service given up a transaction, while no answer shows that any append has taken effect?
+ * Transactions that only read need no append. */
+static bool has_only_uncertain_appends(const transaction_history *h)
+{
+    bool has_uncertain = false;
+    for (guint i = 0; i < h->parts->len; i++) {
+        const part *p = part_at(h, i);
+        const transaction *t = transaction_at(h, p->transaction);
+        if (p->value != 0 ? t->is_committed : p->has_result && p->length > 0) {
+            return false;
+        }
+        has_uncertain |= t->is_given_up && (p->value != 0 || h->ended->len == 0);
+    }
+    return has_uncertain;
+}
+
 static void judge(transactions *self, const world *w, unsigned kinds, finding *result)
 {
     guint count = self->history.ended->len;
@@ -605,6 +621,7 @@ static void judge(transactions *self, const world *w, unsigned kinds, finding *r
     if (result->verdict == VERDICT_VIOLATED) {
         find_first(self, kinds, count, result);
     }
+    result->given_up = has_only_uncertain_appends(&self->history) ? "append" : NULL;
     operations_apply_unknown(&self->history.unknown, result);
     operations_apply_doubt(&self->history.unjudged, result);
     operations_doubt(&self->history.overlap, result);

@@ -22,6 +22,7 @@ typedef struct ids {
     map known;        /* ID -> generated */
     finding wrong;    /* the first ID that was there before */
     finding unjudged; /* see operations_check_answer() */
+    bool is_given_up; /* a request is */
 } ids;
 
 static void *make(const property *p, const world *w)
@@ -37,6 +38,7 @@ static void on_record(void *state, const world *w, const record *r)
     ids *self = state;
     if (r->kind == RECORD_INDICATION && r->component == self->reader.component) {
         operations_check_answer(w, r, answers, &self->unjudged);
+        self->is_given_up |= operations_gives_up(w, r, self->reader.request_op);
     }
     operation_step s = operations_read(&self->reader, r, NULL);
     if (s.direction != DIRECTION_INDICATION || self->wrong.record > 0) {
@@ -65,6 +67,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     self->wrong.reason = NULL;
     result->verdict = result->record > 0 ? VERDICT_VIOLATED : VERDICT_HOLDS;
     result->is_empty = map_count(&self->known) == 0;
+    result->given_up = result->is_empty && self->is_given_up ? "request" : NULL;
     operations_apply_doubt(&self->unjudged, result);
 }
 

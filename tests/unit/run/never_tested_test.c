@@ -93,3 +93,53 @@ Test (never_tested, race_free_needs_an_access_to_shared_memory) {
                    "processes = { process(0, function(p) p:post(p:semaphore('s', 0)) end) }",
                    false);
 }
+
+/* A service that gives up every request `change`. `read`: the body of the handler of READ, which is
+ * requested later. */
+static void expect_after_giving_up(const char *name, const char *declarations, const char *change,
+                                   const char *fields, const char *read, verdict expected)
+{
+    char *text =
+        g_strdup_printf("return scenario { nodes = 1, duration = '1s', expect = { %s = 'holds' },\n"
+                        "  run = algorithm { name = 'a', messages = {}, %s, on_request = {\n"
+                        "    %s = function(me, m) me:indicate('%s_UNCERTAIN', { %s }) end,\n"
+                        "    READ = function(me, m) %s end } } {},\n"
+                        "  faults = { at('1ms', request(0, '%s', { value = 7 })), at('5ms', "
+                        "request(0, 'READ')) } }",
+                        name, declarations, change, change, fields, read, change);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, name)->finding;
+    bool has_reason = f->reason && strstr(f->reason, "has a definite result");
+    cr_expect(f->verdict == expected && has_reason == (expected == VERDICT_INCONCLUSIVE), "%s: %s",
+              text, f->reason ? f->reason : "no reason");
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define SERVICE(change, result)                                                                    \
+    "provides = 's', requests = { " change " = { value = 0 }, READ = {} },\n"                      \
+    "indications = { " change "_OK = { value = 0 }, " change "_UNCERTAIN = {},\n"                  \
+    "  READ_OK = { value = " result " } },\n"                                                      \
+    "answers = { READ = 'READ_OK', " change " = { '" change "_OK', '" change "_UNCERTAIN' } }"
+
+Test (never_tested, a_service_that_gives_up_every_change_is_inconclusive_unless_one_is_read) {
+    for (int is_read = 0; is_read < 2; is_read++) {
+        const verdict expected = is_read ? VERDICT_HOLDS : VERDICT_INCONCLUSIVE;
+        const char *number = is_read ? "me:indicate('READ_OK', { value = 7 })"
+                                     : "me:indicate('READ_OK', { value = 0 })";
+        expect_after_giving_up("linearizable", "provides = 'memory'", "WRITE",
+                               "object = m.object, tag = m.tag, value = m.value",
+                               is_read ? "me:indicate('READ_DONE', { tag = m.tag, value = 7 })"
+                                       : "me:indicate('READ_DONE', { tag = m.tag, value = 0 })",
+                               expected);
+        expect_after_giving_up("atomic_register", SERVICE("WRITE", "0"), "WRITE", "", number,
+                               expected);
+        expect_after_giving_up("exact_sum", SERVICE("ADD", "0"), "ADD", "", number, expected);
+        expect_after_giving_up("every_value_read", SERVICE("INSERT", "list(4, 0)"), "INSERT", "",
+                               is_read ? "me:indicate('READ_OK', { value = { 7 } })"
+                                       : "me:indicate('READ_OK', { value = {} })",
+                               expected);
+    }
+    expect_after_giving_up("unique_ids", SERVICE("GENERATE", "0"), "GENERATE", "", "",
+                           VERDICT_INCONCLUSIVE);
+}
