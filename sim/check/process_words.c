@@ -74,7 +74,7 @@ static void append_holders(const process_graph *g, GString *text, const process 
                                                     : ", which no process holds");
 }
 
-/* ", which b has taken" */
+/* ", which b has taken". A process that has ended can also have received a signal. */
 static void append_taker(const process_graph *g, GString *text, const process *p)
 {
     const process *taker = holder_for(g, p);
@@ -83,8 +83,9 @@ static void append_taker(const process_graph *g, GString *text, const process *p
         append_name(g, text, taker);
         g_string_append(text, " has taken");
     } else {
-        g_string_append(text, taker ? ", which it has taken itself"
-                                    : ", which a process had taken when it ended");
+        g_string_append(text,
+                        taker ? ", which it has taken itself"
+                              : ", which has had no post since a wait of a process that has ended");
     }
 }
 

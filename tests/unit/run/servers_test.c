@@ -315,7 +315,7 @@ Test (servers, a_semaphore_that_starts_at_zero_can_be_a_lock) {
     expect_verdict("",
                    ON(0, FROM_ZERO "p:post(a) p:wait(a)")
                        LATER(FROM_ZERO "p:sleep('20ms') p:wait(a)"),
-                   VERDICT_INCONCLUSIVE, "had taken when it ended");
+                   VERDICT_INCONCLUSIVE, "no post since a wait of a process that has ended");
 }
 
 Test (servers, a_cycle_of_semaphores_is_no_success_if_another_user_goes_on) {
