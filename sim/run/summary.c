@@ -663,6 +663,7 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
     put_mistakes(&p, s, r);
     put_epilogue(&p, r);
     put_remarks(&p, s, r);
+    put_missing_measures(&p, s, r);
     g_string_free(p.text, TRUE);
     shorten_remarks(p.remarks);
     *count = p.remarks->len;

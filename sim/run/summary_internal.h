@@ -44,6 +44,8 @@ char *likely_cause(const scenario *s, const run_result *r);
 
 /* All metrics of the run. */
 void put_metrics(page *p, const scenario *s, const run_result *r);
+/* The part of them that names each measure() without a value. */
+void put_missing_measures(page *p, const scenario *s, const run_result *r);
 
 /* What can have made a timeout of the component wrong until this moment. NULL: nothing. To be
  * freed. */

@@ -437,13 +437,14 @@ static void put_single_lines(page *p, const metrics *m)
     }
 }
 
-static void put_missing_measures(page *p, const scenario *s, const run_result *r)
+void put_missing_measures(page *p, const scenario *s, const run_result *r)
 {
     for (guint i = 0; r->measure_remark == NULL && s->measures->pdata[i]; i++) {
         const metric_kind *kind = metric_find(((const property *)s->measures->pdata[i])->name);
         if (kind && metric_read(kind, r->metrics).denominator == 0) {
             put_label(p, kind->title);
             g_string_append(p->text, "no value\n");
+            keep_remark(p, "missing_measure", kind->name, "measure() has returned no value");
         }
     }
 }
