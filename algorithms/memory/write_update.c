@@ -17,8 +17,8 @@
  *
  * Cost:     no message for a read. n-1 for a write, 2(n-1) with acknowledgements. With a sequencer
  *           1+(n-1) and 2T, or n-1 if the sequencer writes itself.
- * Assumes:  every message arrives exactly once; with a sequencer, in the order of sending; no node
- *           crashes.
+ * Assumes:  every message arrives exactly once, in the order of sending; no node crashes. Without a
+ *           sequencer, the order only makes all nodes apply the writes of one node in its order.
  * Promises: every access completes. With a sequencer: sequential consistency. Without it, nodes
  *           need not even agree on the value of one object. Several nodes can write at the same
  *           time.
@@ -239,7 +239,8 @@ DASIM_ALGORITHM(
             "A read is local. A write is broadcast, and each node applies writes in the order in\n"
             "which they arrive, which can be different on each node. With a sequencer, all nodes\n"
             "apply them in the same order, and a write is complete when it has returned to its\n"
-            "node.",
+            "node. Without a sequencer, links that keep the order of messages make the memory\n"
+            "coherent only if each object is written by one node.",
         .provides = DASIM_MEMORY,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH,
         .promises = (const char *const[]){"every_access_completed", NULL},
