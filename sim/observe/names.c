@@ -75,6 +75,16 @@ static const char *client_step_name(uint32_t step)
     return step < G_N_ELEMENTS(names) && names[step] ? names[step] : "?";
 }
 
+bool record_is_step_name(const char *name)
+{
+    bool is = false;
+    for (uint32_t step = 0; step <= UINT8_MAX && !is; step++) {
+        is =
+            g_str_equal(client_step_name(step), name) || g_str_equal(process_step_name(step), name);
+    }
+    return is;
+}
+
 /* The algorithm that the record belongs to; NULL: none. */
 static const dasim_algorithm *algorithm_of(const world *w, const record *r)
 {

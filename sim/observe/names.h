@@ -18,6 +18,8 @@ bool record_passes_service(const world *w, const record *r);
  * ("GRANTED") or a timer; "RECOVERING" for the boot of a node that has crashed; "STABLE_LOST" for a
  * crash that also deletes the stable storage; "" for all other records. */
 const char *record_type_name(const world *w, const record *r);
+/* Is this the type of a record of a client or a process, such as "WAITS"? */
+bool record_is_step_name(const char *name);
 
 /* The name of the algorithm; NULL for records about a node or links. */
 const char *record_component_name(const world *w, const record *r);

@@ -646,6 +646,16 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     }
 }
 
+void comparison_check_name(lua_State *L, const fact *f)
+{
+    const value_path *path = f->path;
+    if (f->with == COMPARED_TEXT && path->count == 3 && strcmp(path->root, "run") == 0 &&
+        strcmp(path->steps[0], "history") == 0 && strcmp(path->steps[2], "name") == 0) {
+        luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
+        check_operation_name(L, f, true);
+    }
+}
+
 void comparison_check_zero(lua_State *L, const fact *f)
 {
     const char *list = f->path->steps[0];

@@ -24,6 +24,8 @@ void comparison_check_global(const data_search *s, const lua_component *c, const
 /* A FACT_COMPARES or FACT_FINDS of a function for property(), measure() or reach, whose reference
  * is `watcher`. */
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
+/* The part of it that needs no algorithm in Lua: a FACT_COMPARES of a name in run.history. */
+void comparison_check_name(lua_State *L, const fact *f);
 /* A FACT_READS_ZERO of such a function. */
 void comparison_check_zero(lua_State *L, const fact *f);
 

@@ -5,6 +5,7 @@
 #include "script/shape.h"
 
 #include "observe/names.h"
+#include "text/nearest.h"
 
 #include <lauxlib.h>
 #include <string.h>
@@ -239,7 +240,16 @@ static void add_name_of(name_set *names, const dasim_message *m)
     name_set_add(names, m->name);
 }
 
-/* One function can serve several algorithms, so only small letters for capitals are a mistake. */
+/* The file can declare the name for another algorithm, or compare with both on purpose. */
+static bool is_misspelt(lua_State *L, const char *found, const char *name)
+{
+    const source *text = &script_of(L)->text;
+    return is_typo_of(found, name) && !record_is_step_name(found) &&
+           !source_mentions(text, found) && !source_compares_text(text, name);
+}
+
+/* One function can serve several algorithms, so a name that no record has is a mistake only if it
+ * differs from a right one in the case of its letters, or in one letter. */
 static void check_name(lua_State *L, const fact *f)
 {
     name_set names = {.wanted = f->text};
@@ -253,7 +263,7 @@ static void check_name(lua_State *L, const fact *f)
     }
     visit_declared(L, add_name_of, &names);
     for (size_t i = 0; names.found == NULL && i < names.count; i++) {
-        if (strcasecmp(names.list[i], f->text) == 0) {
+        if (strcasecmp(names.list[i], f->text) == 0 || is_misspelt(L, f->text, names.list[i])) {
             fail_at(L, f->line, "no record has the name \"%.60s\"; did you mean '%s'?", f->text,
                     names.list[i]);
         }

@@ -89,3 +89,11 @@ const char *nearest_name(const char *found, const char *const *names, size_t cou
     }
     return longer && best > 1 ? longer : nearest ? nearest : long_form;
 }
+
+bool is_typo_of(const char *found, const char *name)
+{
+    size_t size = strlen(found), other_size = strlen(name);
+    return size <= LENGTH_MAX && other_size <= LENGTH_MAX && strncmp(found, name, 2) == 0 &&
+           strncmp(found, name, minimum(size, other_size)) != 0 &&
+           distance(found, size, name, other_size) == 1;
+}

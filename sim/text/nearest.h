@@ -2,6 +2,7 @@
 #ifndef DASIM_TEXT_NEAREST_H
 #define DASIM_TEXT_NEAREST_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* The name that differs only in upper and lower case, or else the one with the
@@ -10,5 +11,10 @@
  * must begin with the other. A name that contains `found` as a word, as "token_ring" contains
  * "ring", comes before those with a distance above 1. */
 const char *nearest_name(const char *found, const char *const *names, size_t count);
+
+/* Is one letter of `name` missing, added, wrong or exchanged with its neighbour? The first two
+ * letters and an ending do not count, because they often make another word: TOKEN and TAKEN,
+ * INVALIDATE and INVALIDATED. */
+bool is_typo_of(const char *found, const char *name);
 
 #endif
