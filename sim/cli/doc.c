@@ -3,6 +3,7 @@
 
 #include "check/operations.h"
 #include "observe/metric_table.h"
+#include "script/external.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -248,6 +249,10 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
         g_string_append(text, "  it uses a monotonic clock: step_clock() affects it only with\n"
                               "  clocks = { monotonic = false }\n");
     }
+}
+
+static void append_promises(GString *text, const dasim_algorithm *a)
+{
     heading(text, "Promises");
     for (const char *const *promise = a->promises; promise && *promise; promise++) {
         const property *p = property_find(*promise);
@@ -283,6 +288,7 @@ static void append_algorithm(GString *text, const dasim_algorithm *a, const char
     append_uses(text, "Uses", a->uses, false);
     append_uses(text, "Can use", a->uses, true);
     append_assumptions(text, a);
+    append_promises(text, a);
     append_costs(text, a);
     append_params(text, a->params);
     append_messages(text, "Messages", a->messages);
@@ -293,6 +299,29 @@ static void append_algorithm(GString *text, const dasim_algorithm *a, const char
     if (file) {
         g_string_append_printf(text, "\nModule\n  %s\n", file);
     }
+}
+
+/* `name`: "external", or SERVICE.external. False: programs cannot provide this service. */
+static bool append_programs(GString *text, const char *name)
+{
+    dasim_algorithm a;
+    char *service = g_strndup(name, strcspn(name, "."));
+    const bool is_known = external_declaration(service, &a);
+    const bool exists = is_known || strcmp(service, name) == 0;
+    g_free(service);
+    g_string_append_printf(text, "%s: %s\n\n", name, a.title);
+    g_string_append_printf(
+        text,
+        "  Each node is a program in any language: run = %s { command = \"python3 node.py\" }\n"
+        "  `dasim run` and `dasim sweep` need the option --programs. The services and their lines\n"
+        "  are in algorithms/README.md, \"Your own program in any language\".\n",
+        name);
+    if (is_known) {
+        append_promises(text, &a);
+        append_operations(text, &a, true);
+        append_operations(text, &a, false);
+    }
+    return exists;
 }
 
 /* "PROPOSE or BEGIN" */
@@ -361,7 +390,12 @@ static void complain_unknown(catalogue *modules, const char *name)
         g_ptr_array_add(all, (char *)(uintptr_t)kind->name);
     }
     const char *near = nearest_name(name, (const char *const *)all->pdata, all->len);
-    if (near) {
+    dasim_algorithm unused;
+    if (external_declaration(name, &unused)) {
+        complain("'%s' is a service; \"dasim list\" lists the algorithms, and \"dasim doc "
+                 "%s.external\" explains how programs provide it",
+                 name, name);
+    } else if (near) {
         complain("no algorithm, property or metric is called '%s'; did you mean '%s'?", name, near);
     } else {
         complain("no algorithm, property or metric is called '%s'; \"dasim list\" lists the "
@@ -404,20 +438,28 @@ static int document(catalogue *modules, const char *name)
     const metric_kind *metric = find_metric(name);
     const char *dot = strchr(name, '.'); /* accepts mutex.NAME */
     const char *plain = dot ? dot + 1 : name;
-    const dasim_algorithm *a = p || metric ? NULL : catalogue_load(modules, plain, &error);
-    int status = EXIT_AS_EXPECTED;
-    if (p || metric || a) {
-        GString *text = g_string_new(NULL);
-        if (p) {
-            append_property(text, p);
-        } else if (metric) {
-            append_metric(text, metric);
-        } else {
+    GString *text = g_string_new(NULL);
+    bool exists = true;
+    if (p) {
+        append_property(text, p);
+    } else if (metric) {
+        append_metric(text, metric);
+    } else if (strcmp(plain, "external") == 0) {
+        exists = append_programs(text, name);
+    } else {
+        const dasim_algorithm *a = catalogue_load(modules, plain, &error);
+        exists = a != NULL;
+        if (a) {
             append_algorithm(text, a, catalogue_file(modules, plain));
         }
-        strip_lines(text);
-        status = cli_print(text) ? EXIT_AS_EXPECTED : EXIT_FILE;
-        g_string_free(text, TRUE);
+    }
+    strip_lines(text);
+    int status = !exists ? EXIT_USAGE : cli_print(text) ? EXIT_AS_EXPECTED : EXIT_FILE;
+    g_string_free(text, TRUE);
+    if (!exists && error == NULL) {
+        complain("programs cannot provide the service of '%s'; see \"dasim doc external\"", name);
+    }
+    if (error == NULL) {
         return status;
     }
     status = g_error_matches(error, PLUGIN_ERROR, PLUGIN_ERROR_UNREADABLE) ? EXIT_FILE : EXIT_USAGE;

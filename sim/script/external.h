@@ -67,4 +67,7 @@ char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
 char *external_missing_answer(const scenario *s, const world *w);
 
+/* The declaration of SERVICE.external, for `dasim doc`. False: programs cannot provide it. */
+bool external_declaration(const char *service, dasim_algorithm *a);
+
 #endif

@@ -76,6 +76,12 @@ void external_choose_service(lua_State *L, int line, const dasim_algorithm *a, c
     }
 }
 
+bool external_declaration(const char *service, dasim_algorithm *a)
+{
+    *a = external_template;
+    return external_describe(service, a);
+}
+
 bool external_push_maker(lua_State *L, const char *service)
 {
     dasim_algorithm unused;

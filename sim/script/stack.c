@@ -307,6 +307,12 @@ static const dasim_algorithm *load(lua_State *L, const char *service, const char
     return a;
 }
 
+static bool programs_can_provide(const char *service)
+{
+    dasim_algorithm unused;
+    return external_declaration(service, &unused);
+}
+
 const char *did_you_mean_algorithm(lua_State *L, const char *name, char buffer[96])
 {
     catalogue *modules = script_of(L)->modules; /* NULL during the run */
@@ -318,6 +324,8 @@ const char *did_you_mean_algorithm(lua_State *L, const char *name, char buffer[9
         snprintf(buffer, 96, "; did you mean %s.%.60s { ... }?", a->provides, name);
     } else if (exists) {
         snprintf(buffer, 96, "; the module of this name cannot be used, and dasim doc says why");
+    } else if (modules && programs_can_provide(name)) {
+        snprintf(buffer, 96, "; if you mean the service, write %.40s.external { ... }", name);
     }
     g_strfreev(names);
     return buffer;
@@ -384,14 +392,14 @@ void stack_open(lua_State *L)
     }
 }
 
-/* NAME.external { }, where no module provides the service. */
+/* NAME.external { }, where no module provides the service. In other files, a name such as `counter`
+ * is more likely a variable that was not declared. */
 static bool names_programs(lua_State *L, const char *name)
 {
     sandbox_charge(L, script_of(L)->text.size / 4);
-    bool exists = source_has_member(&script_of(L)->text, line_of_caller(L), name) &&
-                  external_push_maker(L, name);
-    lua_pop(L, exists);
-    return exists;
+    const source *text = &script_of(L)->text;
+    return programs_can_provide(name) &&
+           (source_has_member(text, line_of_caller(L), name) || source_mentions(text, "external"));
 }
 
 bool stack_push_service(lua_State *L, const char *name)
