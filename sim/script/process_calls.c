@@ -409,6 +409,20 @@ static void remember_failure(lua_State *L, process_handle *h)
     g_free(call);
 }
 
+void process_remember_sigpipe(lua_State *L, process_handle *h)
+{
+    char *call = scenario_process_call(script_of(L)->out, h->number);
+    process_failure f = {.line = line_of_caller(L),
+                         .call = h->call->asked.form->method,
+                         .error = -DASIM_EPIPE,
+                         .is_mistake = true};
+    f.words =
+        g_strdup_printf("%s (line %d): %s failed with EPIPE, and SIGPIPE has ended the process",
+                        h->name, f.line, call);
+    process_add_failure(h, f);
+    g_free(call);
+}
+
 /* A real system allows longer names than these modules, so no program expects their error. */
 static void check_name(lua_State *L, const call_state *c)
 {

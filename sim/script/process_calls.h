@@ -131,6 +131,9 @@ enum { SIGNAL_DEFAULT, SIGNAL_IGNORE, SIGNAL_HANDLERS };
 
 /* Releases the function that the process had before. */
 void signal_set(lua_State *L, process_handle *h, int effect);
+/* SIGPIPE ends the process in its current call. The summary names the line; the note does not,
+ * because it is a part of the digest. */
+void process_remember_sigpipe(lua_State *L, process_handle *h);
 /* The process receives SIGPIPE: it ends, or pushes `value`, or nil and "EPIPE". */
 int signal_broken_pipe(lua_State *L, int64_t value);
 

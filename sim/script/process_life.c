@@ -276,6 +276,7 @@ int signal_broken_pipe(lua_State *L, int64_t value)
         return push_broken(L, LUA_OK, (lua_KContext)value);
     }
     if (what == SIGNAL_DEFAULT) {
+        process_remember_sigpipe(L, s->running);
         g_string_printf(s->note, "%s: killed by SIGPIPE", s->running->name);
         operation o = {OPERATION_NOTE, .timeout = -1, .text = s->note->str, .size = s->note->len};
         return method_stop(L, "SIGPIPE", o, die);
