@@ -364,8 +364,8 @@ static void on_answer(registers *self, const record *r, const operation_reader *
     bool is_uncertain = kind >= UNCERTAIN_WRITE;
     self->has_uncertain_read |= kind == UNCERTAIN_READ;
     self->has_uncertain_change |= is_uncertain && kind != UNCERTAIN_READ;
-    self->has_change |=
-        kind == WRITE || kind == CAS || (kind == READ && value != operations_zero(reader));
+    self->has_change |= kind == WRITE || kind == CAS ||
+                        (kind == READ && value != operations_zero(reader) && value != NO_VALUE);
     const open_request request =
         end_request(self, found.request, r, is_uncertain, kind == READ ? value : kind == CAS);
     if (b->doubted > found.request && !is_uncertain) {

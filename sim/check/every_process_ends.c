@@ -175,7 +175,7 @@ static const char *advice(const process_graph *g)
            : cycles
                ? "; some processes only repeat the same steps: call p:serve() in those that are "
                  "meant to go on"
-           : future & FUTURE_RESUME ? "; the run ended before the end of a pause: " SET_DURATION
+           : future & FUTURE_RESUME ? "; the workload ended during a pause: " SET_DURATION
            : was_served             ? "; " SET_DURATION
            : waits ? "; the processes that could end this wait only repeat the same steps, so a "
                      "longer run probably changes nothing"

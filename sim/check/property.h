@@ -36,9 +36,8 @@ typedef struct finding {
     bool lacks_request;        /* violated, because no client has made the request that is needed */
     bool is_final;             /* a property() was false at a record that its `at` selects */
     bool is_interrupted;       /* inconclusive, because an interrupt has ended the check */
-    /* "write": the service has given up such requests, and no answer shows the result of any. A run
-     * in which the property holds is then inconclusive. A search ignores this, because it has other
-     * runs. NULL: the run is not like that. */
+    /* "write": the service has given up such requests, and no answer shows the result of any. A
+     * property that holds was then never tested. NULL: the run is not like that. */
     const char *given_up;
 } finding;
 

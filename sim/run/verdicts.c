@@ -381,10 +381,11 @@ static void judge_once(check *c, const world *w, run_end end)
     }
     reason_notes_clear(&notes);
     c->finding.is_empty &= c->finding.verdict == VERDICT_HOLDS;
-    if (c->finding.given_up && c->finding.verdict == VERDICT_HOLDS && !c->finding.reason) {
-        c->finding.verdict = VERDICT_INCONCLUSIVE;
-        c->finding.reason = g_strdup_printf("no %s has a definite result, because the service has "
-                                            "answered with ..._UNCERTAIN; so the run tests nothing",
+    if (c->finding.given_up && c->finding.verdict == VERDICT_HOLDS && !c->finding.reason &&
+        end.settled) {
+        c->finding.is_empty = true;
+        c->finding.reason = g_strdup_printf("never tested: no %s has a definite result; the "
+                                            "service has answered with ..._UNCERTAIN",
                                             c->finding.given_up);
     }
     if (!end.settled && c->finding.verdict == VERDICT_HOLDS) {

@@ -642,7 +642,7 @@ static const struct ending {
      MAIL ", duration = '2ms', faults = { at('1ms', pause(1, { lasts = '1s' })) }",
      B_ON_1("p:sleep('5ms')"), VERDICT_INCONCLUSIVE,
      "not ended: b (line 2) in p:sleep(...) on a node that was paused until faults stopped; the "
-     "run ended before the end of a pause: set a `duration` longer than this run"},
+     "workload ended during a pause: set a `duration` longer than this run"},
 };
 
 Test (endings, every_wait_without_end_is_found_and_no_other) {

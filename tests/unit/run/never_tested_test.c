@@ -97,7 +97,7 @@ Test (never_tested, race_free_needs_an_access_to_shared_memory) {
 /* A service that gives up every request `change`. `read`: the body of the handler of READ, which is
  * requested later. */
 static void expect_after_giving_up(const char *name, const char *declarations, const char *change,
-                                   const char *fields, const char *read, verdict expected)
+                                   const char *fields, const char *read, bool is_tested)
 {
     char *text =
         g_strdup_printf("return scenario { nodes = 1, duration = '1s', expect = { %s = 'holds' },\n"
@@ -110,8 +110,8 @@ static void expect_after_giving_up(const char *name, const char *declarations, c
     outcome o = perform(text, 1, NULL);
     const finding *f = &verdict_of(&o, name)->finding;
     bool has_reason = f->reason && strstr(f->reason, "has a definite result");
-    cr_expect(f->verdict == expected && has_reason == (expected == VERDICT_INCONCLUSIVE), "%s: %s",
-              text, f->reason ? f->reason : "no reason");
+    cr_expect(f->verdict == VERDICT_HOLDS && has_reason == !is_tested && f->is_empty == !is_tested,
+              "%s: %s", text, f->reason ? f->reason : "no reason");
     outcome_clear(&o);
     g_free(text);
 }
@@ -122,24 +122,40 @@ static void expect_after_giving_up(const char *name, const char *declarations, c
     "  READ_OK = { value = " result " } },\n"                                                      \
     "answers = { READ = 'READ_OK', " change " = { '" change "_OK', '" change "_UNCERTAIN' } }"
 
-Test (never_tested, a_service_that_gives_up_every_change_is_inconclusive_unless_one_is_read) {
+Test (never_tested, a_service_that_gives_up_every_change_is_not_tested_unless_one_is_read) {
     for (int is_read = 0; is_read < 2; is_read++) {
-        const verdict expected = is_read ? VERDICT_HOLDS : VERDICT_INCONCLUSIVE;
         const char *number = is_read ? "me:indicate('READ_OK', { value = 7 })"
                                      : "me:indicate('READ_OK', { value = 0 })";
         expect_after_giving_up("linearizable", "provides = 'memory'", "WRITE",
                                "object = m.object, tag = m.tag, value = m.value",
                                is_read ? "me:indicate('READ_DONE', { tag = m.tag, value = 7 })"
                                        : "me:indicate('READ_DONE', { tag = m.tag, value = 0 })",
-                               expected);
+                               is_read);
         expect_after_giving_up("atomic_register", SERVICE("WRITE", "0"), "WRITE", "", number,
-                               expected);
-        expect_after_giving_up("exact_sum", SERVICE("ADD", "0"), "ADD", "", number, expected);
+                               is_read);
+        expect_after_giving_up("exact_sum", SERVICE("ADD", "0"), "ADD", "", number, is_read);
         expect_after_giving_up("every_value_read", SERVICE("INSERT", "list(4, 0)"), "INSERT", "",
                                is_read ? "me:indicate('READ_OK', { value = { 7 } })"
                                        : "me:indicate('READ_OK', { value = {} })",
-                               expected);
+                               is_read);
     }
-    expect_after_giving_up("unique_ids", SERVICE("GENERATE", "0"), "GENERATE", "", "",
-                           VERDICT_INCONCLUSIVE);
+    expect_after_giving_up("unique_ids", SERVICE("GENERATE", "0"), "GENERATE", "", "", false);
+    expect_after_giving_up("atomic_register", SERVICE("WRITE", "0"), "WRITE", "",
+                           "me:indicate('READ_OK', { value = -1 })", false);
+}
+
+Test (never_tested, final_reads_do_not_count_as_given_up) {
+    outcome o = perform(
+        "return scenario { nodes = 1, workload = request_clients { requests = 3, reads = '0%' },\n"
+        "  run = algorithm { name = 'a', messages = {}, provides = 's', promises = { 'exact_sum' "
+        "},\n"
+        "  requests = { ADD = { value = 0 }, READ = {} }, indications = { ADD_OK = {},\n"
+        "    READ_OK = { value = 0 }, READ_UNCERTAIN = {} },\n"
+        "  answers = { ADD = 'ADD_OK', READ = { 'READ_OK', 'READ_UNCERTAIN' } }, on_request = {\n"
+        "    ADD = function(me) me:indicate('ADD_OK') end,\n"
+        "    READ = function(me) me:indicate('READ_UNCERTAIN') end } } {} }",
+        1, NULL);
+    cr_expect_eq(histogram_count(o.result->metrics->response), 3);
+    cr_expect_eq(o.result->metrics->uncertain, 0);
+    outcome_clear(&o);
 }

@@ -264,12 +264,7 @@ Test (unusual_histories, an_answer_with_an_unknown_name_gives_no_silent_holds) {
 
 Test (unusual_histories, an_uncertain_answer_is_known) {
     judge("serializable", "TXN = v(list(8, 0))", "TXN_OK = v(list(8, 0)), TXN_UNCERTAIN = {}",
-          ANSWERED("TXN", "v{ 1, 1 }",
-                   "TXN_UNCERTAIN") "step(1, 'TXN', v{ 1, 2 }) step(1, 'TXN_OK', {})",
-          VERDICT_HOLDS, NULL);
-    judge("serializable", "TXN = v(list(8, 0))", "TXN_OK = v(list(8, 0)), TXN_UNCERTAIN = {}",
-          ANSWERED("TXN", "v{ 1, 1 }", "TXN_UNCERTAIN"), VERDICT_INCONCLUSIVE,
-          "no append has a definite result");
+          ANSWERED("TXN", "v{ 1, 1 }", "TXN_UNCERTAIN"), VERDICT_HOLDS, NULL);
 }
 
 #define DONE(request, fields, answer)                                                              \
