@@ -5,6 +5,10 @@
  * decisions: APPEND proposes a command, and APPLIED says which one the node has at an index.
  * If PROPOSE or BEGIN has an `index`, too, each index is an instance with its own proposals.
  *
+ * A decision without `index` can have a further field: an index with another name, or a ballot. In
+ * a log, or if BEGIN has it, too, it is probably an index, so a verdict that depends on its meaning
+ * is inconclusive. Otherwise the verdict stays, and its reason names the field.
+ *
  * Entries of a log with equal values differ if APPLIED names different nodes that have appended
  * them, as in broadcast_history.h. A consensus decides only a value: several nodes can propose it.
  *
@@ -35,6 +39,7 @@ static const operation_names of_termination = {starts, ends, .without_value = tr
 typedef struct decision {
     int64_t value, at;
     uint64_t index, record;
+    uint64_t further; /* stands for its further fields, see operations_further_field() */
     uint32_t node;
     uint32_t origin; /* the node that has appended the entry; NOBODY: it is not known */
 } decision;
@@ -49,6 +54,8 @@ typedef struct decisions {
     bool has_decision;
     bool has_origin;       /* APPLIED has this field; false: only values count */
     map appended;          /* pair_key() of node and value -> 1 */
+    const char *further;   /* the name of a further field; NULL: there is none */
+    bool is_separated;     /* that field is probably an index, and is used as one */
     bool has_wrong_origin; /* the field has named a node that had not appended the value */
 } decisions;
 
@@ -57,6 +64,17 @@ static bool has_instances(const operation_reader *reader)
     return operations_has_field(reader->request, "index") &&
            operations_has_field(reader->indication, "index") &&
            g_strv_contains(starts, reader->request->name);
+}
+
+static bool is_log(const operation_reader *reader)
+{
+    return g_str_equal(reader->indication->name, "APPLIED");
+}
+
+static bool is_probably_index(const operation_reader *reader, const char *further)
+{
+    return further && (is_log(reader) || (g_str_equal(reader->request->name, "BEGIN") &&
+                                          operations_share(reader, further)));
 }
 
 static void start(void *state, const world *w)
@@ -72,6 +90,8 @@ static void start(void *state, const world *w)
         g_str_equal(reader->indication->name, "APPLIED")) {
         self->has_origin = operations_has_origin(reader->indication);
     }
+    self->further = reader->request && reader->indication ? operations_further_field(reader) : NULL;
+    self->is_separated = is_probably_index(reader, self->further);
 }
 
 static void clear(void *state)
@@ -100,7 +120,7 @@ static char *describe(const decisions *self, const decision *a, const decision *
 {
     GString *text = g_string_new(NULL);
     const char *name = self->reader.indication->name;
-    if (a->index != 0) {
+    if (a->index != 0 && !self->is_separated) {
         g_string_append_printf(text, "index %" PRId64 ": ", (int64_t)a->index);
     }
     g_string_append_printf(text, "node %" PRIu32 " has %s %s at %s, but ", a->node, name,
@@ -112,7 +132,11 @@ static char *describe(const decisions *self, const decision *a, const decision *
     }
     g_string_append_printf(text, " %s at %s", text_of(self, b, a).text,
                            duration_format(b->at).text);
-    return g_string_free(text, FALSE);
+    char *reason = g_string_free(text, FALSE);
+    bool lacks_index =
+        is_log(&self->reader) && !operations_has_field(self->reader.indication, "index");
+    return lacks_index || a->further != b->further ? operations_advise_index(&self->reader, reason)
+                                                   : reason;
 }
 
 /* Returns the first decision at the same index, which can be this one. */
@@ -141,7 +165,13 @@ static uint64_t pair_key(int64_t first, int64_t second)
 static bool take_decision(decisions *self, const record *r, decision *d)
 {
     operation_step s = operations_read(&self->reader, r, &self->texts);
-    *d = (decision){s.value, r->at, s.index, r->number, r->node, NOBODY};
+    *d = (decision){s.value, r->at, s.index, r->number, 0, r->node, NOBODY};
+    if (self->further && s.direction == DIRECTION_INDICATION) {
+        d->further = operations_share(&self->reader, self->further)
+                         ? (uint64_t)operations_field(&self->reader, r, self->further, NULL)
+                         : operations_hash_further(&self->reader, r);
+        d->index = self->is_separated ? d->further : d->index;
+    }
     if (self->has_origin && s.direction == DIRECTION_REQUEST) {
         *(uint64_t *)map_at(&self->appended, pair_key(r->node, s.value)) = 1;
     } else if (self->has_origin && s.direction == DIRECTION_INDICATION) {
@@ -195,16 +225,35 @@ static void compare_origins(const decisions *self, bool only_live, finding *resu
     map_clear(&first);
 }
 
+/* For decisions that agree if the further field is an index. Do they also agree if it is none? */
+static void compare_separated(const decisions *self, bool only_live, finding *result)
+{
+    const decision *first = NULL;
+    for (guint i = 0; self->is_separated && i < self->all->len; i++) {
+        const decision *d = &g_array_index(self->all, decision, i);
+        if (result->verdict != VERDICT_HOLDS || (only_live && !self->up[d->node])) {
+            continue;
+        }
+        first = first ? first : d;
+        if (d->value != first->value) {
+            *result = (finding){VERDICT_INCONCLUSIVE, d->record, d->at, describe(self, first, d)};
+        }
+    }
+}
+
 static bool step_uniform(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
     decisions *self = state;
     decision d;
-    const decision *other = take_decision(self, r, &d) ? find_other(&self->first, &d) : NULL;
+    if (!take_decision(self, r, &d)) {
+        return false;
+    }
+    const decision *other = find_other(&self->first, &d);
     if (other) {
         v->reason = describe(self, other, &d);
     }
-    if (d.origin != NOBODY) {
+    if (d.origin != NOBODY || self->is_separated) {
         g_array_append_val(self->all, d);
     }
     return other != NULL;
@@ -214,6 +263,7 @@ static void finish_uniform(void *state, const world *w, finding *result)
 {
     finish(state, w, result);
     compare_origins(state, false, result);
+    compare_separated(state, false, result);
 }
 
 static const safety_rule uniform_rule = {
@@ -264,6 +314,7 @@ static void finish_agreement(void *state, const world *w, finding *result)
         }
     }
     compare_origins(self, true, result);
+    compare_separated(self, true, result);
     result->is_empty = map_count(&first) == 0;
     map_clear(&first);
 }
@@ -367,6 +418,9 @@ typedef struct deciding {
     bool *up;          /* by node */
     moment_of_run first_request;
     setbacks *setbacks;
+    const char *shared; /* a further field of both operations; NULL: there is none */
+    GArray *requested;  /* int64_t: the different values of that field in requests */
+    map seen;           /* pair_key() of a node and a value in its decision -> 1; NOBODY: request */
 } deciding;
 
 static void *make_termination(const property *p, const world *w)
@@ -382,7 +436,22 @@ static void *make_termination(const property *p, const world *w)
     if (has_instances(&self->reader)) {
         setbacks_separate(self->setbacks);
     }
+    const char *further = operations_further_field(&self->reader);
+    self->shared = operations_share(&self->reader, further) ? further : NULL;
+    self->requested = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    map_init(&self->seen, sizeof(uint64_t));
     return self;
+}
+
+static void record_shared(deciding *self, const record *r)
+{
+    const bool is_request = r->kind == RECORD_REQUEST;
+    const int64_t value = operations_field(&self->reader, r, self->shared, NULL);
+    uint64_t *seen = map_at(&self->seen, pair_key(is_request ? NOBODY : r->node, value));
+    if (is_request && *seen == 0) {
+        g_array_append_val(self->requested, value);
+    }
+    *seen = 1;
 }
 
 static void record_termination(void *state, const world *w, const record *r)
@@ -397,6 +466,9 @@ static void record_termination(void *state, const world *w, const record *r)
     operation_step s = operations_read(&self->reader, r, NULL);
     if (s.direction == DIRECTION_NONE) {
         return;
+    }
+    if (self->shared) {
+        record_shared(self, r);
     }
     if (s.direction == DIRECTION_REQUEST && self->first_request.record == 0) {
         self->first_request = (moment_of_run){r->number, r->at};
@@ -465,6 +537,26 @@ static guint most_decided(const deciding *self)
     return best;
 }
 
+/* All live nodes have decided. Is that enough if the shared field is an index? */
+static void judge_shared(const deciding *self, finding *result)
+{
+    for (guint i = 0; self->requested->len > 1 && i < self->requested->len; i++) {
+        const int64_t value = g_array_index(self->requested, int64_t, i);
+        for (uint32_t node = 0; node < self->nodes; node++) {
+            if (self->up[node] && !map_find(&self->seen, pair_key(node, value))) {
+                char *reason =
+                    g_strdup_printf("node %" PRIu32 " has decided, but not for each `%s` of a %s",
+                                    node, self->shared, self->reader.request->name);
+                result->reason = operations_advise_index(&self->reader, reason);
+                result->verdict = is_probably_index(&self->reader, self->shared)
+                                      ? VERDICT_INCONCLUSIVE
+                                      : VERDICT_HOLDS;
+                return;
+            }
+        }
+    }
+}
+
 /* If proposals have no index, one index is enough. It must be the same on all live nodes, because
  * `agreement` compares no other decisions. */
 static void judge_termination(void *state, const world *w, run_end end, finding *result)
@@ -478,6 +570,9 @@ static void judge_termination(void *state, const world *w, run_end end, finding 
     result->is_empty = self->first_request.record == 0 || !has_live_node;
     if (!has_instances(&self->reader) && self->instances->len > 0) {
         judge_instance(self, w, most_decided(self), end, result);
+        if (result->verdict == VERDICT_HOLDS) {
+            judge_shared(self, result);
+        }
         return;
     }
     for (guint i = 0; i < self->instances->len && result->verdict == VERDICT_HOLDS; i++) {
@@ -492,6 +587,8 @@ static void destroy_termination(void *state)
     g_free(self->up);
     g_array_free(self->instances, TRUE);
     map_clear(&self->by_index);
+    g_array_free(self->requested, TRUE);
+    map_clear(&self->seen);
     g_array_free(self->decided, TRUE);
     g_free(self);
 }

@@ -225,6 +225,62 @@ bool operations_find(const world_config *config, const property *p, operation_re
     return component < STACK_MAX && operations_find_in(config, component, p->operations, r);
 }
 
+/* One bit for each further field of the indication, see operations_further_field(). */
+static uint64_t further_parts(const operation_reader *r)
+{
+    const dasim_field *fields = r->indication->fields;
+    uint64_t parts = 0;
+    for (uint32_t i = 0; fields && i < PARTS_MAX && fields[i].name; i++) {
+        bool is_further = fields[i].type != DASIM_BOOL && !field_is_list(&fields[i]) &&
+                          strcmp(fields[i].name, "origin") != 0 &&
+                          !is_counter(fields, fields[i].name);
+        parts |= (uint64_t)is_further << i;
+    }
+    return operations_has_field(r->indication, "index") ? 0 : parts & ~r->indication_value.parts;
+}
+
+bool operations_share(const operation_reader *r, const char *field)
+{
+    /* BEGIN proposes no value, so its only field is none. */
+    return field && operations_has_field(r->request, field) &&
+           (g_str_equal(r->request->name, "BEGIN") ||
+            (fields_named(r->request, field).parts & r->request_value.parts) == 0);
+}
+
+const char *operations_further_field(const operation_reader *r)
+{
+    const char *first = NULL;
+    for (uint64_t left = further_parts(r); left != 0; left &= left - 1) {
+        const char *name = r->indication->fields[__builtin_ctzll(left)].name;
+        if (operations_share(r, name)) {
+            return name;
+        }
+        first = first ? first : name;
+    }
+    return first;
+}
+
+char *operations_advise_index(const operation_reader *r, char *reason)
+{
+    const char *field = operations_further_field(r);
+    const uint64_t parts = further_parts(r);
+    GString *text = g_string_new(reason);
+    if (operations_share(r, field)) {
+        g_string_append_printf(text,
+                               "; if `%s` tells decisions apart, it needs the name `index` in %s "
+                               "and %s, otherwise two different names",
+                               field, r->request->name, r->indication->name);
+    } else if (field) {
+        g_string_append_printf(text, "; if `%s`%s tells decisions apart, it needs the name `index`",
+                               field, parts & (parts - 1) ? " or another field" : "");
+    } else {
+        g_string_append_printf(text, "; if there are several decisions, %s needs a field `index`",
+                               r->indication->name);
+    }
+    g_free(reason);
+    return g_string_free(text, FALSE);
+}
+
 static void append_names(GString *text, const char *const *names)
 {
     for (size_t i = 0; names[i]; i++) {
@@ -255,8 +311,11 @@ char *operations_missing(const world_config *config, const property *p)
     if (r.request && r.indication && names->only_indications) {
         value_fields value;
         bool has_value = operations_find_value(r.indication, &value) && value.parts != 0;
-        return g_strdup_printf("the property needs a field `value` in %s",
-                               has_value ? r.request->name : r.indication->name);
+        char *reason = g_strdup_printf("the property needs a field `value` in %s",
+                                       has_value ? r.request->name : r.indication->name);
+        bool can_be_index = g_str_equal(r.request->name, "BEGIN") &&
+                            operations_share(&r, operations_further_field(&r));
+        return can_be_index ? operations_advise_index(&r, reason) : reason;
     }
     if (r.request && r.indication) {
         return g_strdup_printf("the property cannot compare the values of %s and %s; each needs a "
@@ -362,6 +421,11 @@ static int64_t hash_of_list(const operation_reader *reader, const dasim_field *f
         }
     }
     return (int64_t)sum;
+}
+
+uint64_t operations_hash_further(const operation_reader *reader, const record *r)
+{
+    return (uint64_t)hash_of_list(reader, reader->indication->fields, further_parts(reader), r);
 }
 
 static bool has_text(const value_texts *texts, int64_t value)

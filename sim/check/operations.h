@@ -70,6 +70,16 @@ bool operations_has_field(const dasim_message *o, const char *name);
 bool operations_has_origin(const dasim_message *o);
 /* Appends to the reason of a violation that it rests on this field of the indication. */
 void operations_mention_origin(const operation_reader *reader, finding *violation);
+/* For a decision without `index`: the first of its further fields that the request has, too, or
+ * else the first one; NULL: it has none. Such a field can be an index with another name, or a
+ * ballot. The value, `origin`, counters and booleans are no further fields. */
+const char *operations_further_field(const operation_reader *reader);
+/* A hash of all further fields of this indication. */
+uint64_t operations_hash_further(const operation_reader *reader, const record *r);
+/* Has the request this further field of the indication, too? NULL is no such field. */
+bool operations_share(const operation_reader *reader, const char *field);
+/* Returns the reason, which it frees, with the advice to name the further field `index`. */
+char *operations_advise_index(const operation_reader *reader, char *reason);
 /* Has the algorithm one of the requests and one of the indications? */
 bool operations_are_in(const dasim_algorithm *a, const operation_names *names);
 /* Finds the operations of the property in property_component(). False: it cannot read them. */

@@ -222,3 +222,43 @@ Test (instances, the_summary_names_promises_of_a_lower_component_that_were_not_c
     g_string_free(text, TRUE);
     outcome_clear(&o);
 }
+
+#define BEGIN_TX "BEGIN = { tx = 0 }", "DECIDED = { tx = 0, value = 0 }"
+#define TWO_BEGINS                                                                                 \
+    "local function d(node, tx, value) step(node, 'DECIDED', { tx = tx, value = value }) end "     \
+    "step(0, 'BEGIN', { tx = 1 }) step(0, 'BEGIN', { tx = 2 }) d(0, 1, 7) d(1, 1, 7) "
+#define SLOTS "APPEND = { value = 0 }", "APPLIED = { slot = 0, value = 0 }"
+#define TWO_SLOTS                                                                                  \
+    "step(0, 'APPLIED', { slot = 1, value = 7 }) step(0, 'APPLIED', { slot = 2, value = 8 }) "
+
+Test (instances, an_index_with_another_name_gives_no_false_verdict) {
+    static const char *const both[] = {"agreement", "uniform_agreement"};
+    const char *advice = "if `tx` tells decisions apart, it needs the name `index` in BEGIN and";
+    for (size_t i = 0; i < G_N_ELEMENTS(both); i++) {
+        judge(both[i], "BEGIN = { tx = 0 }", "DECIDED = { tx = 0, commit = false }", "",
+              VERDICT_INCONCLUSIVE, advice);
+        judge(both[i], BEGIN_TX, TWO_BEGINS, VERDICT_HOLDS, NULL);
+        judge(both[i], BEGIN_TX, TWO_BEGINS "d(0, 2, 8) d(1, 2, 8)", VERDICT_INCONCLUSIVE, advice);
+        judge(both[i], BEGIN_TX, TWO_BEGINS "d(0, 2, 8) d(1, 2, 7)", VERDICT_VIOLATED,
+              "node 0 has DECIDED 8 at 5.00 ms, but node 1 has DECIDED 7");
+        judge(both[i], SLOTS, TWO_SLOTS, VERDICT_INCONCLUSIVE, "if `slot` tells decisions apart");
+        judge(both[i], SLOTS, TWO_SLOTS "step(1, 'APPLIED', { slot = 2, value = 7 })",
+              VERDICT_VIOLATED, "node 1 has APPLIED 7");
+    }
+    judge("termination", BEGIN_TX, TWO_BEGINS "d(0, 2, 8)", VERDICT_INCONCLUSIVE, advice);
+    judge("termination", BEGIN_TX, TWO_BEGINS "d(0, 2, 8) d(1, 2, 8)", VERDICT_HOLDS, NULL);
+}
+
+Test (instances, a_ballot_hides_no_disagreement) {
+#define BALLOT "DECIDE = { ballot = 0, value = 0 }"
+#define TWO_BALLOTS                                                                                \
+    "step(0, 'DECIDE', { ballot = 1, value = 7 }) step(1, 'DECIDE', { ballot = 2, value = 8 })"
+    judge("agreement", "PROPOSE = { value = 0 }", BALLOT, TWO_BALLOTS, VERDICT_VIOLATED,
+          "if `ballot` tells decisions apart");
+    judge("uniform_agreement", "PROPOSE = { ballot = 0, value = 0 }", BALLOT, TWO_BALLOTS,
+          VERDICT_VIOLATED, "if `ballot` tells decisions apart");
+    judge("agreement", "BEGIN = {}", BALLOT, TWO_BALLOTS, VERDICT_VIOLATED, "`ballot`");
+    judge("termination", "PROPOSE = { ballot = 0, value = 0 }", BALLOT,
+          "step(0, 'PROPOSE', { ballot = 1 }) step(1, 'PROPOSE', { ballot = 2 }) " TWO_BALLOTS,
+          VERDICT_HOLDS, "not for each `ballot`");
+}
