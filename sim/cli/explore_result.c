@@ -146,6 +146,19 @@ static void append_untested(const exploration *x, const property *p, GString *te
     }
 }
 
+/* Without this line, the verdict of the assertions would seem to be about the algorithm's task. */
+static void append_no_property(const exploration *x, GString *text)
+{
+    const scenario *s = x->scenario;
+    char *offer = verdicts_offer(x->world, (const property *const *)(void *)s->properties->pdata,
+                                 (const expectation *)(const void *)s->expectations->data,
+                                 s->expectations->len);
+    if (offer) {
+        append_line("  no property checked     ", offer, "", text);
+        g_free(offer);
+    }
+}
+
 static void append_verdicts(const exploration *x, GString *text)
 {
     const char *const *checked = checked_properties(x->client_kind, &x->options);
@@ -190,8 +203,12 @@ static void append_verdicts(const exploration *x, GString *text)
             append_untested(x, p, text);
         }
     }
-    if (text->len == before || violates_assertion(x)) {
+    const bool has_verdict = text->len > before;
+    if (!has_verdict || violates_assertion(x)) {
         append_assertions(x, text);
+    }
+    if (!has_verdict) {
+        append_no_property(x, text);
     }
 }
 

@@ -508,7 +508,8 @@ static bool is_unchecked(const scenario *s, const run_result *r, uint32_t compon
     }
     uint32_t candidates = promise ? property_candidates(&s->world, promise) : 0;
     bool is_tied = (candidates >> component & 1) && candidates != 1u << component;
-    return promise && (promise->operations || is_tied) && !world_is_heard(r->world, component) &&
+    bool needs_clients = promise && (promise->operations || promise == &every_request_answered);
+    return (needs_clients || is_tied) && !world_is_heard(r->world, component) &&
            !(has_verdict && property_component(&s->world, promise) == component);
 }
 
@@ -529,6 +530,20 @@ static void put_unchecked_promises(page *p, const scenario *s, const run_result 
             put_remark(p, "unchecked_promise", "not checked", g_strdup(words->str));
         }
         g_string_free(words, TRUE);
+    }
+}
+
+/* Without this line, a run without verdicts would look like a test that was passed. */
+static void put_no_property(page *p, const scenario *s, const run_result *r)
+{
+    char *offer =
+        r->verdicts->len > 0
+            ? NULL
+            : verdicts_offer(r->world, (const property *const *)(void *)s->properties->pdata,
+                             (const expectation *)(const void *)s->expectations->data,
+                             s->expectations->len);
+    if (offer) {
+        put_remark(p, "no_property", "no property checked", offer);
     }
 }
 
@@ -602,6 +617,7 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
     put_ignored_step(p, s, r);
     put_harmless_crashes(p, r);
     put_unchecked_promises(p, s, r);
+    put_no_property(p, s, r);
     put_unmeasured_elections(p, s);
     put_assumptions(p, s, r);
 }

@@ -175,7 +175,7 @@ bool verdicts_is_optional(const world *w, const property *p, const expectation *
 /* Every process is expected to end, and the scenario's own properties to hold. */
 static bool is_promised(const world *w, const property *p)
 {
-    return p->service == NULL && p->operations == NULL ? applies(w, p) : has_promise(w, p);
+    return has_promise(w, p) || (p->service == NULL && p->operations == NULL && applies(w, p));
 }
 
 static const expectation *find_expectation(const checker *c, const char *name)
@@ -215,6 +215,21 @@ GPtrArray *verdicts_without_expectation(const world *w, const property *const *p
         }
     }
     return others;
+}
+
+char *verdicts_offer(const world *w, const property *const *properties,
+                     const expectation *expectations, size_t count)
+{
+    const checker c = {.expectations = expectations, .expectation_count = count};
+    GString *text = g_string_new(NULL);
+    for (const property *const *p = properties; *p; p++) {
+        if (!is_asked(&c, w, *p) && applies(w, *p) &&
+            world_is_heard(w, property_component(world_config_of(w), *p))) {
+            g_string_append(text, text->len > 0 ? ", " : "`promises` or `expect` can name ");
+            g_string_append(text, (*p)->name);
+        }
+    }
+    return g_string_free(text, text->len == 0);
 }
 
 const property **verdicts_needed(const world *w, const property *const *properties,

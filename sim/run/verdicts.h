@@ -30,6 +30,10 @@ GPtrArray *verdicts_expected(const world *w, const property *const *properties,
 /* The properties (const property *) that a run reports with "no expectation". */
 GPtrArray *verdicts_without_expectation(const world *w, const property *const *properties,
                                         const expectation *expectations, size_t count);
+/* Words that name the generic properties which fit the operations of the clients, but which nothing
+ * promises or expects. For g_free(); NULL: there are none. */
+char *verdicts_offer(const world *w, const property *const *properties,
+                     const expectation *expectations, size_t count);
 /* Is the verdict omitted if the property was never tested? Every algorithm could let nodes agree on
  * something, but few do. */
 bool verdicts_is_optional(const world *w, const property *p, const expectation *expectations,

@@ -1164,3 +1164,25 @@ Test (summary, messages_with_the_same_name_show_their_component) {
                 "  run = { make('a', 'A'), make('b', 'B') } }",
                 "A 2, a:M 2, B 2, b:M 2");
 }
+
+#define COMMIT(more)                                                                               \
+    "algorithm { name = 'a', provides = 'commit', requests = { BEGIN = {} }, " more                \
+    "indications = { DECIDED = { commit = false } }, on_request = { BEGIN = function() end } } {}"
+#define RUN_OF(stack) "return scenario { nodes = 2, duration = '1s', run = " stack " }"
+
+Test (summary, a_promise_of_answers_is_not_dropped_without_request_clients) {
+#define ANSWERING COMMIT("promises = { 'every_request_answered' }, ")
+    summary_has(RUN_OF(ANSWERING), "every_request_answered  inconclusive  expected to hold");
+    summary_has(RUN_OF("algorithm { name = 'top', provides = 't', uses = { 'commit' }, "
+                       "on_indication = { DECIDED = function() end } } "
+                       "{ commit = " ANSWERING " }"),
+                "every_request_answered of a, which is below another component");
+}
+
+Test (summary, a_run_without_verdicts_names_the_properties_that_fit) {
+    summary_has(RUN_OF(COMMIT("")), "no property checked     `promises` or `expect` can name "
+                                    "agreement, termination,");
+    outcome o = perform(RUN_OF(COMMIT("promises = { 'agreement' }, ")), 1, NULL);
+    cr_expect_null(strstr(o.result->remarks, "no_property"));
+    outcome_clear(&o);
+}
