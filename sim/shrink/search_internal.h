@@ -15,6 +15,8 @@ typedef struct search {
     int requests;              /* that have happened in its run */
     majority majority;         /* of its run */
     expected_verdict expected; /* of the property that it violates */
+    bool has_tested_draws;     /* `needs_draws` is known */
+    bool needs_draws;          /* the failure needs no fault, but other seeds have worked */
     GPtrArray *pool;           /* memory of the plans */
 } search;
 

@@ -105,6 +105,42 @@ static bool has_enough_requests(search *s, const candidate *c)
            ((count > 0 || s->trial.is_safety) && !works_sometimes(s, &s->best));
 }
 
+static bool has_less_work(const candidate *c, const candidate *before)
+{
+    return c->nodes < before->nodes || c->entries != before->entries ||
+           (c->clients && c->clients->len < before->clients->len) ||
+           (c->parts && c->parts->len < before->parts->len) || requests_in(c) < requests_in(before);
+}
+
+/* Does the scenario work without faults if all messages take the same time? */
+static bool works_with_plain_links(search *s, const candidate *c)
+{
+    candidate plain = candidate_copy(c);
+    search_set(&plain, "links", NULL);
+    bool works = works_without_faults(s, &plain);
+    candidate_clear(&plain);
+    return works;
+}
+
+/* A property() that counts on all nodes, clients or entries is false in every run of a smaller
+ * world, often with the same words. If the failure needs no fault, keeps_cause() cannot notice
+ * this. But if it needs the delays of `links` or certain random draws, it must still do so. The
+ * draws are tested only once, because later steps replace the distributions. */
+static bool keeps_timing(search *s, const candidate *c)
+{
+    if (!s->trial.own_words || !has_less_work(c, &s->best) || works_without_faults(s, &s->best)) {
+        return true;
+    }
+    if (works_with_plain_links(s, &s->best)) {
+        return works_with_plain_links(s, c);
+    }
+    if (!s->has_tested_draws) {
+        s->needs_draws = works_sometimes(s, &s->best);
+        s->has_tested_draws = true;
+    }
+    return !s->needs_draws || works_sometimes(s, c);
+}
+
 static guint count_like(const GArray *outages, const outage *wanted, bool on_any_node)
 {
     guint count = 0;
@@ -158,7 +194,8 @@ bool search_try(search *s, candidate c)
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
     fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
-            !loses_majority(s, m) && keeps_cause(s, &c) && has_enough_requests(s, &c);
+            !loses_majority(s, m) && keeps_cause(s, &c) && has_enough_requests(s, &c) &&
+            keeps_timing(s, &c);
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {

@@ -24,6 +24,7 @@ void trial_end(trial *t)
     g_clear_pointer(&t->permanent, g_array_unref);
     losses_free(t->losses);
     g_free(t->reason);
+    g_free(t->own_words);
     g_free(t->error);
 }
 
@@ -212,12 +213,50 @@ static uint32_t broken_assumptions(const run_result *result, const run_verdict *
            (summary_doubts_timing(result, until) ? DASIM_TIMELY : 0);
 }
 
+/* The length of " ms" or another unit of time at the beginning of the text; 0: there is none. */
+static size_t unit_length(const char *text)
+{
+    static const char *const units[] = {" ns", " us", " ms", " s", " min", " h"};
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
+        if (g_str_has_prefix(text, units[i]) && !g_ascii_isalpha(text[strlen(units[i])])) {
+            return strlen(units[i]);
+        }
+    }
+    return 0;
+}
+
+/* The words that a property() has returned, without numbers, their units, and punctuation. Its
+ * reason is: "STATEMENT" is false at 32.0 ms: WORDS */
+static char *own_words(const char *reason)
+{
+    const char *when = reason ? strstr(reason, "\" is false ") : NULL;
+    const char *next = when && strchr(when, ':') ? strchr(when, ':') : "";
+    GString *words = g_string_new(NULL);
+    for (; *next; next++) {
+        if (g_ascii_isalpha(*next) || (*next & 0x80)) {
+            g_string_append_c(words, *next);
+        } else if (g_ascii_isdigit(*next)) {
+            next += unit_length(next + 1);
+        }
+    }
+    return g_string_free(words, FALSE);
+}
+
+/* One property() can check several things, and only its words tell them apart. */
+static bool has_other_words(const trial *t, const run_verdict *v)
+{
+    char *words = t->own_words && v ? own_words(v->finding.reason) : NULL;
+    bool has = words && strcmp(words, t->own_words) != 0;
+    g_free(words);
+    return has;
+}
+
 /* Does the run fail for a reason that the first run has not had? */
 static bool has_new_reason(const trial *t, const run_result *result, const run_verdict *v)
 {
     return (t->kept & broken_assumptions(result, v)) || loss_of(t, result) > t->loss ||
            (t->must_end && result->status == RUN_LIMIT) ||
-           (t->has_requests && v && v->finding.lacks_request);
+           (t->has_requests && v && v->finding.lacks_request) || has_other_words(t, v);
 }
 
 bool trial_learn(trial *t, const run_result *result, const char *wanted)
@@ -247,6 +286,8 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->is_safety = !has_failed && !v->property->liveness && !scenario_owns(v->property);
     t->needs_majority = !has_failed && !t->is_safety && (t->kept & DASIM_NO_CRASH);
     t->has_requests = has_failed || !v->finding.lacks_request;
+    g_free(t->own_words);
+    t->own_words = !has_failed && scenario_owns(v->property) ? own_words(v->finding.reason) : NULL;
     t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);
     return true;

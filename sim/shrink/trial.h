@@ -1,9 +1,10 @@
 /*
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
- * same property is violated, or a module or an assertion of a process fails in the same way. If the
- * first run has a data race, this is probably the reason, so drafts must have one, too. And
- * a draft must not break an assumption of an algorithm that the first run has kept, have worse
- * losses (losses.h), fail for lack of a request, or end at a limit if the first run does not.
+ * same property is violated, or a module or an assertion of a process fails in the same way. A
+ * property() of the scenario must also return the same words. If the first run has a data race,
+ * this is probably the reason, so drafts must have one, too. And a draft must not break an
+ * assumption of an algorithm that the first run has kept, have worse losses (losses.h), fail for
+ * lack of a request, or end at a limit if the first run does not.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H
@@ -33,6 +34,7 @@ typedef struct trial {
     bool is_of_process;    /* ... or an assertion of a process */
     module_failure module; /* how it fails, without a property */
     char *reason;          /* what happened, in words */
+    char *own_words;       /* that a property() has returned; NULL: the failure is another one */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
     bool any_reason;       /* drafts can break further assumptions, or lack a request */
     bool is_replay;        /* drafts are meant to repeat the first run up to its failure */
