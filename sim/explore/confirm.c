@@ -17,6 +17,8 @@
 
 enum { RANDOM_RUNS = 32, RANDOM_EVENTS = 5000, REPEATED_EVENTS = 100000, SEEDS_MAX = 512 };
 enum { SEEDS_OF_CYCLE = 32 };
+/* A random run must be long enough for a violation that the search has found. */
+enum { EVENTS_PER_STEP = 4 };
 /* Runs that repeat a cycle with random numbers can be long. After so many events in all of them,
  * each attempt has only one seed; after twice as many, there is no further attempt. */
 enum { EVENTS_OF_CYCLE = 500000 };
@@ -408,7 +410,9 @@ static void note_undecided(const exploration *x, const run_result *r)
 static char *violating_run(exploration *x, catalogue *modules, const char *wanted,
                            bool keeps_requests, char **detail)
 {
-    const run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
+    const uint64_t steps = x->result.steps ? x->result.steps->len : 0;
+    const run_options options = {.events = MAX(RANDOM_EVENTS, EVENTS_PER_STEP * steps),
+                                 .interrupted = x->options.interrupted};
     scenario_files *files = scenario_files_new();
     scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
@@ -423,6 +427,9 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
             last = seed; /* longer runs take time, so there is only one */
             run_result_free(longer);
             scenario_free(again);
+        }
+        if (options.events > RANDOM_EVENTS && !may_try_more(x)) {
+            last = seed;
         }
         if (violated) {
             words = words_for(x, seed, violated);
@@ -677,11 +684,23 @@ static bool lets_own_messages_wait(const exploration *x)
     return lets && !x->options.own_first;
 }
 
+/* The scenario that repeats a run has a line for each step, and one for each message. */
+static bool is_too_long_for_file(const exploration *x)
+{
+    char *text = counterexample_text(x, x->scenario, 0, 1);
+    const bool is = text && strlen(text) > scenario_size_max();
+    g_free(text);
+    return is;
+}
+
 /* The draws come first: a timer that expires and arms itself also postpones its expiry with other
  * random numbers, and times do not change that. */
 static const char *why_not_repeated(const exploration *x)
 {
     return is_interrupted(x) ? "dasim was interrupted while it tried to repeat this run"
+           : is_too_long_for_file(x)
+               ? "these steps are too many for a scenario file, so dasim could not repeat them, "
+                 "and no random run that was tried has the violation"
            : x->result.needs_draws
                ? "these steps repeat only as long as the algorithm draws the same random numbers "
                  "again, and no run that was tried has the violation; the search does not decide "

@@ -204,6 +204,9 @@ bool scenario_has_moments(const struct property *p); /* it is one, and has the o
 /* Is `p` a property of a scenario whose option `at` selects this record? */
 bool scenario_selects(const struct property *p, const world *w, const record *r);
 
+/* Bytes of a scenario file. */
+size_t scenario_size_max(void);
+
 /* For the driver of processes (drive/process.h): continues a process with the answer to its last
  * operation, until its next operation. If the process fails, this is OPERATION_FAIL; the error is
  * scenario_callback_error(). Appends its actions to `actions`. */

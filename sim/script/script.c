@@ -471,3 +471,8 @@ void scenario_free(scenario *s)
     g_free(s->file);
     g_free(s);
 }
+
+size_t scenario_size_max(void)
+{
+    return SANDBOX_SOURCE_MAX;
+}
