@@ -219,6 +219,8 @@ static void find_reactions(scenario *s, const world *w, uint32_t process, client
     recording r = recording_new(s, w, process, variables);
     r.loses = true;
     program->reacts_to_loss = reacts(r, program, &positions[0]);
+    /* After a loss, a re-entrant p:lock() is a request, and an inner p:unlock() returns false. */
+    program->reacts_to_loss |= scenario_process_has_reentered(s, process);
     for (uint64_t token = 1; token <= 2; token++) {
         r = recording_new(s, w, process, variables);
         r.token = token;

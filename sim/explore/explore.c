@@ -391,7 +391,7 @@ static bool adapt_times(exploration *x, GError **error)
     case STEP_LOSES:
         return refuse(x->scenario, error, "processes",
                       "a process can lose a resource that it holds, and what it does depends on "
-                      "the result of p:unlock()");
+                      "the result of p:unlock(), or it locks re-entrantly");
     case STEP_READS_TOKEN:
         return refuse(x->scenario, error, "processes",
                       "a process uses the fencing token that p:lock() returns");

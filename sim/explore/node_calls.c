@@ -76,6 +76,8 @@ static void hear_lock(node_steps *s, world *w, uint32_t op, const dasim_lock *lo
         }
     } else if (op == DASIM_LOST && desk->holder) {
         s->client.held &= ~bit;
+        process_steps_note_loss(s->processes,
+                                process_steps_find(s->processes, id, desk->holder - 1u));
         ask_for(s, w, node_desk_lost(desk), lock->resource);
     }
     client_note_stray_grant(&s->client, op, lock->resource, held);

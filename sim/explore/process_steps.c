@@ -99,6 +99,24 @@ static void refuse_changed_variables(process_steps *p, uint32_t process)
     }
 }
 
+/* A position does not say whether the process has lost a resource. But after a loss, a re-entrant
+ * p:lock() is a request, and an inner p:unlock() returns false. */
+static void refuse_lost_reentry(process_steps *p, uint32_t process)
+{
+    if (p->can_lose[process] && scenario_process_has_reentered(p->scenario, process) &&
+        p->error[0] == '\0') {
+        g_snprintf(p->error, sizeof p->error,
+                   "process %s can lose a resource that it holds, and it locks re-entrantly",
+                   scenario_process_name(p->scenario, process));
+    }
+}
+
+void process_steps_note_loss(process_steps *p, uint32_t process)
+{
+    p->can_lose[process] = true;
+    refuse_lost_reentry(p, process);
+}
+
 /* Gives the process an answer, 0 to start it, and continues it until its next call. `is_new`: it
  * has not received this answer at this position before. */
 static operation resume(process_steps *p, uint32_t process, uint32_t given, bool is_new)
@@ -133,6 +151,7 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given, bool
     } else if (next.kind < OPERATION_END && !is_known(&next)) {
         process_steps_refuse(p, process, unknown_words(&next));
     }
+    refuse_lost_reentry(p, process);
     return next;
 }
 

@@ -63,8 +63,9 @@ struct process_steps {
     uint32_t killer; /* its index + 1; 0: there is none */
     bool assumed_kills;
     bool has_server, assumed_server;
-    bool finds_races, has_plain_word; /* a word is accessed that is not atomic */
-    uint32_t made_room;               /* a bit for each node, see process_steps_note_room() */
+    bool finds_races, has_plain_word;    /* a word is accessed that is not atomic */
+    uint32_t made_room;                  /* a bit for each node, see process_steps_note_room() */
+    bool can_lose[SEARCH_PROCESSES_MAX]; /* see process_steps_note_loss() */
     uint64_t repeated; /* calls that processes have made again, to come back to a position */
     bool is_endless;
     map roles;     /* number in `names` -> object_roles */

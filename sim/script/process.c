@@ -313,6 +313,11 @@ const char *scenario_process_name(const scenario *of, uint32_t process)
     return h ? h->name : NULL;
 }
 
+bool scenario_process_has_reentered(const scenario *of, uint32_t process)
+{
+    return of->script->processes[process]->has_reentered;
+}
+
 uint64_t scenario_process_surprises(const scenario *of, uint32_t process)
 {
     return of->script->processes[process]->surprises;

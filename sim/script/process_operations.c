@@ -239,6 +239,7 @@ static int lock(lua_State *L, const char *method, lock_options options)
     }
     if (held && held->times > held->expired) {
         held->times++;
+        s->running->has_reentered = true;
         return push_token(L, held->token);
     }
     if (options.shared) {

@@ -239,6 +239,8 @@ const char *scenario_process_global(const scenario *s, uint32_t process);
 uint64_t scenario_process_surprises(const scenario *s, uint32_t process);
 /* The line of the first such call; 0: there was none, or it was math.random(). */
 int scenario_process_surprise_line(const scenario *s, uint32_t process);
+/* Has the process ever locked a resource that it held already? */
+bool scenario_process_has_reentered(const scenario *s, uint32_t process);
 /* For processes_config.position. */
 uint64_t scenario_process_position(const scenario *s, uint32_t process);
 uint64_t scenario_process_position_but_draws(const scenario *s, uint32_t process);

@@ -179,6 +179,7 @@ typedef struct process_handle {
     lock_outcome last_outcome;  /* of its last p:lock, p:try_lock or p:unlock of a resource */
     uint32_t last_resource;     /* of that call */
     bool locks;                 /* it has called p:lock */
+    bool has_reentered;         /* for a resource that it held already */
     uint32_t held_count, held_room;
     call_state *call;     /* NULL: no call yet */
     GArray *serials;      /* of its descriptors: see process_memory.c. NULL: none yet */
