@@ -204,6 +204,9 @@ bool scenario_has_moments(const struct property *p); /* it is one, and has the o
 /* Is `p` a property of a scenario whose option `at` selects this record? */
 bool scenario_selects(const struct property *p, const world *w, const record *r);
 
+/* Bytes of a scenario file. */
+size_t scenario_size_max(void);
+
 /* For the driver of processes (drive/process.h): continues a process with the answer to its last
  * operation, until its next operation. If the process fails, this is OPERATION_FAIL; the error is
  * scenario_callback_error(). Appends its actions to `actions`. */
@@ -236,6 +239,8 @@ const char *scenario_process_global(const scenario *s, uint32_t process);
 uint64_t scenario_process_surprises(const scenario *s, uint32_t process);
 /* The line of the first such call; 0: there was none, or it was math.random(). */
 int scenario_process_surprise_line(const scenario *s, uint32_t process);
+/* Has the process ever locked a resource that it held already? */
+bool scenario_process_has_reentered(const scenario *s, uint32_t process);
 /* For processes_config.position. */
 uint64_t scenario_process_position(const scenario *s, uint32_t process);
 uint64_t scenario_process_position_but_draws(const scenario *s, uint32_t process);
