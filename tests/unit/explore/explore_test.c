@@ -602,10 +602,9 @@ Test (explore, refuses_what_it_cannot_cover) {
     expect_refused(RUN "processes = { process(0, function(p)\n"
                        "if p:now() > 1 * ms then\np:lock(0) end end) } }",
                    "process p1 uses the time, random numbers, state() or act() (line 2)");
-    expect_refused(
-        RUN "processes = { process(0, function(p)\n"
-            "if math.random(9) > 1 then p:lock(0) end end) } }",
-        "process p1 uses the time, random numbers, state() or act() (before its call in line 2)");
+    expect_refused(RUN "processes = { process(0, function(p)\n"
+                       "if math.random(9) > 1 then p:lock(0) end end) } }",
+                   "process p1 uses the time, random numbers, state() or act()");
     expect_refused("local first = true\n" RUN "processes = {\n"
                    "process(0, function(p) if first then p:lock(0) end first = false end),\n"
                    "process(1, function(p) if first then p:lock(0) end first = false end) } }",

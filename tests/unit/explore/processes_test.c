@@ -577,6 +577,7 @@ Test (processes, may_not_change_an_outer_variable_for_the_time_of_a_sleep) {
     GError *error = NULL;
     cr_assert_not(explore_prepare(&x, s, &error) && explore_run(&x, &error));
     cr_expect(strstr(error->message, "changes a variable outside"), "%s", error->message);
+    cr_expect(strstr(error->message, "(before its call in line "), "%s", error->message);
     g_error_free(error);
     explore_clear(&x);
     scenario_free(s);
