@@ -18,6 +18,8 @@
  * - A gap with the pattern lies before each state. To look at it after each handler would cost too
  *   much, so world_check_gaps() looks at all gaps at the end of a run. A write that skips the gap
  *   can change another state, but not the data of the kernel: they are in another block.
+ *   Before node 0 there is no other node, so up to NEAR_BYTES before its state and its stable
+ *   storage are such gaps, too.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
@@ -152,15 +154,23 @@ __attribute__((noinline)) static void remember(guarded_bytes *g, const unsigned 
     }
 }
 
+static bool checks_every_handler(const world *w)
+{
+    return w->checks_all || steps_have_begun(w);
+}
+
 /* Remembers what is near [begin, end), as `part` and the next one. The unused bytes before the
- * block count only with world_check_all_writes(): they would slow down short runs. */
-static void remember_near(world *w, guarded_part part, const unsigned char *block, size_t size,
+ * block would slow down short runs, so these leave them to world_check_gaps(). */
+static void remember_near(world *w, guarded_part part, unsigned char *block, size_t size,
                           const unsigned char *begin, const unsigned char *end)
 {
     guarded_bytes *before = &w->guarded[part];
-    size_t first = (size_t)(begin - block), left = (size_t)(block + size - end);
-    first += w->checks_all ? block_unused_before(size) : 0;
+    const size_t used = (size_t)(begin - block), left = (size_t)(block + size - end);
+    size_t first = used + (checks_every_handler(w) ? block_unused_before(size) : 0);
     first = first < NEAR_BYTES ? first : NEAR_BYTES;
+    if (first > used) { /* a search repeats handlers, which then write the same values */
+        memset(block - (first - used), GUARD_PATTERN, first - used);
+    }
     remember(before, begin - first, first);
     remember(before + 1, end, left < NEAR_BYTES ? left : NEAR_BYTES);
 }
@@ -173,9 +183,19 @@ static uint32_t skipped_after(uint32_t checks)
     return skipped < SKIPPED_MAX ? (uint32_t)skipped : SKIPPED_MAX;
 }
 
+static void set_gap_before(unsigned char *block, size_t size)
+{
+    memset(block - block_unused_before(size), GUARD_PATTERN, block_unused_before(size));
+}
+
 void guard_set_gaps(world *w)
 {
-    for (uint32_t node = 0; HAS_GUARDS && !w->replays && node < w->node_count; node++) {
+    if (!HAS_GUARDS || w->replays) {
+        return;
+    }
+    set_gap_before(w->states, states_bytes(w));
+    set_gap_before(w->stable, stable_bytes(w));
+    for (uint32_t node = 0; node < w->node_count; node++) {
         for (uint32_t i = 0; i < w->config.stack_size; i++) {
             memset(state_of(w, node, &w->stack[i]) - STATE_GAP, GUARD_PATTERN, STATE_GAP);
         }
@@ -220,7 +240,7 @@ void guard_remember(world *w, unsigned char *gap, const void *input, size_t size
     const handler *h = &w->handler;
     const component_info *l = &w->stack[h->component];
     const unsigned char *node = state_of(w, h->node, l) - l->state_offset;
-    w->g.unchecked = w->checks_all || steps_have_begun(w) ? 0 : skipped_after(w->g.fully_checked);
+    w->g.unchecked = checks_every_handler(w) ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
     clear_gaps(w);
     remember(&w->guarded[GUARDED_STACK], memset(gap, GUARD_PATTERN, STACK_GAP), STACK_GAP);
@@ -266,7 +286,7 @@ static const unsigned char *changed_byte(const unsigned char *now, const unsigne
 
 bool guard_has_checked_processor(const world *w)
 {
-    return w->has_foreign || w->checks_all || steps_have_begun(w) ||
+    return w->has_foreign || checks_every_handler(w) ||
            (w->g.fully_checked <= CHECKED_FIRST && w->g.unchecked == 0);
 }
 
@@ -326,28 +346,59 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     module_fail_later(w, MODULE_WRITE, text);
 }
 
-void world_check_gaps(world *w)
+/* The offset of the first changed byte in the gap before the block; 0: there is none. */
+static int32_t write_before(const unsigned char *block, size_t size)
 {
-    for (uint32_t node = 0; HAS_GUARDS && node < w->node_count; node++) {
-        for (uint32_t i = 0; i < w->config.stack_size; i++) {
-            look_at_gap(w, node, i);
-        }
+    const size_t unused = block_unused_before(size);
+    const unsigned char *at = block - unused;
+    if (unused > 0 && *at == GUARD_PATTERN) { /* then each byte must be like the one before it */
+        at = changed_byte(at + 1, at, unused - 1);
     }
-    const gap_write *found = &w->g.gap_write;
-    if (found->offset == 0 || w->g.failed) {
+    return at ? (int32_t)(at - block) : 0;
+}
+
+/* `storage`: "state" or "stable storage". */
+static void report_gap_write(world *w, gap_write found, const char *storage)
+{
+    if (w->g.failed) {
         return;
     }
     char text[sizeof w->g.failure.text];
     snprintf(text, sizeof text,
-             "it wrote before the start of its state, at byte %" PRId32
+             "it wrote before the start of its %s, at byte %" PRId32
              ", unless that write came from another node or component; `dasim verify` names the "
              "handler",
-             found->offset);
-    w->handler.node = found->node;
-    w->handler.component = found->component;
+             storage, found.offset);
+    w->handler.node = found.node;
+    w->handler.component = found.component;
     w->handler.function = EARLIER_HANDLER;
     w->cause = 0; /* the record that was handled is unknown */
     module_fail_later(w, MODULE_WRITE, text);
+}
+
+void world_check_gaps(world *w)
+{
+    if (!HAS_GUARDS) {
+        return;
+    }
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        for (uint32_t i = 0; i < w->config.stack_size; i++) {
+            look_at_gap(w, node, i);
+        }
+    }
+    const int32_t before_states = write_before(w->states, states_bytes(w));
+    const int32_t before_stable = write_before(w->stable, stable_bytes(w));
+    if (w->g.gap_write.offset != 0) {
+        report_gap_write(w, w->g.gap_write, "state");
+    } else if (before_states != 0) {
+        report_gap_write(w, (gap_write){0, 0, before_states - STATE_GAP}, "state");
+    } else if (before_stable != 0) {
+        uint32_t first = 0;
+        while (w->stack[first].stable_size == 0) {
+            first++;
+        }
+        report_gap_write(w, (gap_write){0, first, before_stable - GUARD_BEFORE}, "stable storage");
+    }
 }
 
 /* Does the block contain the address of the input of the handler, or of its envelope? */

@@ -381,9 +381,9 @@ static void allocate_blocks(world *w)
 {
     w->cores = nodes_block_new(w, cores_bytes(w), w->core_stride);
     w->states = nodes_block_new(w, states_bytes(w), w->state_stride);
-    guard_set_gaps(w);
     w->is_large = cores_bytes(w) + states_bytes(w) > CACHED_BYTES;
     w->stable = block_new(stable_bytes(w));
+    guard_set_gaps(w);
     w->stable_copy = kernel_allocate(w->stable_stride);
     w->still_running = kernel_allocate(w->node_count);
     for (uint32_t i = 0; i < w->node_count; i++) {
