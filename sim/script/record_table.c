@@ -240,6 +240,11 @@ static void add_name_of(name_set *names, const dasim_message *m)
     name_set_add(names, m->name);
 }
 
+static bool has_small_letter(const char *name)
+{
+    return strpbrk(name, "abcdefghijklmnopqrstuvwxyz") != NULL;
+}
+
 /* The file can declare the name for another algorithm, or compare with both on purpose. */
 static bool is_misspelt(lua_State *L, const char *found, const char *name)
 {
@@ -258,7 +263,10 @@ static void check_name(lua_State *L, const fact *f)
     for (uint32_t i = 0; i < config->stack_size; i++) {
         const char *const *timer = config->stack[i].algorithm->timers;
         for (; timer && *timer; timer++) {
-            name_set_add(&names, *timer);
+            /* HEARTBEAT is a message of another algorithm, not the timer `heartbeat`. */
+            if (has_small_letter(f->text) || !has_small_letter(*timer)) {
+                name_set_add(&names, *timer);
+            }
         }
     }
     visit_declared(L, add_name_of, &names);

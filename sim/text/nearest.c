@@ -90,10 +90,20 @@ const char *nearest_name(const char *found, const char *const *names, size_t cou
     return longer && best > 1 ? longer : nearest ? nearest : long_form;
 }
 
+/* Does a word of `shorter` end where `longer` begins to differ? */
+static bool ends_word_earlier(const char *shorter, const char *longer)
+{
+    for (; *shorter && *shorter == *longer; longer++) {
+        shorter++;
+    }
+    return *shorter == '\0' || *shorter == '_';
+}
+
 bool is_typo_of(const char *found, const char *name)
 {
     size_t size = strlen(found), other_size = strlen(name);
+    bool has_other_ending = (size < other_size && ends_word_earlier(found, name)) ||
+                            (size > other_size && ends_word_earlier(name, found));
     return size <= LENGTH_MAX && other_size <= LENGTH_MAX && strncmp(found, name, 2) == 0 &&
-           strncmp(found, name, minimum(size, other_size)) != 0 &&
-           distance(found, size, name, other_size) == 1;
+           !has_other_ending && distance(found, size, name, other_size) == 1;
 }

@@ -13,8 +13,8 @@
 const char *nearest_name(const char *found, const char *const *names, size_t count);
 
 /* Is one letter of `name` missing, added, wrong or exchanged with its neighbour? The first two
- * letters and an ending do not count, because they often make another word: TOKEN and TAKEN,
- * INVALIDATE and INVALIDATED. */
+ * letters and the ending of a word do not count, because they often make another word: TOKEN and
+ * TAKEN, INVALIDATE and INVALIDATED, GIVE_UP and GIVEN_UP. */
 bool is_typo_of(const char *found, const char *name);
 
 #endif

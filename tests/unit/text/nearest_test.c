@@ -94,3 +94,10 @@ Test (nearest, names_of_more_than_64_characters_are_ignored) {
 Test (nearest, an_empty_list_gives_no_suggestion) {
     cr_expect_null(nearest_name("loss", NULL, 0));
 }
+
+Test (nearest, another_ending_of_a_word_is_no_typing_error) {
+    cr_expect(!is_typo_of("GIVE_UP", "GIVEN_UP") && !is_typo_of("GIVEN_UP", "GIVE_UP"));
+    cr_expect(!is_typo_of("INVALIDATE", "INVALIDATED") && !is_typo_of("INVALIDATED", "INVALIDATE"));
+    cr_expect(is_typo_of("GIVEUP", "GIVE_UP") && is_typo_of("GIVE__UP", "GIVE_UP"));
+    cr_expect(is_typo_of("GIE_UP", "GIVE_UP") && is_typo_of("GIVEN_UP", "GIVEM_UP"));
+}
