@@ -39,6 +39,11 @@ void process_steps_note_room(process_steps *p, uint32_t node)
     p->made_room |= UINT32_C(1) << node;
 }
 
+void process_steps_note_no_room(process_steps *p, uint32_t node)
+{
+    p->lacked_room |= UINT32_C(1) << node;
+}
+
 /* Can the answer, or what it leads to, need a step of another process that is not ordered before
  * it? An answer that only says that something has not happened yet needs none. */
 static bool is_hint(const graph *g, const process_move *m)
@@ -56,7 +61,7 @@ static bool is_hint(const graph *g, const process_move *m)
         return !is_first && (has_alternative || process_opens_disputed(g->p, &at->view));
     }
     if (c->op == DASIM_INPUT && c->call.descriptor < 0) {
-        return result >= 0 && (g->p->made_room >> c->node & 1);
+        return result >= 0 && ((g->p->made_room & g->p->lacked_room) >> c->node & 1);
     }
     if (c->op == DASIM_WAIT && result == -DASIM_EAGAIN && has_alternative) {
         bool is_semaphore = c->improvised != 0;

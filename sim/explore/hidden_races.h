@@ -7,6 +7,10 @@
  * that depends on which process was first. So does a text that has found room in a mailbox because
  * the end of a process has removed other texts. Here they are called hints. A hint can hide a race
  * if an access depends on it, and no common mutex orders this access and a conflicting one.
+ *
+ * The room is a hint only if this mailbox loses a text in some run. Otherwise it behaves as one
+ * without a limit, also in the run without that end, and the removed texts concern no other
+ * process.
  */
 #ifndef DASIM_EXPLORE_HIDDEN_RACES_H
 #define DASIM_EXPLORE_HIDDEN_RACES_H

@@ -140,16 +140,33 @@ static bool has_answer(const node_steps *s, guint first, uint32_t process)
     return has;
 }
 
-/* Is the component a mailbox that has no room for another text? */
+/* A counter in the state of a mailbox; -1: the component is no mailbox. */
+static int64_t mailbox_count(const node_steps *s, uint32_t component, const char *name)
+{
+    const dasim_algorithm *a = world_config_of(s->world)->stack[component].algorithm;
+    const dasim_field *f = g_str_equal(a->name, "mailbox") && a->params ? a->state : NULL;
+    for (; f && f->name; f++) {
+        if (g_str_equal(f->name, name)) {
+            return field_value(world_state(s->world, s->client.id, component), f, f->offset, 0);
+        }
+    }
+    return -1;
+}
+
+/* Is the component a mailbox that has no room for another text? Parameter 0 is the limit. */
 static bool is_full_mailbox(const node_steps *s, uint32_t component)
 {
-    /* Its first field counts the texts, and its first parameter limits them. */
-    const component_config *c = &world_config_of(s->world)->stack[component];
-    const dasim_field *mails = c->algorithm->state;
-    return g_str_equal(c->algorithm->name, "mailbox") && mails && c->algorithm->params &&
-           g_strcmp0(mails->name, "mails") == 0 &&
-           field_value(world_state(s->world, s->client.id, component), mails, mails->offset, 0) ==
-               c->params[0];
+    const int64_t mails = mailbox_count(s, component, "mails");
+    return mails >= 0 && mails == world_config_of(s->world)->stack[component].params[0];
+}
+
+void node_steps_note_lost_texts(node_steps *s)
+{
+    for (uint32_t i = 0; s->processes && i < world_config_of(s->world)->stack_size; i++) {
+        if (mailbox_count(s, i, "lost") > 0) {
+            process_steps_note_no_room(s->processes, s->client.id);
+        }
+    }
 }
 
 static bool call_channel(node_steps *s, uint32_t component, const process_call *c, size_t size)

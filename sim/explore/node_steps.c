@@ -423,6 +423,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
         s->client.takes_own = input == INPUT_BOOT ? OWN_OF_START : s->client.takes_own;
         node_steps_save_own(s, first);
     }
+    node_steps_note_lost_texts(s);
     return fine;
 }
 

@@ -133,6 +133,7 @@ void node_steps_note_trigger(node_steps *s, const record *r);
 
 /* node_calls.c: a process makes a call; a component answers one. */
 bool node_steps_make_call(node_steps *s, uint32_t number);
+void node_steps_note_lost_texts(node_steps *s); /* after a step; see hidden_races.h */
 void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_t op,
                             const void *arg, size_t size);
 

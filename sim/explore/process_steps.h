@@ -154,6 +154,8 @@ bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_
 
 /* The end of a process has made room in the full mailbox of this node; see hidden_races.h. */
 void process_steps_note_room(process_steps *p, uint32_t node);
+/* This mailbox has lost a text because it was full. */
+void process_steps_note_no_room(process_steps *p, uint32_t node);
 
 /* Does no other process notice what this one does next? */
 bool process_steps_are_private(const process_steps *p, uint32_t number);

@@ -64,7 +64,7 @@ struct process_steps {
     bool assumed_kills;
     bool has_server, assumed_server;
     bool finds_races, has_plain_word; /* a word is accessed that is not atomic */
-    uint32_t made_room;               /* a bit for each node, see process_steps_note_room() */
+    uint32_t made_room, lacked_room;  /* a bit for each node, see process_steps_note_room() */
     uint64_t repeated; /* calls that processes have made again, to come back to a position */
     bool is_endless;
     map roles;     /* number in `names` -> object_roles */
