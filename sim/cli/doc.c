@@ -251,12 +251,17 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
     }
 }
 
+static void append_promise(GString *text, const char *name)
+{
+    const property *p = property_find(name);
+    g_string_append_printf(text, "  %-24s %s\n", name, p ? p->statement : "");
+}
+
 static void append_promises(GString *text, const dasim_algorithm *a)
 {
     heading(text, "Promises");
     for (const char *const *promise = a->promises; promise && *promise; promise++) {
-        const property *p = property_find(*promise);
-        g_string_append_printf(text, "  %-24s %s\n", *promise, p ? p->statement : "");
+        append_promise(text, *promise);
     }
     if (a->promises == NULL || a->promises[0] == NULL) {
         g_string_append(text, "  nothing\n");
@@ -318,6 +323,9 @@ static bool append_programs(GString *text, const char *name)
         name);
     if (is_known) {
         append_promises(text, &a);
+        if (a.requests) { /* they are for request_clients, which always expect an answer */
+            append_promise(text, every_request_answered.name);
+        }
         append_operations(text, &a, true);
         append_operations(text, &a, false);
     }
