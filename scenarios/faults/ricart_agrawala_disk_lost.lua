@@ -2,7 +2,7 @@
 --
 -- Nothing. It does not know which requests it has agreed to, so it neither requests nor replies.
 -- The crash is the same as in ricart_agrawala_restart.lua, but it also destroys the stable storage.
--- All nodes wait forever, and mutual exclusion holds.
+-- So every request that still needs its reply waits forever, and mutual exclusion holds.
 
 return scenario {
   nodes = 3,

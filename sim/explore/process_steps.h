@@ -156,6 +156,8 @@ bool process_steps_share_object(const process_steps *p, uint32_t number, uint32_
 void process_steps_note_room(process_steps *p, uint32_t node);
 /* The process has lost a resource in some step. It is refused if it also locks re-entrantly. */
 void process_steps_note_loss(process_steps *p, uint32_t process);
+/* This mailbox has lost a text because it was full. */
+void process_steps_note_no_room(process_steps *p, uint32_t node);
 
 /* Does no other process notice what this one does next? */
 bool process_steps_are_private(const process_steps *p, uint32_t number);
