@@ -135,8 +135,9 @@ static char *describe(const decisions *self, const decision *a, const decision *
     char *reason = g_string_free(text, FALSE);
     bool lacks_index =
         is_log(&self->reader) && !operations_has_field(self->reader.indication, "index");
-    return lacks_index || a->further != b->further ? operations_advise_index(&self->reader, reason)
-                                                   : reason;
+    const char *differs = a->further != b->further ? self->further : NULL;
+    return lacks_index || differs ? operations_advise_index(&self->reader, differs, reason)
+                                  : reason;
 }
 
 /* Returns the first decision at the same index, which can be this one. */
@@ -547,7 +548,7 @@ static void judge_shared(const deciding *self, finding *result)
                 char *reason =
                     g_strdup_printf("node %" PRIu32 " has decided, but not for each `%s` of a %s",
                                     node, self->shared, self->reader.request->name);
-                result->reason = operations_advise_index(&self->reader, reason);
+                result->reason = operations_advise_index(&self->reader, self->shared, reason);
                 result->verdict = is_probably_index(&self->reader, self->shared)
                                       ? VERDICT_INCONCLUSIVE
                                       : VERDICT_HOLDS;

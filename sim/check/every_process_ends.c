@@ -449,6 +449,12 @@ static bool has_processes(const world_config *config)
     return config->processes > 0;
 }
 
+static const char *missing(const world_config *config)
+{
+    (void)config;
+    return "the property needs processes = { ... }";
+}
+
 const property every_process_ends = {
     .name = "every_process_ends",
     .statement = "every process ends, or waits for something that can still come",
@@ -457,6 +463,7 @@ const property every_process_ends = {
     .liveness = true,
     .service = NULL,
     .applies = has_processes,
+    .missing = missing,
     .make = make,
     .on_record = on_record,
     .judge = judge,

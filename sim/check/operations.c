@@ -260,9 +260,8 @@ const char *operations_further_field(const operation_reader *r)
     return first;
 }
 
-char *operations_advise_index(const operation_reader *r, char *reason)
+char *operations_advise_index(const operation_reader *r, const char *field, char *reason)
 {
-    const char *field = operations_further_field(r);
     const uint64_t parts = further_parts(r);
     GString *text = g_string_new(reason);
     if (operations_share(r, field)) {
@@ -313,9 +312,9 @@ char *operations_missing(const world_config *config, const property *p)
         bool has_value = operations_find_value(r.indication, &value) && value.parts != 0;
         char *reason = g_strdup_printf("the property needs a field `value` in %s",
                                        has_value ? r.request->name : r.indication->name);
-        bool can_be_index = g_str_equal(r.request->name, "BEGIN") &&
-                            operations_share(&r, operations_further_field(&r));
-        return can_be_index ? operations_advise_index(&r, reason) : reason;
+        const char *further = operations_further_field(&r);
+        bool can_be_index = g_str_equal(r.request->name, "BEGIN") && operations_share(&r, further);
+        return can_be_index ? operations_advise_index(&r, further, reason) : reason;
     }
     if (r.request && r.indication) {
         return g_strdup_printf("the property cannot compare the values of %s and %s; each needs a "

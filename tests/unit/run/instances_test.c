@@ -244,6 +244,8 @@ Test (instances, an_index_with_another_name_gives_no_false_verdict) {
         judge(both[i], SLOTS, TWO_SLOTS, VERDICT_INCONCLUSIVE, "if `slot` tells decisions apart");
         judge(both[i], SLOTS, TWO_SLOTS "step(1, 'APPLIED', { slot = 2, value = 7 })",
               VERDICT_VIOLATED, "node 1 has APPLIED 7");
+        judge(both[i], SLOTS, TWO_SLOTS "step(1, 'APPLIED', { slot = 2, value = 7 })",
+              VERDICT_VIOLATED, "APPLIED needs a field `index`"); /* `slot` is the same in both */
     }
     judge("termination", BEGIN_TX, TWO_BEGINS "d(0, 2, 8)", VERDICT_INCONCLUSIVE, advice);
     judge("termination", BEGIN_TX, TWO_BEGINS "d(0, 2, 8) d(1, 2, 8)", VERDICT_HOLDS, NULL);

@@ -159,3 +159,12 @@ Test (never_tested, final_reads_do_not_count_as_given_up) {
     cr_expect_eq(o.result->metrics->uncertain, 0);
     outcome_clear(&o);
 }
+
+Test (never_tested, every_process_ends_says_that_it_needs_processes) {
+    outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, workload = "
+                        "lock_clients { entries = 1 }, expect = { every_process_ends = 'holds' } }",
+                        1, NULL);
+    cr_expect_str_eq(verdict_of(&o, "every_process_ends")->finding.reason,
+                     "the property needs processes = { ... }");
+    outcome_clear(&o);
+}
