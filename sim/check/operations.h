@@ -78,7 +78,8 @@ const char *operations_further_field(const operation_reader *reader);
 uint64_t operations_hash_further(const operation_reader *reader, const record *r);
 /* Has the request this further field of the indication, too? NULL is no such field. */
 bool operations_share(const operation_reader *reader, const char *field);
-/* Returns the reason, which it frees, with the advice to name this further field `index`; if `field` is NULL, to add an `index`. */
+/* Returns the reason, which it frees, with the advice to name this further field `index`; if
+ * `field` is NULL, with the advice to add an `index`. */
 char *operations_advise_index(const operation_reader *reader, const char *field, char *reason);
 /* Has the algorithm one of the requests and one of the indications? */
 bool operations_are_in(const dasim_algorithm *a, const operation_names *names);
