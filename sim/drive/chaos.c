@@ -19,7 +19,7 @@ static const char *const names[CHAOS_KINDS] = {
 };
 
 /* The possible values. Periods and durations are from much shorter to much longer than a message
- * delay. */
+ * delay. In a long run, draw_scale() stretches them. */
 static const int64_t periods[] = {20 * MS, 100 * MS, 500 * MS, INT64_C(2000) * MS};
 static const int64_t lengths[] = {5 * MS, 50 * MS, 300 * MS, INT64_C(1000) * MS};
 static const int64_t ends[] = {1000 * MS, INT64_C(3000) * MS, INT64_C(10000) * MS};
@@ -32,7 +32,8 @@ static const uint32_t handler_odds[] = {0, 0, 0, 0, 2, 5, 20, 200};
 typedef struct drawn {
     bool is_on, tests_disk, is_counted;
     uint32_t in_handlers;
-    int64_t every, lasts, ratio, amount;
+    int64_t every, lasts, end; /* stretched */
+    int64_t ratio, amount, held_for;
 } drawn;
 
 static uint64_t draw(uint64_t seed, uint32_t kind, uint64_t n, uint64_t bound)
@@ -40,13 +41,38 @@ static uint64_t draw(uint64_t seed, uint32_t kind, uint64_t n, uint64_t bound)
     return rng_below(rng_draw(rng_key_of(seed, PURPOSE_CHAOS, kind), n), bound);
 }
 
-static drawn draw_kind(uint32_t kinds, uint64_t seed, uint32_t kind)
+static int64_t draw_end(uint64_t seed)
 {
+    return ends[draw(seed, CHAOS_KINDS, 0, G_N_ELEMENTS(ends))];
+}
+
+/* The factor for periods, lengths and the end: 1, 10, 100, ... up to the first with which the
+ * latest end covers the `duration`. So a long run has no more faults than a short one. */
+static int64_t draw_scale(uint64_t seed, int64_t duration)
+{
+    enum { POWER_MAX = 6 }; /* the mean of a distribution must not exceed 2^53 ns */
+    uint64_t powers = 1;
+    for (int64_t end = ends[G_N_ELEMENTS(ends) - 1]; end < duration && powers <= POWER_MAX;
+         end *= 10) {
+        powers++;
+    }
+    int64_t scale = 1;
+    for (uint64_t power = draw(seed, CHAOS_KINDS, 3, powers); power > 0; power--) {
+        scale *= 10;
+    }
+    return scale;
+}
+
+static drawn draw_kind(uint32_t kinds, uint64_t seed, uint32_t kind, int64_t scale)
+{
+    const int64_t length = lengths[draw(seed, kind, 2, G_N_ELEMENTS(lengths))];
     const bool is_counted = kind == CHAOS_CRASH && (kinds & CHAOS_FEW_CRASHES);
     return (drawn){
         .is_on = draw(seed, kind, 0, 2) == 1,
-        .every = periods[draw(seed, kind, 1, G_N_ELEMENTS(periods))],
-        .lasts = lengths[draw(seed, kind, 2, G_N_ELEMENTS(lengths))],
+        .every = scale * periods[draw(seed, kind, 1, G_N_ELEMENTS(periods))],
+        .lasts = scale * length,
+        .end = scale * draw_end(seed),
+        .held_for = length,
         .ratio = ratios[draw(seed, kind, 3, G_N_ELEMENTS(ratios))],
         .amount = lengths[draw(seed, kind, 4, G_N_ELEMENTS(lengths))],
         .tests_disk = kind == CHAOS_CRASH && draw(seed, kind, 5, 2) == 1,
@@ -55,11 +81,6 @@ static drawn draw_kind(uint32_t kinds, uint64_t seed, uint32_t kind)
                            ? handler_odds[draw(seed, kind, 6, G_N_ELEMENTS(handler_odds))]
                            : 0,
     };
-}
-
-static int64_t draw_end(uint64_t seed)
-{
-    return ends[draw(seed, CHAOS_KINDS, 0, G_N_ELEMENTS(ends))];
 }
 
 const char *chaos_name(chaos_kind kind)
@@ -199,11 +220,10 @@ static int64_t slow_time(drawn d, const world_config *config)
 }
 
 /* A fault that repeats, each time with a random node or link. */
-static void add_repeated(uint32_t kind, drawn d, int64_t end, const world_config *config,
-                         GArray *out)
+static void add_repeated(uint32_t kind, drawn d, const world_config *config, GArray *out)
 {
     fault f = {.trigger = TRIGGER_EVERY,
-               .until = end,
+               .until = d.end,
                .draw_first = true,
                .in_handlers = d.in_handlers,
                .times = d.is_counted ? crashes_left(config, out) : UINT64_MAX,
@@ -299,17 +319,16 @@ static uint64_t probability_in(const link_quality *q, link_key_id key)
                                    : q->reorder.probability;
 }
 
-/* Losses, duplicates or reordering until `end`. Faults must not make a link better, so each link
+/* Losses, duplicates or reordering until `d.end`. Faults must not make a link better, so each link
  * keeps its own probability if that is higher, and holds messages back at least as long as
  * before. */
-static void add_chance(link_key_id key, drawn d, int64_t end, const network_config *network,
-                       GArray *out)
+static void add_chance(link_key_id key, drawn d, const network_config *network, GArray *out)
 {
     const uint64_t p = probability_of_ppb(d.ratio);
     const link_quality faulty = {.loss = p,
                                  .duplicate = p,
                                  .reorder = {p,
-                                             {DISTRIBUTION_EXPONENTIAL, d.lasts, 0, 0, INT64_MAX,
+                                             {DISTRIBUTION_EXPONENTIAL, d.held_for, 0, 0, INT64_MAX,
                                               NULL}}};
     GArray *settings = own_settings(key, network, out);
     bool has_own = false;
@@ -325,7 +344,7 @@ static void add_chance(link_key_id key, drawn d, int64_t end, const network_conf
         }
         has_own |= own > p || reorders;
         if (i == 0 || has_own) {
-            links.lasts = links.lasts > 0 ? MIN(links.lasts, end) : end;
+            links.lasts = links.lasts > 0 ? MIN(links.lasts, d.end) : d.end;
             add_quality(&links, key, out);
         }
     }
@@ -348,8 +367,10 @@ static void add_delays(drawn d, const network_config *network, GArray *out)
     g_array_free(settings, TRUE);
 }
 
-static void add_drifts(uint64_t seed, int64_t end, GArray *out)
+/* Drifts stay, so they begin early even in a long run. */
+static void add_drifts(uint64_t seed, GArray *out)
 {
+    const int64_t end = draw_end(seed);
     for (uint64_t i = 0; i < DRIFTS; i++) {
         int64_t ppm = (int64_t)draw(seed, CHAOS_DRIFT, 8 + 2 * i, 2001) - 1000;
         int64_t at = (int64_t)draw(seed, CHAOS_DRIFT, 9 + 2 * i, (uint64_t)end);
@@ -367,7 +388,7 @@ uint32_t chaos_on(uint32_t kinds, uint64_t seed)
     uint32_t on = 0;
     kinds &= CHAOS_ALL;
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
-        on |= (kinds >> kind & draw_kind(kinds, seed, kind).is_on) << kind;
+        on |= (kinds >> kind & draw_kind(kinds, seed, kind, 1).is_on) << kind;
     }
     if (on == 0 && kinds != 0) { /* one of the kinds, each with the same probability */
         uint64_t skipped = draw(seed, CHAOS_KINDS, 1, (uint64_t)__builtin_popcount(kinds));
@@ -384,29 +405,30 @@ static void add_kind(uint32_t kind, drawn d, uint64_t seed, const world_config *
     static const link_key_id keys[] = {[CHAOS_LOSS] = LINK_LOSS,
                                        [CHAOS_DUPLICATE] = LINK_DUPLICATE,
                                        [CHAOS_REORDER] = LINK_REORDER};
-    int64_t end = draw_end(seed);
     if (kind < CHAOS_LOSS) {
-        add_repeated(kind, d, end, config, out);
+        add_repeated(kind, d, config, out);
     } else if (kind == CHAOS_DRIFT) {
-        add_drifts(seed, end, out);
+        add_drifts(seed, out);
     } else if (kind == CHAOS_DELAY) {
         add_delays(d, &config->network, out);
     } else {
-        add_chance(keys[kind], d, end, &config->network, out);
+        add_chance(keys[kind], d, &config->network, out);
     }
 }
 
 /* The times and targets of a fault depend on its index. So the faults of a kind keep the index that
  * they have in the run with all kinds, if they occur there. */
-void chaos_draw(uint32_t kinds, uint64_t seed, const world_config *config, GArray *out)
+void chaos_draw(uint32_t kinds, uint64_t seed, int64_t duration, const world_config *config,
+                GArray *out)
 {
+    const int64_t scale = draw_scale(seed, duration);
     const uint32_t on = chaos_on(kinds, seed), with_all = chaos_on(CHAOS_ALL, seed);
     const uint32_t counted = on & with_all ? with_all : on;
     uint32_t omitted = 0;
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
         const guint first = out->len;
         if (counted >> kind & 1) {
-            add_kind(kind, draw_kind(kinds, seed, kind), seed, config, out);
+            add_kind(kind, draw_kind(kinds, seed, kind, scale), seed, config, out);
         }
         if (!(on >> kind & 1)) {
             omitted += out->len - first;
@@ -432,7 +454,7 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
         g_string_append_printf(text, " %" PRId64 ".%" PRId64 " %%", d.ratio / PERCENT,
                                d.ratio * 10 / PERCENT % 10);
         if (kind == CHAOS_REORDER) {
-            g_string_append_printf(text, " by %s on average", duration_format(d.lasts).text);
+            g_string_append_printf(text, " by %s on average", duration_format(d.held_for).text);
         }
     } else if (kind == CHAOS_DELAY) {
         g_string_append_printf(text, " %s for ever, except on slower links",
@@ -440,13 +462,14 @@ static void append_kind(GString *text, uint32_t kind, drawn d)
     }
 }
 
-char *chaos_words(uint32_t kinds, uint64_t seed)
+char *chaos_words(uint32_t kinds, uint64_t seed, int64_t duration)
 {
+    const int64_t scale = draw_scale(seed, duration);
     GString *text = g_string_new(NULL), *left_out = g_string_new(NULL);
     uint32_t on = chaos_on(kinds, seed);
     for (uint32_t kind = 0; kind < CHAOS_KINDS; kind++) {
         if (on >> kind & 1) {
-            append_kind(text, kind, draw_kind(kinds, seed, kind));
+            append_kind(text, kind, draw_kind(kinds, seed, kind, scale));
         } else {
             g_string_append_printf(left_out, "%s%s", left_out->len > 0 ? ", " : "", names[kind]);
         }
@@ -454,7 +477,7 @@ char *chaos_words(uint32_t kinds, uint64_t seed)
     if (text->len == 0) {
         g_string_append(text, "nothing");
     } else {
-        g_string_append_printf(text, "; until %s", duration_format(draw_end(seed)).text);
+        g_string_append_printf(text, "; until %s", duration_format(scale * draw_end(seed)).text);
     }
     if (left_out->len > 0) {
         g_string_append_printf(text, "; not: %s", left_out->str);

@@ -1,11 +1,12 @@
 /*
- * Random faults, which depend only on the seed of a run. As in swarm testing (A. Groce, C. Zhang,
+ * Random faults, which the seed of a run determines. As in swarm testing (A. Groce, C. Zhang,
  * E. Eide, Y. Chen, J. Regehr, "Swarm Testing", ISSTA 2012), each run omits some kinds of fault,
  * because one kind can hide the errors that another would reveal. No run omits all kinds that the
  * user has named.
  *
  * The result is a list of faults as in a scenario (drive/fault.h). They happen from time 0 until a
  * random end; then all faults end. Only the delays of links and the drifts of clocks stay.
+ * If the `duration` is more than 10 s, some runs stretch their faults so that they cover it.
  */
 #ifndef DASIM_DRIVE_CHAOS_H
 #define DASIM_DRIVE_CHAOS_H
@@ -44,13 +45,15 @@ uint32_t chaos_allowed(const world_config *config);
  * is allowed. */
 uint32_t chaos_kinds(const char *list, const world_config *config);
 
-/* Appends the faults of a run to `out`, a GArray of fault that has those of the scenario. */
-void chaos_draw(uint32_t kinds, uint64_t seed, const world_config *config, GArray *out);
+/* Appends the faults of a run to `out`, a GArray of fault that has those of the scenario.
+ * `duration`: of the scenario, ns; -1: it has none. */
+void chaos_draw(uint32_t kinds, uint64_t seed, int64_t duration, const world_config *config,
+                GArray *out);
 
 /* Those of `kinds` that occur in the run with this seed, as bits. */
 uint32_t chaos_on(uint32_t kinds, uint64_t seed);
 
 /* "crash every 100 ms for 50.0 ms; loss 5.0 %; until 3.00 s; not: pause, cut". To be freed. */
-char *chaos_words(uint32_t kinds, uint64_t seed);
+char *chaos_words(uint32_t kinds, uint64_t seed, int64_t duration);
 
 #endif

@@ -256,7 +256,7 @@ void result_append_json(const scenario *s, const run_result *r, GString *out)
     append_fields(out, r);
     append_number(out, "missed_faults_left_out", r->missed_faults ? missed_faults_left_out(r) : 0);
     if (r->chaos) {
-        char *words = chaos_words(r->chaos, r->seed);
+        char *words = chaos_words(r->chaos, r->seed, s->duration);
         append_pair(out, "chaos", words);
         g_free(words);
     }

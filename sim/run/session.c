@@ -253,7 +253,7 @@ session *session_new(scenario *of, uint64_t seed, uint32_t chaos, const char **e
         if (of->faults->len > 0) {
             g_array_append_vals(s->chaos, of->faults->data, of->faults->len);
         }
-        chaos_draw(chaos, seed, &of->world, s->chaos);
+        chaos_draw(chaos, seed, of->duration, &of->world, s->chaos);
     }
     if (!can_lose_unsynced(s)) {
         world_keep_unsynced(w);

@@ -52,7 +52,7 @@ static void put_scenario(page *p, const scenario *s, const run_result *r)
         put(p, PLAIN, param->value);
     }
     if (r->chaos) {
-        char *words = chaos_words(r->chaos, r->seed);
+        char *words = chaos_words(r->chaos, r->seed, s->duration);
         g_string_append(p->text, "\n  chaos: ");
         put_wrapped(p, words, 4);
         g_free(words);

@@ -1,5 +1,7 @@
 #include "drive/chaos.h"
 
+#include "base/duration.h"
+
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -96,7 +98,7 @@ Test (chaos, each_seed_has_at_least_one_of_the_named_kinds) {
 static GArray *drawn(uint32_t kinds, uint64_t seed)
 {
     GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
-    chaos_draw(kinds, seed, &(world_config){0}, out);
+    chaos_draw(kinds, seed, -1, &(world_config){0}, out);
     return out;
 }
 
@@ -128,7 +130,7 @@ Test (chaos, a_slow_node_is_not_faster_than_its_service_time) {
     const world_config config = {.service_time = {DISTRIBUTION_FIXED, 20000000, .max = INT64_MAX}};
     for (uint64_t seed = 1; seed <= 50; seed++) {
         GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
-        chaos_draw(1u << CHAOS_SLOW, seed, &config, out);
+        chaos_draw(1u << CHAOS_SLOW, seed, -1, &config, out);
         cr_expect_geq(g_array_index(out, fault, 0).action.amount, config.service_time.a);
         g_array_free(out, TRUE);
     }
@@ -139,7 +141,7 @@ Test (chaos, a_link_holds_messages_back_as_often_and_as_long_as_before) {
     const world_config config = {.network.usual.reorder = own};
     for (uint64_t seed = 1; seed <= 50; seed++) {
         GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
-        chaos_draw(1u << CHAOS_REORDER, seed, &config, out);
+        chaos_draw(1u << CHAOS_REORDER, seed, -1, &config, out);
         const link_reorder *faulty = &g_array_index(out, fault, 0).action.quality.reorder;
         cr_expect_geq(faulty->probability, own.probability);
         cr_expect_geq(distribution_sample(&faulty->by, 0), own.by.a);
@@ -149,7 +151,7 @@ Test (chaos, a_link_holds_messages_back_as_often_and_as_long_as_before) {
 
 Test (chaos, the_text_has_durations_with_fitting_units) {
     for (uint64_t seed = 1; seed <= 100; seed++) {
-        char *words = chaos_words(CHAOS_ALL, seed);
+        char *words = chaos_words(CHAOS_ALL, seed, -1);
         cr_expect_null(strstr(words, "000 ms"), "%s", words);
         cr_expect_null(strstr(words, "000 us"), "%s", words);
         g_free(words);
@@ -157,14 +159,14 @@ Test (chaos, the_text_has_durations_with_fitting_units) {
 }
 
 Test (chaos, the_text_names_the_kinds_that_occur_and_those_that_do_not) {
-    char *words = chaos_words(1u << CHAOS_LOSS, 1);
+    char *words = chaos_words(1u << CHAOS_LOSS, 1, -1);
     cr_expect_eq(strncmp(words, "loss ", 5), 0, "%s", words);
     cr_expect_not_null(strstr(words, "not: crash, pause, slow, cut, partition, "));
     g_free(words);
 }
 
 Test (chaos, the_text_says_how_long_reordering_holds_a_message_back) {
-    char *words = chaos_words(1u << CHAOS_REORDER, 1);
+    char *words = chaos_words(1u << CHAOS_REORDER, 1, -1);
     cr_expect(strstr(words, " % by ") && strstr(words, "s on average; until "), "%s", words);
     g_free(words);
 }
@@ -177,7 +179,7 @@ Test (chaos, a_run_has_as_many_crashes_as_the_algorithm_survives) {
         GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
         fault planned = {.trigger = TRIGGER_AT, .times = 1, .action.kind = ACTION_CRASH};
         g_array_append_val(out, planned);
-        chaos_draw(1u << CHAOS_CRASH | CHAOS_FEW_CRASHES, seed, &config, out);
+        chaos_draw(1u << CHAOS_CRASH | CHAOS_FEW_CRASHES, seed, -1, &config, out);
         cr_assert_eq(out->len, 2);
         cr_expect_eq(g_array_index(out, fault, 1).times, 2);
         cr_expect_eq(g_array_index(out, fault, 1).in_handlers, 0);
@@ -187,9 +189,57 @@ Test (chaos, a_run_has_as_many_crashes_as_the_algorithm_survives) {
     fault of_all = {.times = 1, .action = {.kind = ACTION_CRASH, .who.kind = TARGET_ANY}};
     g_array_append_val(out, of_all);
     config.nodes = 3;
-    chaos_draw(1u << CHAOS_CRASH | CHAOS_FEW_CRASHES, 1, &config, out);
+    chaos_draw(1u << CHAOS_CRASH | CHAOS_FEW_CRASHES, 1, -1, &config, out);
     cr_expect_eq(g_array_index(out, fault, 1).times, 0);
     g_array_free(out, TRUE);
     a.assumes |= DASIM_RELIABLE; /* a crash loses messages */
     cr_expect_eq(chaos_allowed(&config), allowed(DASIM_RELIABLE, false));
+}
+
+static fault first_fault(chaos_kind kind, uint64_t seed, int64_t duration)
+{
+    GArray *out = g_array_new(FALSE, FALSE, sizeof(fault));
+    chaos_draw(1u << kind, seed, duration, &(world_config){0}, out);
+    fault first = g_array_index(out, fault, 0);
+    g_array_free(out, TRUE);
+    return first;
+}
+
+Test (chaos, a_long_duration_stretches_the_times_of_faults_but_not_their_amounts) {
+    const int64_t second = 1000000000;
+    const struct {
+        int64_t duration, largest_scale;
+    } cases[] = {{1, 1},
+                 {10 * second, 1},
+                 {10 * second + 1, 10},
+                 {600 * second, 100},
+                 {INT64_MAX, 1000000}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        const int64_t duration = cases[i].duration;
+        int64_t smallest = INT64_MAX, largest = 0;
+        for (uint64_t seed = 1; seed <= 100; seed++) {
+            fault usual = first_fault(CHAOS_SLOW, seed, -1);
+            fault slow = first_fault(CHAOS_SLOW, seed, duration);
+            const int64_t scale = slow.until / usual.until;
+            cr_expect_eq(slow.every.a, scale * usual.every.a);
+            cr_expect_eq(slow.action.lasts, scale * usual.action.lasts);
+            cr_expect_eq(slow.action.amount, usual.action.amount);
+            action reorder = first_fault(CHAOS_REORDER, seed, duration).action;
+            cr_expect_eq(reorder.lasts, slow.until);
+            cr_expect_eq(reorder.quality.reorder.by.a,
+                         first_fault(CHAOS_REORDER, seed, -1).action.quality.reorder.by.a);
+            char *words = chaos_words(1u << CHAOS_SLOW, seed, duration);
+            char *times =
+                g_strdup_printf("every %s for %s; until %s;", duration_format(slow.every.a).text,
+                                duration_format(slow.action.lasts).text,
+                                duration_format(slow.until).text);
+            cr_expect_not_null(strstr(words, times), "%s", words);
+            g_free(times);
+            g_free(words);
+            smallest = MIN(smallest, scale);
+            largest = MAX(largest, scale);
+        }
+        cr_expect_eq(smallest, 1);
+        cr_expect_eq(largest, cases[i].largest_scale);
+    }
 }
