@@ -102,7 +102,9 @@ static bool append_verdicts(store *s, const analysis *a, GString *out, GError **
                "Similar violations and failures are one row, with the shortest run "
                "of each. `record` is the\nviolation in the trace of that run. To see "
                "its causes, add `--trace run.dtrace` to the command,\nthen run "
-               "`dasim show run.dtrace --why RECORD`.\n\n"
+               "`dasim show run.dtrace --why RECORD`. The commands repeat these runs only if the "
+               "scenario\n"
+               "has not changed since the sweep.\n\n"
                "`dasim shrink` writes a small scenario that fails in the same way. From then on, "
                "this report\ncontains it.\n\n",
                report_append_failures, TEXT_TABLE_MARKDOWN, out, error) &&
