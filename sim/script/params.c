@@ -220,6 +220,23 @@ static void add_param(lua_State *L, const char *name, bool is_set, kind wanted)
     g_array_append_val(out->params, param);
 }
 
+/* If the default is a plain number: how to write one that allows this value of --set. */
+static const char *other_default(lua_State *L, const char *setting, kind wanted)
+{
+    quantity q;
+    const char *unit;
+    if (wanted != KIND_WHOLE && wanted != KIND_NUMBER) {
+        return "";
+    }
+    if (quantity_parse(setting, &q, &unit) == UNITS_FINE && q.dimension != DIMENSION_NUMBER) {
+        return lua_pushfstring(L, ", like the default; a default such as \"0%s\" allows a unit",
+                               unit);
+    }
+    return strchr(setting, '.') && is_number(setting, false)
+               ? ", like the default; a default such as 1.0 allows fractions"
+               : "";
+}
+
 static int make_param(lua_State *L)
 {
     script *s = script_of(L);
@@ -248,11 +265,9 @@ static int make_param(lua_State *L)
         fail_at(L, line_of_caller(L), "--set %s=%s: the value is too large", name,
                 quote(setting, strlen(setting), found));
     } else if (!g_utf8_validate(setting, -1, NULL) || !push_setting(L, setting, wanted, d)) {
-        bool is_fraction = wanted == KIND_WHOLE && strchr(setting, '.') &&
-                           push_setting(L, setting, KIND_NUMBER, d);
         fail_at(L, line_of_caller(L), "--set %s=%s: the value must be %s%s", name,
                 quote(setting, strlen(setting), found), expected_words(wanted, d),
-                is_fraction ? ", like the default; a default such as 1.0 allows fractions" : "");
+                other_default(L, setting, wanted));
     }
     add_param(L, name, setting != NULL, wanted);
     return 1;

@@ -53,6 +53,28 @@ static bool fail(const char *option, const char *text, const char *expected, GEr
     return false;
 }
 
+static bool is_padded(const char *item)
+{
+    return item[0] == '0' && strspn(item, "0123456789") == 3;
+}
+
+/* Refuses "1,000", which would be 1 and 0. "1,500" and "001,002" are lists. */
+static bool check_commas(const char *option, const char *list, GError **error)
+{
+    const char *item = list;
+    for (const char *comma; (comma = strchr(item, ',')); item = comma + 1) {
+        if (comma > item && g_ascii_isdigit(comma[-1]) && is_padded(comma + 1) &&
+            !is_padded(item)) {
+            g_set_error(error, GRID_ERROR, 0,
+                        "%s '%s': a comma separates values; write numbers without it, such as 1000 "
+                        "or 0.001",
+                        option, list);
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Computes the next value. Returns false if it does not fit 64 bits. */
 static bool step(int64_t value, char sign, int64_t by, int64_t *next)
 {
@@ -259,7 +281,7 @@ static bool add_range(grid_axis *axis, const char *text, const char *dots, GErro
 static bool add_values(grid_axis *axis, const char *list, GError **error)
 {
     char **values = g_strsplit(list, ",", -1);
-    bool fine = true;
+    bool fine = check_commas("--grid", list, error);
     for (char **each = values; fine && *each; each++) {
         const char *dots = strstr(*each, "..");
         if (**each == '\0') {
@@ -341,6 +363,9 @@ static void join_ranges(grid *g)
 
 bool grid_set_seeds(grid *g, const char *text, GError **error)
 {
+    if (!check_commas("--seeds", text, error)) {
+        return false;
+    }
     char **ranges = g_strsplit(text, ",", -1);
     bool fine = ranges[0] != NULL;
     g_array_set_size(g->seeds, 0);

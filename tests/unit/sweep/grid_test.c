@@ -47,7 +47,12 @@ Test (grid, values_are_lists_and_ranges) {
         {"think=0..1s+500ms", "think 0ms 500ms 1s"},
         {"think=1ms..5ms+2", "think 1ms 3ms 5ms"},
         {"think=0..2ms", "think 0ms 1ms 2ms"},
+        {"a=1..1,500", "a 1 500"},
+        {"a=000,001,010,100", "a 000 001 010 100"},
+        {"a=1,0,0.5,05", "a 1 0 0.5 05"},
         /* none of these */
+        {"a=1,000", ""},
+        {"a=1,050..2000", ""},
         {"nodes", ""},
         {"=1", ""},
         {"a=", ""},
