@@ -219,7 +219,7 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
     *count = (uint32_t)names;
     for (size_t i = 0; i < names; i++) {
         lua_rawgeti(L, table + 1, (lua_Integer)i + 1);
-        const char *name = is_text(L, -1) ? lua_tostring(L, -1) : "";
+        const char *name = is_text(L, -1) ? string_at(L, -1) : "";
         if (!g_ascii_isupper(name[0]) ||
             name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_")] != '\0' ||
             strlen(name) > 40) {
@@ -270,7 +270,7 @@ static dasim_message *find_message(dasim_message *list, const char *name)
 static void add_answer(const reader *r, int line, const char *request, int reply,
                        dasim_message *indications)
 {
-    const char *name = lua_type(r->L, reply) == LUA_TSTRING ? lua_tostring(r->L, reply) : "";
+    const char *name = lua_type(r->L, reply) == LUA_TSTRING ? string_at(r->L, reply) : "";
     dasim_message *indication = find_message(indications, name);
     char found[128];
     if (indication == NULL) {
@@ -302,7 +302,7 @@ static void read_answers(const reader *r, const algorithm_declaration *d,
         lua_rawgeti(r->L, table + 1, (lua_Integer)i);
         lua_pushvalue(r->L, -1);
         lua_rawget(r->L, table);
-        const char *request = lua_type(r->L, -2) == LUA_TSTRING ? lua_tostring(r->L, -2) : "";
+        const char *request = lua_type(r->L, -2) == LUA_TSTRING ? string_at(r->L, -2) : "";
         if (operation_find(&d->algorithm, true, request) == OPERATIONS_MAX) {
             fail_at(r->L, line, "answers: %s is not one of the requests",
                     describe(r->L, -2, found));
@@ -370,7 +370,7 @@ static int read_handlers(const reader *r, const char *key)
         }
         if (lua_type(r->L, -1) != LUA_TFUNCTION) {
             fail_at(r->L, location_line(r->L, &p), "%s.%.60s is %s, but must be a function", key,
-                    lua_tostring(r->L, -2), describe(r->L, -1, found));
+                    string_at(r->L, -2), describe(r->L, -1, found));
         }
         lua_pop(r->L, 2);
     }
@@ -389,7 +389,7 @@ static const char *const *read_timers(lua_State *L, const algorithm_declaration 
     const char **timers = script_allocate(L, (count + 1) * sizeof *timers);
     for (size_t i = 0; i < count; i++) {
         lua_rawgeti(L, -1, (lua_Integer)i + 1);
-        timers[i] = script_keep(L, lua_tostring(L, -1));
+        timers[i] = script_keep(L, string_at(L, -1));
         check_name(L, d->line, "timer", timers[i]);
         lua_pop(L, 1);
     }

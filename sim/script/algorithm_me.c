@@ -69,11 +69,11 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, int numbers, const char *wo
     size_t count = sandbox_keys(L, numbers);
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, -1, (lua_Integer)i);
-        name_set_add(&known, lua_tostring(L, -1));
+        name_set_add(&known, string_at(L, -1));
         lua_pop(L, 1);
     }
     if (lua_type(L, 2) == LUA_TSTRING) {
-        did_you_mean(lua_tostring(L, 2), known.list, hint);
+        did_you_mean(string_at(L, 2), known.list, hint);
     }
     fail_at(
         L, line_of_caller(L),
@@ -112,7 +112,7 @@ static int me_get(lua_State *L)
     lua_component *c = component_of_fields(L);
     lua_pushvalue(L, 2);
     int type = lua_rawget(L, lua_upvalueindex(1));
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     if (type == LUA_TNIL && (strcmp(name, "sleep") == 0 || strcmp(name, "lock") == 0 ||
                              strcmp(name, "receive") == 0 || strcmp(name, "wait") == 0)) {
         fail_at(L, line_of_caller(L),

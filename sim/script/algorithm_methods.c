@@ -88,11 +88,11 @@ static uint32_t number_at(lua_State *L, int index, int numbers, const char *what
         size_t count = sandbox_keys(L, -1);
         for (size_t i = 1; i <= count; i++) {
             lua_rawgeti(L, -1, (lua_Integer)i);
-            name_set_add(&known, lua_tostring(L, -1)); /* the table of numbers keeps the text */
+            name_set_add(&known, string_at(L, -1)); /* the table of numbers keeps the text */
             lua_pop(L, 1);
         }
         if (lua_type(L, index) == LUA_TSTRING) {
-            did_you_mean(lua_tostring(L, index), known.list, hint);
+            did_you_mean(string_at(L, index), known.list, hint);
         }
         if (known.count == 0) {
             bool is_timer = strcmp(what, "timer") == 0;
@@ -129,7 +129,7 @@ static int me_send(lua_State *L)
     lua_component *c = component_at(L, 3, "me:send(3, \"REQUEST\", { time = 5 })");
     if (is_message(L, c, 2) && !is_message(L, c, 3)) {
         fail_at(L, line_of_caller(L), "me:send(): the node comes first: write me:send(3, \"%s\")",
-                lua_tostring(L, 2));
+                string_at(L, 2));
     }
     uint32_t type = number_at(L, 3, c->message_numbers, "message"), count;
     uint32_t size = c->algorithm.messages[type].size;
@@ -153,7 +153,7 @@ static int me_broadcast(lua_State *L)
         fail_at(L, line_of_caller(L),
                 "me:broadcast() sends to all other nodes, and needs no node: write "
                 "me:broadcast(\"%s\")",
-                lua_tostring(L, 3));
+                string_at(L, 3));
     }
     uint32_t type = number_at(L, 2, c->message_numbers, "message");
     uint32_t size = c->algorithm.messages[type].size;
@@ -221,7 +221,7 @@ static void operation_effect(lua_State *L, lua_component *c, const dasim_algorit
                              shape *const *shapes, int name, effect_kind kind, uint32_t to)
 {
     bool is_request = kind == EFFECT_REQUEST;
-    const char *wanted = lua_type(L, name) == LUA_TSTRING ? lua_tostring(L, name) : "";
+    const char *wanted = lua_type(L, name) == LUA_TSTRING ? string_at(L, name) : "";
     uint32_t op = operation_find(a, is_request, wanted);
     if (op == OPERATIONS_MAX) {
         name_set known = {0};
@@ -257,7 +257,7 @@ static int me_indicate(lua_State *L)
 static uint32_t service_at(lua_State *L, const lua_component *c, int index)
 {
     const dasim_use *uses = c->algorithm.uses;
-    const char *wanted = lua_type(L, index) == LUA_TSTRING ? lua_tostring(L, index) : "";
+    const char *wanted = lua_type(L, index) == LUA_TSTRING ? string_at(L, index) : "";
     name_set known = {0};
     for (uint32_t i = 0; uses && uses[i].service; i++) {
         if (strcmp(uses[i].service, wanted) == 0) {

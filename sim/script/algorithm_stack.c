@@ -129,7 +129,7 @@ static void refuse_rest(const builder *b, int table, const char *key, const name
     if (sandbox_keys(b->L, table) > 0) {
         char hint[96], words[200];
         lua_rawgeti(b->L, -1, 1);
-        const char *name = lua_tostring(b->L, -1);
+        const char *name = string_at(b->L, -1);
         const char *service = known->count == 0 ? service_with(name) : NULL;
         int line = algorithm_line(b->L, b->d, key, name);
         if (service && strcmp(key, "on_indication") == 0) {

@@ -22,7 +22,7 @@ static int make_on(lua_State *L)
                 s->scenario_line);
     }
     record_callback callback = {.function = LUA_NOREF};
-    if (lua_type(L, 1) == LUA_TSTRING && strcmp(lua_tostring(L, 1), "any") == 0) {
+    if (lua_type(L, 1) == LUA_TSTRING && strcmp(string_at(L, 1), "any") == 0) {
         callback.plan = (pattern_plan){.line = pattern.line, .any_kind = true};
         callback.plan.event.from.kind = callback.plan.event.to.kind = TARGET_ANY;
     } else {
@@ -229,7 +229,7 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const locat
             }
         }
     }
-    fail_value(L, 2, p, did_you_mean(lua_tostring(L, 2), names, hint),
+    fail_value(L, 2, p, did_you_mean(string_at(L, 2), names, hint),
                "a field of the state of an algorithm that runs (see dasim doc)");
 }
 

@@ -180,7 +180,7 @@ static const char *push_path(lua_State *L, const value_path *path)
         lua_pushfstring(L, "%s%s", path->steps[i][0] ? "." : "[...]", path->steps[i]);
     }
     lua_concat(L, path->count + 1);
-    return lua_tostring(L, -1);
+    return string_at(L, -1);
 }
 
 G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)

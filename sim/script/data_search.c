@@ -180,7 +180,7 @@ void data_search_visit_top(data_search *s)
     int top = lua_gettop(L);
     while (s->queued > 0 && !s->has_reached_goal) {
         lua_rawgeti(L, s->queue, s->queued--);
-        const char *name = lua_tostring(L, -1);
+        const char *name = string_at(L, -1);
         bool is_table = lua_rawgeti(L, s->queue, s->queued--) == LUA_TTABLE;
         s->object = lua_gettop(L);
         if (is_table || sandbox_is_iterator(L, s->object)) {

@@ -38,7 +38,7 @@ static bool is_ratio(lua_State *L, int index)
     const quantity_handle *h = handle_at(L, index, HANDLE_QUANTITY);
     quantity q = {DIMENSION_NUMBER, 0};
     if (!h && lua_type(L, index) == LUA_TSTRING) {
-        quantity_parse(lua_tostring(L, index), &q, NULL);
+        quantity_parse(string_at(L, index), &q, NULL);
     }
     return (h ? h->quantity.dimension : q.dimension) == DIMENSION_RATIO;
 }

@@ -50,7 +50,7 @@ static int make_for_service(lua_State *L, const char *service)
 
 static int make_with_service(lua_State *L)
 {
-    return make_for_service(L, lua_tostring(L, lua_upvalueindex(1)));
+    return make_for_service(L, string_at(L, lua_upvalueindex(1)));
 }
 
 static int make_without_service(lua_State *L)

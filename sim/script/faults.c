@@ -230,8 +230,7 @@ static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t compo
     size_t count = sandbox_keys(L, table);
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, table + 1, (lua_Integer)i);
-        const shape *part =
-            shape_member(s, lua_type(L, -1) == LUA_TSTRING ? lua_tostring(L, -1) : "");
+        const shape *part = shape_member(s, lua_type(L, -1) == LUA_TSTRING ? string_at(L, -1) : "");
         if (part == NULL && must_fit) {
             record_fail(L, s, lua_gettop(L), NULL);
         }

@@ -23,7 +23,7 @@ static void collect_names(script *s)
     lua_pushglobaltable(L);
     for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
         if (lua_type(L, -2) == LUA_TSTRING) {
-            g_ptr_array_add(s->names, g_strdup(lua_tostring(L, -2)));
+            g_ptr_array_add(s->names, g_strdup(string_at(L, -2)));
         }
     }
     lua_pop(L, 1);
@@ -89,7 +89,6 @@ static bool is_module(const script *s, const char *name)
 static int find_global(lua_State *L)
 {
     char found[128], hint[96];
-    size_t size;
     lua_settop(L, 2);
     lua_pushvalue(L, lua_upvalueindex(1));
     lua_pushvalue(L, 1);
@@ -98,7 +97,7 @@ static int find_global(lua_State *L)
     if (!lua_isnil(L, -1) || lua_type(L, 2) != LUA_TSTRING) {
         return 1;
     }
-    const char *name = lua_tolstring(L, 2, &size);
+    const char *name = string_at(L, 2);
     sandbox_charge(L, script_of(L)->modules ? MODULE_SEARCH_UNITS : 0);
     if (stack_push_service(L, name)) {
         return 1;
@@ -142,10 +141,10 @@ static int find_global(lua_State *L)
         }
         if (is_called && hint[0] == '\0') {
             fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
-                    quote(name, size, found), PLUGIN_PATH_HINT);
+                    quote(name, lua_rawlen(L, 2), found), PLUGIN_PATH_HINT);
         }
     }
-    fail_at(L, line_of_caller(L), "unknown name %s%s", quote(name, size, found), hint);
+    fail_at(L, line_of_caller(L), "unknown name %s%s", quote(name, lua_rawlen(L, 2), found), hint);
 }
 
 /* -------------------------------------------------------------------------------- new names */
@@ -157,7 +156,7 @@ static void remember_global(lua_State *L, process_handle *h)
     if (h && h->global == NULL && lua_type(L, 2) == LUA_TSTRING) {
         h->global = g_strdup_printf(
             "%s (line %d): all processes share the variable %.60s; write `local %.60s`", h->name,
-            line_of_caller(L), lua_tostring(L, 2), lua_tostring(L, 2));
+            line_of_caller(L), string_at(L, 2), string_at(L, 2));
     }
 }
 
@@ -170,7 +169,7 @@ static int add_global(lua_State *L)
         fail_at(L, line_of_caller(L),
                 "%s is a name of the language and cannot be changed; choose another name, or write "
                 "local %s",
-                lua_tostring(L, 2), lua_tostring(L, 2));
+                string_at(L, 2), string_at(L, 2));
     }
     lua_settop(L, 3);
     remember_global(L, script_of(L)->running);

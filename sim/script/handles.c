@@ -184,7 +184,7 @@ static quantity operand(lua_State *L, int index)
     quantity q = {DIMENSION_NUMBER, 0};
     char found[128];
     if (lua_type(L, index) == LUA_TSTRING &&
-        quantity_parse(lua_tostring(L, index), &q, NULL) == UNITS_FINE) {
+        quantity_parse(string_at(L, index), &q, NULL) == UNITS_FINE) {
         return q;
     }
     if (lua_isnil(L, index)) {
@@ -425,9 +425,7 @@ static int is_at_most(lua_State *L)
 
 static bool is_quantity(const char *text, quantity *q)
 {
-    enum { LENGTH_MAX = 40 };
-    return strnlen(text, LENGTH_MAX) < LENGTH_MAX && quantity_parse(text, q, NULL) == UNITS_FINE &&
-           q->dimension != DIMENSION_NUMBER;
+    return quantity_parse(text, q, NULL) == UNITS_FINE && q->dimension != DIMENSION_NUMBER;
 }
 
 /* For Lua, "5ms" > "10ms". */
@@ -453,7 +451,7 @@ bool quantity_is_written_as(lua_State *L, int index, int other)
     quantity q = {.value = 0};
     bool has_same_unit =
         h && (lua_type(L, other) == LUA_TSTRING
-                  ? is_quantity(lua_tostring(L, other), &q) && q.dimension == h->quantity.dimension
+                  ? is_quantity(string_at(L, other), &q) && q.dimension == h->quantity.dimension
                   : lua_isnumber(L, other) && lua_tonumber(L, other) == 0);
     return has_same_unit && q.value == h->quantity.value;
 }

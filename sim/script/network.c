@@ -117,7 +117,7 @@ static void check_need(lua_State *L, int line, const char *name, const link_key 
             lua_concat(L, 2);
         }
     }
-    fail_at(L, line, "%s.%s also needs %s", name, key->name, lua_tostring(L, -1));
+    fail_at(L, line, "%s.%s also needs %s", name, key->name, string_at(L, -1));
 }
 
 /* The same for all keys in `mask`. The links have the keys in `inherited` already. */

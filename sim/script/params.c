@@ -141,7 +141,7 @@ static char *text_of(lua_State *L, int index)
 {
     char words[128];
     if (lua_type(L, index) == LUA_TSTRING) {
-        return g_strdup(lua_tostring(L, index));
+        return g_strdup(string_at(L, index));
     }
     if (lua_type(L, index) == LUA_TNUMBER && !lua_isinteger(L, index) &&
         isfinite(lua_tonumber(L, index))) {
@@ -165,7 +165,7 @@ static const char *setting_of(const script *s, const char *name)
 static const char *take_name(lua_State *L)
 {
     location p = argument_of(L, "param", 1);
-    const char *name = lua_type(L, 1) == LUA_TSTRING ? lua_tostring(L, 1) : take_text(L, 1, &p);
+    const char *name = lua_type(L, 1) == LUA_TSTRING ? string_at(L, 1) : take_text(L, 1, &p);
     size_t fine = strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_");
     if (name[0] == '\0' || g_ascii_isdigit(name[0]) || name[fine] || fine >= NAME_SIZE ||
         fine != lua_rawlen(L, 1)) {
@@ -211,7 +211,7 @@ static void add_param(lua_State *L, const char *name, bool is_set, kind wanted)
         .name = g_strdup(name),
         .value = text_of(L, -1),
         .fallback = text_of(L, 2),
-        .help = lua_type(L, 3) == LUA_TSTRING ? g_strdup(lua_tostring(L, 3)) : g_strdup(""),
+        .help = lua_type(L, 3) == LUA_TSTRING ? g_strdup(string_at(L, 3)) : g_strdup(""),
         .is_set = is_set,
         .has_unit = wanted == KIND_QUANTITY,
         .is_string = lua_type(L, -1) == LUA_TSTRING,

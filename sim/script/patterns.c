@@ -97,7 +97,7 @@ static void table_take(lua_State *L, int index, const location *p, pattern_plan 
         plan->event.kind = keys[i].kind;
         plan->named = keys[i].named;
         if (lua_type(L, -1) == LUA_TSTRING && keys[i].named != NAMED_NOTHING) {
-            set_type(L, &entry, plan, lua_tostring(L, -1));
+            set_type(L, &entry, plan, string_at(L, -1));
         } else if (lua_type(L, -1) != LUA_TBOOLEAN || !lua_toboolean(L, -1)) {
             fail_value(L, -1, &entry, "", "%strue", keys[i].named ? "a name, or " : "");
         }

@@ -78,7 +78,7 @@ static void take_preempt(lua_State *L, const location *p, scenario *of)
                  {"true", PREEMPT_RANDOM},
                  {"random", PREEMPT_RANDOM},
                  {"priorities", PREEMPT_PRIORITIES}};
-    const char *name = lua_type(L, -1) == LUA_TSTRING    ? lua_tostring(L, -1)
+    const char *name = lua_type(L, -1) == LUA_TSTRING    ? string_at(L, -1)
                        : lua_type(L, -1) != LUA_TBOOLEAN ? ""
                        : lua_toboolean(L, -1)            ? "true"
                                                          : "false";

@@ -206,7 +206,7 @@ static void refuse_timeout(lua_State *L, const shape *fields)
 {
     lua_pushstring(L, "timeout");
     if (lua_rawget(L, 3) != LUA_TNIL && !shape_member(fields, "timeout")) {
-        const char *name = lua_tostring(L, 2);
+        const char *name = string_at(L, 2);
         fail_at(L, line_of_caller(L),
                 "p:ask(): %s has no field timeout; write the options after the fields: "
                 "p:ask(\"%s\", { ... }, { timeout = \"50ms\" })",
@@ -242,7 +242,7 @@ static int ask_await(lua_State *L)
         fail_at(L, line_of_caller(L),
                 "p:await(): more than %d indications %s have waited for this process; await them "
                 "earlier",
-                UNREAD_MAX, lua_tostring(L, 2));
+                UNREAD_MAX, string_at(L, 2));
     }
     o.value = m && m->unread.length > 0;
     s->running->surprises += o.value;

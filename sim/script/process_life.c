@@ -25,7 +25,7 @@ static int fail_to_fork(lua_State *L, int64_t error)
                              .is_mistake = true};
         f.words = g_strdup_printf("%s (line %d): p:fork() failed with %s: the node has too "
                                   "many processes; set `processes` of each channel",
-                                  h->name, f.line, lua_tostring(L, -1));
+                                  h->name, f.line, string_at(L, -1));
         process_add_failure(h, f);
     }
     return results;

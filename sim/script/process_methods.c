@@ -129,7 +129,7 @@ G_GNUC_NORETURN static void fail_member(lua_State *L)
     }
     bool is_text = lua_type(L, 2) == LUA_TSTRING;
     fail_at(L, line_of_caller(L), "a process has no method %s%s", describe(L, 2, found),
-            is_text ? did_you_mean(lua_tostring(L, 2), names, hint) : "");
+            is_text ? did_you_mean(string_at(L, 2), names, hint) : "");
 }
 
 /* __index: argument 1 is the process, 2 the name; the table of methods is an upvalue. */
@@ -141,7 +141,7 @@ static int find_member(lua_State *L)
         return 1;
     }
     const process_handle *h = handle_at(L, 1, HANDLE_PROCESS);
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     if (strcmp(name, "node") == 0) {
         lua_pushinteger(L, h->node);
     } else if (strcmp(name, "name") == 0) {

@@ -80,7 +80,7 @@ static void take_receiver(lua_State *L, call_asked *a)
         return;
     }
     const process_handle *to = handle_at(L, 2, HANDLE_PROCESS);
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : NULL;
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : NULL;
     to = name ? receiver_named(L, name) : to;
     if (to == NULL || to->number >= s->out->process_count) {
         fail_receiver(L, &p, name);

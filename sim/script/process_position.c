@@ -128,7 +128,7 @@ static uint64_t sum_plain(tour *t)
         return mix_bytes(t, &number, sizeof number);
     case LUA_TSTRING:
         lua_tolstring(t->L, -1, &size);
-        return mix_bytes(t, lua_tostring(t->L, -1), size);
+        return mix_bytes(t, string_at(t->L, -1), size);
     case LUA_TLIGHTUSERDATA: /* an upvalue of a function of the language */
         return (uintptr_t)lua_touserdata(t->L, -1);
     case LUA_TUSERDATA:

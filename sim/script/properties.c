@@ -335,7 +335,7 @@ static void at_read(const reader *r, own_property *p)
     if (!reader_get(r, "at", &at)) {
         return;
     }
-    const char *name = lua_type(r->L, -1) == LUA_TSTRING ? lua_tostring(r->L, -1) : "";
+    const char *name = lua_type(r->L, -1) == LUA_TSTRING ? string_at(r->L, -1) : "";
     if (p->head.liveness) {
         fail_at(r->L, location_line(r->L, &at),
                 "a liveness property is checked only at the end of a run; omit `at`");

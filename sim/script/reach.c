@@ -77,7 +77,7 @@ static const char *const *names_of(lua_State *L, const location *p)
     for (size_t i = 0; i < count; i++) {
         char found[128];
         lua_rawgeti(L, -1, (lua_Integer)i + 1);
-        const char *name = is_text(L, -1) ? lua_tostring(L, -1) : "";
+        const char *name = is_text(L, -1) ? string_at(L, -1) : "";
         char *line = sandbox_printable(name, strlen(name), CASE_NAME_MAX);
         bool is_fine = name[0] && strcmp(line, name) == 0;
         g_free(line);

@@ -124,7 +124,7 @@ static int get_missing_field(lua_State *L)
     if (lua_type(L, 2) != LUA_TSTRING) {
         return 0;
     }
-    const char *name = lua_tostring(L, 2);
+    const char *name = string_at(L, 2);
     luaL_getsubtable(L, LUA_REGISTRYINDEX, "known fields of bodies");
     if (lua_getfield(L, -1, name) == LUA_TNIL) {
         refuse_unknown_field(L, name);
@@ -170,7 +170,7 @@ static int get_missing(lua_State *L)
     static const char *const names[] = {"kind", "name",       "algorithm", "number", "cause",
                                         "at",   "local_time", "node",      "from",   "to",
                                         "text", "reason",     "body",      NULL};
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     if (!g_strv_contains(names, name)) {
         char found[128], hint[96], words[200];
         name_set known = {0};

@@ -75,7 +75,7 @@ G_GNUC_NORETURN static void fail_name(lua_State *L, const char *where, const cha
 {
     char hint[96] = "", found[128];
     if (lua_type(L, 2) == LUA_TSTRING) {
-        did_you_mean(lua_tostring(L, 2), names, hint);
+        did_you_mean(string_at(L, 2), names, hint);
     }
     fail_at(L, line_of_caller(L), "%s %s%s", where, describe(L, 2, found), hint);
 }
@@ -83,7 +83,7 @@ G_GNUC_NORETURN static void fail_name(lua_State *L, const char *where, const cha
 /* The fields of records are declared one by one: `log` with { term = 0 } is log_term. */
 G_GNUC_NORETURN static void fail_field(lua_State *L, const char *where, const char *const *names)
 {
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     size_t length = strlen(name);
     for (const char *const *each = names; *each && length > 0; each++) {
         if (strncmp(*each, name, length) == 0 && (*each)[length] == '_' &&
@@ -169,7 +169,7 @@ static void push_field(lua_State *L, uint32_t list, const dasim_field *fields, u
 
 static int run_get(lua_State *L, const script *s)
 {
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     if (s->asked) {
         if (strcmp(name, "nodes") != 0) {
             fail_at(L, line_of_caller(L),
@@ -221,7 +221,7 @@ static int list_get(lua_State *L, const script *s, uint32_t list)
 static int record_get(lua_State *L, const script *s, const operation_entry *entry)
 {
     static const char *const own[] = {"name", "node", "at", "record", NULL};
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     const dasim_field *fields = entry->message->fields;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
         if (strcmp(fields[i].name, name) == 0) {
@@ -326,7 +326,7 @@ static int node_get(lua_State *L, uint32_t node)
     script *s = script_of(L);
     const world_config *config = world_config_of(s->world);
     const char *names[NAMES_MAX + 1] = {"up"};
-    if (lua_type(L, 2) == LUA_TSTRING && strcmp(lua_tostring(L, 2), "up") == 0) {
+    if (lua_type(L, 2) == LUA_TSTRING && strcmp(string_at(L, 2), "up") == 0) {
         for (uint32_t i = 0; i < config->stack_size; i++) {
             const dasim_algorithm *a = config->stack[i].algorithm;
             refuse_field_up(L, a, a->state);
@@ -339,7 +339,7 @@ static int node_get(lua_State *L, uint32_t node)
         return 1;
     }
     state_field found =
-        state_field_find(L, config, lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "");
+        state_field_find(L, config, lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "");
     if (found.fields) {
         return state_get(L, s, node, found);
     }

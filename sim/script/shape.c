@@ -83,7 +83,7 @@ static void take_shape(lua_State *L, int index, const location *p, const char *n
         if (!exact) {
             fail_value(L, index, p, "", "a whole number");
         }
-    } else if (lua_type(L, index) == LUA_TSTRING && !g_ascii_isdigit(lua_tostring(L, index)[0])) {
+    } else if (lua_type(L, index) == LUA_TSTRING && !g_ascii_isdigit(string_at(L, index)[0])) {
         fail_value(L, index, p, "",
                    "a number, a switch, a duration or a node; texts are possible only "
                    "as one_of(\"idle\", \"busy\")");
@@ -127,7 +127,7 @@ static void take_record(lua_State *L, int index, const location *p, const char *
             lua_pop(L, 1);
             continue;
         }
-        const char *key = is_text(L, -1) ? lua_tostring(L, -1) : "";
+        const char *key = is_text(L, -1) ? string_at(L, -1) : "";
         if (!g_ascii_islower(key[0]) ||
             key[strspn(key, "abcdefghijklmnopqrstuvwxyz0123456789_")] != '\0' || strlen(key) > 40) {
             char found[128];
@@ -259,7 +259,7 @@ static int make_list(lua_State *L)
 {
     location room = argument_of(L, "list", 1), what = argument_of(L, "list", 2);
     shape list = {.kind = SHAPE_LIST, .count = (uint32_t)take_integer(L, 1, &room, 1, ENTRIES_MAX)};
-    const char *text = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "";
+    const char *text = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     if (g_ascii_isupper(text[0])) {
         list.message = script_keep(L, text);
         list.line = what.line;

@@ -262,7 +262,7 @@ static void push_part(lua_State *L, int list, lua_Integer first)
 {
     lua_rawgeti(L, list, first + PART_NAME);
     lua_rawgeti(L, list, first + PART_NUMBER);
-    const char *name = lua_tostring(L, -2);
+    const char *name = string_at(L, -2);
     int number = (int)lua_tointeger(L, -1);
     lua_pop(L, 2);
     if (number == IS_GLOBAL) {
@@ -315,7 +315,7 @@ void shared_data_call(lua_State *L, int results, int line)
                 "this function has changed %s, which a process or a function for on() or call() "
                 "uses, but a function of property() or reach must not change the run; give it "
                 "data of its own",
-                lua_tostring(L, -1));
+                string_at(L, -1));
     }
 }
 
@@ -335,7 +335,7 @@ bool shared_data_can_differ(script *s)
         has_table = lua_istable(L, -1);
         const bool is_text = lua_type(L, -1) == LUA_TSTRING; /* another can get its address */
         s->shared_sum =
-            mix(s->shared_sum + (is_text ? g_str_hash(lua_tostring(L, -1)) : 0), identity(L, -1));
+            mix(s->shared_sum + (is_text ? g_str_hash(string_at(L, -1)) : 0), identity(L, -1));
         lua_pop(L, 1);
     }
     lua_pop(L, 1);

@@ -348,7 +348,7 @@ static void check_promises(lua_State *L, int line, const dasim_algorithm *a)
 /* __index of the table of a service. */
 static int find_algorithm(lua_State *L)
 {
-    const char *service = lua_tostring(L, lua_upvalueindex(1));
+    const char *service = string_at(L, lua_upvalueindex(1));
     location p = argument_of(L, service, 1);
     only_in_file(L, service);
     const char *name = take_text(L, 2, &p);
@@ -364,7 +364,7 @@ static int find_algorithm(lua_State *L)
 static int refuse_change(lua_State *L)
 {
     fail_at(L, line_of_caller(L), "the table %s cannot be changed; write %s.NAME { ... }",
-            lua_tostring(L, lua_upvalueindex(1)), lua_tostring(L, lua_upvalueindex(1)));
+            string_at(L, lua_upvalueindex(1)), string_at(L, lua_upvalueindex(1)));
 }
 
 /* Pushes the table whose entries are the algorithms of the service. */

@@ -34,7 +34,7 @@ static bool key_is_fine(const reader *r, const char *const *keys, bool lists, lu
     lua_State *L = r->L;
     *wrong = (wrong_key){.at = SOURCE_NOWHERE};
     if (is_text(L, -2)) {
-        const char *key = lua_tostring(L, -2);
+        const char *key = string_at(L, -2);
         if (is_known(key, keys)) {
             return true;
         }
@@ -120,7 +120,7 @@ static bool has_only_methods(lua_State *L, const char *const *keys)
 {
     for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
         sandbox_charge(L, 2);
-        const char *name = lua_type(L, -2) == LUA_TSTRING ? lua_tostring(L, -2) : NULL;
+        const char *name = lua_type(L, -2) == LUA_TSTRING ? string_at(L, -2) : NULL;
         if (name == NULL || is_known(name, keys) ||
             (!lua_isfunction(L, -1) && !g_str_has_prefix(name, "__"))) {
             return false;

@@ -79,7 +79,7 @@ static units_error to_quantity(lua_State *L, int index, quantity *q, const char 
         return UNITS_FINE;
     }
     if (is_text(L, index)) {
-        return quantity_parse(lua_tostring(L, index), q, unit);
+        return quantity_parse(string_at(L, index), q, unit);
     }
     *q = (quantity){DIMENSION_NUMBER, 0};
     if (lua_type(L, index) != LUA_TNUMBER) {
@@ -129,10 +129,20 @@ bool take_switch(lua_State *L, int index, const location *p)
     return lua_toboolean(L, index);
 }
 
+const char *string_at(lua_State *L, int index)
+{
+    enum { SHORT = 1024, BYTES_PER_UNIT = 16 };
+    size_t size;
+    const char *text = lua_tolstring(L, index, &size);
+    if (text && size > SHORT) {
+        sandbox_charge_later(size / BYTES_PER_UNIT);
+    }
+    return text;
+}
+
 bool is_text(lua_State *L, int index)
 {
-    size_t size;
-    return lua_type(L, index) == LUA_TSTRING && strlen(lua_tolstring(L, index, &size)) == size;
+    return lua_type(L, index) == LUA_TSTRING && strlen(string_at(L, index)) == lua_rawlen(L, index);
 }
 
 const char *take_text(lua_State *L, int index, const location *p)
@@ -142,14 +152,14 @@ const char *take_text(lua_State *L, int index, const location *p)
         fail_value(L, index, p, "",
                    is_string ? "a string without zero bytes" : "a string in quotes");
     }
-    return lua_tostring(L, index);
+    return string_at(L, index);
 }
 
 size_t take_choice(lua_State *L, int index, const location *p, const char *const *choices)
 {
     char list[256] = "", hint[96] = "";
     size_t used = 0;
-    const char *text = is_text(L, index) ? lua_tostring(L, index) : NULL;
+    const char *text = is_text(L, index) ? string_at(L, index) : NULL;
     for (size_t i = 0; choices[i]; i++) {
         if (text && strcmp(text, choices[i]) == 0) {
             return i;

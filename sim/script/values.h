@@ -149,6 +149,9 @@ bool take_switch(lua_State *L, int index, const location *p);
 size_t take_choice(lua_State *L, int index, const location *p, const char *const *choices);
 /* Any string. It belongs to Lua. */
 const char *take_text(lua_State *L, int index, const location *p);
+/* Use it instead of lua_tostring(). Its caller will probably read the whole string, so a long one
+ * counts for the limit of instructions. */
+const char *string_at(lua_State *L, int index);
 /* A string that ends with its first zero byte: dasim would ignore the rest of any other. */
 bool is_text(lua_State *L, int index);
 /* A distribution, or a quantity, which stands for fixed(). Unless `negative` is set, negative

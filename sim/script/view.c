@@ -176,7 +176,7 @@ static int record_get(lua_State *L)
         return 1;
     }
     if (v->block == BLOCK_INPUT && v->current->sender != DASIM_NO_NODE &&
-        lua_type(L, 2) == LUA_TSTRING && strcmp(lua_tostring(L, 2), "from") == 0) {
+        lua_type(L, 2) == LUA_TSTRING && strcmp(string_at(L, 2), "from") == 0) {
         lua_pushinteger(L, v->current->sender);
         return 1;
     }
@@ -286,7 +286,7 @@ static int row_count(lua_State *L)
 static int row_get(lua_State *L)
 {
     const view *v = lua_touserdata(L, 1);
-    if (lua_type(L, 2) == LUA_TSTRING && strcmp(lua_tostring(L, 2), "count") == 0) {
+    if (lua_type(L, 2) == LUA_TSTRING && strcmp(string_at(L, 2), "count") == 0) {
         lua_pushcfunction(L, row_count);
         return 1;
     }
@@ -506,7 +506,7 @@ void record_fail(lua_State *L, const shape *of, int key, const char *more)
         name_set_add(&known, of->parts[i].name);
     }
     if (lua_type(L, key) == LUA_TSTRING) {
-        did_you_mean(lua_tostring(L, key), known.list, hint);
+        did_you_mean(string_at(L, key), known.list, hint);
     }
     fail_at(L, line_of_caller(L), "%s has no field %s; it has %s%s", shape_words(of),
             describe(L, key, found), name_set_words(&known, words), hint);

@@ -146,7 +146,7 @@ static void push_record(lua_State *L, const shape *s, const unsigned char *bytes
 
 int value_refuse_as_list(lua_State *L)
 {
-    const char *function = lua_tostring(L, 2);
+    const char *function = string_at(L, 2);
     if (g_strcmp0(function, "ipairs") == 0) {
         fail_at(L, line_of_caller(L),
                 "ipairs() begins at 1, but nodes and resources are numbered from 0; write pairs()");
@@ -228,7 +228,7 @@ static int is_at_most(lua_State *L)
 static int get_missing_from_zero(lua_State *L)
 {
     bool is_name = lua_type(L, 2) == LUA_TSTRING;
-    if (is_name && strcmp(lua_tostring(L, 2), "count") == 0) {
+    if (is_name && strcmp(string_at(L, 2), "count") == 0) {
         lua_pushvalue(L, lua_upvalueindex(1));
         return 1;
     }
@@ -310,7 +310,7 @@ int value_get_missing_of_list(lua_State *L)
     if (lua_type(L, 2) != LUA_TSTRING) {
         return 0;
     }
-    const char *name = lua_tostring(L, 2);
+    const char *name = string_at(L, 2);
     if (strcmp(name, "find") != 0 && strcmp(name, "sub") != 0) {
         fail_at(L, line_of_caller(L),
                 "a copy of a list has only the methods find() and sub(); use #, table.insert() or "

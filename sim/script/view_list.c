@@ -240,7 +240,7 @@ int list_get(lua_State *L)
             char found[128];
             fail_at(L, line_of_caller(L), "%s is a list; %s is not a place in it or a method%s",
                     shape_words(v->shape), describe(L, 2, found),
-                    g_strv_contains(lengths, lua_tostring(L, 2)) ? "; # gives its length" : "");
+                    g_strv_contains(lengths, string_at(L, 2)) ? "; # gives its length" : "");
         }
         return 1;
     }

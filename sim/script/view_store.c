@@ -25,7 +25,7 @@ void value_refuse(lua_State *L, int index, const char *name, const char *hint, c
 
 static uint32_t choice_of(lua_State *L, int index, const char *name, const shape *s)
 {
-    const char *text = lua_type(L, index) == LUA_TSTRING ? lua_tostring(L, index) : "";
+    const char *text = lua_type(L, index) == LUA_TSTRING ? string_at(L, index) : "";
     char list[300] = "", hint[96];
     size_t used = 0;
     for (uint32_t i = 0; s->values[i]; i++) {
@@ -92,7 +92,7 @@ static void record_refuse_unknown(lua_State *L, int index, const shape *s)
     size_t count = sandbox_keys(L, index);
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, -1, (lua_Integer)i);
-        if (lua_type(L, -1) != LUA_TSTRING || shape_member(s, lua_tostring(L, -1)) == NULL) {
+        if (lua_type(L, -1) != LUA_TSTRING || shape_member(s, string_at(L, -1)) == NULL) {
             record_fail(L, s, lua_gettop(L), NULL);
         }
         lua_pop(L, 1);

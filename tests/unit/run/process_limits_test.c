@@ -75,3 +75,22 @@ Test (process_limits, to_kill_many_children_one_by_one_needs_few_records) {
     cr_expect_lt(world_records(o.result->world), 25000);
     outcome_clear(&o);
 }
+
+/* Four rounds read 16 MB, which is all that one call of a function may read. */
+Test (process_limits, long_strings_count_for_the_limit_of_instructions) {
+    static const char *const calls[] = {"pcall(function() return ms + long end)",
+                                        "pcall(p.sleep, p, long)", "pcall(fixed, long)",
+                                        "pcall(role, long)"};
+    for (size_t i = 0; i < G_N_ELEMENTS(calls); i++) {
+        char *text = g_strdup_printf(
+            "local long = ('0'):rep(4e6) .. '1ms'\n"
+            "return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0,\n"
+            "  function(p) for _ = 1, 10 do %s end end) } }",
+            calls[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect(o.result->explanation && strstr(o.result->explanation, "instructions"), "%s: %s",
+                  calls[i], o.result->explanation ? o.result->explanation : "no error");
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
