@@ -11,6 +11,9 @@
  * follow it, and a fault that has only prolonged another one. So a cause is certain only if no
  * other one can replace it.
  *
+ * A message that chance or a rule loses while its receiver is down counts as lost to the crash,
+ * unless the node starts again: no record shows when the message would have arrived.
+ *
  * A crash or pause is late for a wait for a lock or a memory if no message is in flight to its
  * node, no timer can be pending there, and no request, message, timer or crash of a holder follows
  * it, except for new requests of that node and their messages. It can only have prevented a later

@@ -90,6 +90,9 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
                            const record *overdue);
 /* The crash with this record; NULL: none is known. */
 const record *setbacks_crash(const setbacks *s, uint64_t number);
+/* If the message was lost by chance or by a rule while its receiver was down, and that node has not
+ * started again: the record of its crash. Otherwise 0. */
+uint64_t setbacks_crash_of_receiver(const setbacks *s, const world *w, const record *loss);
 /* Is the record a fault that still lasts, or a loss because of such a fault? */
 bool setback_lasts(const world *w, const record *r);
 

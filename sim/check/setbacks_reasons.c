@@ -8,6 +8,7 @@
 
 typedef struct search {
     const setbacks *of;
+    const world *world;
     uint32_t node;    /* that waits */
     uint32_t ignored; /* bits: components whose messages do not count */
     record found;     /* number 0: none yet */
@@ -166,8 +167,17 @@ bool setback_lasts(const world *w, const record *r)
                                            : r->reason == REASON_RELAY_DOWN;
 }
 
+uint64_t setbacks_crash_of_receiver(const setbacks *s, const world *w, const record *loss)
+{
+    bool is_own_fault = loss->reason == REASON_LOSS || loss->reason == REASON_DROPPED ||
+                        loss->reason == REASON_QUEUE;
+    const uint64_t *crash = is_own_fault ? map_find(&s->crashes, loss->peer) : NULL;
+    return crash && *crash < loss->number && !world_is_up(w, loss->peer) ? *crash : 0;
+}
+
 typedef struct row_search {
-    const map *lost;
+    const setbacks *of;
+    const world *world;
     uint64_t since;
     const losses *longest; /* NULL: none yet */
     bool has_routes;       /* a lost message was on a route of several links */
@@ -178,12 +188,13 @@ static void consider_row(void *context, uint64_t way, int64_t unused)
     (void)unused;
     enum { IN_A_ROW_MIN = 3 };
     row_search *s = context;
-    const losses *each = map_find(s->lost, way), *best = s->longest;
+    const losses *each = map_find(&s->of->lost, way), *best = s->longest;
     s->has_routes |= record_has_hop(&each->last.record);
     bool is_longer =
         best == NULL || each->in_a_row > best->in_a_row ||
         (each->in_a_row == best->in_a_row && each->last.record.number < best->last.record.number);
-    if (each->in_a_row >= IN_A_ROW_MIN && each->last.record.number > s->since && is_longer) {
+    if (each->in_a_row >= IN_A_ROW_MIN && each->last.record.number > s->since && is_longer &&
+        !setbacks_crash_of_receiver(s->of, s->world, &each->last.record)) {
         s->longest = each;
     }
 }
@@ -192,7 +203,7 @@ static void consider_row(void *context, uint64_t way, int64_t unused)
  * loss of 100 % shows only in that no repetition of a message arrives. */
 static void append_lossy_link(const setbacks *s, const world *w, uint64_t since, GString *text)
 {
-    row_search found = {&s->lost, since, NULL, false};
+    row_search found = {s, w, since, NULL, false};
     map_each(&s->lost, consider_row, &found);
     if (found.longest) {
         const record *r = &found.longest->last.record;
@@ -311,7 +322,8 @@ static void consider_repeated(void *context, uint64_t way, int64_t unused)
     const losses *all = map_find(&s->of->lost, way);
     const record *r = &all->first.record;
     if ((r->peer == s->node || r->node == s->node) && !(s->ignored >> r->component & 1) &&
-        r->number < all->last.record.number && r->reason != REASON_DOWN) {
+        r->number < all->last.record.number && r->reason != REASON_DOWN &&
+        !setbacks_crash_of_receiver(s->of, s->world, r)) {
         consider(s, r);
     }
 }
@@ -336,7 +348,10 @@ bool setbacks_has_lost(const setbacks *s, uint32_t node, uint64_t since)
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,
                         bool is_repeated, GString *text)
 {
-    search result = {.of = s, .node = node, .ignored = ~setbacks_components(w, component)};
+    search result = {.of = s,
+                     .world = w,
+                     .node = node,
+                     .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &result);
     if (result.found.number > 0) {
         prepend_cause(s, w, &result.found, text);

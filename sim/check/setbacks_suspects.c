@@ -61,6 +61,7 @@ static bool is_closer(const suspect *a, const suspect *b, const endless_wait *wa
 
 typedef struct ranking {
     const setbacks *of;
+    const world *world;
     const endless_wait *wait;
     suspects found;
 } ranking;
@@ -104,17 +105,30 @@ static bool is_tolerated(const ranking *k, const setback *loss)
            first->record.type == loss->record.type;
 }
 
+/* The loss, or the one that the crash of its receiver would have caused instead. */
+static setback effective_loss(const ranking *k, setback loss)
+{
+    uint64_t crash = setbacks_crash_of_receiver(k->of, k->world, &loss.record);
+    if (crash > 0) {
+        loss.fault = crash;
+        loss.record.reason = REASON_DOWN;
+    }
+    return loss;
+}
+
 static void rank_way(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
     ranking *k = context;
     const losses *lost = map_find(&k->of->lost, way);
-    if (!is_tolerated(k, &lost->first)) {
-        rank(k, &lost->first, closeness_of_loss(k->of, k->wait, &lost->first));
+    const setback first = effective_loss(k, lost->first), last = effective_loss(k, lost->last);
+    const setback original = effective_loss(k, lost->original);
+    if (!is_tolerated(k, &first)) {
+        rank(k, &first, closeness_of_loss(k->of, k->wait, &first));
     }
     /* Repetitions can go on until the run ends, so the last one says nothing about the time. */
-    if (!is_tolerated(k, &lost->last)) {
-        rank(k, &lost->original, closeness_of_loss(k->of, k->wait, &lost->last));
+    if (!is_tolerated(k, &last)) {
+        rank(k, &original, closeness_of_loss(k->of, k->wait, &last));
     }
 }
 
@@ -122,7 +136,8 @@ static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
 {
     (void)unused;
     ranking *k = context;
-    rank(k, map_find(&k->of->first_losses, fault), FAULT_REMOTE);
+    const setback first = effective_loss(k, *(setback *)map_find(&k->of->first_losses, fault));
+    rank(k, &first, FAULT_REMOTE);
 }
 
 /* Records do not show that a timer is pending. So this is twice the longest duration among the
@@ -188,8 +203,9 @@ static void rank_stops(ranking *k, const world *w, bool late)
 static record trace_to_fault(const setbacks *s, const endless_wait *wait, suspect *loss)
 {
     const setback *first = map_find(&s->first_losses, loss->fault);
-    bool is_only = first && !first->has_more;
     const record *crash = setbacks_crash(s, loss->fault);
+    bool is_only =
+        first && !first->has_more && (!crash || first->record.cause == loss->record.cause);
     const record *fault = crash ? crash : map_find(&s->faults, loss->fault);
     bool says_more = crash && loss->record.reason != REASON_RELAY_DOWN &&
                      (crash->number > wait->since.record || crash->number == wait->holder_crash ||
@@ -222,26 +238,21 @@ static bool is_harmless_cut(const setbacks *s, const world *w, const record *r)
            !map_find(&s->lossy_pairs, key_of_pair(r->node, r->peer));
 }
 
-typedef struct reserves {
-    ranking *ranking;
-    const world *world;
-} reserves;
-
 static void rank_reserve(void *context, uint64_t fault, int64_t unused)
 {
     (void)unused;
-    const reserves *all = context;
-    const record *r = map_find(&all->ranking->of->faults, fault);
-    if (!is_harmless_cut(all->ranking->of, all->world, r)) {
-        rank(all->ranking, &(setback){*r, .fault = fault}, NO_FAULT);
+    ranking *k = context;
+    const record *r = map_find(&k->of->faults, fault);
+    if (!is_harmless_cut(k->of, k->world, r)) {
+        rank(k, &(setback){*r, .fault = fault}, NO_FAULT);
     }
 }
 
 /* A cut or partition that has lost nothing can do the same harm if the named fault is removed. And
  * records do not show whether a fault that was prolonged would have ended in time. */
-static void rank_reserves(ranking *k, const world *w)
+static void rank_reserves(ranking *k)
 {
-    map_each(&k->of->faults, rank_reserve, &(reserves){k, w});
+    map_each(&k->of->faults, rank_reserve, k);
     if (k->of->prolonging.at > 0) {
         rank(k, &(setback){.record = {k->of->prolonging.at, .kind = FAULT_PROLONGING}}, NO_FAULT);
     }
@@ -267,7 +278,7 @@ static void keep_direct(suspects *found)
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue)
 {
-    ranking k = {s, wait, {.since = wait->since}};
+    ranking k = {s, w, wait, {.since = wait->since}};
     suspects *found = &k.found;
     map_each(&s->lost, rank_way, &k);
     map_each(&s->first_losses, rank_first_loss, &k);
@@ -298,7 +309,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         }
     }
     if (found->count > 0 && !wait->is_election) {
-        rank_reserves(&k, w);
+        rank_reserves(&k);
     }
     rank_stops(&k, w, true);
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
