@@ -631,7 +631,8 @@ DASIM_ALGORITHM(
             "The promises need more than the list below. A crashed node must recover, unless an\n"
             "election replaces it as coordinator and a timeout or lease ends its request. A new\n"
             "coordinator needs `epochs`. A lease needs clocks that drift by at most `drift`.\n"
-            "`alive_timeout` is wrong if all messages of a live holder are lost for this time.\n"
+            "`alive_timeout` is wrong if all messages of a live holder are lost for this time;\n"
+            "then there can be two holders. One lost QUERY or HOLD can be enough.\n"
             "Clients call an election only with `request_timeout`.\n"
             "Without `request_timeout` and `fencing`, messages leave out all fields except\n"
             "`resource`, and have 4 bytes.",

@@ -41,8 +41,9 @@
  *           together. With recall, mutual exclusion needs only the condition about nodes that do
  *           not answer. But if `regenerate` is too short, RECALLs can cancel each other for ever.
  * Promises: mutual exclusion; every request is granted. The order of grants is not specified. If an
- *           assumption about time is wrong, there can be two tokens and two holders, even with
- *           epochs. Then only fencing protects the resource.
+ *           assumption about time is wrong, or if losses keep a live node from answering, there can
+ *           be two tokens and two holders, even with epochs. Then only fencing protects the
+ *           resource.
  */
 #include <dasim.h>
 
@@ -593,8 +594,9 @@ DASIM_ALGORITHM(
             "fencing), or by a second token (mutex.two_tokens).\n"
             "The promises need more than the list below. `regenerate` must be longer than two\n"
             "rounds, with their critical sections, and with acknowledge * retries for a node that\n"
-            "is down. If `retries` messages in a row are lost, a live node is left out; only\n"
-            "`silence` brings it back.\n"
+            "is down. If the TOKEN or its TAKEN is lost `retries` times in a row, a live node is\n"
+            "left out; `silence` brings it back. If one of these TOKENs has arrived, there can be\n"
+            "two tokens and two holders; then only `fencing` protects the resource.\n"
             "Without `acknowledge`, `regenerate` and `fencing`, messages leave out `epoch` and\n"
             "`count`.",
         .provides = DASIM_MUTEX,

@@ -22,8 +22,18 @@ typedef struct timeout {
     moment_of_run end;
 } timeout;
 
+/* Of messages to a node that is down, which were lost for another reason. */
+typedef struct early_losses {
+    uint64_t count;
+    record last;
+} early_losses;
+
 typedef struct component_breaches {
     uint64_t losses, crashes;
+    uint64_t doubtful_losses;      /* the early_losses of nodes that have started again */
+    record doubtful_loss;          /* see breaches_doubtful_loss() */
+    map early;                     /* node that is down -> early_losses */
+    series_log *series;            /* see breaches_loss_series() */
     record loss, crash, overtaken; /* number 0: there is none */
     GArray *timeouts;              /* timeout, in the order of their ends */
     uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
@@ -97,6 +107,11 @@ breaches *breaches_new(const world *w)
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(timeout));
+        const uint32_t assumes = component_assumes(&config->stack[i]);
+        if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) && (assumes & DASIM_TIMELY)) {
+            b->components[i].series = series_log_new();
+        }
+        map_init(&b->components[i].early, sizeof(early_losses));
         map_init(&b->components[i].links, sizeof(uint64_t));
         map_init(&b->components[i].calls, sizeof(uint64_t));
     }
@@ -113,6 +128,8 @@ void breaches_free(breaches *b)
 {
     for (uint32_t i = 0; b && i < b->count; i++) {
         g_array_free(b->components[i].timeouts, TRUE);
+        series_log_free(b->components[i].series);
+        map_clear(&b->components[i].early);
         map_clear(&b->components[i].links);
         map_clear(&b->components[i].calls);
     }
@@ -196,12 +213,27 @@ static bool is_last_copy(lost_copies *of, const record *lost)
     return ++of->losses >= of->copies;
 }
 
+static void check_losses(component_breaches *c, const dasim_algorithm *a, const record *last)
+{
+    if (c->losses > a->losses_max) {
+        keep(&c->loss, last);
+    } else if (c->losses + c->doubtful_losses > a->losses_max) {
+        keep(&c->doubtful_loss, last);
+    }
+}
+
 /* A message to a node that is down is no loss of its own, if the crash is a breach already or the
  * algorithm is made for crashes. */
 static void on_lost(breaches *b, const world *w, const record *r)
 {
     component_breaches *c = &b->components[r->component];
     lost_copies *copies = count_lost_copy(b, w, r);
+    const bool can_be_down = r->at > 0 || c->crashes > 0; /* at time 0, nodes start one by one */
+    const bool is_down =
+        r->reason == REASON_DOWN || (can_be_down && r->peer < b->nodes && !world_is_up(w, r->peer));
+    if (c->series && !is_down) {
+        series_log_add(c->series, r);
+    }
     if (r->reason == REASON_DOWN && !c->needs_receiver) {
         find_gap(b, w,
                  (record){.number = r->cause,
@@ -210,16 +242,38 @@ static void on_lost(breaches *b, const world *w, const record *r)
                           .component = r->component,
                           .type = r->type,
                           .kind = RECORD_SEND});
-    } else if (c->loss.number == 0 && (copies == NULL || is_last_copy(copies, r)) &&
-               ++c->losses > b->algorithms[r->component]->losses_max) {
-        keep(&c->loss, r);
-        c->loss.at = copies ? copies->first_at : r->at; /* verdicts name the first copy, too */
+    } else if (c->loss.number == 0 && (copies == NULL || is_last_copy(copies, r))) {
+        record loss = *r;
+        loss.at = copies ? copies->first_at : r->at; /* verdicts name the first copy, too */
+        if (is_down && !c->needs_receiver) {
+            early_losses *early = map_at(&c->early, r->peer);
+            *early = (early_losses){early->count + 1, loss};
+        } else {
+            c->losses++;
+            check_losses(c, b->algorithms[r->component], &loss);
+        }
+    }
+}
+
+static void on_boot(breaches *b, const record *r)
+{
+    for (uint32_t i = 0; i < b->count; i++) {
+        component_breaches *c = &b->components[i];
+        const early_losses *early = map_find(&c->early, r->node);
+        if (early) {
+            c->doubtful_losses += early->count;
+            check_losses(c, b->algorithms[i], &early->last);
+            map_take(&c->early, r->node, NULL);
+        }
     }
 }
 
 static void on_receive(breaches *b, const record *r)
 {
     component_breaches *c = &b->components[r->component];
+    if (c->series) {
+        series_log_add(c->series, r);
+    }
     if (!c->needs_order || c->overtaken.number > 0 || map_count(&c->links) >= LINKS_MAX) {
         return;
     }
@@ -376,6 +430,8 @@ static void on_record(void *self, const world *w, const record *r)
     }
     if (r->kind == RECORD_CRASH) {
         on_crash(self, r);
+    } else if (r->kind == RECORD_BOOT) {
+        on_boot(b, r);
     } else if (r->kind == RECORD_LOST) {
         on_lost(self, w, r);
     } else if (r->kind == RECORD_RECEIVE) {
@@ -390,9 +446,10 @@ observer breaches_observer(breaches *b)
 {
     uint32_t records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) |
                        RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK) |
-                       RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE);
+                       RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE) | RECORDS(RECORD_BOOT);
     for (uint32_t i = 0; i < b->count; i++) {
-        records |= b->components[i].needs_order ? RECORDS(RECORD_RECEIVE) : 0;
+        records |=
+            b->components[i].needs_order || b->components[i].series ? RECORDS(RECORD_RECEIVE) : 0;
         records |= b->components[i].has_timeouts ? RECORDS(RECORD_TIMER) : 0;
         records |= b->components[i].is_detector || b->components[i].is_channel ||
                            b->components[i].unhandled != 0
@@ -438,12 +495,23 @@ uint32_t breaches_broken(const breaches *b, const world *w)
     for (uint32_t i = 0; i < b->count; i++) {
         const component_breaches *c = &b->components[i];
         const uint32_t happened = (c->crash.number ? DASIM_NO_CRASH : 0) |
-                                  (c->loss.number ? DASIM_RELIABLE : 0) |
+                                  (c->loss.number || c->doubtful_loss.number ? DASIM_RELIABLE : 0) |
                                   (c->overtaken.number ? DASIM_FIFO : 0) |
                                   (breaches_first_duplicate(b, w, i) ? DASIM_NO_DUPLICATES : 0);
         broken |= happened & component_assumes(&world_config_of(w)->stack[i]);
     }
     return broken;
+}
+
+const record *breaches_doubtful_loss(const breaches *b, uint32_t component)
+{
+    const record *loss = &b->components[component].doubtful_loss;
+    return loss->number > 0 ? loss : NULL;
+}
+
+const series_log *breaches_loss_series(const breaches *b, uint32_t component)
+{
+    return b->components[component].series;
 }
 
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first)

@@ -6,6 +6,7 @@
 #define DASIM_OBSERVE_BREACHES_H
 
 #include "kernel/world.h"
+#include "observe/loss_series.h"
 #include "observe/moment.h"
 
 #include <stdbool.h>
@@ -25,6 +26,15 @@ void breaches_end(breaches *b, const world *w); /* after the last record of the 
  * a CRASH, or the RECEIVE of a message that another one has overtaken. If an overtaken message is
  * never delivered, it is its SEND, with the time of its loss or of the end of the run. */
 bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record *first);
+
+/* A message that is lost while its receiver is down counts as lost to the crash. But if the node
+ * starts again, the message could have arrived after that. Returns the first LOST that breaks
+ * DASIM_RELIABLE if such messages count, too; NULL: there is none. */
+const record *breaches_doubtful_loss(const breaches *b, uint32_t component);
+
+/* The losses of messages to nodes that were up. NULL, unless the component has timeouts, and
+ * parameters that let it survive losses. */
+const series_log *breaches_loss_series(const breaches *b, uint32_t component);
 
 /* The SEND of the first duplicated message of the component that has at least two copies which are
  * not lost. NULL: none of those that world_duplicate() knows. */

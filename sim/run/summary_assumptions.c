@@ -27,6 +27,11 @@ static bool is_promised(const world_config *config, uint32_t component, const pr
     return found;
 }
 
+static bool is_surprise(const run_verdict *v)
+{
+    return v->finding.verdict == VERDICT_VIOLATED && !v->as_expected;
+}
+
 /* The moment up to which a fault can be the reason of a violation; record 0: there is no violation.
  * A later fault cannot explain why a safety property is violated.
  *
@@ -38,9 +43,8 @@ static moment_of_run last_violation(const world_config *config, uint32_t compone
     moment_of_run last = {0};
     for (guint i = 0; i < verdicts->len; i++) {
         const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
-        if (v->finding.verdict == VERDICT_VIOLATED && !v->as_expected &&
-            (is_promised(config, component, v->property) ||
-             (or_unpromised && !is_promised(config, 0, v->property)))) {
+        if (is_surprise(v) && (is_promised(config, component, v->property) ||
+                               (or_unpromised && !is_promised(config, 0, v->property)))) {
             bool is_dated = !v->property->liveness && v->finding.record > 0;
             take_later(&last,
                        is_dated ? (moment_of_run){v->finding.record, v->finding.at} : whole_run);
@@ -106,7 +110,9 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
         return copied && is_until(copied, until) ? copy_words(r->world, copied) : NULL;
     }
     if (!breaches_find(r->breaches, component, flag, &first) || !is_until(&first, until)) {
-        return NULL;
+        const record *loss =
+            flag == DASIM_RELIABLE ? breaches_doubtful_loss(r->breaches, component) : NULL;
+        return loss && is_until(loss, until) ? loss_words(r->world, loss) : NULL;
     }
     return flag == DASIM_NO_CRASH   ? crash_words(&first)
            : flag == DASIM_RELIABLE ? loss_words(r->world, &first)
@@ -229,6 +235,50 @@ static void put_assumption(page *p, const component_config *c, const assumption 
     put_remark(p, "broken_assumption", label, words);
     g_free(label);
     g_free(assumed);
+}
+
+/* The last record at which a safety property that the component promises is violated, although the
+ * scenario does not expect that; 0: there is none. */
+static uint64_t last_unsafe_record(const scenario *s, const run_result *r, uint32_t component)
+{
+    uint64_t last = 0;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (is_surprise(v) && !v->property->liveness &&
+            is_promised(&s->world, component, v->property)) {
+            last = MAX(last, v->finding.record);
+        }
+    }
+    return last;
+}
+
+/* A component that repeats its messages does not assume that they arrive. But its timeouts cannot
+ * distinguish a series of losses from a crash. The reason of a liveness property names the losses
+ * itself. */
+static void put_loss_series(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    enum { NAMED_MAX = 3 };
+    loss_series named[NAMED_MAX];
+    const series_log *log = r->breaches ? breaches_loss_series(r->breaches, component) : NULL;
+    uint32_t count =
+        log ? series_log_find(log, last_unsafe_record(s, r, component), named, NAMED_MAX) : 0;
+    if (count == 0) {
+        return;
+    }
+    GString *text = g_string_new("messages are lost until a timeout expires");
+    for (uint32_t i = 0; i < MIN(count, NAMED_MAX); i++) {
+        char *loss = loss_words(r->world, &named[i].first);
+        g_string_append_printf(text, "; %s%s", i == 0 ? POSSIBLE_CAUSE : ALSO_POSSIBLE, loss);
+        if (named[i].count > 1) {
+            g_string_append_printf(text, ", the first of %" PRIu64 " losses between these nodes",
+                                   named[i].count);
+        }
+        g_free(loss);
+    }
+    g_string_append(text, count > NAMED_MAX ? "; " MORE_POSSIBLE : "");
+    char *label = g_strdup_printf("%s %s", s->world.stack[component].algorithm->name, can_fail);
+    put_remark(p, "broken_assumption", label, g_string_free(text, FALSE));
+    g_free(label);
 }
 
 /* A timeout can have to be much longer than a message and its answer. Only its help says so:
@@ -534,13 +584,18 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
+        bool is_explained = false;
         put_overlaps(p, s, a);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {
                 put_assumption(p, &s->world.stack[i], &assumptions[k], breach);
+                is_explained = true;
             }
             g_free(breach);
+        }
+        if (!is_explained) {
+            put_loss_series(p, s, r, i);
         }
         put_timeout_rules(p, s, r, i);
         put_disturbances(p, s, r, i);

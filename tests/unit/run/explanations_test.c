@@ -469,6 +469,43 @@ Test (explanations, lost_messages_break_a_timeout_that_counts_tries) {
                  "less time than the timeouts; INVALIDATE from node ", true);
 }
 
+#define DEAD_LEADER(crash, more)                                                                   \
+    "return scenario { nodes = 5, run = election.bully { timeout = '3ms' }, duration = '20ms', "   \
+    "settle = '20ms', links = { latency = '1ms' }, expect = { one_leader_per_term = 'holds' }, "   \
+    "faults = { at('5ms', " crash "), at('10ms', elect(0)), "                                      \
+    "drop('ELECTION', nth(1), { from = 1, to = 4 }), " more " } }"
+#define LOST_OK "drop('OK', nth(1), { from = 3, to = 2 })"
+
+Test (explanations, a_loss_on_the_way_to_a_node_that_is_down_hides_no_other_loss) {
+    expect_words(DEAD_LEADER("crash(4)", LOST_OK), "arrives; OK from node 3 to node 2", true);
+    expect_words(DEAD_LEADER("crash(4, { lasts = '8.5ms' })", LOST_OK),
+                 "arrives; OK from node 3 to node 2", true);
+}
+
+Test (explanations, a_loss_counts_if_its_receiver_starts_again_or_has_not_started_yet) {
+    expect_words(DEAD_LEADER("crash(4, { lasts = '12ms' })", ""),
+                 "arrives; ELECTION from node 1 to node 4", true);
+    expect_words(LOCK("token_ring {}", "drop('TOKEN', nth(1))"),
+                 "arrives; TOKEN from node 0 to node 1 was lost at 0", true);
+}
+
+#define RETRYING "token_ring { acknowledge = '4ms', retries = 3 }"
+
+Test (explanations, losses_that_last_until_a_timeout_are_named) {
+    expect_words(LOCK(RETRYING, "drop('TAKEN', each(), { from = 1, to = 0 })"),
+                 "token_ring can fail if messages are lost until a timeout expires; possible "
+                 "cause: TAKEN from node 1 to node 0 was lost at 1.00 ms, the first of 4 losses",
+                 true);
+    expect_words(LOCK("coordinator { request_timeout = '10ms', alive_timeout = '5ms' }",
+                      "drop('HOLD', nth(1))"),
+                 "until a timeout expires; possible cause: HOLD from node ", true);
+    expect_words(LOCK(RETRYING, "drop('TAKEN', nth(1))"), "can fail if", false);
+    const char *paused = LOCK("coordinator { request_timeout = '10ms', alive_timeout = '25ms' }",
+                              "drop('WAIT', nth(1)), at('60ms', pause(1, { lasts = '99ms' }))");
+    expect_words(paused, "possible cause: node 1 was paused", true);
+    expect_words(paused, "messages are lost until", false);
+}
+
 Test (explanations, a_disk_that_no_algorithm_uses_is_not_named) {
     expect_words(LOCK("coordinator {}", "drop('GRANT', nth(1)), at(0, disk(1, { full = true }))"),
                  "cannot write", false);

@@ -1,0 +1,91 @@
+#include "observe/loss_series.h"
+
+#include "base/map.h"
+
+#include <glib.h>
+
+enum { SERIES_MAX = 1 << 14, OPEN_MAX = 1 << 16, BOTH_DIRECTIONS = 3 };
+
+typedef struct open_series {
+    loss_series series;
+    uint32_t kept;    /* 1 + its index in `all`; 0: it is not kept */
+    uint32_t arrived; /* a bit for each direction, since the last loss */
+} open_series;
+
+struct series_log {
+    GArray *all; /* loss_series */
+    map open;    /* pair of nodes -> open_series */
+    uint64_t longest;
+};
+
+series_log *series_log_new(void)
+{
+    series_log *log = g_new0(series_log, 1);
+    log->all = g_array_new(FALSE, FALSE, sizeof(loss_series));
+    map_init(&log->open, sizeof(open_series));
+    return log;
+}
+
+void series_log_free(series_log *log)
+{
+    if (log) {
+        g_array_free(log->all, TRUE);
+        map_clear(&log->open);
+    }
+    g_free(log);
+}
+
+static void add_loss(series_log *log, open_series *open, const record *lost)
+{
+    if (open->series.count++ == 0) {
+        open->series.first = *lost;
+        open->series.first.body = NULL;
+    }
+    open->arrived = 0;
+    if (open->kept > 0) {
+        g_array_index(log->all, loss_series, open->kept - 1) = open->series;
+    } else if (log->all->len < SERIES_MAX || open->series.count > log->longest) {
+        g_array_append_val(log->all, open->series);
+        open->kept = log->all->len;
+    }
+    log->longest = MAX(log->longest, open->series.count);
+}
+
+void series_log_add(series_log *log, const record *r)
+{
+    const uint64_t pair = (uint64_t)MIN(r->node, r->peer) << 32 | MAX(r->node, r->peer);
+    const bool is_loss = r->kind == RECORD_LOST;
+    open_series *open = is_loss && map_count(&log->open) < OPEN_MAX ? map_at(&log->open, pair)
+                                                                    : map_find(&log->open, pair);
+    if (open && is_loss) {
+        add_loss(log, open, r);
+    } else if (open) {
+        open->arrived |= r->node < r->peer ? 1 : 2;
+        if (open->arrived == BOTH_DIRECTIONS) {
+            map_take(&log->open, pair, NULL);
+        }
+    }
+}
+
+uint32_t series_log_find(const series_log *log, uint64_t until, loss_series *found, uint32_t max)
+{
+    const loss_series *longest = NULL;
+    for (guint i = 0; i < log->all->len; i++) {
+        const loss_series *each = &g_array_index(log->all, loss_series, i);
+        if (each->first.number < until && (longest == NULL || each->count >= longest->count)) {
+            longest = each;
+        }
+    }
+    if (longest == NULL) {
+        return 0;
+    }
+    uint32_t count = 0;
+    found[count++] = *longest;
+    for (guint i = log->all->len; i-- > 0;) {
+        const loss_series *each = &g_array_index(log->all, loss_series, i);
+        if (each->first.number < until && each != longest && count++ < max) {
+            found[count - 1] = *each;
+        }
+    }
+    return count;
+}
