@@ -383,6 +383,8 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
     uint64_t changes = world_records(w) + state->done;
     if (a->tests_disk && world_has_disk(w, first)) {
         a->lose_stable = STABLE_UNSYNCED_LOST;
+    } else if (a->tests_disk && world_is_up(w, first)) {
+        world_note_spared(w, first);
     }
     if (links) {
         fault_act_on_links(f, w, a, first, second);

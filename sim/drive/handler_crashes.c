@@ -16,6 +16,11 @@ static uint64_t draw(world *w, uint32_t node, uint64_t what, uint64_t bound)
     return world_choose(w, PURPOSE_HANDLER, what << 32 | node, (uint64_t)world_now(w), bound);
 }
 
+static bool tests_disk(world *w, uint32_t node)
+{
+    return draw(w, node, DRAW_DISK, 4) > 0;
+}
+
 /* The moments are before and directly after each message, for up to two broadcasts. Most handlers
  * send only one message, so the first moments are more likely. So is the worst case: the message
  * has left, and unsynced writes are lost. */
@@ -24,7 +29,7 @@ static action draw_crash(world *w, const action *planned, uint32_t node)
     const uint64_t messages[] = {1, 2, world_nodes(w), 2 * (uint64_t)world_nodes(w)};
     uint64_t most = messages[draw(w, node, DRAW_FEW, G_N_ELEMENTS(messages))];
     bool is_after = draw(w, node, DRAW_AFTER, 4) > 0;
-    bool loses = world_has_disk(w, node) && draw(w, node, DRAW_DISK, 4) > 0;
+    bool loses = world_has_disk(w, node) && tests_disk(w, node);
     return (action){.kind = ACTION_CRASH,
                     .who = {.kind = TARGET_NODE, .number = node},
                     .lose_stable = loses ? STABLE_UNSYNCED_LOST : STABLE_KEPT,
@@ -69,5 +74,8 @@ void fault_watch_handlers(faults *f, world *w, const record *r)
         action crash = draw_crash(w, &f->config.faults[index].action, r->node);
         crash.lose_stable = (stable_loss)r->type; /* the handler can have made the first sync */
         fault_log(f, MAX(r->at - 1, 0), &crash, f->numbers[index]);
+        if (crash.lose_stable == STABLE_KEPT && tests_disk(w, r->node)) {
+            world_note_spared(w, r->node);
+        }
     }
 }

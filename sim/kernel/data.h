@@ -412,7 +412,8 @@ struct world {
     record damaged;                /* see world_last_damaged() */
     uint32_t kept_unsynced;        /* 1 + world_kept_unsynced(); 0: none */
     uint32_t crashed_in_sync;      /* 1 + world_crashed_in_sync(); 0: none */
-    bool has_synced;               /* see world_has_synced() */
+    uint32_t synced;               /* a bit for each component that has called dasim_sync() */
+    uint32_t spared[STACK_MAX];    /* 1 + the last node of world_note_spared(); 0: none */
 
     union {
         struct {

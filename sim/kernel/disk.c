@@ -89,6 +89,17 @@ bool disk_has_unsynced(const world *w, uint32_t node)
     return has;
 }
 
+bool disk_lacks_data(const world *w, uint32_t node, uint32_t component)
+{
+    const bool has_copy = w->disks && disk_of(w, node)->has_copy >> component & 1;
+    const uint32_t size = has_copy ? 0 : w->stack[component].stable_size;
+    bool stores = false;
+    for (uint32_t at = 0; at < size && !stores; at++) {
+        stores = part_of(w, stable_of(w, node), component)[at] != 0;
+    }
+    return stores;
+}
+
 /* --------------------------------------------------------------------------------- dasim_sync */
 
 void disk_delay_events(world *w, uint32_t node)
@@ -127,7 +138,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
 {
     disks_need(w);
     node_disk *d = disk_of(w, node);
-    w->has_synced = true;
+    w->synced |= 1u << component;
     if (d->config.slow > 0) {
         take_time(w, node, d);
     }
@@ -150,7 +161,7 @@ void disk_renew_copy(world *w, uint32_t node, uint32_t component)
 
 bool world_has_synced(const world *w)
 {
-    return w->has_synced;
+    return w->synced != 0;
 }
 
 bool world_has_disk(const world *w, uint32_t node)
@@ -255,9 +266,22 @@ stable_loss disk_planned_loss(const world *w, uint32_t node)
     return w->disks ? (stable_loss)disk_of(w, node)->planned_loss : STABLE_KEPT;
 }
 
+void world_note_spared(world *w, uint32_t node)
+{
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        if (disk_lacks_data(w, node, i)) {
+            w->spared[i] = node + 1;
+        }
+    }
+}
+
 uint32_t world_kept_unsynced(const world *w)
 {
-    return w->kept_unsynced > 0 ? w->kept_unsynced - 1 : NOBODY;
+    uint32_t kept = w->kept_unsynced;
+    for (uint32_t i = 0; i < w->config.stack_size && kept == 0; i++) {
+        kept = w->synced >> i & 1 ? w->spared[i] : 0;
+    }
+    return kept > 0 ? kept - 1 : NOBODY;
 }
 
 uint32_t world_crashed_in_sync(const world *w)

@@ -88,6 +88,8 @@ void disk_set_copy(world *w, uint32_t node, uint32_t component, const void *copy
 /* If the component has synced before, its disk now has what its stable storage has. */
 void disk_renew_copy(world *w, uint32_t node, uint32_t component);
 bool disk_has_unsynced(const world *w, uint32_t node); /* writes that a crash can lose */
+/* Does the component store something on this node, although it has never synced there? */
+bool disk_lacks_data(const world *w, uint32_t node, uint32_t component);
 /* What the next crash of the node within a handler loses. */
 void disk_plan_loss(world *w, uint32_t node, stable_loss loss);
 stable_loss disk_planned_loss(const world *w, uint32_t node);

@@ -80,11 +80,7 @@ bool steps_store_without_disk(const world *w, uint32_t node)
 {
     bool stores = false;
     for (uint32_t i = 0; w->steps_have_disks && i < w->config.stack_size; i++) {
-        const unsigned char *stable = world_stable(w, node, i);
-        const uint32_t size = disk_copy(w, node, i) ? 0 : w->stack[i].stable_size;
-        for (uint32_t at = 0; at < size && !stores; at++) {
-            stores = stable[at] != 0;
-        }
+        stores = stores || disk_lacks_data(w, node, i);
     }
     return stores;
 }

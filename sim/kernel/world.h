@@ -377,6 +377,10 @@ const record *world_last_damaged(const world *w);
 /* The last node whose crash could not lose unsynced writes, because it had not called dasim_sync()
  * before; NOBODY: none. */
 uint32_t world_kept_unsynced(const world *w);
+/* For drivers: a random crash of this node would lose unsynced writes if the node had a disk. That
+ * counts for world_kept_unsynced() if a component has stored something there without a sync, and
+ * calls dasim_sync() on any node at any time of the run. */
+void world_note_spared(world *w, uint32_t node);
 /* Has a dasim_sync() of this node succeeded, so that a crash can lose later writes? */
 bool world_has_disk(const world *w, uint32_t node);
 bool world_disk_is_broken(const world *w, uint32_t node); /* see disk_always_fails() */
