@@ -87,11 +87,11 @@ horizon horizon_at_start(const execution *x);
 horizon horizon_after_clients(const execution *x);
 /* The simulated time until which the first phase goes on although all clients have ended. */
 int64_t horizon_last_work(const execution *x);
-/* The first active node at which a timer of the election is pending. NOBODY: there is none, or the
- * election does not matter to the scenario. The highest live node does not count: it is the right
- * leader, and can announce this for ever. `with_detector`: the timers of the components below the
- * election count, too. */
-uint32_t execution_node_in_election(const execution *x, bool with_detector);
+/* Is a timer of the election pending at an active node? Returns false if the election does not
+ * matter to the scenario. The highest live node does not count: it is the right leader, and can
+ * announce this for ever. `with_detector`: the timers of the components below the election count,
+ * too. */
+bool execution_election_has_timer(const execution *x, bool with_detector);
 /* As execution_run_until(), for a round after the clients. It sets the marks. */
 bool execution_run_round(execution *x, int64_t limit, world_status *status);
 /* At the end of `settle`: runs on until it is known when the messages that are pending now will be

@@ -134,13 +134,13 @@ static bool has_pending_timer(const world *w, uint32_t node, uint32_t components
     return has;
 }
 
-uint32_t execution_node_in_election(const execution *x, bool with_detector)
+bool execution_election_has_timer(const execution *x, bool with_detector)
 {
     const world *w = x->session->world;
     uint32_t election = property_component(&x->scenario->world, &agreement_on_leader);
     if (election == STACK_MAX || !election_matters(x) ||
         !property_fits(&agreement_on_leader, x->scenario->world.stack[election].algorithm)) {
-        return NOBODY;
+        return false;
     }
     uint32_t highest = world_nodes(w) - 1;
     while (highest > 0 && !world_is_up(w, highest)) {
@@ -150,10 +150,10 @@ uint32_t execution_node_in_election(const execution *x, bool with_detector)
     for (uint32_t node = 0; node < highest; node++) {
         if (world_is_up(w, node) && !world_is_paused(w, node) &&
             has_pending_timer(w, node, components)) {
-            return node;
+            return true;
         }
     }
-    return NOBODY;
+    return false;
 }
 
 static bool slow_messages_matter(const execution *x)

@@ -208,16 +208,17 @@ static bool finish_instant(execution *x)
  * hold back its heartbeats, and not all timeouts have passed since the last change. */
 static char *why_election_can_change(const execution *x, int64_t last_change)
 {
-    uint32_t node = execution_node_in_election(x, false);
-    if (node == NOBODY && world_look_ahead(x->session->world).has_busy_node &&
-        settling_misses_timeout(x->session, last_change)) {
-        node = execution_node_in_election(x, true);
+    const bool is_busy = has_busy_node(x);
+    if (!execution_election_has_timer(x, false) &&
+        !(is_busy && settling_misses_timeout(x->session, last_change) &&
+          execution_election_has_timer(x, true))) {
+        return NULL;
     }
-    return node == NOBODY
-               ? NULL
-               : g_strdup_printf("`settle` = %s is too short for a timer of the election on node "
-                                 "%" PRIu32,
-                                 duration_format(x->scenario->settle).text, node);
+    return g_strdup_printf(is_busy
+                               ? "after `settle` = %s, the election has timers, and events still "
+                                 "wait at a node: more time helps only if this node catches up"
+                               : "`settle` = %s is too short for a timer of the election",
+                           duration_format(x->scenario->settle).text);
 }
 
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers.

@@ -240,6 +240,26 @@ Test (settle, without_an_election_there_is_no_second_phase) {
     "return scenario { nodes = 3, run = b {}, links = { latency = '10ms' }, processes = { "        \
     "process(0, function(p) p:ask('BROADCAST', { value = 5 }) end) }, " rest "}"
 
+Test (settle, nor_does_it_while_a_failure_detector_can_still_notice_a_fault) {
+    outcome o = perform("return scenario { nodes = 3, duration = '200ms', settle = '10ms', "
+                        "run = election.bully { timeout = '10ms', terms = true, failure_detector = "
+                        "failure_detector.heartbeat { interval = '30ms', timeout = '70ms' } }, "
+                        "faults = { at('115ms', slow(2, '20ms', { lasts = '100ms' })) } }",
+                        1, NULL);
+    cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
+Test (settle, a_leader_that_is_lost_again_and_again_does_not_hold_after_a_short_one) {
+    outcome o = perform("return scenario { nodes = 3, duration = '3s', settle = '500ms', "
+                        "run = election.chang_roberts { patience = '100ms', failure_detector = "
+                        "failure_detector.heartbeat { interval = '300ms', timeout = '200ms' } }, "
+                        "faults = { at(0, elect(any())) } }",
+                        1, NULL);
+    cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
 #define BEATS                                                                                      \
     "on_boot = function(me) me:arm('beat', '1ms') end, "                                           \
     "on_timer = { beat = function(me) me:arm('beat', '1ms') end }, "
@@ -628,30 +648,30 @@ Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pendin
     cr_expect_eq(agreement_in(&cut), VERDICT_INCONCLUSIVE);
     cr_expect_eq(verdict_of(&cut, "one_leader_per_term")->finding.verdict, VERDICT_INCONCLUSIVE);
     cr_expect_str_eq(cut.result->explanation,
-                     "`settle` = 50.0 ms is too short for a timer of the election on node 1");
+                     "`settle` = 50.0 ms is too short for a timer of the election");
     cr_expect_eq(agreement_in(&longer), VERDICT_VIOLATED);
     outcome_clear(&cut);
     outcome_clear(&longer);
 }
 
-Test (settle, nor_does_it_while_a_failure_detector_can_still_notice_a_fault) {
-    outcome o = perform("return scenario { nodes = 3, duration = '200ms', settle = '10ms', "
-                        "run = election.bully { timeout = '10ms', terms = true, failure_detector = "
-                        "failure_detector.heartbeat { interval = '30ms', timeout = '70ms' } }, "
-                        "faults = { at('115ms', slow(2, '20ms', { lasts = '100ms' })) } }",
-                        1, NULL);
-    cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE);
-    outcome_clear(&o);
-}
+#define BEATS(fault)                                                                               \
+    "local beats = algorithm { name = 'beats', provides = 'election', messages = { BEAT = '' }, "  \
+    "stable = { n = 0 }, on_boot = function(me) me:arm('beat', 10 * ms) end, "                     \
+    "on_request = { ELECT = function() end }, on_message = { BEAT = function() end }, "            \
+    "on_timer = { beat = function(me) me:sync() me:broadcast('BEAT') me:arm('beat', 10 * ms) "     \
+    "end } } return scenario { nodes = 3, run = beats {}, duration = '1s', settle = '10s', "       \
+    "faults = { at('105ms', " fault ") } }"
 
-Test (settle, a_leader_that_is_lost_again_and_again_does_not_hold_after_a_short_one) {
-    outcome o = perform("return scenario { nodes = 3, duration = '3s', settle = '500ms', "
-                        "run = election.chang_roberts { patience = '100ms', failure_detector = "
-                        "failure_detector.heartbeat { interval = '300ms', timeout = '200ms' } }, "
-                        "faults = { at(0, elect(any())) } }",
-                        1, NULL);
-    cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE);
-    outcome_clear(&o);
+Test (settle, a_node_whose_timers_are_on_time_is_not_blamed) {
+    outcome late = perform(BEATS("step_clock(2, '-1h')"), 1, NULL);
+    outcome busy = perform(BEATS("disk(2, { slow = '50ms' })"), 1, NULL);
+    cr_expect_str_eq(late.result->explanation,
+                     "`settle` = 10.0 s is too short for a timer of the election");
+    cr_expect_str_eq(busy.result->explanation,
+                     "after `settle` = 10.0 s, the election has timers, and events still wait at a "
+                     "node: more time helps only if this node catches up");
+    outcome_clear(&late);
+    outcome_clear(&busy);
 }
 
 #define BUSY(world)                                                                                \
