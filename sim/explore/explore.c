@@ -398,11 +398,14 @@ static bool adapt_times(exploration *x, GError **error)
     case STEP_ENDLESS:
         return refuse(x->scenario, error, "run", "a node sends messages to itself without end");
     default:
-        g_snprintf(text, sizeof text, "%s contains a time, but is not declared as DASIM_TIME%s",
-                   r->text,
-                   has_foreign_module(x) ? "; a time in the heap or the variables of a C library "
-                                           "cannot be declared, so use dasim sweep"
-                                         : " (in Lua: with the default 0 * ms)");
+        g_snprintf(
+            text, sizeof text,
+            "%s contains a time, so it must hold nanoseconds of dasim_clock() and be declared "
+            "as DASIM_TIME%s",
+            r->text,
+            has_foreign_module(x) ? "; a time in the heap or the variables of a C library "
+                                    "cannot be declared, so use dasim sweep"
+                                  : " (in Lua: with the default 0 * ms)");
         return refuse(x->scenario, error, "run", text);
     }
     if (x->times.tick == 0 || x->options.times.memory > STEPS_NOW / 4) {

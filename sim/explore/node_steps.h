@@ -293,7 +293,7 @@ typedef enum step_problem {
     STEP_ENDLESS,      /* the node sends messages to itself without end */
     STEP_LOSES,        /* a process loses a resource, and would react to that */
     STEP_READS_TOKEN,  /* a process receives a fencing token, and would use it */
-    STEP_HIDES_TIME,   /* a time is stored where no field of the type DASIM_TIME is declared */
+    STEP_HIDES_TIME,   /* a time is stored in another unit than ns, or not as a DASIM_TIME */
 } step_problem;
 
 /* Why a step is not possible. `need`: see STEP_NEEDS_TICK; `text`: where the time is stored. */

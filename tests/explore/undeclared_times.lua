@@ -1,5 +1,5 @@
 -- A node stores two times as numbers. Another handler subtracts them, but does not read its clock.
--- explore | 2 | field 'start' of the state of .*watch contains a time, but is not declared
+-- explore | 2 | field 'start' of the state of .*watch contains a time, .* declared as DASIM_TIME
 -- explore --untimed | 2 | what a node does depends on the time
 local watch = algorithm {
   name = "watch", messages = { STOP = "stop", CHECK = "check" }, state = { start = 0, stop = 0 },
