@@ -46,21 +46,22 @@ static int64_t draw_end(uint64_t seed)
     return ends[draw(seed, CHAOS_KINDS, 0, G_N_ELEMENTS(ends))];
 }
 
-/* The factor for periods, lengths and the end: 1, 10, 100, ... up to the first with which the
- * latest end covers the `duration`. So a long run has no more faults than a short one. */
+/* The factor for periods, lengths and the end: 1, 10, 100, ... or the largest one, with which the
+ * faults can cover two thirds of the `duration`. So a long run has no more faults than a short one,
+ * and its clients have time to finish. */
 static int64_t draw_scale(uint64_t seed, int64_t duration)
 {
-    enum { POWER_MAX = 6 }; /* the mean of a distribution must not exceed 2^53 ns */
-    uint64_t powers = 1;
-    for (int64_t end = ends[G_N_ELEMENTS(ends) - 1]; end < duration && powers <= POWER_MAX;
-         end *= 10) {
-        powers++;
+    enum { SCALE_MAX = 1000000 }; /* the mean of a distribution must not exceed 2^53 ns */
+    const int64_t largest = CLAMP(duration / 3 * 2 / ends[G_N_ELEMENTS(ends) - 1], 1, SCALE_MAX);
+    uint64_t count = 1;
+    for (int64_t scale = 1; scale < largest; scale *= 10) {
+        count++;
     }
     int64_t scale = 1;
-    for (uint64_t power = draw(seed, CHAOS_KINDS, 3, powers); power > 0; power--) {
+    for (uint64_t power = draw(seed, CHAOS_KINDS, 3, count); power > 0; power--) {
         scale *= 10;
     }
-    return scale;
+    return MIN(scale, largest);
 }
 
 static drawn draw_kind(uint32_t kinds, uint64_t seed, uint32_t kind, int64_t scale)

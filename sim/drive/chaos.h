@@ -6,7 +6,7 @@
  *
  * The result is a list of faults as in a scenario (drive/fault.h). They happen from time 0 until a
  * random end; then all faults end. Only the delays of links and the drifts of clocks stay.
- * If the `duration` is more than 10 s, some runs stretch their faults so that they cover it.
+ * If the `duration` is 30 s or more, some runs stretch their faults over two thirds of it.
  */
 #ifndef DASIM_DRIVE_CHAOS_H
 #define DASIM_DRIVE_CHAOS_H

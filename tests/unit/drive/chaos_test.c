@@ -210,9 +210,9 @@ Test (chaos, a_long_duration_stretches_the_times_of_faults_but_not_their_amounts
     const struct {
         int64_t duration, largest_scale;
     } cases[] = {{1, 1},
-                 {10 * second, 1},
-                 {10 * second + 1, 10},
-                 {600 * second, 100},
+                 {30 * second - 3, 1},
+                 {30 * second, 2},
+                 {600 * second, 40},
                  {INT64_MAX, 1000000}};
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         const int64_t duration = cases[i].duration;

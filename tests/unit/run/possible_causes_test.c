@@ -166,15 +166,15 @@ Test (possible_causes, of_an_election_include_a_crash_that_is_over) {
                  "0 was lost at 44.0 ms, because its receiver was down; no node names a leader");
 }
 
-#define LOST_REQUEST(crash)                                                                        \
+#define LOST_TO_CRASHED(crash)                                                                     \
     "nodes = 3, run = mutex.ricart_agrawala {}, links = { latency = '1ms' }, "                     \
     "workload = lock_clients { clients = { 1 }, think = '10ms', entries = 1 }, "                   \
     "faults = { at('5ms', " crash "), drop('REQUEST', nth(1), { to = 2 }) }"
 
 Test (possible_causes, leave_out_a_loss_on_the_way_to_a_node_that_stays_down) {
-    expect_cause(LOST_REQUEST("crash(2)"), "every_request_granted",
+    expect_cause(LOST_TO_CRASHED("crash(2)"), "every_request_granted",
                  "node 2 crashed at 5.00 ms; node 1 has waited");
-    expect_cause(LOST_REQUEST("crash(2, { lasts = '5.5ms' })"), "every_request_granted",
+    expect_cause(LOST_TO_CRASHED("crash(2, { lasts = '5.5ms' })"), "every_request_granted",
                  "possible cause: the REQUEST from node 1 to node 2 was lost at 10.0 ms; ");
 }
 

@@ -654,7 +654,7 @@ Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pendin
     outcome_clear(&longer);
 }
 
-#define BEATS(fault)                                                                               \
+#define DISTURBED_BEATS(fault)                                                                     \
     "local beats = algorithm { name = 'beats', provides = 'election', messages = { BEAT = '' }, "  \
     "stable = { n = 0 }, on_boot = function(me) me:arm('beat', 10 * ms) end, "                     \
     "on_request = { ELECT = function() end }, on_message = { BEAT = function() end }, "            \
@@ -663,8 +663,8 @@ Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pendin
     "faults = { at('105ms', " fault ") } }"
 
 Test (settle, a_node_whose_timers_are_on_time_is_not_blamed) {
-    outcome late = perform(BEATS("step_clock(2, '-1h')"), 1, NULL);
-    outcome busy = perform(BEATS("disk(2, { slow = '50ms' })"), 1, NULL);
+    outcome late = perform(DISTURBED_BEATS("step_clock(2, '-1h')"), 1, NULL);
+    outcome busy = perform(DISTURBED_BEATS("disk(2, { slow = '50ms' })"), 1, NULL);
     cr_expect_str_eq(late.result->explanation,
                      "`settle` = 10.0 s is too short for a timer of the election");
     cr_expect_str_eq(busy.result->explanation,
