@@ -13,7 +13,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 
 const property coherent = {
     .name = "coherent",
-    .subject = "completed read",
+    .subject = "completed read, or no write",
     .statement = "each object on its own is sequentially consistent",
     .reference = "J. Cantin, M. Lipasti, J. Smith, \"The Complexity of Verifying Memory Coherence "
                  "and Consistency\", IEEE TPDS 16(7), 2005",

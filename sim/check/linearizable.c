@@ -18,7 +18,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 
 const property linearizable = {
     .name = "linearizable",
-    .subject = "completed read",
+    .subject = "completed read, or no write",
     .statement = "each access takes effect at one instant between request and end",
     .reference = "M. Herlihy, J. Wing, \"Linearizability: A Correctness Condition for Concurrent "
                  "Objects\", ACM TOPLAS 12(3), 1990",

@@ -367,6 +367,15 @@ static void judge(judgement *j)
     }
 }
 
+static bool has_write(const memory_history *h)
+{
+    guint i = 0;
+    while (i < h->accesses->len && !g_array_index(h->accesses, memory_access, i).is_write) {
+        i++;
+    }
+    return i < h->accesses->len;
+}
+
 /* Has the memory given up a write, while no access shows that any write has taken effect? */
 static bool has_only_uncertain_writes(const memory_history *h)
 {
@@ -387,7 +396,7 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
     judgement j = {.h = h, .world = w, .model = model, .effort = effort, .result = result};
     *result = (finding){.verdict = VERDICT_HOLDS};
     judge(&j);
-    result->is_empty = !j.has_read;
+    result->is_empty = !j.has_read || !has_write(h);
     result->given_up = has_only_uncertain_writes(h) ? "write" : NULL;
     if (result->verdict == VERDICT_INCONCLUSIVE) {
         result->is_interrupted = j.late_effort >= LATE_EFFORT_MAX;

@@ -12,7 +12,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 
 const property sequentially_consistent = {
     .name = "sequentially_consistent",
-    .subject = "completed read",
+    .subject = "completed read, or no write",
     .statement = "a single order that keeps each client's order explains all reads",
     .reference = "L. Lamport, \"How to Make a Multiprocessor Computer That Correctly Executes "
                  "Multiprocess Programs\", IEEE Trans. Computers C-28(9), 1979",

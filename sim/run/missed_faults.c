@@ -37,8 +37,8 @@ static const char *wrong_state(action_kind kind)
 {
     return kind == ACTION_RECOVER     ? ": the node was up already"
            : kind == ACTION_RESUME    ? ": the node was not paused"
-           : kind == ACTION_REQUEST   ? ": the node was down"
-           : kind == ACTION_MEND      ? ": the link was not cut"
+           : kind == ACTION_REQUEST   ? ": the node of the request was down"
+           : kind == ACTION_MEND      ? ": the link to mend was not cut in this direction"
            : kind == ACTION_CUT       ? ": the link was cut already"
            : kind == ACTION_HEAL      ? ": there was no partition, and no link was cut"
            : kind == ACTION_SLOW      ? ": the node was not slow"

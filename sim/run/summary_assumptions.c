@@ -460,7 +460,7 @@ static void put_no_requests(page *p, const scenario *s, uint32_t component)
     const char *advice =
         has_clients ? ""
         : algorithm_provides(a, DASIM_MUTEX)
-            ? "; add clients, for example workload = lock_clients { entries = 5 }"
+            ? "; add clients, for example workload = lock_clients { entries = 5, hold = \"1ms\" }"
         : algorithm_provides(a, DASIM_ELECTION)
             ? "; it needs a fault such as at(\"1ms\", elect(0)) before the `duration`"
         : plans_request(s) ? ""
@@ -469,6 +469,26 @@ static void put_no_requests(page *p, const scenario *s, uint32_t component)
         p, "no_requests", "no requests",
         g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",
                         a->name, advice));
+}
+
+/* `hold` is 0 by default. That is enough to count the messages of dasim's locks, but a user's lock
+ * could grant every request, and two holders would meet only by chance. */
+static void put_no_hold(page *p, const scenario *s, const run_result *r)
+{
+    const metrics *m = r->metrics;
+    if (m == NULL || !m->has_lock || m->entries == 0 || histogram_max(m->holding) > 0) {
+        return;
+    }
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (v->property == &mutual_exclusion && v->finding.verdict == VERDICT_HOLDS &&
+            s->stack[property_component(&s->world, v->property)].is_of_user) {
+            put_remark(p, "no_hold", "weak test",
+                       g_strdup(
+                           "no client has held a resource for any time, so two holders can "
+                           "hardly meet; set `hold`, or let processes sleep before p:unlock()"));
+        }
+    }
 }
 
 /* Without these lines, such a run would look like a test that was passed. */
@@ -577,6 +597,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_doubtful_functions(p, s, r);
     put_unused_key(p, s);
     put_missing_requests(p, s, r);
+    put_no_hold(p, s, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);
     put_ignored_indication(p, s, r);

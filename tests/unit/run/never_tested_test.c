@@ -67,6 +67,12 @@ Test (never_tested, writes_alone_test_nothing) {
                    false);
 }
 
+Test (never_tested, reads_alone_do_not_test_a_memory) {
+    expect_remarks("linearizable sequentially_consistent coherent",
+                   "run = memory.write_invalidate {}, workload = memory_clients { accesses = 3 }",
+                   false);
+}
+
 Test (never_tested, crashed_nodes_do_not_test_a_property_of_live_nodes) {
     static const char crashes[] = "at('100ms', crash(0), crash(1))";
     expect_of_service("agreement termination", "PROPOSE", "DECIDE", true, crashes, false);

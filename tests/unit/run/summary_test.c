@@ -466,7 +466,7 @@ Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_name
     summary_has(REQUEST_AFTER("pause(1, { lasts = '2s' })"), "time to recover           1.00 s");
     cr_expect(all_faults_happen(REQUEST_AFTER("pause(1, { lasts = '2s' })")));
     summary_has(REQUEST_AFTER("pause(1)"), "completely: the request was still waiting at its node");
-    summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node was down\n");
+    summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node of the request was down\n");
 }
 
 Test (summary, a_waiting_request_can_have_ended_with_a_crash) {
@@ -488,7 +488,8 @@ Test (summary, a_lost_request_is_named_although_another_fault_has_the_same_actio
     "faults = { every('10ms', call(ask), { times = 5 }), " fault " } }"
 
 Test (summary, lost_requests_of_functions_are_named) {
-    summary_has(READS_OF_A_FUNCTION("1", "at('1ms', crash(1))"), DID_NOT "the node was down\n");
+    summary_has(READS_OF_A_FUNCTION("1", "at('1ms', crash(1))"),
+                DID_NOT "the node of the request was down\n");
     summary_has(READS_OF_A_FUNCTION("1", "at('35ms', pause(1))"), "for 2 of its 5 requests");
     summary_has(READS_OF_A_FUNCTION("last()", ""), DID_NOT "it found no node for last()\n");
     cr_expect(
@@ -514,7 +515,8 @@ Test (summary, a_fault_of_a_link_that_does_not_exist_is_named) {
 }
 
 Test (summary, faults_without_an_effect_have_their_true_reason) {
-    summary_has(LOCK("faults = { at('1ms', mend(0, 2)) }"), DID_NOT "the link was not cut\n");
+    summary_has(LOCK("faults = { at('1ms', mend(0, 2)) }"),
+                DID_NOT "the link to mend was not cut in this direction\n");
     summary_has(LOCK("faults = { every('1h', pause(1)) }"),
                 DID_NOT "the workload ended before it, at 8.00 ms\n");
     summary_has(LOCK("faults = { at(0, crash(1, { after_sends = 5 })), at('1ms', crash(1)) }"),
@@ -1185,4 +1187,23 @@ Test (summary, a_run_without_verdicts_names_the_properties_that_fit) {
     outcome o = perform(RUN_OF(COMMIT("promises = { 'agreement' }, ")), 1, NULL);
     cr_expect_null(strstr(o.result->remarks, "no_property"));
     outcome_clear(&o);
+}
+
+#define GRANTS_ALL(keys)                                                                           \
+    "return scenario { nodes = 2, workload = lock_clients { entries = 2, think = '1ms', " keys     \
+    " }, run = algorithm { name = 'a', provides = 'mutex', on_request = { RELEASE = function() "   \
+    "end, ACQUIRE = function(me) me:indicate('GRANTED') end } } {} }"
+
+Test (summary, says_that_clients_without_hold_hardly_test_a_lock) {
+    static const char words[] = "no client has held a resource for any time";
+    static const char *const texts[] = {GRANTS_ALL("clients = { 1 }"),
+                                        GRANTS_ALL("clients = { 1 }, hold = '1ms'")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        GString *text = g_string_new(NULL);
+        summary_append(o.scenario, o.result, false, text);
+        cr_expect_eq(strstr(text->str, words) != NULL, i == 0, "%s", text->str);
+        g_string_free(text, TRUE);
+        outcome_clear(&o);
+    }
 }
