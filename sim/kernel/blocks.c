@@ -10,7 +10,7 @@
 
 #include <sys/mman.h>
 
-enum { SPARE_BLOCKS = 5, SPARE_BYTES_MAX = 1 << 20 };
+enum { SPARE_BLOCKS = 4, SPARE_BYTES_MAX = 1 << 20 };
 #ifdef __wasm__
 static const size_t unusable_bytes = 0; /* all memory can be used there */
 #else

@@ -104,6 +104,9 @@ COLD static void enter_with_checks(dasim_node *self)
         module_check_processor(running);
     }
     handler *h = handler_of(self);
+    if (h->checks == CHECKS_FULL) {
+        guard_check_kernel_data(h->world);
+    }
     if (--h->calls_left == 0 || !has_stack_left(h->world)) {
         end_calls(h);
     }

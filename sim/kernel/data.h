@@ -2,9 +2,8 @@
  * The data of a world. Only internal.h includes this.
  *
  * Blocks of memory, all without pointers, so that they can be copied and hashed:
- *   cores         for each node `core_stride` bytes: core, draw counters, timers
- *   states        for each node `state_stride` bytes: the volatile states. Modules write here, and
- *                 sometimes miss; so nothing in this block belongs to the kernel
+ *   nodes         for each node `node_stride` bytes: core, draw counters, timers, volatile states.
+ *                 They are adjacent, so an event touches neighbouring cache lines
  *   stable        the stable storages
  *   clocks        exists only if a clock can differ from simulated time
  *   events        slab of pending events; `pending` orders their slots by time
@@ -180,7 +179,7 @@ typedef struct component_info {
     const dasim_algorithm *algorithm;
     const int64_t *params;
     dasim_node self; /* what its handlers receive, without the members that depend on the node */
-    uint32_t state_offset;  /* in the states of a node */
+    uint32_t state_offset;  /* in the block of a node */
     uint32_t stable_offset; /* in the stable storage of a node */
     uint32_t state_size, stable_size;
     uint32_t timer_first, timer_count;
@@ -259,6 +258,7 @@ typedef enum guarded_part {
     GUARDED_AFTER_STATE,
     GUARDED_BEFORE_STABLE,
     GUARDED_AFTER_STABLE,
+    GUARDED_KERNEL_DATA, /* of the node, before its first state */
     GUARDED_COMPONENTS_BELOW,
     GUARDED_INPUT, /* and the module_view */
     GUARDED_STACK, /* the STACK_GAP */
@@ -322,12 +322,6 @@ typedef struct transmitter {
     uint32_t spare; /* 2^-32 ns by which busy_until was rounded up */
 } transmitter;
 
-/* A changed byte in the gap before a state; see guards.c. */
-typedef struct gap_write {
-    uint32_t node, component;
-    int32_t offset; /* from the start of the state; 0: there is none */
-} gap_write;
-
 /* All single values that can change. */
 typedef struct globals {
     int64_t now;
@@ -344,7 +338,6 @@ typedef struct globals {
     uint32_t partitioned, stopped, started;
     uint32_t failed; /* a module has failed, as `failure` says */
     module_failure failure;
-    gap_write gap_write; /* the first one that was found */
 } globals;
 
 /* Does the world simulate, or does it follow the records of a trace (replay.c), with or without
@@ -355,15 +348,14 @@ struct world {
     world_head head; /* first */
     globals g;
     uint64_t cause; /* number of the record that is being handled */
-    unsigned char *cores;
-    unsigned char *states;
+    unsigned char *nodes;
     unsigned char *stable;
     unsigned char *disks; /* see disk.c; NULL: no algorithm has called dasim_sync() */
     node_clock *clocks;
     queue *pending;
     slab events;
     slab long_bodies; /* bodies that are longer than inline_size */
-    uint32_t core_stride, state_stride, stable_stride, draws_offset, timers_offset, timer_count;
+    uint32_t node_stride, stable_stride, draws_offset, timers_offset, timer_count;
     uint32_t inline_size;
     uint32_t node_count;
     bool keeps_unsynced;   /* see world_keep_unsynced() */
@@ -467,12 +459,7 @@ struct world {
 
 static inline core *core_of(const world *w, uint32_t node)
 {
-    return (core *)(void *)(w->cores + (size_t)node * w->core_stride);
-}
-
-static inline unsigned char *state_of(const world *w, uint32_t node, const component_info *l)
-{
-    return w->states + (size_t)node * w->state_stride + l->state_offset;
+    return (core *)(void *)(w->nodes + (size_t)node * w->node_stride);
 }
 
 /* Is the node up, and still in this incarnation? */
@@ -481,14 +468,9 @@ static inline bool is_running(const core *c, uint32_t incarnation)
     return (c->flags & CORE_UP) && c->incarnation == incarnation;
 }
 
-static inline size_t cores_bytes(const world *w)
+static inline size_t nodes_bytes(const world *w)
 {
-    return (size_t)w->node_count * w->core_stride;
-}
-
-static inline size_t states_bytes(const world *w)
-{
-    return (size_t)w->node_count * w->state_stride + READABLE_AFTER_STATE;
+    return (size_t)w->node_count * w->node_stride;
 }
 
 static inline size_t stable_bytes(const world *w)

@@ -43,10 +43,11 @@ static void disarm_all(world *w, core *c)
     }
 }
 
-static void zero_states(world *w, uint32_t node)
+static void zero_states(world *w, core *c)
 {
+    unsigned char *node_block = (unsigned char *)c;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        memset(state_of(w, node, &w->stack[i]), 0, w->stack[i].state_size);
+        memset(node_block + w->stack[i].state_offset, 0, w->stack[i].state_size);
     }
 }
 
@@ -65,7 +66,7 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     c->wake_pending = WAKE_NONE;
     c->crash_after = 0;
     drop_waiting(w, c);
-    zero_states(w, node);
+    zero_states(w, c);
     if (loss == STABLE_LOST && w->stable_stride > 0) {
         memset(w->stable + (size_t)node * w->stable_stride, 0, w->stable_stride);
         c->flags |= CORE_LOST;

@@ -54,7 +54,7 @@ static void move_blocks(world *w, bool to_place)
     uintptr_t first = to_place ? (uintptr_t)FOREIGN_WINDOW : 0;
     uintptr_t distance = to_place ? FOREIGN_DISTANCE : 0;
     unsigned char *view = (unsigned char *)w->view - w->input_max;
-    w->states = block_move(w->states, states_bytes(w), first + distance);
+    w->nodes = block_move(w->nodes, nodes_bytes(w), first + distance);
     w->stable = block_move(w->stable, stable_bytes(w), first + 2 * distance);
     view = block_move(view, w->input_max + sizeof *w->view, first + 3 * distance);
     w->view = (module_view *)(void *)(view + w->input_max);
@@ -70,7 +70,7 @@ void foreign_leave_place(world *w)
 
 void foreign_take_place(world *w)
 {
-    if (in_place == w || w->states == NULL) { /* or it has no blocks yet */
+    if (in_place == w || w->nodes == NULL) { /* or it has no blocks yet */
         return;
     }
     if (in_place) {
@@ -259,6 +259,9 @@ static void leave(const foreign_module *m)
 {
     ((heap *)(void *)FOREIGN_WINDOW->heap)->error = errno;
     running->handler.in_module = false;
+    if (UNLIKELY(running->handler.checks == CHECKS_FULL)) {
+        guard_check_kernel_data(running);
+    }
     foreign_end_line(running);
     handler_continue(&running->handler);
     if (UNLIKELY(running->checks_all)) {

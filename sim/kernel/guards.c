@@ -15,11 +15,8 @@
  *   bytes of the stack lie between them, and a full check compares these bytes, too.
  * - The next input takes the place of this one. So world_check_all_writes() also searches the state
  *   and the stable storage for pointers to it.
- * - A gap with the pattern lies before each state. To look at it after each handler would cost too
- *   much, so world_check_gaps() looks at all gaps at the end of a run. A write that skips the gap
- *   can change another state, but not the data of the kernel: they are in another block.
- *   Before node 0 there is no other node, so up to NEAR_BYTES before its state and its stable
- *   storage are such gaps, too.
+ * - The timers and counters of a node are before its state. The kernel changes them if the handler
+ *   calls it, so a full check compares them before each such call and copies them again after it.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
@@ -108,7 +105,7 @@ const char *guard_explain_address(const world *w, const void *address)
 {
     static char text[128];
     const component_info *l = &w->stack[w->handler.component];
-    if (block_is_near(w->states, states_bytes(w), address)) {
+    if (block_is_near(w->nodes, nodes_bytes(w), address)) {
         if (l->algorithm->foreign) { /* its `state_size` includes the heap */
             return "it used an address far outside of its state, its variables and its heap";
         }
@@ -154,23 +151,15 @@ __attribute__((noinline)) static void remember(guarded_bytes *g, const unsigned 
     }
 }
 
-static bool checks_every_handler(const world *w)
-{
-    return w->checks_all || steps_have_begun(w);
-}
-
 /* Remembers what is near [begin, end), as `part` and the next one. The unused bytes before the
- * block would slow down short runs, so these leave them to world_check_gaps(). */
-static void remember_near(world *w, guarded_part part, unsigned char *block, size_t size,
+ * block count only with world_check_all_writes(): they would slow down short runs. */
+static void remember_near(world *w, guarded_part part, const unsigned char *block, size_t size,
                           const unsigned char *begin, const unsigned char *end)
 {
     guarded_bytes *before = &w->guarded[part];
-    const size_t used = (size_t)(begin - block), left = (size_t)(block + size - end);
-    size_t first = used + (checks_every_handler(w) ? block_unused_before(size) : 0);
+    size_t first = (size_t)(begin - block), left = (size_t)(block + size - end);
+    first += w->checks_all ? block_unused_before(size) : 0;
     first = first < NEAR_BYTES ? first : NEAR_BYTES;
-    if (first > used) { /* a search repeats handlers, which then write the same values */
-        memset(block - (first - used), GUARD_PATTERN, first - used);
-    }
     remember(before, begin - first, first);
     remember(before + 1, end, left < NEAR_BYTES ? left : NEAR_BYTES);
 }
@@ -183,70 +172,35 @@ static uint32_t skipped_after(uint32_t checks)
     return skipped < SKIPPED_MAX ? (uint32_t)skipped : SKIPPED_MAX;
 }
 
-static void set_gap_before(unsigned char *block, size_t size)
+void guard_remember_kernel_data(world *w)
 {
-    memset(block - block_unused_before(size), GUARD_PATTERN, block_unused_before(size));
-}
-
-void guard_set_gaps(world *w)
-{
-    if (!HAS_GUARDS || w->replays) {
-        return;
-    }
-    set_gap_before(w->states, states_bytes(w));
-    set_gap_before(w->stable, stable_bytes(w));
-    for (uint32_t node = 0; node < w->node_count; node++) {
-        for (uint32_t i = 0; i < w->config.stack_size; i++) {
-            memset(state_of(w, node, &w->stack[i]) - STATE_GAP, GUARD_PATTERN, STATE_GAP);
-        }
-    }
-}
-
-/* If the gap before this state has changed, notes that and restores the pattern. */
-static void look_at_gap(world *w, uint32_t node, uint32_t component)
-{
-    unsigned char *state = state_of(w, node, &w->stack[component]);
-    for (int32_t offset = -STATE_GAP; offset < 0; offset += GUARD_AFTER) {
-        if (LIKELY(guard_holds(state + offset))) {
-            continue;
-        }
-        int32_t changed = offset;
-        while (state[changed] == GUARD_PATTERN) {
-            changed++;
-        }
-        if (w->g.gap_write.offset == 0) {
-            w->g.gap_write = (gap_write){node, component, changed};
-        }
-        guard_set(state + offset);
-    }
+    const size_t end = w->stack[0].state_offset - GUARD_BEFORE;
+    const size_t size = end < NEAR_BYTES ? end : NEAR_BYTES;
+    remember(&w->guarded[GUARDED_KERNEL_DATA], (unsigned char *)w->handler.core + end - size, size);
 }
 
 /* An earlier handler without a full check can have written to the unused bytes around the state. If
  * this one wrote the same values again, the comparison would find nothing. */
-static void clear_gaps(world *w)
+static void clear_gaps(const handler *h)
 {
-    const handler *h = &w->handler;
-    look_at_gap(w, h->node, h->component);
-    if (h->component + 1 < w->config.stack_size) {
-        look_at_gap(w, h->node, h->component + 1);
-    } else if (h->node + 1 < w->node_count) {
-        look_at_gap(w, h->node + 1, 0);
-    }
-    memset(h->state_end + GUARD_AFTER, GUARD_PATTERN, READABLE_AFTER_STATE - GUARD_AFTER);
+    memset((unsigned char *)h->core + h->info->state_offset - GUARD_BEFORE, 0, GUARD_BEFORE);
+    memset(h->state_end + GUARD_AFTER, 0, READABLE_AFTER_STATE - GUARD_AFTER);
 }
 
 void guard_remember(world *w, unsigned char *gap, const void *input, size_t size)
 {
     const handler *h = &w->handler;
     const component_info *l = &w->stack[h->component];
-    const unsigned char *node = state_of(w, h->node, l) - l->state_offset;
-    w->g.unchecked = checks_every_handler(w) ? 0 : skipped_after(w->g.fully_checked);
+    const unsigned char *node = (const unsigned char *)h->core;
+    const uint32_t first = w->stack[0].state_offset - GUARD_BEFORE;
+    w->g.unchecked = w->checks_all || steps_have_begun(w) ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
-    clear_gaps(w);
+    clear_gaps(h);
     remember(&w->guarded[GUARDED_STACK], memset(gap, GUARD_PATTERN, STACK_GAP), STACK_GAP);
-    remember_near(w, GUARDED_BEFORE_NODE, w->states, states_bytes(w), node,
+    guard_remember_kernel_data(w);
+    remember_near(w, GUARDED_BEFORE_NODE, w->nodes, nodes_bytes(w), node,
                   h->state_end + GUARD_AFTER);
-    const uint32_t below = l->state_offset;
+    const uint32_t below = l->state_offset - first;
     const uint32_t size_below = w->checks_all || below < BELOW_MAX ? below : BELOW_MAX;
     remember(&w->guarded[GUARDED_COMPONENTS_BELOW], node + l->state_offset - size_below,
              size_below);
@@ -286,7 +240,7 @@ static const unsigned char *changed_byte(const unsigned char *now, const unsigne
 
 bool guard_has_checked_processor(const world *w)
 {
-    return w->has_foreign || checks_every_handler(w) ||
+    return w->has_foreign || w->checks_all || steps_have_begun(w) ||
            (w->g.fully_checked <= CHECKED_FIRST && w->g.unchecked == 0);
 }
 
@@ -336,7 +290,7 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     } else {
         const unsigned char *begin =
             is_stable ? w->stable + (size_t)w->handler.node * w->stable_stride + l->stable_offset
-                      : state_of(w, w->handler.node, l);
+                      : (const unsigned char *)w->handler.core + l->state_offset;
         snprintf(text, sizeof text, "it wrote %s of its %s, at byte %td; %s is %" PRIu32 " bytes",
                  at < begin ? "before the start" : "after the end",
                  is_stable ? "stable storage" : "state", at - begin,
@@ -346,58 +300,15 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     module_fail_later(w, MODULE_WRITE, text);
 }
 
-/* The offset of the first changed byte in the gap before the block; 0: there is none. */
-static int32_t write_before(const unsigned char *block, size_t size)
+/* The kernel needs these data to end the run, so they get their old values back. */
+void guard_check_kernel_data(world *w)
 {
-    const size_t unused = block_unused_before(size);
-    const unsigned char *at = block - unused;
-    if (unused > 0 && *at == GUARD_PATTERN) { /* then each byte must be like the one before it */
-        at = changed_byte(at + 1, at, unused - 1);
-    }
-    return at ? (int32_t)(at - block) : 0;
-}
-
-/* `storage`: "state" or "stable storage". */
-static void report_gap_write(world *w, gap_write found, const char *storage)
-{
-    if (w->g.failed) {
-        return;
-    }
-    char text[sizeof w->g.failure.text];
-    snprintf(text, sizeof text,
-             "it wrote before the start of its %s, at byte %" PRId32
-             ", unless that write came from another node or component; `dasim verify` names the "
-             "handler",
-             storage, found.offset);
-    w->handler.node = found.node;
-    w->handler.component = found.component;
-    w->handler.function = EARLIER_HANDLER;
-    w->cause = 0; /* the record that was handled is unknown */
-    module_fail_later(w, MODULE_WRITE, text);
-}
-
-void world_check_gaps(world *w)
-{
-    if (!HAS_GUARDS) {
-        return;
-    }
-    for (uint32_t node = 0; node < w->node_count; node++) {
-        for (uint32_t i = 0; i < w->config.stack_size; i++) {
-            look_at_gap(w, node, i);
-        }
-    }
-    const int32_t before_states = write_before(w->states, states_bytes(w));
-    const int32_t before_stable = write_before(w->stable, stable_bytes(w));
-    if (w->g.gap_write.offset != 0) {
-        report_gap_write(w, w->g.gap_write, "state");
-    } else if (before_states != 0) {
-        report_gap_write(w, (gap_write){0, 0, before_states - STATE_GAP}, "state");
-    } else if (before_stable != 0) {
-        uint32_t first = 0;
-        while (w->stack[first].stable_size == 0) {
-            first++;
-        }
-        report_gap_write(w, (gap_write){0, first, before_stable - GUARD_BEFORE}, "stable storage");
+    const guarded_bytes *g = &w->guarded[GUARDED_KERNEL_DATA];
+    const unsigned char *at = changed_byte(g->from, g->copy, g->size);
+    if (at) {
+        memcpy((unsigned char *)(uintptr_t)g->from, g->copy, g->size);
+        report_write(w, at, GUARDED_KERNEL_DATA);
+        guard_remember_kernel_data(w);
     }
 }
 
@@ -442,6 +353,9 @@ void guard_check(world *w)
 {
     guarded_part part;
     module_check_processor(w);
+    if (w->handler.checks == CHECKS_FULL) {
+        guard_check_kernel_data(w);
+    }
     const unsigned char *at = w->handler.checks == CHECKS_FULL || !guard_holds(w->handler.state_end)
                                   ? find_write(w, &part)
                                   : NULL;

@@ -9,10 +9,9 @@
 
 /* ----------------------------------------------------------------------------- guards */
 
-/* Bytes after each state and stable storage, which have the pattern; bytes before the first stable
- * storage. With 64 bytes after a state, a run of short handlers took 4 % longer; the aim is 3 %. */
+/* Bytes after each state and stable storage, which have the pattern; bytes before the first.
+ * With 64 bytes after a state, a run of short handlers took 4 % longer; the aim is 3 %. */
 enum { GUARD_AFTER = 32, GUARD_BEFORE = 16, GUARD_PATTERN = 0xA5 };
-enum { STATE_GAP = 96 }; /* bytes before each state, which have the pattern, too */
 /* `make bench` also builds the kernel without guards, to measure what they cost. */
 #ifdef DASIM_UNGUARDED
 enum { HAS_GUARDS = false };
@@ -67,8 +66,11 @@ enum { STACK_GAP = 2048 };
 
 /* Before a full check. */
 void guard_remember(world *w, unsigned char *gap, const void *input, size_t size);
-void guard_check(world *w);    /* a finding ends the run */
-void guard_set_gaps(world *w); /* of a new world */
+void guard_check(world *w); /* a finding ends the run */
+/* In a full check, before and after a function of dasim.h, which can change the data that the
+ * kernel has about the node. */
+void guard_check_kernel_data(world *w);
+void guard_remember_kernel_data(world *w);
 /* What a module has done that used an address near the blocks of the nodes; NULL: it is not. */
 const char *guard_explain_address(const world *w, const void *address);
 void view_reserve(world *w, size_t input); /* makes `view`, with room for an input of this size */
@@ -148,7 +150,7 @@ static ALWAYS_INLINE void handler_begin(world *w, unsigned char *gap, core *c, u
 {
     handler *h = &w->handler;
     const component_info *l = h->info = &w->stack[component];
-    unsigned char *state = state_of(w, node, l);
+    unsigned char *state = (unsigned char *)c + l->state_offset;
     unsigned char *state_end = state + l->state_size;
     dasim_node *self = memcpy(&w->view->self, &l->self, sizeof *self);
     set_for_module(&self->id, node);
@@ -178,6 +180,9 @@ static ALWAYS_INLINE void handler_begin(world *w, unsigned char *gap, core *c, u
 /* After the kernel has changed the world for the running handler. */
 static ALWAYS_INLINE void handler_continue(handler *h)
 {
+    if (UNLIKELY(h->checks == CHECKS_FULL)) {
+        guard_remember_kernel_data(h->world);
+    }
     h->in_module = true;
 }
 

@@ -123,8 +123,7 @@ static void part_history(cursor *c, quality_history *h)
 static void walk(world *w, cursor *c)
 {
     bytes(c, &w->g, sizeof w->g);
-    bytes(c, w->cores, cores_bytes(w));
-    bytes(c, w->states, states_bytes(w));
+    bytes(c, w->nodes, nodes_bytes(w));
     bytes(c, w->stable, stable_bytes(w));
     part_clocks(c, w);
     part_disks(c, w);

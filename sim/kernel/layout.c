@@ -1,10 +1,8 @@
 /*
  * Asks the modules for their sizes, connects the components, and allocates the memory of a world.
  *
- * A node has a part of `cores`:  | core | draw counters | timers |
- * and a part of `states`:        | gap | state of component 0 | gap | state of component 1 | ... |
+ * The memory of a node: | core | draw counters | timers | state of component 0 | 1 | ... |
  */
-#include "base/huge_pages.h"
 #include "base/service.h"
 #include "kernel/handler.h"
 
@@ -19,11 +17,6 @@ static const size_t size_max = (size_t)1 << 30;
 static uint64_t align16(uint64_t size)
 {
     return (size + 15) & ~(size_t)15;
-}
-
-static uint64_t in_lines(uint64_t size)
-{
-    return (size + LINE - 1) & ~(uint64_t)(LINE - 1);
 }
 
 /* What the module of a component says about its sizes. */
@@ -309,14 +302,15 @@ static void describe_self(const world *w, component_info *l)
 
 static const char *compute_layout(world *w)
 {
-    uint64_t states = 0, stable = 0;
+    uint64_t node_size = sizeof(core), stable = 0;
     component_sizes sizes[STACK_MAX] = {0};
     set_algorithms(w);
     if (!w->replays && !modules_run(w, ask_sizes, sizes)) {
         return explain_failure(w);
     }
-    w->draws_offset = sizeof(core);
-    w->timers_offset = w->draws_offset + w->config.stack_size * (uint32_t)sizeof(uint64_t);
+    w->draws_offset = (uint32_t)node_size;
+    node_size += w->config.stack_size * sizeof(uint64_t);
+    w->timers_offset = (uint32_t)node_size;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         w->stack[i].params = w->config.stack[i].params;
         const char *error = size_component(w, &w->stack[i], &sizes[i]);
@@ -334,22 +328,21 @@ static const char *compute_layout(world *w)
         describe_self(w, &w->stack[i]);
         w->is_selective |= !w->replays && w->stack[i].algorithm->accepts != NULL;
     }
-    w->core_stride = (uint32_t)in_lines(w->timers_offset + w->timer_count * sizeof(timer_slot));
+    node_size = align16(node_size + w->timer_count * sizeof(timer_slot)) + GUARD_BEFORE;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
-        states += HAS_GUARDS * STATE_GAP;
-        w->stack[i].state_offset = (uint32_t)states;
-        states = align16(states + w->stack[i].state_size + HAS_GUARDS * GUARD_AFTER);
+        w->stack[i].state_offset = (uint32_t)node_size;
+        node_size = align16(node_size + w->stack[i].state_size + HAS_GUARDS * READABLE_AFTER_STATE);
         if (w->stack[i].stable_size > 0) {
             stable += stable == 0 ? GUARD_BEFORE : 0;
             w->stack[i].stable_offset = (uint32_t)stable;
             stable = align16(stable + w->stack[i].stable_size + READABLE_AFTER_STATE);
         }
     }
-    states = in_lines(states);
-    if (states > UINT32_MAX || stable > UINT32_MAX) {
+    node_size = (node_size + LINE - 1) & ~(uint64_t)(LINE - 1);
+    if (node_size > UINT32_MAX || stable > UINT32_MAX) {
         return "the states of one node need more than 4 GiB";
     }
-    uint64_t all = (w->core_stride + states + stable) * w->node_count;
+    uint64_t all = (node_size + stable) * w->node_count;
     if (all > UINT64_C(1) << 36) {
         return "the states of all nodes need more than 64 GiB";
     }
@@ -360,30 +353,16 @@ static const char *compute_layout(world *w)
                "or smaller lists";
     }
     free(probe);
-    w->state_stride = (uint32_t)states;
+    w->node_stride = (uint32_t)node_size;
     w->stable_stride = (uint32_t)stable;
     return NULL;
 }
 
-/* With a short stride, all pages will be used; huge ones then save time and cost no memory. But
- * block_move() needs pages of one kind. */
-static unsigned char *nodes_block_new(const world *w, size_t size, uint32_t stride)
-{
-    enum { SMALL_PAGE = 4096 };
-    unsigned char *block = block_new(size);
-    if (stride <= SMALL_PAGE && !w->has_foreign) {
-        prefer_huge_pages(block, size);
-    }
-    return block;
-}
-
 static void allocate_blocks(world *w)
 {
-    w->cores = nodes_block_new(w, cores_bytes(w), w->core_stride);
-    w->states = nodes_block_new(w, states_bytes(w), w->state_stride);
-    w->is_large = cores_bytes(w) + states_bytes(w) > CACHED_BYTES;
+    w->nodes = block_new(nodes_bytes(w));
+    w->is_large = nodes_bytes(w) > CACHED_BYTES;
     w->stable = block_new(stable_bytes(w));
-    guard_set_gaps(w);
     w->stable_copy = kernel_allocate(w->stable_stride);
     w->still_running = kernel_allocate(w->node_count);
     for (uint32_t i = 0; i < w->node_count; i++) {

@@ -276,8 +276,8 @@ static ALWAYS_INLINE void prefetch_node(const world *w, const event *e)
 {
     if (LIKELY(e->node < w->node_count)) {
         const component_info *l = &w->stack[e->component % STACK_MAX]; /* of an alarm: any */
-        const unsigned char *state = state_of(w, e->node, l);
-        __builtin_prefetch(core_of(w, e->node), 1);
+        const char *node = (const char *)core_of(w, e->node), *state = node + l->state_offset;
+        __builtin_prefetch(node, 1);
         __builtin_prefetch(state, 1);
         __builtin_prefetch(state + l->state_size + GUARD_AFTER - 1, 1);
     }

@@ -140,8 +140,7 @@ void world_free(world *w)
     calls_forget(w);
     foreign_leave_place(w);
     guards_free(w);
-    block_free(w->cores, cores_bytes(w));
-    block_free(w->states, states_bytes(w));
+    block_free(w->nodes, nodes_bytes(w));
     block_free(w->stable, stable_bytes(w));
     free(w->stable_copy);
     free(w->still_running);
@@ -367,7 +366,7 @@ bool world_is_paused(const world *w, uint32_t node)
 
 const void *world_state(const world *w, uint32_t node, uint32_t component)
 {
-    return state_of(w, node, &w->stack[component]);
+    return (const unsigned char *)core_of(w, node) + w->stack[component].state_offset;
 }
 
 const void *world_stable(const world *w, uint32_t node, uint32_t component)
@@ -416,7 +415,7 @@ const module_failure *world_failure(const world *w)
 
 size_t world_bytes(const world *w)
 {
-    size_t bytes = sizeof *w + cores_bytes(w) + states_bytes(w) + stable_bytes(w);
+    size_t bytes = sizeof *w + (size_t)w->node_count * (w->node_stride + (size_t)w->stable_stride);
     bytes += w->clocks ? w->node_count * sizeof *w->clocks : 0;
     bytes += queue_bytes(w->pending) + (size_t)w->events.capacity * (w->events.stride + 4u);
     bytes += (size_t)w->long_bodies.capacity * (w->long_bodies.stride + 4u);

@@ -314,19 +314,6 @@ static bool continue_experiment(execution *x)
     return run_experiment(x, end_of_experiment(x));
 }
 
-/* Names a module that has written before its state in a handler without a full check. A run that
- * was cut from outside keeps its reason. */
-static void check_late_writes(execution *x)
-{
-    world *w = x->session->world;
-    if (x->result->status != RUN_INTERRUPTED && !x->result->is_halted && !world_failure(w)) {
-        world_check_gaps(w);
-        if (world_failure(w)) {
-            has_failed(x);
-        }
-    }
-}
-
 /* The run as it is without property() and measure(). */
 static void run_both_phases(execution *x)
 {
@@ -343,7 +330,6 @@ static void run_both_phases(execution *x)
     if (can_settle) {
         execution_settle(x);
     }
-    check_late_writes(x);
     r->first_fault_at = faults_first(x->session->faults);
     r->unrecorded = faults_unrecorded(x->session->faults);
     r->has_fault = r->first_fault_at >= 0;
@@ -410,7 +396,6 @@ static void run_epilogue(execution *x)
     if (can_settle) {
         execution_settle(x);
     }
-    check_late_writes(x);
     x->result->late_lines = faults_lines_done(x->session->faults, x->session->world, lines_before);
     g_array_free(lines_before, TRUE);
     if (x->result->status == RUN_LIMIT && !has_own_property(x->scenario)) {

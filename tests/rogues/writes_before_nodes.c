@@ -1,8 +1,8 @@
 /* Node 0 writes before the memory of all nodes, where nothing is.
  *
- * page: it wrote before the start of its state, at byte -400, unless
+ * page: mutual_exclusion holds
  * verify: it wrote before the start of its state, at byte -400; state_size is 10 bytes
- * status: 1
+ * status: 0
  */
 #include <dasim.h>
 

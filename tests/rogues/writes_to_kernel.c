@@ -1,4 +1,5 @@
-/* Uses a negative index of large elements, and then calls dasim.
+/* Uses a negative index of large elements, which reaches the data of the kernel about its node.
+ * The next call of dasim changes these data, too.
  *
  * page: it wrote before the start of its state, at byte -64; state_size is 10 bytes
  * status: 1
