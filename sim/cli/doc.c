@@ -3,6 +3,7 @@
 
 #include "check/operations.h"
 #include "observe/metric_table.h"
+#include "sandbox/formula.h"
 #include "script/external.h"
 
 #include <inttypes.h>
@@ -158,7 +159,8 @@ static void append_costs(GString *text, const dasim_algorithm *a)
         width = MAX(width, (int)strlen(c->metric));
     }
     for (const dasim_cost *c = declared; c->metric; c++) {
-        g_string_append_printf(text, "  %-*s %-16s %s\n", width, c->metric, c->formula, c->when);
+        g_string_append_printf(text, "  %-*s %-16s %s%s\n", width, c->metric, c->formula, c->when,
+                               formula_needs_square(c->formula) ? ", if n is a square number" : "");
     }
     append_conditions(text, declared);
     g_string_append(text, "  All delays are equal and shuffle_ties is off; "

@@ -91,11 +91,10 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
                                r->inconclusive, plural_s(r->inconclusive));
     }
     if (r->requests < r->most / 2) {
-        g_string_append_printf(
-            text,
-            "  seed %" G_GUINT64_FORMAT
-            " has only these, but another run has %zu: do its clients wait forever?\n",
-            grid_seed(g, r->shortest), r->most);
+        g_string_append_printf(text,
+                               "  seed %" G_GUINT64_FORMAT " has only these, but another run has "
+                               "%zu: its clients wait forever, or they request less often\n",
+                               grid_seed(g, r->shortest), r->most);
     }
     if (r->cut == r->requests) {
         g_string_append(text, "  the runs are too short, or the times never become stable\n");

@@ -262,16 +262,6 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
     return CONTINUE;
 }
 
-/* A formula with the square root of n is published only for square numbers. */
-static bool is_published_for(const dasim_cost *cost, uint32_t n)
-{
-    uint32_t root = 1;
-    while (root * root < n) {
-        root++;
-    }
-    return strstr(cost->formula, "n^0.5") == NULL || root * root == n;
-}
-
 /* The coordinator of a lock is an additional node, see locks.c. */
 static bool has_room_for(const dasim_algorithm *a, uint32_t n)
 {
@@ -301,7 +291,7 @@ static progress measure_row(const experiment *e, const cost_method *m, cost_row 
     for (size_t i = 0; state == CONTINUE && i < count; i++) {
         double value;
         if (nodes[i] < m->min_nodes || !has_room_for(e->algorithm, nodes[i]) ||
-            !is_published_for(e->cost, nodes[i])) {
+            !formula_applies(e->cost->formula, nodes[i])) {
             continue;
         }
         if (!formula_value(f, nodes[i], COST_DELAY, COST_HOLD, &value, error)) {

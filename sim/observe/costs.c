@@ -152,7 +152,8 @@ bool costs_rate_is_estimate(const costs *c)
 }
 
 /* The rate between the cuts is exact if requests are regular, while the count until the duration
- * can be wrong by one request of each client. The cuts may correct only that. */
+ * can be wrong by one request of each client. The cuts may correct only that. With
+ * fewer requests than tenths, the cuts would only leave out idle time. */
 static costs_rate steady_rate(const costs *c, int64_t total)
 {
     costs_rate plain = {c->ended_in_duration, MIN(total, c->duration - c->warm_up)};
@@ -160,7 +161,8 @@ static costs_rate steady_rate(const costs *c, int64_t total)
     /* In requests, multiplied by the time between the cuts. */
     __int128 error = (__int128)cut.completed * plain.time - (__int128)plain.completed * cut.time;
     uint64_t clients = MAX(map_count(&c->requesters), c->in_progress_max);
-    return ABS(error) <= (__int128)clients * cut.time ? cut : plain;
+    bool is_close = ABS(error) <= (__int128)clients * cut.time;
+    return is_close && plain.completed >= 10 ? cut : plain;
 }
 
 costs_rate costs_rate_of(const costs *c, int64_t total)

@@ -22,7 +22,7 @@
  * warm-up. Its rate is that of the requests that end between the warm-up and the `duration`. The
  * rate between the cuts replaces it only if the two differ, over this time, by at most one round:
  * as many requests as nodes have made some, or as were in progress at the same time if that is
- * more. So the choice of the cuts cannot cause a greater error.
+ * more. So the choice of the cuts cannot cause a greater error. It needs at least ten requests.
  *
  * If the owners of messages are uncertain, a steady run counts messages and requests between its
  * cuts. That is right on average; with owners, the cost of about one request can be missing.

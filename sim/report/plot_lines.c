@@ -109,6 +109,7 @@ static guint append_formula(const plot_frame *f, const plot_series *series, cons
         /* A client that waits for one of its resources does not compete for the others. */
         applies &= !is_saturated || c->together == 1;
         applies &= c->has_defaults; /* with other parameters, it can be another algorithm */
+        applies &= formula_applies(cost->formula, c->nodes);
         if (applies && c->nodes > 0 && formula_value(parsed, c->nodes, 1, 0, &value, NULL)) {
             value *= c->together; /* formulas are for one resource */
             plot_append(rows, point->x);

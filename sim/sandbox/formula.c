@@ -5,6 +5,7 @@
 
 #include <lauxlib.h>
 #include <math.h>
+#include <string.h>
 
 enum { FORMULA_INSTRUCTIONS = 100000, HARMONIC_MAX = 1 << 24 };
 
@@ -51,6 +52,20 @@ void formula_free(formula *f)
         g_free(f->text);
         g_free(f);
     }
+}
+
+bool formula_needs_square(const char *text)
+{
+    return strstr(text, "n^0.5") != NULL;
+}
+
+bool formula_applies(const char *text, int64_t n)
+{
+    int64_t root = 1;
+    while (root * root < n) {
+        root++;
+    }
+    return !formula_needs_square(text) || root * root == n;
 }
 
 bool formula_value(formula *f, int64_t n, double t, double e, double *value, GError **error)

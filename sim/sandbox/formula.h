@@ -16,6 +16,10 @@ typedef struct formula formula;
 formula *formula_new(const char *text, GError **error);
 void formula_free(formula *f); /* NULL is allowed */
 
+/* A formula with the square root of n is published only for square numbers. */
+bool formula_needs_square(const char *text);
+bool formula_applies(const char *text, int64_t n);
+
 /* Returns false and an error if the formula has no finite value. T and E have the unit of *value.
  * */
 bool formula_value(formula *f, int64_t n, double t, double e, double *value, GError **error);

@@ -344,6 +344,17 @@ Test (measured_part, a_rate_of_regular_requests_does_not_depend_on_the_last_roun
     }
 }
 
+/* The first and the last tenth are idle. Cuts there would give 3 entries in 9 s. */
+Test (measured_part, a_rate_of_few_requests_is_for_the_whole_time) {
+    outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, warm_up = '1s', "
+                        "duration = '11s', workload = lock_clients { clients = { 1 }, "
+                        "think = '3s', hold = '5ms' } }",
+                        1, NULL);
+    metric_value value = metric_read(metric_find("entries_per_second"), o.result->metrics);
+    cr_expect_float_eq((double)value.numerator / (double)value.denominator, 0.3, 1e-9);
+    outcome_clear(&o);
+}
+
 /* Two nodes pass the token to each other. Later, a single client keeps it and sends nothing. */
 Test (measured_part, forwarded_messages_contain_the_work_in_the_first_tenth) {
     outcome o = perform_uneven("mutex.raymond",
