@@ -197,11 +197,11 @@ static bool append_timeouts(GString *text, const dasim_algorithm *a)
     for (const dasim_param *p = a->params; p && p->name; p++) {
         if (p->timely) {
             bool is_count = p->unit != DASIM_DURATION;
-            g_string_append_printf(text,
-                                   "  %sa message and its answer take less time than %s%s%s%s\n",
+            g_string_append_printf(text, "  %s%s less time than %s%s%s%s\n",
                                    a->assumes & DASIM_EVENTUALLY_TIMELY ? "from some time on, "
                                                                         : "",
-                                   p->name, is_count ? " times " : "", is_count ? p->needs : "",
+                                   assumption_timed(a), p->name, is_count ? " times " : "",
+                                   is_count ? p->needs : "",
                                    p->value == 0 ? ", if that is not 0" : "");
             found = true;
         }

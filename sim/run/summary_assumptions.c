@@ -305,6 +305,21 @@ static void put_timeout_rules(page *p, const scenario *s, const run_result *r, u
     }
 }
 
+/* Such a failure detector suspects live nodes without any fault, even if all properties hold. */
+static void put_short_timeout(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    const component_config *c = &s->world.stack[component];
+    int64_t timeout = component_timeout(c), interval = timing_interval(c);
+    if (timeout > 0 && timeout <= interval && r->breaches &&
+        breaches_disturbances(r->breaches)->suspicion.number > 0) {
+        put_remark(p, "short_timeout", "check the timeout",
+                   g_strdup_printf("%s has suspected live nodes; its timeout is %s, but must be "
+                                   "longer than its `interval` of %s",
+                                   c->algorithm->name, duration_format(timeout).text,
+                                   duration_format(interval).text));
+    }
+}
+
 /* Such a message looks as if it was lost: it has no RECEIVE. */
 static void put_refused(page *p, const run_result *r)
 {
@@ -619,6 +634,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
             put_loss_series(p, s, r, i);
         }
         put_timeout_rules(p, s, r, i);
+        put_short_timeout(p, s, r, i);
         put_disturbances(p, s, r, i);
     }
 }

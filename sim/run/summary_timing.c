@@ -19,6 +19,7 @@ enum { FAULTS_NAMED_MAX = 3 };
 typedef struct timing {
     uint32_t component;
     int64_t timeout;     /* 0: the declaration of the component shows none */
+    int64_t interval;    /* between two heartbeats of a failure detector; 0: there is none */
     int64_t slowest;     /* delay of a message */
     int64_t fastest;     /* the same */
     const char *period;  /* of `slowest`, if the run or its metrics have another maximum */
@@ -26,6 +27,7 @@ typedef struct timing {
     int64_t clock_slack; /* and so is a smaller error of a clock */
     bool is_monotonic;   /* the component only measures durations */
     bool sees_steps;
+    bool was_right; /* a failure detector that has not suspected a running node */
 } timing;
 
 /* 0: the component has no such parameter. */
@@ -38,6 +40,11 @@ static int64_t duration_named(const component_config *c, const char *name)
         }
     }
     return 0;
+}
+
+int64_t timing_interval(const component_config *c)
+{
+    return algorithm_provides(c->algorithm, DASIM_DETECTOR) ? duration_named(c, "interval") : 0;
 }
 
 static const char *period_of(const metrics *m, slow_message slowest, int64_t until)
@@ -62,6 +69,7 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     const slow_message slowest = metrics_slowest_until(r->metrics, until);
     timing t = {.component = component,
                 .timeout = component_timeout(c),
+                .interval = timing_interval(c),
                 .slowest = slowest.delay,
                 .fastest = metrics_all_delays(r->metrics).min,
                 .period = period_of(r->metrics, slowest, until)};
@@ -72,10 +80,11 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     /* Two clocks measure a lease, and only a message lies between their ends. */
     t.clock_slack = duration_named(c, "lease") > 0 ? MIN(t.slack, t.fastest) : t.slack;
     /* The interval between two heartbeats uses up a part of the timeout. */
-    int64_t rest = t.timeout - duration_named(c, "interval");
-    if (rest > 0 && algorithm_provides(c->algorithm, DASIM_DETECTOR)) {
-        t.clock_slack = MIN(t.clock_slack, rest);
+    if (t.timeout > t.interval) {
+        t.clock_slack = MIN(t.clock_slack, t.timeout - t.interval);
     }
+    t.was_right = algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
+                  breaches_disturbances(r->breaches)->suspicion.number == 0;
     t.is_monotonic = c->algorithm->assumes & DASIM_MONOTONIC_CLOCK;
     t.sees_steps = !t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic;
     return t;
@@ -104,6 +113,9 @@ static bool is_possible(const timing *t, const timing_fault *f, int64_t until)
     if (f->kind == TIMING_SLOW_NODE || f->kind == TIMING_SLOW_DISK) { /* see append_slow() */
         return false;
     }
+    if (t->was_right && f->kind == TIMING_DRIFT) {
+        return false;
+    }
     if (f->kind == TIMING_STEP && (!t->sees_steps || (f->was_idle && t->is_monotonic))) {
         return false;
     }
@@ -120,8 +132,18 @@ static void append_timeout(GString *text, int64_t timeout)
 
 static void append_fault(GString *text, const timing *t, const timing_fault *f)
 {
-    if (f->kind == TIMING_DRIFT) {
+    if (f->kind == TIMING_DRIFT && f->amount < 0 && t->interval > 0) {
+        g_string_append_printf(text,
+                               "the slow clock of node %" PRIu32
+                               " lengthens its interval of %s to %s",
+                               f->node, duration_format(t->interval).text,
+                               duration_format(drifted(t->interval, f->amount)).text);
+        append_timeout(text, t->timeout);
+    } else if (f->kind == TIMING_DRIFT) {
         bool is_fast = f->amount > 0;
+        if (t->interval > 0) {
+            g_string_append_printf(text, "the interval is %s, ", duration_format(t->interval).text);
+        }
         if (is_fast) {
             g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
                                    duration_format(t->slowest).text);
@@ -231,15 +253,11 @@ static bool append_slow(GString *text, const run_result *r, slow_message message
 
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
-    const component_config *c = &world_config_of(r->world)->stack[component];
     const timing t = timing_of(component, r, until.at);
     const slow_message slowest = slowest_suspect(&t, r, until);
-    const disturbances *d = breaches_disturbances(r->breaches);
     GString *text = g_string_new(NULL);
     int64_t delay = slowest.delay - append_faults(text, &t, r->breaches, until);
-    bool was_in_time = t.timeout > 0 ? delay < t.timeout / 2
-                                     : algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
-                                           d->suspicion.number == 0;
+    bool was_in_time = t.was_right || (t.timeout > 0 && delay < t.timeout / 2);
     if (delay > 0 && !was_in_time) {
         bool is_alone = text->len == 0;
         bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */

@@ -678,7 +678,25 @@ Test (explanations, a_delay_explains_only_a_timeout_whose_wait_it_overlaps) {
     expect_words(SPLIT_AFTER("delay('HEARTBEAT', nth(1), '120ms')"), "than the timeouts", false);
     expect_words(SPLIT_AFTER("delay('HEARTBEAT', nth(1), '300ms', { from = 2 }), "
                              "at(0, set_links { latency = '210ms' })"),
-                 "heartbeat assumes that a message and its answer", true);
+                 "heartbeat assumes that a live node is silent for less time", true);
+}
+
+#define BEATS(params, rest)                                                                        \
+    "return scenario { nodes = 3, duration = '5s', run = election.bully { timeout = '1s', "        \
+    "failure_detector = failure_detector.heartbeat { " params " } }, " rest " }"
+
+Test (explanations, a_failure_detector_is_judged_by_its_interval_and_its_mistakes) {
+    static const char right[] =
+        BEATS("", "links = { latency = '120ms' }, faults = { at('1s', crash(2)), "
+                  "at('1.8s', crash(1)), at(0, set_drift(0, '-50%')) }");
+    expect_words(right, "agreement_on_leader violated", true);
+    expect_words(right, "heartbeat assumes", false);
+    expect_words("return scenario { nodes = 3, duration = '3s', run = election.chang_roberts { "
+                 "failure_detector = failure_detector.heartbeat { interval = '100ms', timeout = "
+                 "'120ms' } }, faults = { at(0, elect(0)), at('1s', set_drift(2, '-30%')) } }",
+                 "node 2 lengthens its interval of 100 ms to 143 ms", true);
+    expect_words(BEATS("interval = '200ms', timeout = '100ms'", "faults = {}"),
+                 "its timeout is 100 ms, but must be longer than its `interval` of 200 ms", true);
 }
 
 Test (explanations, a_pause_explains_only_a_timeout_whose_wait_it_overlaps) {
