@@ -365,9 +365,17 @@ static void add_instant(picture *p, const world *w, const record *r)
     g_array_append_val(p->instants, mark);
 }
 
-void diagram_record(diagram *d, const world *w, const record *r, bool selected)
+/* Must the time of the diagram contain this record? A partition or a cut need not name a node. */
+static bool is_event(const diagram *d, const record *r)
 {
     bool is_start = r->kind == RECORD_BOOT && r->at == 0;
+    bool splits =
+        r->kind == RECORD_LINKS && (r->reason == REASON_PARTITION || r->reason == REASON_CUT);
+    return splits || (has_bars(d, r->node) && !is_start);
+}
+
+void diagram_record(diagram *d, const world *w, const record *r, bool selected)
+{
     if (!d->has_begun && r->at >= d->window->from) {
         begin(d);
     }
@@ -383,7 +391,7 @@ void diagram_record(diagram *d, const world *w, const record *r, bool selected)
         on_send(d, w, r, selected);
     } else if (r->kind == RECORD_RECEIVE || r->kind == RECORD_LOST) {
         on_end_of_message(d, r, selected);
-    } else if (selected && has_bars(d, r->node) && r->at <= d->until && !is_start) {
+    } else if (selected && r->at <= d->until && is_event(d, r)) {
         add_instant(&d->picture, w, r);
         widen(&d->picture, r->at);
     }
@@ -435,7 +443,8 @@ static void find_indexes(const picture *p, const export_end *how)
 }
 
 /* The selected time. Without --from, it begins with the first event. Without --until, it ends a
- * little after the last one, to show how the run goes on: a crash can be the last event. */
+ * little after the last one, to show how the run goes on: a crash can be the last event. If all
+ * events are at the same time, it ends with the run. */
 static void set_time(diagram *d, int64_t ended_at)
 {
     picture *p = &d->picture;
@@ -444,8 +453,9 @@ static void set_time(diagram *d, int64_t ended_at)
         p->first = CLAMP(d->window->from, 0, p->ended_at);
     }
     p->last = d->until < ended_at ? d->until
-              : p->last == 0      ? p->ended_at
-                                  : p->last + MIN((p->last - p->first) / 10, p->ended_at - p->last);
+              : p->last <= p->first
+                  ? p->ended_at
+                  : p->last + MIN((p->last - p->first) / 10, p->ended_at - p->last);
 }
 
 static gint by_number(gconstpointer a, gconstpointer b)
