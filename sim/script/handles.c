@@ -177,14 +177,24 @@ void time_use(lua_State *L, int index, time_purpose purpose)
 /* The operand as a quantity: a handle or a string with a unit; else an error. */
 static quantity operand(lua_State *L, int index)
 {
+    static const char *const mistakes[] = {
+        [UNITS_NO_NUMBER] = "is not a number with a unit",
+        [UNITS_NO_UNIT] = "has no unit",
+        [UNITS_UNKNOWN] = "has an unknown unit",
+        [UNITS_TOO_FINE] = "is not a multiple of the smallest step",
+        [UNITS_TOO_LARGE] = "is too large",
+        [UNITS_TOO_LONG] = "has too many characters",
+    };
     const quantity_handle *h = handle_at(L, index, HANDLE_QUANTITY);
     if (h) {
         return h->quantity;
     }
     quantity q = {DIMENSION_NUMBER, 0};
     char found[128];
-    if (lua_type(L, index) == LUA_TSTRING &&
-        quantity_parse(string_at(L, index), &q, NULL) == UNITS_FINE) {
+    units_error error = lua_type(L, index) == LUA_TSTRING
+                            ? quantity_parse(string_at(L, index), &q, NULL)
+                            : UNITS_NO_UNIT;
+    if (error == UNITS_FINE) {
         return q;
     }
     if (lua_isnil(L, index)) {
@@ -192,8 +202,8 @@ static quantity operand(lua_State *L, int index)
                 describe(L, 3 - index, found));
     }
     if (!(lua_type(L, index) == LUA_TNUMBER && lua_tonumber(L, index) == 0)) {
-        fail_at(L, line_of_caller(L), "%s has no unit; write for example 5 * ms",
-                describe(L, index, found));
+        fail_at(L, line_of_caller(L), "%s %s; write for example 5 * ms", describe(L, index, found),
+                mistakes[error]);
     }
     return q;
 }

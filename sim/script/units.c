@@ -115,10 +115,11 @@ units_error quantity_parse(const char *text, quantity *q, const char **unit_at)
 {
     decimal d;
     const char *at;
-    enum { LENGTH_MAX = 256 }; /* so that a scenario cannot spend its time here */
-    const size_t length = strnlen(text, LENGTH_MAX);
-    units_error error =
-        length < LENGTH_MAX ? read_decimal(text, text + length, &d, &at) : UNITS_NO_NUMBER;
+    const size_t length = strnlen(text, QUANTITY_LENGTH_MAX + 1);
+    if (length > QUANTITY_LENGTH_MAX) {
+        return UNITS_TOO_LONG;
+    }
+    units_error error = read_decimal(text, text + length, &d, &at);
     if (error == UNITS_NO_NUMBER) {
         return error;
     }

@@ -29,8 +29,11 @@ typedef enum units_error {
     UNITS_NO_UNIT,   /* "5" */
     UNITS_UNKNOWN,   /* "5mss" */
     UNITS_TOO_FINE,  /* "0.5ns" */
-    UNITS_TOO_LARGE  /* "1000000h" */
+    UNITS_TOO_LARGE, /* "1000000h" */
+    UNITS_TOO_LONG   /* more than QUANTITY_LENGTH_MAX characters */
 } units_error;
+
+enum { QUANTITY_LENGTH_MAX = 255 }; /* so that a scenario cannot spend its time in the parser */
 
 /* Sets `unit` (can be NULL) to the start of the unit in `text`. */
 units_error quantity_parse(const char *text, quantity *q, const char **unit);

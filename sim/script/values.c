@@ -61,6 +61,10 @@ G_GNUC_NORETURN static void fail_quantity(lua_State *L, int index, const locatio
     if (error == UNITS_TOO_LARGE) {
         fail_at(L, line, "%s is %s, which is too large", words, found);
     }
+    if (error == UNITS_TOO_LONG) {
+        fail_at(L, line, "%s is %s, which has more than %d characters", words, found,
+                QUANTITY_LENGTH_MAX);
+    }
     if (error == UNITS_UNKNOWN) {
         const char *meant = unit_meant(unit, d);
         if (meant) {
