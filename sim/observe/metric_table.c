@@ -131,6 +131,8 @@ READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
 #define LESS .less_is_better = true
 
 #define RATE_TIME                                                                                  \
+    ", until all clients have finished or the `duration` has ended; a client with limited work "   \
+    "also finishes if it crashes and does not recover"                                             \
     "; without a `warm_up`, this includes the time in which the last requests complete after the " \
     "`duration`; with one, it also counts those that were requested in the warm-up and end after " \
     "it"
