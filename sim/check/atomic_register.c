@@ -84,6 +84,7 @@ typedef struct registers {
     finding unrequested;  /* the first such READ_OK; record 0: none */
     finding unjudged;     /* the first answer that cannot be judged; record 0: none */
     bool has_result;      /* of a READ or CAS */
+    bool has_write;       /* a WRITE or CAS was requested */
     bool has_change;      /* an answer shows that a WRITE or CAS has taken effect */
     bool has_uncertain_read, has_uncertain_change;
 
@@ -265,6 +266,7 @@ static void on_request(registers *self, const record *r, register_kind kind, int
     if (given_up > 0) {
         end_request(self, given_up, r, true, 0);
     }
+    self->has_write |= kind != READ;
     const operation_reader *reader = &self->readers[kind];
     register_orders *orders = register_of(self, reader, r)->orders;
     int64_t from = operations_field(reader, r, "from", &self->texts);
@@ -508,7 +510,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
         result->reason = g_strdup("there are too many possible orders; use fewer clients at the "
                                   "same time, or more keys");
     }
-    result->is_empty = !self->has_result;
+    result->is_empty = !self->has_result || !self->has_write;
     result->given_up = self->has_uncertain_change && !self->has_change ? "write"
                        : self->has_uncertain_read && !self->has_result ? "read"
                                                                        : NULL;
@@ -538,7 +540,7 @@ static void destroy(void *state)
 
 const property atomic_register = {
     .name = "atomic_register",
-    .subject = "completed read or compare-and-set",
+    .subject = "completed read or compare-and-set, or no write",
     .statement =
         "one order in real time explains all reads, writes and compare-and-sets of a value "
         "that is 0 or -1 (none) at first",

@@ -356,7 +356,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                 ? "each node that has read after the last change " NOT_FINAL_WORDS
                 : "no node has completed a read after the last change");
     }
-    result->is_empty = !has_read;
+    result->is_empty = !has_read || self->changes->len == 0;
     result->given_up = has_only_uncertain_changes(self) ? "change" : NULL;
     /* A change without an acknowledgement may count or not, so a remark is enough. */
     if (has_read && result->verdict == VERDICT_HOLDS) {
@@ -634,7 +634,7 @@ static bool applies_to_counters(const world_config *config)
 
 const property every_value_read = {
     .name = "every_value_read",
-    .subject = "final read",
+    .subject = "final read, or no added value",
     .statement = "each final read has each acknowledged value once, and no others",
     .detail = FINAL_READ,
     .reference = MAELSTROM "broadcast and g-set",
@@ -653,7 +653,7 @@ const property every_value_read = {
 
 const property exact_sum = {
     .name = "exact_sum",
-    .subject = "final read",
+    .subject = "final read, or no addition",
     .statement = "each final read gives the sum of the acknowledged additions",
     .detail = FINAL_READ,
     .reference = MAELSTROM "g-counter and pn-counter",

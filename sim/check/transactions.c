@@ -499,9 +499,10 @@ static void check_surplus(transactions *self, const transaction *t)
 static finding find_anomaly(transactions *self, unsigned kinds)
 {
     static const unsigned worst_first[] = {WW, WW | WR, WW | WR | RW};
-    bool has_read = false;
+    bool has_read = false, has_append = false;
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
+        has_append |= PART(self, i)->value != 0;
         if (PART(self, i)->has_result) {
             has_read = true;
             check_list(self, i, writers, g_hash_table_lookup(lists, &PART(self, i)->key));
@@ -541,7 +542,7 @@ static finding find_anomaly(transactions *self, unsigned kinds)
     }
     finding found = self->wrong;
     self->wrong = (finding){0};
-    found.is_empty = !has_read;
+    found.is_empty = !has_read || !has_append;
     return found;
 }
 
@@ -647,7 +648,7 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
 
 #define TRANSACTIONS(its_name, its_statement, its_detail, its_judge)                               \
     {                                                                                              \
-        .name = its_name, .subject = "completed read", .statement = its_statement,                 \
+        .name = its_name, .subject = "completed read, or no append", .statement = its_statement,   \
         .detail = its_detail, .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999", \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \

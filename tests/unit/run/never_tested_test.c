@@ -128,6 +128,20 @@ static void expect_after_giving_up(const char *name, const char *declarations, c
     "  READ_OK = { value = " result " } },\n"                                                      \
     "answers = { READ = 'READ_OK', " change " = { '" change "_OK', '" change "_UNCERTAIN' } }"
 
+/* The service answers the only request, a READ, with `result`. */
+#define ONLY_READ(change, result, value)                                                           \
+    "run = algorithm { name = 'a', messages = {}, " SERVICE(                                       \
+        change, result) ", on_request = { " change " = function() end, "                           \
+                        "READ = function(me) me:indicate('READ_OK', { value = " value              \
+                        " }) end } } {}, "                                                         \
+                        "faults = { at('1ms', request(0, 'READ')) }"
+
+Test (never_tested, reads_alone_do_not_test_a_service) {
+    expect_remarks("atomic_register", ONLY_READ("WRITE", "0", "0"), false);
+    expect_remarks("exact_sum", ONLY_READ("ADD", "0", "0"), false);
+    expect_remarks("every_value_read", ONLY_READ("INSERT", "list(4, 0)", "{}"), false);
+}
+
 Test (never_tested, a_service_that_gives_up_every_change_is_not_tested_unless_one_is_read) {
     for (int is_read = 0; is_read < 2; is_read++) {
         const char *number = is_read ? "me:indicate('READ_OK', { value = 7 })"
