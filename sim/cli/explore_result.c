@@ -120,14 +120,16 @@ static bool violates_assertion(const exploration *x)
            !explore_mistake(x);
 }
 
+/* A module reports only an assertion that fails. So there may be none that holds. */
 static void append_assertions(const exploration *x, GString *text)
 {
     g_string_append_printf(text, "  %-23s ", "assertions");
     if (x->doubt[0]) {
         g_string_append(text, "inconclusive, see below");
     } else if (x->result.end == SEARCH_COMPLETE) {
-        g_string_append(text, x->result.is_sampled ? "hold with the random numbers that were tried"
-                                                   : "hold in all runs");
+        g_string_append(text, x->result.is_sampled
+                                  ? "none fails with the random numbers that were tried"
+                                  : "none fails in any run");
     } else if (violates_assertion(x)) {
         g_string_append(text, "violated");
     } else {

@@ -1,6 +1,6 @@
 -- A handler does something else for a window of ages of a message. Its node stores no time.
 -- explore | 1 | assertions +violated
--- explore --set max=39ms | 0 | hold in all runs
+-- explore --set max=39ms | 0 | none fails in any run
 -- explore --set from=50ms --set to=50ms | 1 | assertions +violated
 -- explore --set from=50ms --set to=50ms --set form=scaled | 1 | assertions +violated
 -- explore --set from=50ms --set to=50ms --set form=constant | 1 | assertions +violated

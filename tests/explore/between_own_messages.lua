@@ -1,5 +1,5 @@
 -- In some runs, a message of another node is handled between two messages of a node to itself.
--- explore | 0 | hold in all runs
+-- explore | 0 | none fails in any run
 -- explore --set service=3ms | 3 | not all these orders were searched
 -- explore --set latency=0ms | 3 | not all these orders were searched
 -- explore --set selects=true | 3 | not all these orders were searched

@@ -1,5 +1,5 @@
 -- Only a latency between two ticks reaches the case. That says nothing against the assertions.
--- explore | 0 | assertions +hold in all runs
+-- explore | 0 | assertions +none fails in any run
 -- explore | 0 | between +(not reached|reached in the run)
 local aging = algorithm {
   name = "aging", provides = "aging", requests = { GO = {} },

@@ -1,10 +1,10 @@
 -- A node crashes after a complete handler, but before its message to itself arrives.
--- explore | 0 | assertions +hold
+-- explore | 0 | assertions +none fails in any run
 -- explore --faults "restart 1" | 1 | BEGIN, and node 0 crashes before its message to itself
 -- explore --faults "restart 1" --set stage=1 | 1 | starts, and node . crashes before its message
 -- explore --faults "restart 1" --set stage=3 | 1 | 1 message from itself and crashes before the
 -- explore --faults "restart 1" --set stage=4 | 1 | 2 messages from itself and crashes before it
--- explore --faults "restart 1" --set stage=5 | 0 | assertions +hold
+-- explore --faults "restart 1" --set stage=5 | 0 | assertions +none fails in any run
 local stage = param("stage", 2)
 
 local worker = algorithm {

@@ -1,6 +1,6 @@
 -- Two requests are 4 ms apart. A pause delays the first one, but not the second.
--- explore | 0 | hold in all runs
--- explore --faults 'pause 1 for 2ms' | 0 | hold in all runs
+-- explore | 0 | none fails in any run
+-- explore --faults 'pause 1 for 2ms' | 0 | none fails in any run
 -- explore --faults 'pause 1 for 3ms' | 1 | node 0 pauses
 local limiter = algorithm {
   name = "limiter", provides = "work", requests = { GO = {} },

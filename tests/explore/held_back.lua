@@ -1,11 +1,11 @@
 -- With `reorder`, a message takes 1 ms or 5 ms. It is handled in between only if it has to wait.
--- explore | 0 | hold in all runs
+-- explore | 0 | none fails in any run
 -- explore --set age=1ms | 1 | assertions +violated
 -- explore --set age=5ms | 1 | assertions +violated
--- explore --set age=1ms --set probability=100% | 0 | hold in all runs
+-- explore --set age=1ms --set probability=100% | 0 | none fails in any run
 -- explore --faults "pause 1" | 1 | assertions +violated
 -- explore --set fifo=true | 1 | assertions +violated
--- explore --set fifo=true --set age=2ms | 0 | hold in all runs
+-- explore --set fifo=true --set age=2ms | 0 | none fails in any run
 -- explore --set selective=true --set age=2ms | 1 | assertions +violated
 local age = param("age", 3 * ms)
 

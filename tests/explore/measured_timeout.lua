@@ -3,7 +3,7 @@
 -- explore --set how=deadline | 1 | the latency is short or long
 -- explore --set how=stored | 1 | the latency is short or long
 -- explore --set how=divided | 1 | the latency is short or long
--- explore --set how=timer --set longest=1ms | 0 | assertions +hold in all runs
+-- explore --set how=timer --set longest=1ms | 0 | assertions +none fails in any run
 local function check(me, is_between) me:check(not is_between, "the latency is short or long") end
 
 local use = ({

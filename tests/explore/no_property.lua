@@ -1,5 +1,6 @@
 -- A search that checks no property names those that fit the operations.
 -- explore | 0 | no property checked +.promises. or .expect. can name agreement, termination
+-- explore | 0 | assertions +none fails in any run
 -- explore --set promise=agreement | 1 | agreement +violated
 -- explore --set promise=every_request_answered | 3 | every_request_answered +not checked
 local promise = param("promise", "none")

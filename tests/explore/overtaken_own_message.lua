@@ -1,8 +1,8 @@
 -- In a run, a timer of 0 expires between two messages of a node to itself, but not in a search.
 -- explore | 3 | not all these orders were searched
--- explore --set after=1ms | 0 | hold in all runs
+-- explore --set after=1ms | 0 | none fails in any run
 -- explore --set after=1ms --set shuffles=true | 3 | not all these orders were searched
--- explore --own-first | 0 | hold in all runs
+-- explore --own-first | 0 | none fails in any run
 local after = param("after", 0 * ms)
 
 local worker = algorithm {

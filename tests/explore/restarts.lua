@@ -1,7 +1,7 @@
 -- Of two crashes, only one has a restart. The other one can be the first.
 -- explore --faults 'restart 1' | 0 | is_done +holds
 -- explore --faults 'crash 1, restart 1' | 1 | is_done +violated
--- explore --faults 'crash 1, restart 1' --set done=any | 0 | hold in all runs
+-- explore --faults 'crash 1, restart 1' --set done=any | 0 | none fails in any run
 local worker = algorithm {
   name = "worker", provides = "work", requests = { GO = {} },
   stable = { is_done = false, restarts = 0 },

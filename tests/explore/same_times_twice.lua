@@ -1,11 +1,11 @@
 -- A step compares the same two times twice, so both results agree, also between two ticks.
--- explore --set how=again | 0 | assertions +hold in all runs
--- explore --set how=reversed | 0 | assertions +hold in all runs
--- explore --set how=three_ways | 0 | assertions +hold in all runs
--- explore --set how=copied | 0 | assertions +hold in all runs
--- explore --set how=listed | 0 | assertions +hold in all runs
--- explore --set how=in_any | 0 | assertions +hold in all runs
--- explore --set how=often | 0 | assertions +hold in all runs
+-- explore --set how=again | 0 | assertions +none fails in any run
+-- explore --set how=reversed | 0 | assertions +none fails in any run
+-- explore --set how=three_ways | 0 | assertions +none fails in any run
+-- explore --set how=copied | 0 | assertions +none fails in any run
+-- explore --set how=listed | 0 | assertions +none fails in any run
+-- explore --set how=in_any | 0 | assertions +none fails in any run
+-- explore --set how=often | 0 | assertions +none fails in any run
 local how = param("how", "again")
 local agrees = {
   again = function(me, m) return (me:clock() < m.till) == (me:clock() < m.till) end,

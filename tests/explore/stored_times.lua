@@ -1,7 +1,7 @@
 -- One handler stores a time or a duration. Another one uses it, but does not read its clock.
 -- explore --set field=took | 1 | assertions +violated
 -- explore --set field=stop | 1 | assertions +violated
--- explore --set field=stop --set limit=11 | 0 | hold in all runs
+-- explore --set field=stop --set limit=11 | 0 | none fails in any run
 -- explore --set field=stop --set unit=1s --set timer=true | 1 | assertions +violated
 local field, limit = param("field", "took"), param("limit", 9)
 local unit, has_timer = param("unit", 1 * ms), param("timer", false)

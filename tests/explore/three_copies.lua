@@ -1,5 +1,5 @@
 -- Node 0 tolerates one copy of a message, but not two.
--- explore --faults "duplicate 1" | 0 | hold in all runs
+-- explore --faults "duplicate 1" | 0 | none fails in any run
 -- explore --faults "duplicate 2" | 1 | The same as a scenario
 -- explore --keep | 1 | The same as a scenario
 local counter = algorithm {

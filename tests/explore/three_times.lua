@@ -1,7 +1,7 @@
 -- A handler compares two round trips. Equal distances of the stored times would hide this.
 -- explore | 1 | assertions +violated
 -- explore --set timer=true | 1 | assertions +violated
--- explore --set limit=9ms | 0 | hold in all runs
+-- explore --set limit=9ms | 0 | none fails in any run
 local limit, has_timer = param("limit", 7 * ms), param("timer", false)
 
 local function check(me)

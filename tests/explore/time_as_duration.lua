@@ -8,7 +8,7 @@
 -- explore --set use=days | 2 | compares its clock with .* after the start
 -- explore --set use=backdated | 3 | negative early in a run
 -- explore --set use=tested | 0 | no time that is compared with 0 is the very start
--- explore --set use=over | 0 | hold in all runs
+-- explore --set use=over | 0 | none fails in any run
 local use = param("use", "deadline")
 
 local function on_hello(me, m)

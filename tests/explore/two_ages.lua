@@ -3,7 +3,7 @@
 -- explore --set form=ordered | 1 | assertions +violated
 -- explore --set form=distance | 3 | compares stored times with each other
 -- explore --set form=accepted | 3 | compares stored times with each other
--- explore --set form=latest | 0 | hold in all runs
+-- explore --set form=latest | 0 | none fails in any run
 local form = param("form", "ages")
 
 local function check(me, m)

@@ -2,7 +2,7 @@
 -- ticks. With a margin of exactly 10 ms, it is right.
 -- explore | 1 | the write ends within the lease
 -- explore --set margin=5ms | 1 | the write ends within the lease
--- explore --set margin=10ms | 0 | assertions +hold in all runs
+-- explore --set margin=10ms | 0 | assertions +none fails in any run
 local margin = param("margin", 0 * ms)
 
 local writer = algorithm {
