@@ -78,19 +78,39 @@ static char *copy_words(const world *w, const record *r)
                            record_type_name(w, r), r->node, r->peer, duration_format(r->at).text);
 }
 
-static char *order_words(const world *w, const record *r)
+/* An assumption guarantees only the promised properties. Returns "" if no other property is
+ * violated against the expectation. To be freed. */
+static char *limit_of_advice(const run_result *r, uint32_t component)
 {
+    const world_config *config = world_config_of(r->world);
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (is_surprise(v) && !is_promised(config, 0, v->property)) {
+            return g_strdup_printf("; that need not be enough for %s, which is not among the "
+                                   "promises of %s",
+                                   v->property->name, config->stack[component].algorithm->name);
+        }
+    }
+    return g_strdup("");
+}
+
+static char *order_words(const run_result *result, uint32_t component, const record *r)
+{
+    const world *w = result->world;
     bool is_delivered = r->kind == RECORD_RECEIVE;
     const char *advice = world_config_of(w)->network.usual.fifo
                              ? "`links` has `fifo" GLUE "=" GLUE "true`, but set_links() or link() "
                                "can turn it off"
                              : "add `fifo" GLUE "=" GLUE "true` to `links`";
-    return g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32
-                           " was overtaken and %s%s; %s",
-                           record_type_name(w, r), is_delivered ? r->peer : r->node,
-                           is_delivered ? r->node : r->peer,
-                           is_delivered ? "arrived at " : "never delivered",
-                           is_delivered ? duration_format(r->at).text : "", advice);
+    char *limit = limit_of_advice(result, component);
+    char *words =
+        g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32 " was overtaken and %s%s; %s%s",
+                        record_type_name(w, r), is_delivered ? r->peer : r->node,
+                        is_delivered ? r->node : r->peer,
+                        is_delivered ? "arrived at " : "never delivered",
+                        is_delivered ? duration_format(r->at).text : "", advice, limit);
+    g_free(limit);
+    return words;
 }
 
 /* How the run has broken the assumption. NULL: it has not. To be freed. */
@@ -116,7 +136,7 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
     }
     return flag == DASIM_NO_CRASH   ? crash_words(&first)
            : flag == DASIM_RELIABLE ? loss_words(r->world, &first)
-                                    : order_words(r->world, &first);
+                                    : order_words(r, component, &first);
 }
 
 /* A missing link is a mistake of the scenario, which its own message explains. */

@@ -182,6 +182,14 @@ Test (explanations, fifo_is_only_advised_if_the_links_do_not_have_it) {
     expect_words(GAP("'fifo', 'reliable'", ASSERTS, LATE), "to `links`", true);
 }
 
+Test (explanations, fifo_need_not_be_enough_for_a_property_that_is_not_promised) {
+    expect_words("return scenario { nodes = 3, run = memory.write_update {}, "
+                 "links = { latency = uniform('1ms', '9ms') }, expect = { coherent = 'holds' }, "
+                 "workload = memory_clients { accesses = 20, writes = '50%', think = '1ms' } }",
+                 "need not be enough for coherent", true);
+    expect_words(GAP("'fifo', 'reliable'", ASSERTS, LATE), "be enough", false);
+}
+
 Test (explanations, a_property_gives_its_reason_after_a_failed_assertion_of_a_process) {
 #define FAILS(function)                                                                            \
     "property('own', 'it is so', function(run) " function " end) "                                 \
