@@ -13,7 +13,8 @@ void append_signed(GString *out, const char *before, int64_t value);
 void append_padded(GString *out, uint64_t value, int width, char fill);
 
 /* A new string with the first `length` bytes of `text`, but without digits and decimal points. Two
- * sentences that differ only in their lines, times and counts give the same string. */
+ * sentences that differ only in their numbers give the same string. Units stay, so "999 us" and
+ * "1.00 ms" differ. */
 char *without_numbers(const char *text, size_t length);
 
 #endif
