@@ -368,15 +368,27 @@ bool settling_client_waits(const session *s, uint32_t node)
     return waits;
 }
 
+/* The same without servers that wait for their own clients. */
+static bool has_waiting_client(const session *s, uint32_t node)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < s->load_count; i++) {
+        has |= s->processes && s->loads[i] == processes_load(s->processes)
+                   ? processes_wait_as_clients(s->processes, s->world, node)
+                   : s->loads[i]->waits(s->loads[i], s->world, node);
+    }
+    return has;
+}
+
 /* "; clients of nodes 1 and 2 wait" */
 static void append_waiting(const session *s, GString *text)
 {
     uint32_t count = 0, named = 0, nodes = world_nodes(s->world);
     for (uint32_t node = 0; node < nodes; node++) {
-        count += settling_client_waits(s, node);
+        count += has_waiting_client(s, node);
     }
     for (uint32_t node = 0; node < nodes && named < MIN(count, NODES_NAMED_MAX); node++) {
-        if (settling_client_waits(s, node)) {
+        if (has_waiting_client(s, node)) {
             bool is_last = ++named == count;
             g_string_append_printf(text, "%s%" PRIu32,
                                    named == 1 ? (count == 1 ? "; a client of node "

@@ -190,6 +190,17 @@ Test (blocked, a_process_that_tries_again_for_ever_is_found) {
     outcome_clear(&o);
 }
 
+Test (blocked, an_idle_server_is_no_client_that_waits) {
+    outcome o =
+        perform("return scenario { nodes = 2, run = channel.mailbox {}, processes = { "
+                "process(0, function(p) p:serve() while true do p:receive() end end), "
+                "process(1, function(p) while not p:receive({ timeout = '1s' }) do end end) } }",
+                1, NULL);
+    cr_expect_not_null(strstr(o.result->explanation, "; a client of node 1 waits;"), "%s",
+                       o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (blocked, a_process_that_counts_how_often_it_tries_again_ends_a_run_without_a_verdict) {
     outcome o = perform(TRIES_AGAIN("n = n + 1"), 1, NULL);
     cr_assert_not_null(o.result->explanation);
