@@ -210,6 +210,11 @@ static bool take(dasim_node *self, process_state *t)
         }
         return true;
     }
+    if (t->call.size > 0 && o->owner == t->call.process + 1u) { /* it has kept a recursive mutex */
+        o->count++;
+        answer(self, t, t->result);
+        return true;
+    }
     if (o->kind == DASIM_ATTACH_SEMAPHORE ? o->count == 0
         : o->kind == DASIM_ATTACH_MUTEX   ? o->owner != 0
                                           : !is_free_for(self, its, shared)) {

@@ -317,7 +317,8 @@ bool process_steps_waits_for_room(const process_steps *p, uint32_t number)
     return c && needs_room(c);
 }
 
-/* The monitor or file that the process has released with the call in which it waits; NULL: none. */
+/* The monitor or file that the process has released once with the call in which it waits; NULL:
+ * none. */
 static const open_object *released_by_wait(const process_steps *p, uint32_t number)
 {
     uint32_t size;
@@ -343,7 +344,7 @@ bool process_steps_is_blocked_by(const process_steps *p, uint32_t number, uint32
     for (uint32_t i = 0; all && i < size / sizeof *all; i++) {
         bool is_released =
             released && (owner->awaits ? all[i].name == released->name : &all[i] == released);
-        holds |= all[i].name == wanted->name && all[i].depth > 0 && !is_released;
+        holds |= all[i].name == wanted->name && all[i].depth > (is_released ? 1u : 0u);
     }
     return holds;
 }

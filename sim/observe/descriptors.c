@@ -558,8 +558,8 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     }
 }
 
-/* A process that waits for a condition unlocks the mutex. One that locks a file again releases its
- * old lock first. */
+/* A process that waits for a condition unlocks the mutex once, so it can still hold a recursive
+ * one. A process that locks a file again releases its old lock first. */
 static void release_before_wait(descriptors *d, const caller *c)
 {
     const open_end *end = end_at(c, c->call.descriptor);
@@ -567,7 +567,7 @@ static void release_before_wait(descriptors *d, const caller *c)
         const held_lock *held = &g_array_index(d->locks, held_lock, i);
         bool is_own = c->call.size > 0 ? held->owner == c : held->opened == end->opened;
         if (held->object == end->object && is_own) {
-            g_array_remove_index_fast(d->locks, i);
+            unlock(d, held->object, held->opened);
             return;
         }
     }

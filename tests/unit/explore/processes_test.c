@@ -603,6 +603,22 @@ static bool doubts_workers(const char *first, const char *second)
     return doubts;
 }
 
+Test (processes, that_wait_for_a_condition_still_hold_a_monitor_that_they_have_entered_twice) {
+    scenario *s =
+        load_text("local function open(p) p:serve() p:mutex('m', { type = 'recursive' }) "
+                  "local m = p:monitor('m') p:enter(m) return m end\n"
+                  "return scenario { nodes = 1, run = channel.shared_memory {}, processes = {\n"
+                  "process(0, function(p) local m = open(p) p:enter(m) p:wait(m, 'c') end),\n"
+                  "process(0, function(p) p:leave(open(p)) end) } }",
+                  1);
+    exploration x = {0};
+    GError *error = NULL;
+    cr_assert(explore_prepare(&x, s, &error) && explore_run(&x, &error));
+    cr_expect(x.result.omissions & OMITS_FURTHER_CLIENTS); /* the holder is an idle server */
+    explore_clear(&x);
+    scenario_free(s);
+}
+
 Test (processes, that_have_a_request_do_not_wait_for_the_lock_of_an_idle_server) {
     static const char in_turn[] = "p:lock(m) p:receive() p:unlock(m)";
     cr_expect(doubts_workers("p:receive() p:lock(m)", "p:receive() p:lock(m) p:unlock(m)"));
