@@ -134,7 +134,8 @@ enum {
 enum {
     DASIM_CALL_SIGPIPE = 1, /* OUTPUT: the process receives the signal SIGPIPE */
     DASIM_CALL_MORE = 16,   /* OUTPUT: the module could not store the rest; dasim sends it again */
-    DASIM_CALL_STILL_ENDED = 32 /* INPUT: a stream has ended, as an earlier call has found */
+    DASIM_CALL_STILL_ENDED = 32, /* INPUT: a stream has ended, as an earlier call has found */
+    DASIM_CALL_NO_EFFECT = 256   /* INPUT, OUTPUT of 0 bytes of a stream; not of an empty message */
 };
 
 /* `flags` of DASIM_OPTION. */

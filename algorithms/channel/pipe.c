@@ -108,8 +108,11 @@ static uint32_t page_free(dasim_node *self, uint32_t number)
 static void answer(dasim_node *self, uint32_t op, uint32_t process, int32_t descriptor,
                    int64_t value)
 {
-    dasim_call call = {process, descriptor, value, value == -DASIM_EPIPE ? DASIM_CALL_SIGPIPE : 0,
-                       0};
+    bool is_empty = value == 0 && (op == DASIM_INPUT || op == DASIM_OUTPUT);
+    uint32_t flags = value == -DASIM_EPIPE ? DASIM_CALL_SIGPIPE
+                     : is_empty            ? DASIM_CALL_NO_EFFECT
+                                           : 0;
+    dasim_call call = {process, descriptor, value, flags, 0};
     dasim_indicate(self, op, &call, sizeof call);
 }
 

@@ -164,6 +164,19 @@ static void append_place(GString *text, const process *p)
     }
 }
 
+/* The process has often read the end of a stream, also in the second half of its endless loop. */
+static bool ignores_end(const process_graph *g, const process *p)
+{
+    enum { READS_MIN = 8 };
+    const int64_t middle = p->body.since + (g->reported_at - p->body.since) / 2;
+    bool ignores = false;
+    for (uint32_t component = 0; component < STACK_MAX && !ignores; component++) {
+        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
+        ignores = c && c->ends_read >= READS_MIN && c->end_read_at >= middle;
+    }
+    return ignores;
+}
+
 /* Each round of a loop can try to lock something, and then sleep. */
 static void append_loop(const process_graph *g, GString *text, const process *p)
 {
@@ -186,6 +199,8 @@ static void append_loop(const process_graph *g, GString *text, const process *p)
     } else if (p->body.awaits == AWAITS_CLOSED_INPUT) {
         g_string_append(text,
                         ", and only gets \"\" at the end of a stream, or an error that lasts");
+    } else if (ignores_end(g, p)) {
+        g_string_append(text, ", and gets \"\" at the end of a stream again and again");
     }
 }
 

@@ -143,6 +143,13 @@ static bool has_read_nothing(const world *w, uint32_t component, uint32_t op,
             strcmp(world_config_of(w)->stack[component].algorithm->name, "pipe") == 0);
 }
 
+/* The call has read or written 0 bytes of a stream. Unlike an empty message, nobody sees it. */
+static bool has_no_effect(uint32_t op, const dasim_call *reply)
+{
+    return (op == DASIM_INPUT || op == DASIM_OUTPUT) && reply->value == 0 &&
+           reply->flags & DASIM_CALL_NO_EFFECT;
+}
+
 /* Time alone cannot give the same call another answer. A descriptor that is ready stays so. */
 static bool is_final(uint32_t op, const dasim_call *reply)
 {
@@ -151,7 +158,8 @@ static bool is_final(uint32_t op, const dasim_call *reply)
     }
     switch (reply->value) {
     case 0:
-        return op == DASIM_INPUT && reply->flags & DASIM_CALL_STILL_ENDED;
+        return (op == DASIM_INPUT && reply->flags & DASIM_CALL_STILL_ENDED) ||
+               has_no_effect(op, reply);
     case -DASIM_ENOTCONN:
         return op == DASIM_INPUT;
     case -DASIM_EPIPE:
@@ -172,7 +180,7 @@ static bool enters_again(uint32_t op, const dasim_call *reply)
     return op == DASIM_WAIT && (reply->flags & DASIM_WAIT_AGAIN);
 }
 
-/* The call has failed, has read nothing, or has left its word or its monitor as it was. */
+/* The call has failed, has moved no bytes, or has left its word or its monitor as it was. */
 static bool has_changed_nothing(const world *w, uint32_t component, uint32_t op,
                                 const dasim_call *reply)
 {
@@ -180,7 +188,8 @@ static bool has_changed_nothing(const world *w, uint32_t component, uint32_t op,
         return reply->descriptor < 0 || dasim_update_of(reply).word == reply->value;
     }
     return (reply->value < 0 && reply->value != -DASIM_EOWNERDEAD) ||
-           has_read_nothing(w, component, op, reply) || enters_again(op, reply);
+           has_read_nothing(w, component, op, reply) || has_no_effect(op, reply) ||
+           enters_again(op, reply);
 }
 
 /* A checksum of what the call has taken from a semaphore or a lock. To give it back has the

@@ -255,7 +255,7 @@ static void end_process(descriptors *d, caller *c, const record *r)
     }
     map_clear(&c->uses);
     c->op = c->failed_op = 0;
-    c->looks = c->last_request = 0;
+    c->looks = c->last_request = c->ends_read = 0;
     note_leaving(d, NODE_BIT | c->node, r);
     note_leaving(d, NODE_BIT | NOBODY, r);
 }
@@ -545,6 +545,10 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
         c->looks = only_looks ? c->looks + 1 : 0;
         c->last_answer = r->number;
         c->last_descriptor = c->call.descriptor;
+    }
+    if (c->op == DASIM_INPUT && answer->value == 0 && call_is_futile(c->op, answer)) {
+        c->ends_read++;
+        c->end_read_at = r->at;
     }
     c->op = 0;
     c->failed_op = fails ? r->type : 0;

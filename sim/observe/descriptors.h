@@ -98,6 +98,8 @@ typedef struct caller {
     bool is_woken;         /* its wait for a condition has ended, but it needs the mutex again */
     int64_t listened_at;   /* its last call by which a request can arrive; 0: there was none */
     uint64_t last_request; /* the record of its last call_takes_request(); 0: there was none */
+    uint64_t ends_read;    /* reads that have found the end of a stream again ... */
+    int64_t end_read_at;   /* ... and the last of them */
     dasim_call call;
     char *text;
     moment_of_run since;

@@ -442,7 +442,9 @@ int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text)
         w->done += part;
         send_all(self, s, text + (w->done - part - w->base), part);
         bool over = w->done == size || (w->done > 0 && !socket_waits(s, &w->call));
-        socket_state(self)->reply.flags = w->done == size && w->rest > 0 ? DASIM_CALL_MORE : 0;
+        socket_state(self)->reply.flags = w->done == size && w->rest > 0 ? DASIM_CALL_MORE
+                                          : size == 0                    ? DASIM_CALL_NO_EFFECT
+                                                                         : 0;
         return over ? w->done : BLOCKED;
     }
     if (w->done) {
@@ -473,6 +475,7 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
         return -DASIM_EINVAL;
     }
     if (c->value == 0) {
+        socket_state(self)->reply.flags = DASIM_CALL_NO_EFFECT;
         return 0; /* as read() in Linux: it does not wait, and says nothing about the end */
     }
     if (s->phase == LISTENING) {

@@ -23,6 +23,7 @@
     "local "                                                                                       \
     "s = p:accept(l) p:read(s) p:close(s) end"
 
+#define RECURSIVE "p:mutex('m', { type = 'recursive' }) local m = p:monitor('m') "
 #define PAUSES "do p:sleep('1ms') end"
 #define CHILD_SETS "local x = 0 p:fork(function(c) c:sleep('3s') x = 1 end) "
 #define CONNECTS "p:sleep('5ms') local s = p:socket('internet', 'stream') p:connect(s, 0, 80) "
@@ -199,6 +200,38 @@ static const struct ending {
     {"a loop that does not notice the end of a pipe", PIPES ", preempt = true",
      A("local r, w = p:pipe() p:close(w) while p:read(r) do end"), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:read(pipe 3)"},
+    {"a filter that copies the end of a pipe", PIPES ", preempt = true, events = 1e5",
+     A("local r, w = p:pipe() local _, out = p:pipe() p:close(w) "
+       "while true do p:write(out, p:read(r)) end"),
+     VERDICT_VIOLATED,
+     "a (line 2) is in an endless loop with p:write(pipe 6), and gets \"\" at the end of a stream "
+     "again and again"},
+    {"an echo of the end of a stream", SOCKETS ", preempt = true, events = 1e5",
+     A(LISTENS "local s = p:accept(l) while true do p:write(s, p:read(s)) end") B_ON_1(CONNECTS),
+     VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:"},
+    {"a loop that reads 0 bytes of a stream", SOCKETS ", preempt = true, events = 1e5",
+     A(LISTENS "local s = p:accept(l) while p:read(s, 0) do end") B_ON_1(CONNECTS),
+     VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:read(socket 4); "},
+    {"a loop that writes 0 bytes until the transport gives up",
+     SOCKETS ", faults = { at('500ms', cut(0, 1)) }",
+     A(LISTENS "local s = p:accept(l) p:sleep('1s') p:write(s, 'x') "
+               "while p:write(s, p:read(s)) do p:sleep('1ms') end")
+         B_ON_1(CONNECTS "p:shutdown(s, 'write') p:sleep('2s')"),
+     VERDICT_HOLDS, NULL},
+    {"a loop that sends empty datagrams until enough have arrived", SOCKETS,
+     A("local u, stop = p:socket('internet', 'datagram') p:bind(u, 9) p:fork(function(c) "
+       "while not stop do c:send_to(u, 0, 9, '') c:sleep('1ms') end end) "
+       "for _ = 1, 3000 do p:read(u) end stop = true"),
+     VERDICT_HOLDS, NULL},
+    {"a wait for a condition keeps a monitor that was entered twice", MEMORY,
+     A(RECURSIVE "p:enter(m) p:enter(m) p:wait(m, 'c')") B(RECURSIVE "p:sleep('1ms') p:enter(m)"),
+     VERDICT_VIOLATED,
+     "a (line 2) waits for condition c of monitor m; b (line 3) waits for monitor m, which a "
+     "holds"},
+    {"such a wait ends after its timeout", MEMORY ", preempt = false",
+     A(RECURSIVE "p:enter(m) p:enter(m) p:wait(m, 'c', { timeout = '5ms' }) assert(p:leave(m)) "
+                 "assert(p:leave(m))") B(RECURSIVE "p:sleep('1ms') p:enter(m)"),
+     VERDICT_HOLDS, NULL},
     {"a loop that does not notice the end of a stream", SOCKETS ", preempt = true, events = 1e5",
      A(LISTENS "local s = p:accept(l) while p:read(s) do end") B_ON_1(CONNECTS), VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:read(socket 4)"},
