@@ -255,7 +255,7 @@ static void end_process(descriptors *d, caller *c, const record *r)
     }
     map_clear(&c->uses);
     c->op = c->failed_op = 0;
-    c->looks = c->last_request = 0;
+    c->looks = c->last_request = c->ends_read = 0;
     note_leaving(d, NODE_BIT | c->node, r);
     note_leaving(d, NODE_BIT | NOBODY, r);
 }
@@ -546,6 +546,10 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
         c->last_answer = r->number;
         c->last_descriptor = c->call.descriptor;
     }
+    if (c->op == DASIM_INPUT && answer->value == 0 && call_is_futile(c->op, answer)) {
+        c->ends_read++;
+        c->end_read_at = r->at;
+    }
     c->op = 0;
     c->failed_op = fails ? r->type : 0;
     if (c->failed_op && end) {
@@ -558,8 +562,8 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     }
 }
 
-/* A process that waits for a condition unlocks the mutex. One that locks a file again releases its
- * old lock first. */
+/* A process that waits for a condition unlocks the mutex once, so it can still hold a recursive
+ * one. A process that locks a file again releases its old lock first. */
 static void release_before_wait(descriptors *d, const caller *c)
 {
     const open_end *end = end_at(c, c->call.descriptor);
@@ -567,7 +571,7 @@ static void release_before_wait(descriptors *d, const caller *c)
         const held_lock *held = &g_array_index(d->locks, held_lock, i);
         bool is_own = c->call.size > 0 ? held->owner == c : held->opened == end->opened;
         if (held->object == end->object && is_own) {
-            g_array_remove_index_fast(d->locks, i);
+            unlock(d, held->object, held->opened);
             return;
         }
     }
