@@ -41,10 +41,14 @@ static char *file_name(const figure *f, const char *extension)
     return file;
 }
 
-int gnuplot_refuse_link(const char *file)
+int gnuplot_refuse_special(const char *file)
 {
     if (g_file_test(file, G_FILE_TEST_IS_SYMLINK)) {
         complain("%s is a link; dasim plot does not write through links", file);
+        return EXIT_FILE;
+    }
+    if (cli_is_special(file) && !g_file_test(file, G_FILE_TEST_IS_DIR)) {
+        complain("%s is a pipe or a device; dasim plot writes figures only to regular files", file);
         return EXIT_FILE;
     }
     return EXIT_AS_EXPECTED;
@@ -55,14 +59,7 @@ static int write_file(const figure *f, const char *extension, const char *bytes,
 {
     output o;
     char *file = file_name(f, extension);
-    /* The helper that writes images is not confined, and no interrupt would end its wait for a
-     * named pipe. */
-    int status = gnuplot_refuse_link(file);
-    if (status == EXIT_AS_EXPECTED && cli_is_special(file) &&
-        !g_file_test(file, G_FILE_TEST_IS_DIR)) {
-        complain("%s is a pipe or a device; dasim plot writes figures only to regular files", file);
-        status = EXIT_FILE;
-    }
+    int status = gnuplot_refuse_special(file);
     status = status == EXIT_AS_EXPECTED ? output_open(&o, file) : status;
     if (status == EXIT_AS_EXPECTED) {
         fwrite(bytes, 1, size, o.file);

@@ -23,9 +23,10 @@ bool gnuplot_make_folder(const char *folder);
  * Returns false after an error, which it has reported. */
 bool gnuplot_begin(const char *folder);
 void gnuplot_remove_folders(void); /* those that gnuplot_make_folder() has created, if empty */
-/* For each file in the folder of the figures, which can come from a stranger. Returns
- * EXIT_AS_EXPECTED, or the exit status after it has reported a link. */
-int gnuplot_refuse_link(const char *file);
+/* For each file in the folder of the figures, which can come from a stranger: a link can lead to
+ * any file, and a named pipe can block its writer for ever. Returns EXIT_AS_EXPECTED, or the exit
+ * status after it has reported a link, a pipe or a device. */
+int gnuplot_refuse_special(const char *file);
 
 /* Writes script and data, then NAME.FORMAT for each of `formats`: svg, pdf, png or tex,
  * NULL-terminated. The same figure always gives the same bytes. A script that somebody has changed

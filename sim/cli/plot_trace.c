@@ -152,7 +152,7 @@ static void on_record(void *self, const world *w, const record *r)
 static bool open_table(trace_figures *t)
 {
     char *file = g_build_filename(t->job->folder, GNUPLOT_TABLE, NULL);
-    t->job->status = gnuplot_refuse_link(file);
+    t->job->status = gnuplot_refuse_special(file);
     if (t->job->status == EXIT_AS_EXPECTED) {
         t->job->status = writing_open(&t->in_flight, file, &export_in_flight_figure, &t->seen);
     }
