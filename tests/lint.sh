@@ -155,8 +155,8 @@ text()
         sed 's/^\([^:]*:[0-9]*\):.*/\1: space at the end of the line, expected none/'
     grep -nP '\t' $(files '*.lua' '*.md' '*.c' '*.h' '*.sh') /dev/null |
         sed 's/^\([^:]*:[0-9]*\):.*/\1: tab, expected spaces/'
-    grep -n 'lua_tostring(L' $(files 'sim/script/*.c') /dev/null |
-        sed 's/^\([^:]*:[0-9]*\):.*/\1: lua_tostring(), expected string_at(), which counts long strings/'
+    grep -nE 'lua_tostring\([^)]|luaL_(check|opt)string\(' $(files 'sim/script/*.c') /dev/null |
+        sed 's/^\([^:]*:[0-9]*\):.*/\1: a string without its length, expected string_at(), which counts long ones/'
     awk 'length > 100 { printf "%s:%d: %d columns, expected 100 at most\n", FILENAME, FNR, length }' \
         $c_files $(files '*.lua') /dev/null
     awk 'FNR == 1 && !/^-- ./ {

@@ -369,7 +369,8 @@ static lua_Integer index_after(lua_State *L, const shape *s)
         return CLAMP(key, s->kind == SHAPE_LIST ? 0 : -1, (lua_Integer)s->count) +
                (s->kind == SHAPE_ROW);
     }
-    const shape *member = shape_member(s, luaL_checkstring(L, 2));
+    luaL_argexpected(L, lua_isstring(L, 2), 2, "string");
+    const shape *member = shape_member(s, string_at(L, 2));
     if (member == NULL) {
         record_fail(L, s, 2, NULL);
     }

@@ -79,13 +79,46 @@ Test (process_limits, to_kill_many_children_one_by_one_needs_few_records) {
 /* Four rounds read 16 MB, which is all that one call of a function may read. */
 Test (process_limits, long_strings_count_for_the_limit_of_instructions) {
     static const char *const calls[] = {"pcall(function() return ms + long end)",
-                                        "pcall(p.sleep, p, long)", "pcall(fixed, long)",
-                                        "pcall(role, long)"};
+                                        "pcall(p.sleep, p, long)",
+                                        "pcall(fixed, long)",
+                                        "pcall(role, long)",
+                                        "pcall(function() return p[long] end)",
+                                        "pcall(function() return _G[long] end)",
+                                        "pcall(function() return ms < long end)",
+                                        "pcall(p.open, p, 'name', long)",
+                                        "pcall(p.note, p, long)"};
     for (size_t i = 0; i < G_N_ELEMENTS(calls); i++) {
         char *text = g_strdup_printf(
             "local long = ('0'):rep(4e6) .. '1ms'\n"
             "return scenario { nodes = 1, run = channel.pipe {}, processes = { process(0,\n"
             "  function(p) for _ = 1, 10 do %s end end) } }",
+            calls[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect(o.result->explanation && strstr(o.result->explanation, "instructions"), "%s: %s",
+                  calls[i], o.result->explanation ? o.result->explanation : "no error");
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
+Test (process_limits, long_strings_also_count_in_the_handlers_of_an_algorithm) {
+    static const char *const calls[] = {"local _ = me[long]",
+                                        "me[long] = 1",
+                                        "me.colour = long",
+                                        "me:send(0, long)",
+                                        "me:broadcast(long)",
+                                        "me:indicate(long)",
+                                        "me:send(0, 'M', { [long] = 1 })",
+                                        "local _ = me.pair[long]",
+                                        "pairs(me.pair)(me.pair, long)"};
+    for (size_t i = 0; i < G_N_ELEMENTS(calls); i++) {
+        char *text = g_strdup_printf(
+            "local long = ('0'):rep(4e6)\n"
+            "local reader = algorithm { name = 'reader', messages = { M = { 'm', value = 0 } },\n"
+            "  state = { colour = one_of('red', 'blue'), pair = { a = 0, b = 0 } },\n"
+            "  on_message = { M = function() end },\n"
+            "  on_boot = function(me) for _ = 1, 10 do pcall(function() %s end) end end }\n"
+            "return scenario { nodes = 1, duration = '1s', run = reader {} }",
             calls[i]);
         outcome o = perform(text, 1, NULL);
         cr_expect(o.result->explanation && strstr(o.result->explanation, "instructions"), "%s: %s",
