@@ -132,7 +132,8 @@ static void print_record(const world *w, const record *r, bool has_handler)
     printer.on_record(printer.self, w, r);
     text_trace_close(line, NULL);
     const module_failure *f = world_failure(w);
-    if (!has_handler && r->kind == RECORD_CHECK && f && f->function != ACCEPTS) {
+    if (!has_handler && r->kind == RECORD_CHECK && f && f->function != ACCEPTS &&
+        f->function != EARLIER_HANDLER) {
         fprintf(
             stderr,
             "dasim: this was found after the mistake; to watch the handler, use --stop-at %" PRIu64

@@ -322,6 +322,13 @@ typedef struct transmitter {
     uint32_t spare; /* 2^-32 ns by which busy_until was rounded up */
 } transmitter;
 
+/* A changed byte in the unused bytes before a state or a stable storage; see guards.c. */
+typedef struct gap_write {
+    uint32_t node, component;
+    int32_t offset; /* from the start of the state or stable storage; 0: there is none */
+    uint32_t is_stable;
+} gap_write;
+
 /* All single values that can change. */
 typedef struct globals {
     int64_t now;
@@ -338,6 +345,7 @@ typedef struct globals {
     uint32_t partitioned, stopped, started;
     uint32_t failed; /* a module has failed, as `failure` says */
     module_failure failure;
+    gap_write gap_write; /* the first one that was found */
 } globals;
 
 /* Does the world simulate, or does it follow the records of a trace (replay.c), with or without

@@ -129,4 +129,14 @@ static ALWAYS_INLINE const void *message_pad(world *w, const event *e, const voi
     return usual;
 }
 
+/* For a loop over all events that wait at a node. A module that writes before its state can change
+ * the ends of this list, and such a loop might then never end. */
+static inline uint32_t first_waiting(const world *w, const core *c)
+{
+    ALWAYS(c->wait_head == SLAB_NONE ||
+           (c->wait_head < w->events.used && c->wait_tail < w->events.used &&
+            event_at(w, c->wait_tail)->next == SLAB_NONE));
+    return c->wait_head;
+}
+
 #endif

@@ -42,6 +42,7 @@ const char *module_function_name(module_function f)
         [STABLE_SIZE] = "stable_size",
         [TIMER_COUNT] = "timer_count",
         [ON_ANY] = "on_any",
+        [EARLIER_HANDLER] = "an earlier handler",
     };
     return names[f];
 }
@@ -69,6 +70,7 @@ static bool note_failure(world *w, module_error error, const char *text, uint32_
     if (w->g.failed || h->crashes) { /* the node has already crashed */
         return false;
     }
+    const bool is_of_cause = error == MODULE_WRITE && h->function != EARLIER_HANDLER;
     w->g.failed = w->g.stopped = 1;
     w->g.failure = (module_failure){.error = error,
                                     .function = h->function,
@@ -76,7 +78,7 @@ static bool note_failure(world *w, module_error error, const char *text, uint32_
                                     .component = h->component,
                                     .line = line,
                                     .peer = peer,
-                                    .record = error == MODULE_WRITE ? w->cause : w->g.records,
+                                    .record = is_of_cause ? w->cause : w->g.records,
                                     .cause = w->cause,
                                     .at = w->g.now};
     int size = snprintf(w->g.failure.text, sizeof w->g.failure.text, "%s", text);

@@ -20,7 +20,7 @@
 
 static void drop_waiting(world *w, core *c)
 {
-    for (uint32_t slot = c->wait_head; slot != SLAB_NONE;) {
+    for (uint32_t slot = first_waiting(w, c); slot != SLAB_NONE;) {
         event *e = event_at(w, slot);
         uint32_t next = e->next;
         if ((e->kind & ~EVENT_FLAGS) == EVENT_MESSAGE) {

@@ -17,6 +17,9 @@
  *   and the stable storage for pointers to it.
  * - The timers and counters of a node are before its state. The kernel changes them if the handler
  *   calls it, so a full check compares them before each such call and copies them again after it.
+ * - GUARD_BEFORE unused bytes lie directly before each state, and more before the memory of node 0.
+ *   They are zero. To look at them after each handler would cost too much, so world_check_gaps()
+ *   does it at the end of a run.
  * - To read the flags of the processor (base/processor.h) costs 5 % of a short handler. So this is
  *   a part of the full check. Only C libraries under test have it after each handler: they can call
  *   fesetround(). A last check follows when the kernel returns to its caller.
@@ -30,6 +33,7 @@
 enum { CHECKED_FIRST = 32, CHECKED_OFTEN = 64, SKIPPED_MAX = 65520 };
 enum { BELOW_MAX = 65536 /* checked bytes of the components below; they can have large heaps */ };
 enum { SEARCHED_MAX = 65536 /* bytes of a state in which a kept pointer is found */ };
+enum { SEARCH_BEFORE = 512 /* bytes before node 0 that a search checks after each handler */ };
 enum { INPUT_USUAL = 4096 };
 
 /* ------------------------------------------------------------------------------ module_view */
@@ -152,13 +156,18 @@ __attribute__((noinline)) static void remember(guarded_bytes *g, const unsigned 
 }
 
 /* Remembers what is near [begin, end), as `part` and the next one. The unused bytes before the
- * block count only with world_check_all_writes(): they would slow down short runs. */
-static void remember_near(world *w, guarded_part part, const unsigned char *block, size_t size,
+ * block would slow down short runs, so these leave them to world_check_gaps(). */
+static void remember_near(world *w, guarded_part part, unsigned char *block, size_t size,
                           const unsigned char *begin, const unsigned char *end)
 {
     guarded_bytes *before = &w->guarded[part];
     size_t first = (size_t)(begin - block), left = (size_t)(block + size - end);
-    first += w->checks_all ? block_unused_before(size) : 0;
+    size_t unused = w->checks_all || steps_have_begun(w) ? block_unused_before(size) : 0;
+    if (!w->checks_all && unused > 0) {
+        unused = unused < SEARCH_BEFORE ? unused : SEARCH_BEFORE;
+        memset(block - unused, 0, unused); /* a search repeats handlers, with the same writes */
+    }
+    first += unused;
     first = first < NEAR_BYTES ? first : NEAR_BYTES;
     remember(before, begin - first, first);
     remember(before + 1, end, left < NEAR_BYTES ? left : NEAR_BYTES);
@@ -179,6 +188,29 @@ void guard_remember_kernel_data(world *w)
     remember(&w->guarded[GUARDED_KERNEL_DATA], (unsigned char *)w->handler.core + end - size, size);
 }
 
+/* Looks at `size` unused bytes before `end`, and notes the first one that is not zero. `place` is
+ * the position of `end`. */
+static void look_at_gap(world *w, const unsigned char *end, size_t size, gap_write place)
+{
+    const unsigned char *at = end - size;
+    if (size == 0 || w->g.gap_write.offset != 0 ||
+        (*at == 0 && memcmp(at, at + 1, size - 1) == 0)) {
+        return;
+    }
+    while (*at == 0) {
+        at++;
+    }
+    place.offset -= (int32_t)(end - at);
+    w->g.gap_write = place;
+}
+
+static void look_before_state(world *w, uint32_t node, uint32_t component)
+{
+    const unsigned char *state =
+        (unsigned char *)core_of(w, node) + w->stack[component].state_offset;
+    look_at_gap(w, state, GUARD_BEFORE, (gap_write){.node = node, .component = component});
+}
+
 /* An earlier handler without a full check can have written to the unused bytes around the state. If
  * this one wrote the same values again, the comparison would find nothing. */
 static void clear_gaps(const handler *h)
@@ -195,6 +227,7 @@ void guard_remember(world *w, unsigned char *gap, const void *input, size_t size
     const uint32_t first = w->stack[0].state_offset - GUARD_BEFORE;
     w->g.unchecked = w->checks_all || steps_have_begun(w) ? 0 : skipped_after(w->g.fully_checked);
     w->g.fully_checked++;
+    look_before_state(w, h->node, h->component);
     clear_gaps(h);
     remember(&w->guarded[GUARDED_STACK], memset(gap, GUARD_PATTERN, STACK_GAP), STACK_GAP);
     guard_remember_kernel_data(w);
@@ -297,6 +330,51 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
                  is_stable ? "stable_size" : "state_size",
                  is_stable ? l->stable_size : l->state_size);
     }
+    module_fail_later(w, MODULE_WRITE, text);
+}
+
+static void look_before_node_0(world *w)
+{
+    const uint32_t offset = w->stack[0].state_offset;
+    if (offset <= NEAR_BYTES) { /* else its timers alone are larger */
+        look_at_gap(w, w->nodes, block_unused_before(nodes_bytes(w)),
+                    (gap_write){.offset = -(int32_t)offset});
+    }
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        if (w->stack[i].stable_size > 0) {
+            look_at_gap(w, w->stable + GUARD_BEFORE,
+                        block_unused_before(stable_bytes(w)) + GUARD_BEFORE,
+                        (gap_write){.component = i, .is_stable = true});
+            return;
+        }
+    }
+}
+
+void world_check_gaps(world *w)
+{
+    if (!HAS_GUARDS || w->g.failed) {
+        return;
+    }
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        for (uint32_t i = 0; i < w->config.stack_size; i++) {
+            look_before_state(w, node, i);
+        }
+    }
+    look_before_node_0(w);
+    const gap_write *found = &w->g.gap_write;
+    if (found->offset == 0) {
+        return;
+    }
+    char text[sizeof w->g.failure.text];
+    snprintf(text, sizeof text,
+             "it wrote before the start of its %s, at byte %" PRId32
+             ", unless that write came from another node or component; `dasim verify` names the "
+             "handler",
+             found->is_stable ? "stable storage" : "state", found->offset);
+    w->handler.node = found->node;
+    w->handler.component = found->component;
+    w->handler.function = EARLIER_HANDLER;
+    w->cause = 0; /* the record that was handled is unknown */
     module_fail_later(w, MODULE_WRITE, text);
 }
 

@@ -304,7 +304,7 @@ digest_value world_hash(const world *w)
     digest_add(d, &w->g.now, sizeof w->g.now);
     for (uint32_t i = 0; i < w->node_count; i++) {
         hash_node(w, d, i);
-        for (uint32_t slot = core_of(w, i)->wait_head; slot != SLAB_NONE;
+        for (uint32_t slot = first_waiting(w, core_of(w, i)); slot != SLAB_NONE;
              slot = event_at(w, slot)->next) {
             if (!event_is_stale(w, w->g.now, slot)) {
                 hash_event(w, d, 0, slot);

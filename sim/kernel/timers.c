@@ -258,7 +258,7 @@ static void note_delivery(delivery_search *s, const event *e, int64_t at, bool c
  * later events pass it, so it counts only if it is the last one. */
 static void look_at_waiting(delivery_search *s, const core *c, int64_t at)
 {
-    uint32_t slot = c->flags & CORE_PAUSED ? SLAB_NONE : c->wait_head;
+    uint32_t slot = c->flags & CORE_PAUSED ? SLAB_NONE : first_waiting(s->w, c);
     for (; slot != SLAB_NONE; slot = event_at(s->w, slot)->next) {
         const event *e = event_at(s->w, slot);
         if (event_carries_message(e) &&
@@ -338,7 +338,7 @@ void world_each_undelivered(const world *w, message_visitor visit, void *context
         return; /* the module can have overwritten the lists of the nodes */
     }
     for (uint32_t node = 0; node < w->node_count; node++) {
-        for (uint32_t slot = core_of(w, node)->wait_head; slot != SLAB_NONE;
+        for (uint32_t slot = first_waiting(w, core_of(w, node)); slot != SLAB_NONE;
              slot = event_at(w, slot)->next) {
             visit_message(&search, event_at(w, slot));
         }

@@ -102,7 +102,7 @@ int64_t world_service_tour(const world *w)
 static int64_t backlog_of(const world *w, uint32_t node, int64_t configured)
 {
     int64_t sum = 0, each = time_per_event(w, node, configured);
-    uint32_t slot = each > 0 ? core_of(w, node)->wait_head : SLAB_NONE;
+    uint32_t slot = each > 0 ? first_waiting(w, core_of(w, node)) : SLAB_NONE;
     for (; slot != SLAB_NONE; slot = event_at(w, slot)->next) {
         sum = duration_after(sum, each);
     }

@@ -156,7 +156,8 @@ typedef enum module_function {
     STATE_SIZE,
     STABLE_SIZE,
     TIMER_COUNT,
-    ON_ANY, /* only in failures: an algorithm in Lua calls it at the end of each handler */
+    ON_ANY,          /* only in failures: an algorithm in Lua calls it at the end of each handler */
+    EARLIER_HANDLER, /* only in failures: see world_check_gaps() */
     MODULE_FUNCTIONS
 } module_function;
 
@@ -249,6 +250,9 @@ const void *module_stack(void);
 /* Call these before world_start(). The structures are copied. world_drive() returns the index of
  * the driver. */
 void world_check_all_writes(world *w); /* of modules, after every handler (guards.c): slow */
+/* At the end of a run: if a handler has written to the unused bytes directly before a state, or
+ * before the memory of node 0, the world has failed. */
+void world_check_gaps(world *w);
 /* The world will do the same as another one before, in which this wrong write was found. Now its
  * failure also has `calls`. */
 void world_watch_write(world *w, const module_failure *write);

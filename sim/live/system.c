@@ -16,6 +16,12 @@ void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms
     (void)handler_ms;
 }
 
+void crashes_suspect(const scenario *s, uint64_t seed)
+{
+    (void)s;
+    (void)seed;
+}
+
 void module_watch_begin(const scenario *s, uint32_t handler_ms)
 {
     (void)s;

@@ -4,6 +4,7 @@
 #include "base/duration.h"
 #include "base/exit_status.h"
 #include "base/processor.h"
+#include "base/transfer.h"
 #include "confine/confine.h"
 #include "kernel/world.h"
 #include "plugin/canary.h"
@@ -32,6 +33,7 @@ enum { CAUGHT = sizeof caught / sizeof *caught };
 static struct sigaction before[CAUGHT]; /* how the signals were handled */
 bool crashes_in_debugger;
 static const volatile sig_atomic_t *is_interrupted;
+static char suspicion[1024]; /* the line of crashes_suspect(); "": there is no module of the user */
 
 #ifdef __GLIBC__
 void _pthread_cleanup_pop(struct _pthread_cleanup_buffer *last, int runs_it);
@@ -207,8 +209,12 @@ _Noreturn static void end_after_own_crash(void)
 {
     const world *w = modules_world();
     module_failure last;
-    char line[512];
+    char line[512 + sizeof suspicion];
     if (w == NULL || !world_last_handler(w, &last)) {
+        if (*suspicion) {
+            transfer_try_complaint("dasim: dasim itself crashed while no handler was running\n");
+            end_with(EXIT_BUG, suspicion);
+        }
         end_with(EXIT_BUG, "dasim: a bug in dasim: it crashed while no handler of a module was "
                            "running. (A module that writes to wrong addresses can also be the "
                            "reason; `dasim verify` finds it.)\n");
@@ -221,7 +227,17 @@ _Noreturn static void end_after_own_crash(void)
              duration_format(world_now(w)).text, world_records(w),
              module_function_name(last.function),
              world_config_of(w)->stack[last.component].algorithm->name, last.node);
+    g_strlcat(line, suspicion, sizeof line);
     end_with(EXIT_BUG, line);
+}
+
+/* A failed assertion has printed its condition. The signal then has its usual effect. */
+static void on_abort(int number)
+{
+    if (*suspicion) {
+        transfer_try_complaint(suspicion);
+    }
+    raise(number);
 }
 
 static void on_crash(int number, siginfo_t *info, void *context)
@@ -299,8 +315,31 @@ static void install(void)
         sigaction(caught[i], &crash, &before[i]);
     }
     sigaction(SIGVTALRM, &tick, NULL);
+    struct sigaction failed = {.sa_handler = on_abort, .sa_flags = (int)SA_RESETHAND}, old;
+    sigemptyset(&failed.sa_mask);
+    if (sigaction(SIGABRT, NULL, &old) == 0 && old.sa_handler == SIG_DFL) {
+        sigaction(SIGABRT, &failed, NULL);
+    }
     module_name_calls = calls_name;
     module_writes_are_caught = !crashes_in_debugger;
+}
+
+void crashes_suspect(const scenario *s, uint64_t seed)
+{
+    char names[512] = "";
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        if (s->stack[i].is_of_user && *s->stack[i].file != '\0') {
+            g_strlcat(names, *names ? " or " : "", sizeof names);
+            g_strlcat(names, s->stack[i].algorithm->name, sizeof names);
+        }
+    }
+    *suspicion = '\0';
+    if (*names) {
+        snprintf(suspicion, sizeof suspicion,
+                 "dasim: the module %s may have written outside of its state; `dasim verify` with "
+                 "the same scenario, the same options and --seed %" PRIu64 " names such a write\n",
+                 names, seed);
+    }
 }
 
 void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms)

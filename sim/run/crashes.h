@@ -15,6 +15,8 @@
 #ifndef DASIM_RUN_CRASHES_H
 #define DASIM_RUN_CRASHES_H
 
+#include "script/scenario.h"
+
 #include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -24,6 +26,10 @@ enum { CRASHES_HANDLER_MS = 5000 };
 /* Before a run. `interrupted`: if it is set, a handler that does not return ends soon; may be NULL.
  * `handler_ms`: the limit for one handler, 0 for CRASHES_HANDLER_MS. */
 void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms);
+
+/* Before a run. If dasim itself crashes or fails an assertion from now on, it names the modules of
+ * the user in this scenario: one of them can have damaged its data. */
+void crashes_suspect(const scenario *s, uint64_t seed);
 
 /* To be set in a debugger, before a run: it would stop whenever module_needs_page() is true. */
 extern bool crashes_in_debugger;

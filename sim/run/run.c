@@ -314,6 +314,19 @@ static bool continue_experiment(execution *x)
     return run_experiment(x, end_of_experiment(x));
 }
 
+/* Names a module that has written before its state in a handler without a full check. A run that
+ * was cut from outside keeps its reason. */
+static void check_late_writes(execution *x)
+{
+    world *w = x->session->world;
+    if (x->result->status != RUN_INTERRUPTED && !x->result->is_halted && !world_failure(w)) {
+        world_check_gaps(w);
+        if (world_failure(w)) {
+            has_failed(x);
+        }
+    }
+}
+
 /* The run as it is without property() and measure(). */
 static void run_both_phases(execution *x)
 {
@@ -330,6 +343,7 @@ static void run_both_phases(execution *x)
     if (can_settle) {
         execution_settle(x);
     }
+    check_late_writes(x);
     r->first_fault_at = faults_first(x->session->faults);
     r->unrecorded = faults_unrecorded(x->session->faults);
     r->has_fault = r->first_fault_at >= 0;
@@ -396,6 +410,7 @@ static void run_epilogue(execution *x)
     if (can_settle) {
         execution_settle(x);
     }
+    check_late_writes(x);
     x->result->late_lines = faults_lines_done(x->session->faults, x->session->world, lines_before);
     g_array_free(lines_before, TRUE);
     if (x->result->status == RUN_LIMIT && !has_own_property(x->scenario)) {
@@ -563,6 +578,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.restore_after = x.options->restore_after;
     external_begin_run(x.options->interrupted);
     crashes_catch(x.options->interrupted, x.options->handler_ms);
+    crashes_suspect(s, seed);
     module_watch_begin(s, x.options->handler_ms);
     x.session = session_new(s, seed, x.options->chaos, &message);
     if (x.session == NULL) {

@@ -1,8 +1,8 @@
 /* Node 0 writes before the memory of all nodes, where nothing is.
  *
- * page: mutual_exclusion holds
+ * page: in an earlier handler on node 0
  * verify: it wrote before the start of its state, at byte -400; state_size is 10 bytes
- * status: 0
+ * status: 1
  */
 #include <dasim.h>
 
