@@ -204,8 +204,10 @@ function verdictsInWords(run) {
     }
     const missed = run.about.missedFaults;
     if (missed.length > 0) {
+        const partial = missed.filter(({ text }) => text.startsWith('did not happen ')).length; // "each time", "completely"
+        const words = partial === 0 ? 'did not happen' : partial === missed.length ? 'happened only in part' : 'did not happen, or only in part';
         parts.push(h('span.open', { title: missed.map(missedInWords).join('\n') },
-            `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length + run.about.missedFaultsLeftOut, 'fault')} did not happen`));
+            `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length + run.about.missedFaultsLeftOut, 'fault')} ${words}`));
     }
     if (run.about.remarks.length > 0) {
         parts.push(remarksLink(run));

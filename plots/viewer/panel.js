@@ -254,7 +254,7 @@ function renderRun() {
             about.verdicts.map((v) => verdictLine(run, v)),
             about.remarks.length > 0 && h('h2', 'Remarks'),
             about.remarks.map((remark) => h('p.remark', remarkInWords(remark))),
-            about.missedFaults.length > 0 && h('h2', 'Faults that did not happen'),
+            about.missedFaults.length > 0 && h('h2', 'Faults that did not happen, or only in part'),
             about.missedFaults.map((fault) => h('p.missed', missedInWords(fault))),
             about.missedFaultsLeftOut > 0 && h('p.missed', `${countOf(about.missedFaultsLeftOut, 'more fault')} did not happen.`),
             about.cases.length > 0 && h('h2', 'Cases'),

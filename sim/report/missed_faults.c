@@ -1,4 +1,5 @@
-/* Faults of the scenario that did not happen. The verdicts of such runs say nothing about them. */
+/* Faults of the scenario that did not happen, or only in part. The verdicts of such runs say
+ * nothing about the missing part. */
 #include "report/report.h"
 #include "report/tables.h"
 
@@ -60,33 +61,57 @@ static void add_fault(text_table *t, const analysis *a, sqlite3_stmt *row)
                                        reason ? reason : ""));
 }
 
-/* A cell in which the fault never happened has its own row, and comes first, unless that is so in
- * all cells. The other cells in which it was missed share a row. */
+/* The view missed_faults cannot be used: it counts a fault that happened in part as one that did
+ * not happen. Its text then goes on with "each time" or "completely" (run/missed_faults.c).
+ *
+ * A cell in which the fault was missed in all runs has its own row, and comes first, unless that is
+ * so in all cells. The other cells in which it was missed share a row. */
+#define MISSED_QUERY(is_partial)                                                                   \
+    "WITH counts AS ("                                                                             \
+    "  SELECT json_extract(k.value, '$.line') AS line, "                                           \
+    "         ifnull(json_extract(k.value, '$.nth'), 1) AS nth, l.key AS cell, "                   \
+    "         l.value AS cell_id, count(*) AS missed, min(r.seed) AS seed, "                       \
+    "         json_extract(k.value, '$.text') AS text "                                            \
+    "  FROM json_each(?1) l JOIN runs r ON r.cell = l.value, json_each(r.missed_faults) k "        \
+    "  WHERE (json_extract(k.value, '$.text') GLOB 'did not happen *') = " is_partial              \
+    "  GROUP BY 1, 2, 3), "                                                                        \
+    "shares AS ("                                                                                  \
+    "  SELECT *, (SELECT count(*) FROM runs r WHERE r.cell = cell_id) AS runs FROM counts), "      \
+    "totals AS ("                                                                                  \
+    "  SELECT *, sum(missed) OVER fault AS total, "                                                \
+    "         iif(missed = runs AND sum(missed = runs) OVER fault < json_array_length(?1), "       \
+    "             cell, NULL) AS own "                                                             \
+    "  FROM shares WINDOW fault AS (PARTITION BY line, nth)), "                                    \
+    "ranks AS ("                                                                                   \
+    "  SELECT *, dense_rank() OVER (PARTITION BY line ORDER BY total DESC, nth) AS rank "          \
+    "  FROM totals), "                                                                             \
+    "parts AS ("                                                                                   \
+    "  SELECT *, max(rank) OVER (PARTITION BY line) AS faults, "                                   \
+    "         rank > 5 AS is_other FROM ranks) "                                                   \
+    "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, faults, rank "     \
+    "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "                   \
+    "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own"
+_Static_assert(RANK_MAX == 5, "the query has this number");
+
 bool report_append_missed_faults(store *s, const analysis *a, text_table_style style, GString *out,
                                  GError **error)
 {
-    _Static_assert(RANK_MAX == 5, "the query has this number");
     static const query_table table = {
-        "WITH counts AS ("
-        "  SELECT m.line, m.nth, l.key AS cell, m.runs AS missed, m.seed, m.text, "
-        "         (SELECT count(*) FROM runs r WHERE r.cell = l.value) AS runs "
-        "  FROM json_each(?1) l JOIN missed_faults m ON m.cell = l.value), "
-        "totals AS ("
-        "  SELECT *, sum(missed) OVER fault AS total, "
-        "         iif(missed = runs AND sum(missed = runs) OVER fault < json_array_length(?1), "
-        "             cell, NULL) AS own "
-        "  FROM counts WINDOW fault AS (PARTITION BY line, nth)), "
-        "ranks AS ("
-        "  SELECT *, dense_rank() OVER (PARTITION BY line ORDER BY total DESC, nth) AS rank "
-        "  FROM totals), "
-        "parts AS ("
-        "  SELECT *, max(rank) OVER (PARTITION BY line) AS faults, "
-        "         rank > 5 AS is_other FROM ranks) "
-        "SELECT line, count(*), min(cell), sum(missed), sum(runs), seed, text, nth, faults, rank "
-        "FROM parts GROUP BY line, iif(is_other, 0, nth), iif(is_other, NULL, own) "
-        "ORDER BY is_other, sum(missed) < sum(runs), line, nth, own",
+        MISSED_QUERY("0"),
         "llrl",
         {"fault", "cell", "did not happen in runs", "first of these runs", NULL},
+        add_fault,
+    };
+    return report_append_query(s, a, &table, style, out, error);
+}
+
+bool report_append_partial_faults(store *s, const analysis *a, text_table_style style, GString *out,
+                                  GError **error)
+{
+    static const query_table table = {
+        MISSED_QUERY("1"),
+        "llrl",
+        {"fault", "cell", "only in part in runs", "first of these runs", NULL},
         add_fault,
     };
     return report_append_query(s, a, &table, style, out, error);

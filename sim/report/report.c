@@ -89,6 +89,8 @@ static bool append_verdicts(store *s, const analysis *a, GString *out, GError **
                               "\n## Faults that did not happen\n\n"
                               "The verdicts of these runs say nothing about the fault.\n\n",
                               report_append_missed_faults, TEXT_TABLE_MARKDOWN, out, error) &&
+           report_append_part(s, a, "\n## Faults that happened only in part\n\n",
+                              report_append_partial_faults, TEXT_TABLE_MARKDOWN, out, error) &&
            report_append_part(s, a, "\n## Remarks of the runs\n\nSimilar ones are one row.\n\n",
                               report_append_remarks, TEXT_TABLE_MARKDOWN, out, error) &&
            report_append_part(s, a,

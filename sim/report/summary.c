@@ -244,6 +244,8 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
             s->store, a,
             "\nFaults that did not happen. The verdicts of these runs say nothing about them.\n",
             report_append_missed_faults, TEXT_TABLE_PLAIN, text, error) &&
+        report_append_part(s->store, a, "\nFaults that happened only in part\n",
+                           report_append_partial_faults, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\nRemarks of the runs. Similar ones are one row.\n",
                            report_append_remarks, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\n", report_append_cases, TEXT_TABLE_PLAIN, text, error);

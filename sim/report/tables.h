@@ -86,6 +86,9 @@ bool report_append_limits(store *s, const analysis *a, text_table_style style, G
 /* In how many runs did a fault of the scenario not happen? Appends nothing if all happened. */
 bool report_append_missed_faults(store *s, const analysis *a, text_table_style style, GString *out,
                                  GError **error);
+/* In how many runs did it happen only in part, such as 46 of 50 requests? */
+bool report_append_partial_faults(store *s, const analysis *a, text_table_style style, GString *out,
+                                  GError **error);
 /* The same for one cell, as JSON: [{"line":7,"runs":3,"seed":17}]. */
 bool report_append_missed_faults_json(store *s, int64_t cell, GString *out, GError **error);
 /* How many runs have a remark in their summary? Appends nothing if there is none. */

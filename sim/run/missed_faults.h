@@ -9,7 +9,8 @@
 
 /* ": it found no node with the role leader", or nothing if there is no more to say. */
 void append_missed_reason(GString *text, const missed_fault *missed, const run_result *r);
-/* "did not happen" and the reason. To be freed. */
+/* "did not happen" and the reason. To be freed. Further words before the colon mean that the fault
+ * happened in part: reports and the HTML page rely on this. */
 char *missed_fault_words(const missed_fault *missed, const run_result *r);
 /* Results and traces list only the first faults that did not happen, and count the others. */
 enum { MISSED_FAULTS_LISTED = 1000 };

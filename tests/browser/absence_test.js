@@ -38,6 +38,13 @@ async function missedFaultIsNamed(browser, name) {
     claim(head.includes('the fault in line 1 did not happen'), `${name}: the head names a fault that did not happen`, head);
     claim(/^The fault in line 1 did not happen: .*10\.0 s/.test(details), `${name}: ... and the tab of the run says why`, details);
     await page.close();
+
+    const partial = writeScenario(`partial-fault-${browser.name}`,
+        'duration = "1s", faults = { every("10ms", request(0, "ACQUIRE"), { times = 2 }), at("15ms", crash(0)) }');
+    const other = await open(browser, writePage(partial, `${partial}.html`));
+    const words = await other.text('#verdict');
+    claim(words.includes('the fault in line 1 happened only in part'), `${name}: ... but not of one that happened in part`, words);
+    await other.close();
 }
 
 async function remarksAreInTheHead(browser, name) {
