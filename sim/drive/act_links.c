@@ -101,6 +101,7 @@ static void mend(faults *f, world *w, link_set mended)
 void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
 {
     bool back = a->both && from != to;
+    f->link_action = a;
     if (a->kind == ACTION_QUALITY && a->lasts > 0) {
         uint32_t id = (uint32_t)(fault_state_of(f, w)->qualities++ % ID_MASK) + 1;
         world_begin_quality(w, id, from, to, a->quality_mask, &a->quality);
@@ -121,4 +122,10 @@ void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uin
             mend(f, w, (link_set){to, from});
         }
     }
+    f->link_action = NULL;
+}
+
+const action *faults_link_action(const faults *f)
+{
+    return f->link_action;
 }

@@ -259,6 +259,13 @@ typedef enum fault_effect {
     EFFECT_DONE
 } fault_effect;
 
+/* For observers: the cut(), mend() or set_links() that writes the present record; NULL: none. The
+ * record of a set_links() looks like the record of its end. */
+const action *faults_link_action(const faults *f);
+
+/* Has any of the faults happened that dasim has drawn for --chaos? */
+bool faults_any_drawn_done(const faults *f, const world *w);
+
 /* A fault or a message rule of the scenario that did not happen. */
 typedef struct missed_fault {
     int line;

@@ -123,6 +123,7 @@ struct faults {
     planned_end newest_end; /* of fault_end_after(); used only during an action */
     late_action late_repair;
     prolonging last_prolonging;
+    const action *link_action; /* see faults_link_action() */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
     /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
      * have the last numbers, so that a function that only watches changes no draw of a fault. */

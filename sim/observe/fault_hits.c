@@ -8,6 +8,8 @@
 
 struct fault_hits {
     GTree *counts; /* "crash/holding" -> count */
+    link_fault_name *link_fault;
+    const void *context; /* of `link_fault` */
     intervals *intervals;
     responses *responses; /* NULL: no service with answers */
 };
@@ -24,10 +26,12 @@ static int compare(gconstpointer a, gconstpointer b, gpointer unused)
     return strcmp(a, b);
 }
 
-fault_hits *fault_hits_new(const world *w)
+fault_hits *fault_hits_new(const world *w, link_fault_name *name, const void *context)
 {
     fault_hits *h = g_new0(fault_hits, 1);
     h->counts = g_tree_new_full(compare, NULL, g_free, NULL);
+    h->link_fault = name;
+    h->context = context;
     h->intervals = intervals_new(w, ignore_interval, NULL);
     h->responses = responses_new(w);
     return h;
@@ -85,6 +89,16 @@ static void hit_by_loss(fault_hits *h, const world *w, const record *r)
     g_free(kind);
 }
 
+static void hit_by_links(fault_hits *h, const world *w, const record *r)
+{
+    char *kind = r->reason == REASON_PARTITION ? g_strdup(record_reason_name(r->reason))
+                                               : h->link_fault(h->context);
+    if (kind) {
+        hit(h, w, kind, r);
+    }
+    g_free(kind);
+}
+
 static bool begins_slow(const record *r)
 {
     int64_t service = 0;
@@ -123,10 +137,7 @@ static void on_record(void *self, const world *w, const record *r)
         hit_by_loss(h, w, r);
         break;
     case RECORD_LINKS:
-        if (r->reason == REASON_HEAL || r->reason == REASON_JOIN || r->reason == REASON_MEND) {
-            break;
-        }
-        hit(h, w, record_reason_name(r->reason), r);
+        hit_by_links(h, w, r);
         break;
     default:
         break;

@@ -17,7 +17,11 @@
 
 typedef struct fault_hits fault_hits;
 
-fault_hits *fault_hits_new(const world *w);
+/* The name of the fault that cuts or changes links with the present record, to be freed. NULL: the
+ * record belongs to a repair. The record itself does not show this. */
+typedef char *link_fault_name(const void *context);
+
+fault_hits *fault_hits_new(const world *w, link_fault_name *name, const void *context);
 void fault_hits_free(fault_hits *h); /* NULL is allowed */
 observer fault_hits_observer(fault_hits *h);
 

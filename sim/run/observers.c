@@ -48,11 +48,33 @@ static breaches *make_breaches(const execution *x)
     return b;
 }
 
+/* "cut", or "set_links (loss, duplicate)". Repairs have no name: the end of a set_links(), or the
+ * cuts that remain after a mend(). */
+static char *name_link_fault(const void *context)
+{
+    const action *a = faults_link_action(context);
+    if (a == NULL || a->kind == ACTION_MEND) {
+        return NULL;
+    }
+    GString *name = g_string_new(action_name(a->kind));
+    const gsize plain = name->len;
+    for (uint32_t key = 0; key < LINK_KEYS; key++) {
+        if (a->quality_mask & LINK_BIT(key)) {
+            g_string_append_printf(name, "%s%s", name->len > plain ? ", " : " (",
+                                   link_keys[key].name);
+        }
+    }
+    g_string_append(name, name->len > plain ? ")" : "");
+    return g_string_free(name, FALSE);
+}
+
 void observers_make(execution *x)
 {
     x->digest = digest_new();
     if (!x->options->without_results) {
-        x->hits = x->options->chaos ? fault_hits_new(x->session->world) : NULL;
+        x->hits = x->options->chaos
+                      ? fault_hits_new(x->session->world, name_link_fault, x->session->faults)
+                      : NULL;
         x->result->metrics =
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
         x->result->notes = notes_new();
