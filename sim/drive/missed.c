@@ -129,6 +129,16 @@ static bool is_done(const faults *f, const world *w, uint32_t i, int *line)
                      (state.effect == EFFECT_NO_SYNC && state.action->kind != ACTION_DISK);
 }
 
+bool faults_any_drawn_done(const faults *f, const world *w)
+{
+    bool found = false;
+    for (uint32_t i = 0; !found && i < f->config.fault_count; i++) {
+        int line;
+        found = is_done(f, w, i, &line) && line == 0;
+    }
+    return found;
+}
+
 GArray *faults_lines_done(const faults *f, const world *w, const GArray *except)
 {
     const uint32_t count = f->config.fault_count + f->config.rule_count + f->action_lines->len;

@@ -40,6 +40,48 @@ static void append_failed(const analysis *a, const char *separator, GString *out
     g_string_append_c(out, '\n');
 }
 
+/* Without this line, these runs would seem to have survived the faults that were allowed. */
+static bool append_faultless(store *s, const analysis *a, GString *out, GError **error)
+{
+    uint64_t faultless = 0, all = 0;
+    GString *count = g_string_new(NULL);
+    bool fine = true;
+    for (guint i = 0; fine && i < a->cells->len; i++) {
+        const analysis_cell *c = a->cells->pdata[i];
+        if (analysis_chaos(c)) {
+            fine = report_append_cell_query(s,
+                                            "SELECT count(*) FROM runs WHERE cell = ?1 AND "
+                                            "instr(remarks, '\"kind\":\"no_chaos\"')",
+                                            c->id, g_string_truncate(count, 0), error);
+            faultless += g_ascii_strtoull(count->str, NULL, 10);
+            all += c->seeds->len;
+        }
+    }
+    g_string_free(count, TRUE);
+    if (faultless > 0) {
+        g_string_append_printf(out,
+                               "\nIn %" PRIu64 " of %" PRIu64 " run%s, no fault of --chaos "
+                               "happened, so the verdicts say nothing about such faults.\n",
+                               faultless, all, plural_s(all));
+    }
+    return fine;
+}
+
+static bool append_hits(store *s, const analysis *a, text_table_style style, GString *out,
+                        GError **error)
+{
+    static const query_table hits = {
+        "SELECT kind, sum(n), group_concat(state || ' ' || n, ', ') "
+        "FROM (SELECT kind, state, sum(times) AS n FROM chaos_hits "
+        "      WHERE cell IN (SELECT value FROM json_each(?1)) "
+        "      GROUP BY kind, state ORDER BY kind, n DESC, state) GROUP BY kind ORDER BY kind",
+        "lrl",
+        {"fault", "times", "what the node did at that moment", NULL},
+        NULL,
+    };
+    return report_append_query(s, a, &hits, style, out, error);
+}
+
 bool report_append_chaos(store *s, const analysis *a, text_table_style style, GString *out,
                          GError **error)
 {
@@ -50,20 +92,11 @@ bool report_append_chaos(store *s, const analysis *a, text_table_style style, GS
         {"kind of fault", "allowed in runs", "of these unexpected", NULL},
         NULL,
     };
-    static const query_table hits = {
-        "SELECT kind, sum(n), group_concat(state || ' ' || n, ', ') "
-        "FROM (SELECT kind, state, sum(times) AS n FROM chaos_hits "
-        "      WHERE cell IN (SELECT value FROM json_each(?1)) "
-        "      GROUP BY kind, state ORDER BY kind, n DESC, state) GROUP BY kind ORDER BY kind",
-        "lrl",
-        {"fault", "times", "what the node did at that moment", NULL},
-        NULL,
-    };
     gsize begin = out->len;
     bool fine = report_append_query(s, a, &kinds, style, out, error);
     if (fine && out->len > begin) {
-        g_string_append_c(out, '\n');
-        fine = report_append_query(s, a, &hits, style, out, error);
+        fine = report_append_part(s, a, "\n", append_hits, style, out, error) &&
+               append_faultless(s, a, out, error);
     }
     append_failed(a, out->len > begin ? "\n" : "", out);
     return fine;

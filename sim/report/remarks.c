@@ -32,8 +32,8 @@ static void add_remark(text_table *t, const analysis *a, sqlite3_stmt *row)
     text_table_take(t, g_strconcat(label, *label ? ": " : "", text_at(row, TEXT), NULL));
 }
 
-/* Other tables have the replaced properties, and the runs with a violation, which three kinds of
- * remarks only explain. */
+/* Other tables have the replaced properties, the runs without a fault of --chaos, and the runs with
+ * a violation, which three kinds of remarks only explain. */
 bool report_append_remarks(store *s, const analysis *a, text_table_style style, GString *out,
                            GError **error)
 {
@@ -41,7 +41,7 @@ bool report_append_remarks(store *s, const analysis *a, text_table_style style, 
         "SELECT min(l.key), sum(m.runs), m.seed, m.remark_label, m.text "
         "FROM json_each(?1) l JOIN remarks m ON m.cell = l.value WHERE m.kind NOT IN "
         "('replaced_property', 'broken_assumption', 'timeout_rule', 'wrong_suspicion', "
-        "'lost_storage') "
+        "'lost_storage', 'no_chaos') "
         "GROUP BY m.kind, m.remark_label, m.signature ORDER BY m.kind, m.remark_label, m.signature",
         "rll",
         {"runs", "first of them", "its remark", NULL},

@@ -10,6 +10,7 @@
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "plugin/plugin.h"
+#include "run/session.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -471,23 +472,52 @@ static void put_no_requests(page *p, const scenario *s, uint32_t component)
                         a->name, advice));
 }
 
+/* Does the property hold for an algorithm of the user? */
+static bool holds_for_user(const scenario *s, const run_result *r, const property *wanted)
+{
+    bool found = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        found |= v->property == wanted && v->finding.verdict == VERDICT_HOLDS &&
+                 s->stack[property_component(&s->world, wanted)].is_of_user;
+    }
+    return found;
+}
+
 /* `hold` is 0 by default. That is enough to count the messages of dasim's locks, but a user's lock
  * could grant every request, and two holders would meet only by chance. */
 static void put_no_hold(page *p, const scenario *s, const run_result *r)
 {
     const metrics *m = r->metrics;
-    if (m == NULL || !m->has_lock || m->entries == 0 || histogram_max(m->holding) > 0) {
-        return;
+    if (m && m->has_lock && m->entries > 0 && histogram_max(m->holding) == 0 &&
+        holds_for_user(s, r, &mutual_exclusion)) {
+        put_remark(p, "no_hold", "weak test",
+                   g_strdup("no client has held a resource for any time, so two holders can "
+                            "hardly meet; set `hold`, or let processes sleep before p:unlock()"));
     }
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        if (v->property == &mutual_exclusion && v->finding.verdict == VERDICT_HOLDS &&
-            s->stack[property_component(&s->world, v->property)].is_of_user) {
-            put_remark(p, "no_hold", "weak test",
-                       g_strdup(
-                           "no client has held a resource for any time, so two holders can "
-                           "hardly meet; set `hold`, or let processes sleep before p:unlock()"));
-        }
+}
+
+/* `reads` is 0 by default. That is enough for the properties that check only the final reads.
+ * Processes and faults can make reads of their own. */
+static void put_no_reads(page *p, const scenario *s, const run_result *r)
+{
+    const requests_config *clients =
+        s->workload.make == request_clients_make ? s->workload.config : NULL;
+    if (clients && clients->reads == 0 && s->process_count == 0 && !plans_request(s) &&
+        (holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &polls_in_order))) {
+        put_remark(p, "no_reads", "weak test",
+                   g_strdup("the clients read only at the end, so they can hardly see old data; "
+                            "set `reads` of request_clients, for example to \"50%\""));
+    }
+}
+
+/* The line "chaos" of the summary is only the plan. */
+static void put_no_chaos(page *p, const run_result *r)
+{
+    if (r->chaos && !faults_any_drawn_done(r->session->faults, r->world)) {
+        put_remark(p, "no_chaos", "no random faults",
+                   g_strdup("no fault of --chaos happened, so the verdicts say nothing about "
+                            "such faults"));
     }
 }
 
@@ -598,6 +628,8 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_unused_key(p, s);
     put_missing_requests(p, s, r);
     put_no_hold(p, s, r);
+    put_no_reads(p, s, r);
+    put_no_chaos(p, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);
     put_ignored_indication(p, s, r);

@@ -1207,3 +1207,22 @@ Test (summary, says_that_clients_without_hold_hardly_test_a_lock) {
         outcome_clear(&o);
     }
 }
+
+#define LOCAL_REGISTER(keys)                                                                       \
+    "return scenario { nodes = 1, workload = request_clients { requests = 9, think = '1ms', " keys \
+    " }, run = algorithm { name = 'a', provides = 'kv', promises = { 'atomic_register' }, "        \
+    "requests = { WRITE = { value = 0 }, READ = {} }, state = { value = 0 }, "                     \
+    "indications = { WRITE_OK = {}, READ_OK = { value = 0 } }, "                                   \
+    "answers = { WRITE = 'WRITE_OK', READ = 'READ_OK' }, on_request = { "                          \
+    "WRITE = function(me, m) me.value = m.value; me:indicate('WRITE_OK') end, "                    \
+    "READ = function(me) me:indicate('READ_OK', { value = me.value }) end } } {} }"
+
+Test (summary, says_that_final_reads_alone_hardly_test_a_register) {
+    static const char *const texts[] = {LOCAL_REGISTER(""), LOCAL_REGISTER("reads = '50%'")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        cr_expect_eq(strstr(o.result->remarks, "\"no_reads\"") != NULL, i == 0, "%s",
+                     o.result->remarks);
+        outcome_clear(&o);
+    }
+}
