@@ -99,11 +99,12 @@ static void hit_by_links(fault_hits *h, const world *w, const record *r)
     g_free(kind);
 }
 
-static bool begins_slow(const record *r)
+/* The service time of a RECORD_SLOW, or the step of a RECORD_CLOCK. */
+static int64_t amount_of(const record *r)
 {
-    int64_t service = 0;
-    memcpy(&service, r->body, MIN(r->size, sizeof service));
-    return service > 0;
+    int64_t amount = 0;
+    memcpy(&amount, r->body, MIN(r->size, sizeof amount));
+    return amount;
 }
 
 /* Clocks wander and are synchronised at fixed times. That is no fault. */
@@ -124,13 +125,13 @@ static void on_record(void *self, const world *w, const record *r)
         hit(h, w, "pause", r);
         break;
     case RECORD_SLOW:
-        if (begins_slow(r)) {
+        if (amount_of(r) > 0) {
             hit(h, w, "slow", r);
         }
         break;
     case RECORD_CLOCK:
         if (!is_regular(&world_config_of(w)->clocks, r->at)) {
-            hit(h, w, "drift", r);
+            hit(h, w, amount_of(r) != 0 ? "step_clock" : "drift", r);
         }
         break;
     case RECORD_LOST:
