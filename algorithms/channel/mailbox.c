@@ -49,11 +49,10 @@ static const dasim_message messages[] = {
 
 /* A stored text. The bytes follow this structure. */
 typedef struct mail {
-    uint64_t arrival; /* 1 for the oldest stored text, 2, ...; 0: the place is free */
-    uint32_t to, from, size, reserved;
+    uint32_t to, from, size;
 } mail;
 
-/* After it follow uint64_t waiting[process] and the mails. */
+/* After it follow uint64_t waiting[process] and the mails, the oldest first. */
 typedef struct state {
     uint32_t mails;   /* number of stored texts */
     uint32_t lost;    /* number of texts for which there was no room */
@@ -116,16 +115,18 @@ static void leave_queue(dasim_node *self, uint32_t process)
     }
 }
 
-/* The same for a stored text. */
-static void remove_mail(dasim_node *self, mail *m)
+/* The same for a stored text. Bytes that are not in use are 0. */
+static void remove_mail(dasim_node *self, uint32_t index)
 {
     state *my = self->state;
-    for (int64_t i = 0, later = my->mails - (int64_t)m->arrival; later > 0; i++) {
-        mail *other = mail_at(self, i);
-        later -= other->arrival > m->arrival;
-        other->arrival -= other->arrival > m->arrival;
+    for (uint32_t i = index; i < my->mails; i++) {
+        mail *m = mail_at(self, i);
+        __builtin_memset(m, 0, sizeof *m + m->size);
+        if (i + 1 < my->mails) {
+            const mail *next = mail_at(self, i + 1);
+            __builtin_memcpy(m, next, sizeof *next + next->size);
+        }
     }
-    __builtin_memset(m, 0, sizeof *m + m->size);
     my->mails--;
 }
 
@@ -167,30 +168,19 @@ static void put(dasim_node *self, const dasim_call *call)
 
 /* ---------------------------------------------------------------------------------- receiving */
 
-/* Returns the oldest text that the process may read, or NULL. */
-static mail *find(dasim_node *self, uint32_t process)
-{
-    mail *oldest = NULL;
-    for (int64_t i = 0; i < self->params[MAILS]; i++) {
-        mail *m = mail_at(self, i);
-        bool fits = m->arrival > 0 && (m->to == 0 || m->to == process + 1);
-        if (fits && (oldest == NULL || m->arrival < oldest->arrival)) {
-            oldest = m;
-        }
-    }
-    return oldest;
-}
-
+/* The process receives the oldest text that it may read, or waits. */
 static void get(dasim_node *self, uint32_t process)
 {
     state *my = self->state;
-    mail *m = my->mails > 0 ? find(self, process) : NULL;
-    if (m == NULL) {
-        waiting(self)[process] = ++my->waiters;
-        return;
+    for (uint32_t i = 0; i < my->mails; i++) {
+        const mail *m = mail_at(self, i);
+        if (m->to == 0 || m->to == process + 1) {
+            deliver(self, process, m->from, m + 1, m->size);
+            remove_mail(self, i);
+            return;
+        }
     }
-    deliver(self, process, m->from, m + 1, m->size);
-    remove_mail(self, m);
+    waiting(self)[process] = ++my->waiters;
 }
 
 static void cancel(dasim_node *self, uint32_t process)
@@ -223,12 +213,8 @@ static void keep(dasim_node *self, const mail_body *body, uint32_t from, uint32_
         dasim_note(self, "the mailbox is full: a text from node %u is lost", from);
         return;
     }
-    int64_t i = 0;
-    while (mail_at(self, i)->arrival > 0) {
-        i++;
-    }
-    mail *m = mail_at(self, i);
-    *m = (mail){.arrival = ++my->mails, .to = body->to, .from = from, .size = size};
+    mail *m = mail_at(self, my->mails++);
+    *m = (mail){.to = body->to, .from = from, .size = size};
     __builtin_memcpy(m + 1, body->text, size);
 }
 
@@ -247,11 +233,11 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
 /* A process has ended: the texts that only it could read are removed. */
 static void forget(dasim_node *self, uint32_t process)
 {
+    const state *my = self->state;
     leave_queue(self, process);
-    for (int64_t i = 0; i < self->params[MAILS]; i++) {
-        mail *m = mail_at(self, i);
-        if (m->arrival > 0 && m->to == process + 1) {
-            remove_mail(self, m);
+    for (uint32_t i = my->mails; i-- > 0;) {
+        if (mail_at(self, i)->to == process + 1) {
+            remove_mail(self, i);
         }
     }
 }
