@@ -614,7 +614,10 @@ static const char *verb_of(const process_call *c, const open_object *o)
     if (c->op == DASIM_WAIT) {
         return c->call.size > 0 ? "waits for " : is_semaphore ? "decreases " : "locks ";
     }
-    return c->call.size > 0 ? "signals " : is_semaphore ? "increases " : "unlocks ";
+    if (c->call.size > 0) {
+        return c->call.flags & DASIM_POST_ALL ? "broadcasts " : "signals ";
+    }
+    return is_semaphore ? "increases " : "unlocks ";
 }
 
 /* "unlocks 'm'", "tries to lock 'm', which is locked" */
@@ -623,9 +626,12 @@ static void append_use(const process_steps *p, const process_call *c, uint32_t s
 {
     int64_t value = a ? a->call.value : 0;
     bool is_semaphore = kind_of(o) == DASIM_ATTACH_SEMAPHORE;
+    const char *mode =
+        c->op == DASIM_WAIT && c->call.flags & DASIM_WAIT_SHARED ? " as a reader" : "";
     if (c->op == DASIM_WAIT && value == -DASIM_EAGAIN) {
         g_string_append(text, is_semaphore ? "tries to decrease " : "tries to lock ");
         append_name(p, o, text);
+        g_string_append(text, mode);
         g_string_append(text, is_semaphore ? ", which is 0" : ", which is locked");
         return;
     }
@@ -635,6 +641,7 @@ static void append_use(const process_steps *p, const process_call *c, uint32_t s
         g_string_append(text, " of ");
     }
     append_name(p, o, text);
+    g_string_append(text, mode);
     if (c->call.flags & DASIM_WAIT_AGAIN) {
         g_string_append(text, " again");
     }
