@@ -50,7 +50,8 @@ typedef struct racing {
     map *indexes;    /* node -> index in `memories` */
     GArray *memories;
     bool signals_order; /* no wait for a condition can end without a signal */
-    bool is_full, has_access;
+    bool is_full;
+    bool has_plain_access; /* every race needs one */
 } racing;
 
 /* A process offers a call to one channel after the other until one knows it, so the records do not
@@ -256,7 +257,7 @@ static bool on_call(racing *self, const record *r, finding *v)
     if (r->component != self->memory) {
         race_node_channel(m->order, r, self->ends[r->component]);
     } else if (race_node_memory(m->order, r, &access)) {
-        self->has_access = true;
+        self->has_plain_access |= !access.is_atomic;
         violated = on_access(m, r, &access, v);
     }
     self->is_full |= race_node_is_full(m->order);
@@ -297,7 +298,7 @@ static void finish(void *state, const world *w, finding *result)
 {
     (void)w;
     const racing *self = state;
-    result->is_empty = !self->has_access;
+    result->is_empty = !self->has_plain_access;
     if (self->is_full) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason =
@@ -317,7 +318,8 @@ static const safety_rule rule = {
 
 const property race_free = {
     .name = "race_free",
-    .subject = "access to a word of channel.shared_memory",
+    .subject =
+        "access to a segment or file without `atomic`; put protected data into such a segment",
     .statement =
         "happened-before orders any two accesses to a word of shared_memory, if one writes",
     .detail = "All calls of a node to pipes, sockets, mailboxes and other services count as\n"

@@ -430,9 +430,10 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     } else if (r->reason) {
         append_line("  ", r->reason, "", text);
     } else if (r->end == SEARCH_RACES) {
-        g_string_append(text,
-                        "  If this is part of a lock of your own, use p:attach(..., { atomic = "
-                        "true }) for such a word.\n");
+        g_string_append(
+            text, "  If this word is part of a lock of your own, use p:attach(..., { atomic = "
+                  "true }).\n  This option covers the whole segment, so keep the protected "
+                  "data in another one.\n");
     }
     if (x->warning[0]) {
         append_line("  In this run, ", x->warning, ".", text);
