@@ -145,12 +145,19 @@ static int set_metatable(lua_State *lua)
     return safe_call_wrapped(lua);
 }
 
+static const char *print_label;
+
+void sandbox_label_prints(const char *label)
+{
+    print_label = label;
+}
+
 /* Writes a line, unless the scripts of this process have printed too much. It is no error, because
  * a function that only prints must not change a run. */
 static void print_line(const char *where, const char *line)
 {
     static uint64_t printed;
-    if (printed > SANDBOX_PRINT_MAX) {
+    if ((print_label && *print_label == '\0') || printed > SANDBOX_PRINT_MAX) {
         return;
     }
     printed += strlen(where) + strlen(line) + 3;
@@ -180,7 +187,8 @@ static int print(lua_State *lua)
     sandbox_charge(lua, MIN(size, 4000));
     char where[SANDBOX_WHERE_MAX];
     sandbox_where(lua, where);
-    char *line = sandbox_printable(all, size, 2000), *place = visible_text(where);
+    char *line = sandbox_printable(all, size, 2000),
+         *place = visible_text(print_label ? print_label : where);
     print_line(place, line);
     g_free(place);
     g_free(line);

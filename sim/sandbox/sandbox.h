@@ -150,6 +150,10 @@ const char *sandbox_tostring(lua_State *lua, int index, size_t *size);
 
 /* ------------------------------------------------------------------------------------- other */
 
+/* In all sandboxes, print() writes this label in place of its file and line. With "" it writes
+ * nothing at all; NULL ends both. The label is not copied. */
+void sandbox_label_prints(const char *label);
+
 /* Returns the first `max` bytes of a script's text as a line that is safe to print. The caller
  * frees it with g_free(). */
 char *sandbox_printable(const char *text, size_t size, size_t max);

@@ -430,6 +430,11 @@ void script_fail(script *s, const GError *error, const char *where)
                              "%s%s", error->message, where);
 }
 
+void scenario_label_prints(const char *label)
+{
+    sandbox_label_prints(label);
+}
+
 static uint64_t instructions_max, instructions_reserved;
 
 void scenario_limit_instructions(uint64_t instructions)

@@ -589,6 +589,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
                           .modules = o->modules,
                           .interrupted = o->interrupted,
                           .seed = o->seed,
+                          .prints = true,
                           .runs_max = o->runs_max - MIN(FINAL_RUNS, o->runs_max)},
                 .pool = g_ptr_array_new_with_free_func(g_free)};
     trial_begin(&s.trial);

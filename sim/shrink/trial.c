@@ -13,12 +13,14 @@ enum { EVENTS_TIMES = 4, EVENTS_MORE = 10000 };
 
 void trial_begin(trial *t)
 {
+    scenario_label_prints(t->prints ? t->file : "");
     t->files = scenario_files_new();
     t->outcomes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
 }
 
 void trial_end(trial *t)
 {
+    scenario_label_prints(NULL);
     scenario_files_free(t->files);
     g_hash_table_destroy(t->outcomes);
     g_clear_pointer(&t->permanent, g_array_unref);

@@ -27,6 +27,7 @@ typedef struct trial {
     uint64_t seed;                            /* of the next run */
     uint64_t runs, runs_max; /* runs so far; runs_max: then every draft is refused */
     uint64_t all_events;     /* of the runs so far */
+    bool prints; /* print() works, but names no line: the lines of drafts are not those of `file` */
 
     /* The failure, see trial_learn(). */
     const char *property;  /* that is violated; NULL: a module fails, ... */
