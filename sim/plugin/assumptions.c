@@ -20,10 +20,16 @@ uint32_t assumption_exceptions(const dasim_algorithm *a, uint32_t flag)
     return flag == DASIM_RELIABLE ? a->losses_max : flag == DASIM_NO_CRASH ? a->crashes_max : 0;
 }
 
+bool algorithm_sends_heartbeats(const dasim_algorithm *a)
+{
+    return algorithm_provides(a, DASIM_DETECTOR) && a->messages && a->messages[0].name &&
+           a->messages[1].name == NULL;
+}
+
 const char *assumption_timed(const dasim_algorithm *a)
 {
-    return algorithm_provides(a, DASIM_DETECTOR) ? "a live node is silent for"
-                                                 : "a message and its answer take";
+    return algorithm_sends_heartbeats(a) ? "a live node is silent for"
+                                         : "a message and its answer take";
 }
 
 char *assumption_words(const dasim_algorithm *a, const assumption *kind)

@@ -89,6 +89,8 @@ extern const assumption assumptions[ASSUMPTIONS];
 
 /* How often this assumption can be broken: losses_max or crashes_max. */
 uint32_t assumption_exceptions(const dasim_algorithm *a, uint32_t flag);
+/* Is it a failure detector with a single type of message? Then it waits for no answer. */
+bool algorithm_sends_heartbeats(const dasim_algorithm *a);
 /* The thing that a timeout must outlast, with its verb: "a message and its answer take". */
 const char *assumption_timed(const dasim_algorithm *a);
 /* "every message arrives", "at most 1 message is lost". To be freed. */

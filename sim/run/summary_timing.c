@@ -44,7 +44,7 @@ static int64_t duration_named(const component_config *c, const char *name)
 
 int64_t timing_interval(const component_config *c)
 {
-    return algorithm_provides(c->algorithm, DASIM_DETECTOR) ? duration_named(c, "interval") : 0;
+    return algorithm_sends_heartbeats(c->algorithm) ? duration_named(c, "interval") : 0;
 }
 
 static const char *period_of(const metrics *m, slow_message slowest, int64_t until)
@@ -123,10 +123,13 @@ static bool is_possible(const timing *t, const timing_fault *f, int64_t until)
     return t->timeout > 0 && ABS(error) >= t->clock_slack;
 }
 
-static void append_timeout(GString *text, int64_t timeout)
+static void append_timeout(GString *text, const timing *t)
 {
-    if (timeout > 0) {
-        g_string_append_printf(text, ", and a timeout is %s", duration_format(timeout).text);
+    if (t->timeout > 0) {
+        g_string_append_printf(text, ", and a timeout is %s", duration_format(t->timeout).text);
+    }
+    if (t->timeout > 0 && t->interval > 0) {
+        g_string_append_printf(text, " with an interval of %s", duration_format(t->interval).text);
     }
 }
 
@@ -134,11 +137,9 @@ static void append_fault(GString *text, const timing *t, const timing_fault *f)
 {
     if (f->kind == TIMING_DRIFT && f->amount < 0 && t->interval > 0) {
         g_string_append_printf(text,
-                               "the slow clock of node %" PRIu32
-                               " lengthens its interval of %s to %s",
-                               f->node, duration_format(t->interval).text,
-                               duration_format(drifted(t->interval, f->amount)).text);
-        append_timeout(text, t->timeout);
+                               "the slow clock of node %" PRIu32 " lengthens its interval to %s",
+                               f->node, duration_format(drifted(t->interval, f->amount)).text);
+        append_timeout(text, t);
     } else if (f->kind == TIMING_DRIFT) {
         bool is_fast = f->amount > 0;
         if (t->interval > 0) {
@@ -199,7 +200,7 @@ static int64_t append_faults(GString *text, const timing *t, const breaches *b, 
             append_fault(text, t, f);
         }
         if (found == 1 && f->kind != TIMING_DRIFT) {
-            append_timeout(text, t->timeout);
+            append_timeout(text, t);
         }
     }
     g_string_append(text, found > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
@@ -251,6 +252,17 @@ static bool append_slow(GString *text, const run_result *r, slow_message message
     return false;
 }
 
+/* Without long delays, heartbeats can still be too far apart: a slow one follows a fast one. */
+static void append_jitter(GString *text, const timing *t)
+{
+    if (text->len == 0 && !t->was_right && 0 < t->interval && t->interval < t->timeout &&
+        t->slowest < t->timeout / 2 && t->slowest - t->fastest >= t->timeout - t->interval) {
+        g_string_append_printf(text, POSSIBLE_CAUSE "%smessages took from %s to %s", t->period,
+                               duration_format(t->fastest).text, duration_format(t->slowest).text);
+        append_timeout(text, t);
+    }
+}
+
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
     const timing t = timing_of(component, r, until.at);
@@ -267,11 +279,14 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
                                                 : "",
                                period_of(r->metrics, slowest, until.at),
                                duration_format(slowest.delay).text);
-        append_timeout(text, is_alone ? t.timeout : 0);
+        if (is_alone) {
+            append_timeout(text, &t);
+        }
         if (!append_slow(text, r, slowest, until.at) && is_alone && t.timeout > 0) {
             g_string_append(text, ": choose a longer one, or shorter delays");
         }
     }
+    append_jitter(text, &t);
     return g_string_free(text, text->len == 0);
 }
 

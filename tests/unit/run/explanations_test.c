@@ -702,9 +702,26 @@ Test (explanations, a_failure_detector_is_judged_by_its_interval_and_its_mistake
     expect_words("return scenario { nodes = 3, duration = '3s', run = election.chang_roberts { "
                  "failure_detector = failure_detector.heartbeat { interval = '100ms', timeout = "
                  "'120ms' } }, faults = { at(0, elect(0)), at('1s', set_drift(2, '-30%')) } }",
-                 "node 2 lengthens its interval of 100 ms to 143 ms", true);
+                 "interval to 143 ms, and a timeout is 120 ms with an interval of 100 ms", true);
+    expect_words("return scenario { nodes = 3, run = mutex.ricart_agrawala { failure_detector = "
+                 "failure_detector.heartbeat { timeout = '60ms' } }, links = { latency = "
+                 "uniform('1ms', '25ms'), fifo = true }, workload = lock_clients { think = "
+                 "exponential('10ms'), hold = '15ms', entries = 20 } }",
+                 "messages took from", true);
     expect_words(BEATS("interval = '200ms', timeout = '100ms'", "faults = {}"),
                  "its timeout is 100 ms, but must be longer than its `interval` of 200 ms", true);
+}
+
+Test (explanations, a_failure_detector_with_answers_is_judged_by_their_time) {
+    expect_words("local ping = algorithm { name = 'ping', provides = 'failure_detector', assumes = "
+                 "{ 'timely' }, messages = { PING = '?', PONG = '!' }, on_boot = function(me) "
+                 "me:broadcast('PING') me:arm('late', '1ms') end, on_message = { PING = "
+                 "function(me, m) me:send(m.from, 'PONG') end, PONG = function() end }, on_timer = "
+                 "{ late = function(me) me:indicate('SUSPECT', { peer = 1 - me.id }) end } } "
+                 "return scenario { nodes = 2, run = mutex.ricart_agrawala { failure_detector = "
+                 "ping {} }, links = { latency = '6ms' }, workload = lock_clients { hold = '15ms', "
+                 "entries = 1 } }",
+                 "ping assumes that a message and its answer", true);
 }
 
 Test (explanations, a_pause_explains_only_a_timeout_whose_wait_it_overlaps) {
