@@ -156,7 +156,7 @@ function oldValueInWords(run, { index, property }, reason) {
 function newerValueInWords(run, read, reason) {
     const named = (kind) => accessesNamed(reason, kind).filter(({ object }) => object === read.object);
     const source = named('write').find(({ value }) => value === read.value);
-    const isBetween = (access) => access.value !== read.value && precedes(run, access, read) && (source ? precedes(run, source, access) : !reason.includes('a cycle of'));
+    const isBetween = (access) => access.value !== read.value && precedes(run, access, read) && (source ? precedes(run, source, access) : !reason.includes('(shortened'));
     const written = named('write').findLast(isBetween), seen = named('read').findLast(isBetween);
     return written ? `node ${written.node} had already written ${written.value}`
         : seen ? `node ${seen.node} had already read ${seen.value}${source ? ` after node ${source.node} had written ${source.value}` : ''}` : null;

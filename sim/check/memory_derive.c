@@ -26,8 +26,9 @@ typedef struct listing {
 typedef struct derivation {
     memory_order *o;
     uint64_t *effort;
-    listing writes; /* by chain, then object and index; without optional ones */
-    listing reads;  /* by value, then chain and index */
+    listing writes;  /* by chain, then object and index; without optional ones */
+    listing reads;   /* by value, then chain and index */
+    GArray *derived; /* memory_precedence, or NULL */
 } derivation;
 
 static void spend(uint64_t *effort, uint64_t units)
@@ -45,6 +46,17 @@ static bool requires(memory_order *o, uint32_t later, uint32_t earlier)
     }
     *cell = e->index + 1;
     return true;
+}
+
+/* The same for an order that the value of `read` shows. */
+static bool shows(derivation *d, uint32_t read, uint32_t later, uint32_t earlier)
+{
+    bool is_new = requires(d->o, later, earlier);
+    if (is_new && d->derived) {
+        const memory_precedence new = {earlier, later, read};
+        g_array_append_val(d->derived, new);
+    }
+    return is_new;
 }
 
 /* --------------------------------------------------------------------------------- listings */
@@ -161,7 +173,7 @@ static bool order_earlier_writes(derivation *d, uint32_t read)
         uint32_t count = memory_row(o, o->before, read)[c];
         uint32_t other = count > 0 ? last_write(d, c, r->object, count) : NO_STEP;
         if (other != NO_STEP && other != w) {
-            is_new |= requires(o, w, other);
+            is_new |= shows(d, read, w, other);
         }
     }
     return is_new;
@@ -184,7 +196,7 @@ static bool order_later_writes(derivation *d, uint32_t value)
             bool is_last =
                 i + 1 == end || o->steps[d->reads.steps[i + 1]].chain != o->steps[read].chain;
             if (is_last) { /* of its chain; the order of the earlier ones follows */
-                is_new |= requires(o, next, read);
+                is_new |= shows(d, read, next, read);
             }
         }
         spend(d->effort, 4 + (end - first));
@@ -280,114 +292,30 @@ static bool close_rows(progress *p, uint64_t *effort)
     return passed == o->step_count;
 }
 
-/* --------------------------------------------------------------------------- contradictions */
-
-/* The read that shows that one write must precede the other; see memory_precedence. */
-static const memory_access *reason_of(derivation *d, uint32_t earlier, uint32_t later)
+/* After close_rows() has failed, each unfinished chain waits for another one. So these lead into a
+ * cycle. */
+static uint32_t step_in_cycle(const progress *p)
 {
-    memory_order *o = d->o;
-    const step *e = &o->steps[earlier], *l = &o->steps[later];
-    bool is_program = e->chain == l->chain && e->index < l->index;
-    if (!e->is_write || !l->is_write || e->object != l->object || is_program) {
-        return NULL;
+    const memory_order *o = p->o;
+    uint32_t chain = 0;
+    while (o->first[chain] + p->passed[chain] == o->first[chain + 1]) {
+        chain++;
     }
-    for (uint32_t i = d->reads.first[l->value]; i < d->reads.first[l->value + 1]; i++) {
-        uint32_t read = d->reads.steps[i];
-        if (memory_row(o, o->before, read)[e->chain] > e->index) {
-            return o->steps[read].access;
-        }
-    }
-    return NULL;
-}
-
-static void append_step(derivation *d, GArray *list, uint32_t index)
-{
-    const memory_access *access = d->o->steps[index].access;
-    if (list->len == 0 || g_array_index(list, memory_precedence, list->len - 1).access != access) {
-        memory_precedence new = {.access = access};
-        g_array_append_val(list, new);
-    }
-}
-
-/* Follows the chains from `chain`, each of which waits for the next, to a cycle. `seen` says when
- * each chain was reached first; *time counts these steps over all calls. The cycle is empty if an
- * earlier call has found it. */
-static void follow(const progress *p, uint32_t chain, uint64_t *seen, uint64_t *time, GArray *cycle)
-{
-    uint64_t start = *time + 1;
-    g_array_set_size(cycle, 0);
-    while (seen[chain] == 0) {
-        seen[chain] = ++*time;
-        g_array_append_val(cycle, chain);
+    for (uint32_t i = 0; i < o->chain_count; i++) {
         chain = p->blocker[chain];
     }
-    if (seen[chain] < start) {
-        g_array_set_size(cycle, 0); /* an earlier call has found it */
-    } else {
-        g_array_remove_range(cycle, 0, (guint)(seen[chain] - start));
-    }
+    return o->first[chain] + p->passed[chain];
 }
 
-static uint32_t next_of(const progress *p, uint32_t chain)
-{
-    return p->o->first[chain] + p->passed[chain];
-}
-
-/* Appends the contradiction in the order of precedence, so the chains are visited backwards: the
- * next step of chains[i] waits for a step of chains[i + 1], which is the next one there or a later
- * one. */
-static void append_cycle(derivation *d, const progress *p, const GArray *chains)
-{
-    memory_order *o = d->o;
-    GArray *list = o->contradiction;
-    for (guint i = chains->len; i-- > 0;) {
-        uint32_t waiting = g_array_index(chains, uint32_t, i);
-        uint32_t awaited = g_array_index(chains, uint32_t, (i + 1) % chains->len);
-        uint32_t count = memory_row(o, o->direct, next_of(p, waiting))[awaited];
-        uint32_t last = o->first[awaited] + count - 1;
-        append_step(d, list, next_of(p, awaited));
-        append_step(d, list, last);
-        g_array_index(list, memory_precedence, list->len - 1).shown_by =
-            reason_of(d, last, next_of(p, waiting));
-    }
-    const memory_precedence *end = &g_array_index(list, memory_precedence, list->len - 1);
-    if (list->len > 1 && end->access == g_array_index(list, memory_precedence, 0).access) {
-        g_array_set_size(list, list->len - 1);
-    }
-}
-
-/* Reports the shortest of the cycles that follow() finds. */
-static void report_cycle(derivation *d, const progress *p)
-{
-    memory_order *o = d->o;
-    GArray *cycle = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    GArray *best = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    uint64_t *seen = g_new0(uint64_t, o->chain_count), time = 0;
-    for (uint32_t c = 0; c < o->chain_count; c++) {
-        if (next_of(p, c) < o->first[c + 1] && seen[c] == 0) {
-            follow(p, c, seen, &time, cycle);
-            if (cycle->len > 0 && (best->len == 0 || cycle->len < best->len)) {
-                GArray *swapped = best;
-                best = cycle;
-                cycle = swapped;
-            }
-        }
-    }
-    append_cycle(d, p, best);
-    g_free(seen);
-    g_array_free(cycle, TRUE);
-    g_array_free(best, TRUE);
-}
-
-bool memory_order_derive(memory_order *o, uint64_t *effort)
+bool memory_order_derive(memory_order *o, uint64_t *effort, GArray *derived)
 {
     if (o->is_too_large) {
         return true;
     }
     uint64_t reserve = (uint64_t)RESERVE_PER_STEP * o->step_count, left = *effort + reserve;
-    derivation d = {.o = o, .effort = &left};
+    derivation d = {.o = o, .effort = &left, .derived = derived};
     progress p = {o, g_new(uint32_t, o->chain_count + 1), g_new(uint32_t, o->chain_count + 1)};
-    bool possible = o->contradiction->len == 0;
+    bool possible = o->contradiction == NO_STEP;
     list_by_group(&d.writes, o, true);
     list_by_group(&d.reads, o, false);
     for (uint32_t c = 0; c < o->chain_count; c++) {
@@ -399,7 +327,7 @@ bool memory_order_derive(memory_order *o, uint64_t *effort)
     for (bool more = possible; more;) {
         possible = close_rows(&p, &left);
         if (!possible) {
-            report_cycle(&d, &p);
+            o->contradiction = step_in_cycle(&p);
         }
         more = possible && left > reserve && derive_once(&d);
     }

@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-enum { READS_MIN = 16, ACCESSES_NAMED_MAX = 8 };
+enum { READS_MIN = 16 };
 
 /* The effort of all attempts after an interrupt. Their preparation counts, too. */
 enum { LATE_EFFORT_MAX = 1 << 24, EFFORT_PER_ACCESS = 64 };
@@ -67,8 +67,8 @@ static memory_answer attempt(part *p, uint32_t reads, uint64_t slack, uint64_t e
         }
     }
     memory_order *o = order_of(p, reads, slack, effort);
-    answer =
-        memory_order_derive(o, &left) ? memory_order_search(o, &left, NULL) : MEMORY_CONTRADICTORY;
+    answer = memory_order_derive(o, &left, NULL) ? memory_order_search(o, &left, NULL)
+                                                 : MEMORY_CONTRADICTORY;
     memory_order_free(o);
     *p->effort -= effort - left;
     *p->late_effort += is_late ? effort - left : 0;
@@ -143,48 +143,6 @@ static void judge_part(part *p)
 
 /* -------------------------------------------------------------------------------- sentences */
 
-static const char *kind_of(const memory_access *a)
-{
-    return a->is_write ? "write" : "read";
-}
-
-/* `previous`: the access named before, or NULL. */
-static void append_access(GString *text, const memory_access *a, const memory_access *previous)
-{
-    if (previous && previous->node == a->node) {
-        g_string_append(text, "its");
-    } else {
-        g_string_append_printf(text, "node %" PRIu32 "'s", a->node);
-    }
-    g_string_append_printf(text, " %s of %" PRId64 " %s object %" PRIu32 " (record %" PRIu64 ")",
-                           kind_of(a), (int64_t)a->value, a->is_write ? "to" : "from", a->object,
-                           a->is_write ? a->request : a->done);
-}
-
-/* "A must come before B, which must come before [as R shows] that write" */
-static void append_contradiction(GString *text, const GArray *all)
-{
-    const memory_access *previous = NULL;
-    const memory_precedence *list = (const memory_precedence *)(const void *)all->data;
-    g_string_append(text, ": ");
-    for (guint i = 0; i < all->len && i < ACCESSES_NAMED_MAX; i++) {
-        append_access(text, list[i].access, previous);
-        g_string_append(text, i == 0 ? " must come before " : ", which must come before ");
-        previous = list[i].access;
-        if (list[i].shown_by) {
-            g_string_append(text, "[as ");
-            append_access(text, list[i].shown_by, previous);
-            g_string_append(text, " shows] ");
-            previous = NULL;
-        }
-    }
-    if (all->len > ACCESSES_NAMED_MAX) {
-        g_string_append_printf(text, "others, a cycle of %u accesses", all->len);
-    } else {
-        g_string_append_printf(text, "that %s", kind_of(list[0].access));
-    }
-}
-
 static const char *name_of_order(const part *p, memory_model model)
 {
     return model == MEMORY_COHERENT     ? "of the accesses to this object"
@@ -202,17 +160,13 @@ static char *sentence(const part *p, memory_model model)
     g_string_append_printf(text, "node %" PRIu32 " read %" PRId64 " from object %" PRIu32 " at %s",
                            last->node, (int64_t)last->value, last->object,
                            duration_format(last->done_at).text);
-    bool is_derived = !memory_order_derive(o, &effort);
-    const GArray *why = o->contradiction;
-    if (is_derived && why->len == 1 && g_array_index(why, memory_precedence, 0).access == last) {
+    if (o->contradiction != NO_STEP && o->steps[o->contradiction].access == last) {
         g_string_append(text, ", a value that no client wrote to this object");
     } else {
         bool is_earliest = p->explained + 1 >= p->refused;
         g_string_append_printf(text, ", but no order %s explains %s", name_of_order(p, model),
                                is_earliest ? "this" : "all reads up to this one");
-        if (is_derived) {
-            append_contradiction(text, why);
-        }
+        memory_order_argue(o, effort, last, text);
     }
     memory_order_free(o);
     return g_string_free(text, FALSE);

@@ -222,9 +222,8 @@ static void find_writers(memory_order *o)
         if (s->is_write && v->writes == 1 && !v->is_initial) {
             v->writer = i;
             s->is_optional = false; /* there is an optional step only if its value was read */
-        } else if (!s->is_write && v->writes == 0 && !v->is_initial && o->contradiction->len == 0) {
-            memory_precedence read = {.access = s->access};
-            g_array_append_val(o->contradiction, read);
+        } else if (!s->is_write && v->writes == 0 && !v->is_initial) {
+            o->contradiction = MIN(o->contradiction, i);
         }
     }
 }
@@ -238,7 +237,7 @@ memory_order *memory_order_new(const memory_access *const *accesses, uint32_t co
                 .steps = g_array_new(FALSE, FALSE, sizeof(step)),
                 .earlier = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
     GArray *unfinished = g_array_new(FALSE, FALSE, sizeof(uint32_t));
-    o->contradiction = g_array_new(FALSE, FALSE, sizeof(memory_precedence));
+    o->contradiction = NO_STEP;
     collect_values(o, accesses, count, until);
     add_steps(&l, o, accesses, count, until, unfinished);
     set_order(o, &l, slack, ties, effort);
@@ -261,6 +260,5 @@ void memory_order_free(memory_order *o)
     g_free(o->before);
     g_free(o->values);
     g_free(o->initial);
-    g_array_free(o->contradiction, TRUE);
     g_free(o);
 }

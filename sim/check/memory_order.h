@@ -41,25 +41,24 @@ typedef struct stored_value {
 
 #define NO_STEP UINT32_MAX
 
+/* One step must precede another one because of the value that a read has returned. Either `earlier`
+ * is this read and `later` overwrites the value, or `later` writes the value and `earlier` is
+ * another write before the read. */
 typedef struct memory_precedence {
-    const memory_access *access;
-    const memory_access *shown_by; /* the read that shows why this write precedes the next one: it
-                                    * comes after both, and returned the value of the next one.
-                                    * NULL: the order is given */
+    uint32_t earlier, later, read; /* steps */
 } memory_precedence;
 
 typedef struct memory_order {
     uint32_t step_count, chain_count, object_count, value_count;
-    step *steps;           /* by chain, then index */
-    uint32_t *first;       /* chain_count + 1: the first step of each chain */
-    uint32_t *direct;      /* [step][chain]: rows that are given or derived */
-    uint32_t *before;      /* [step][chain]: with everything that follows from them */
-    stored_value *values;  /* by object, then value */
-    uint32_t *initial;     /* by object: index of its initial value */
-    GArray *contradiction; /* memory_precedence: each access must precede the next, and the last one
-                            * the first. Or only a read whose value was never written. Empty:
-                            * there is no contradiction yet */
-    bool is_too_large;     /* then the other members are empty */
+    step *steps;            /* by chain, then index */
+    uint32_t *first;        /* chain_count + 1: the first step of each chain */
+    uint32_t *direct;       /* [step][chain]: rows that are given or derived */
+    uint32_t *before;       /* [step][chain]: with everything that follows from them */
+    stored_value *values;   /* by object, then value */
+    uint32_t *initial;      /* by object: index of its initial value */
+    uint32_t contradiction; /* a step that must precede itself, or a read whose value was never
+                             * written. NO_STEP: there is no contradiction yet */
+    bool is_too_large;      /* then the other members are empty */
 } memory_order;
 
 typedef enum memory_answer {
@@ -96,8 +95,14 @@ memory_answer memory_zones_judge(const memory_access *const *accesses, uint32_t 
                                  uint64_t until, memory_ties ties);
 
 /* Adds everything that must be in order. Returns false if there is a contradiction. Reduces *effort
- * by the units of work; if none are left, it derives less. */
-bool memory_order_derive(memory_order *o, uint64_t *effort);
+ * by the units of work; if none are left, it derives less. Appends each new memory_precedence
+ * to `derived`, unless it is NULL; each follows from those before it. */
+bool memory_order_derive(memory_order *o, uint64_t *effort, GArray *derived);
+
+/* Instead of memory_order_derive(): if there is a cycle, appends ": " and the words for it to
+ * `text`. The accesses that they name have no order even without all others, unless the text says
+ * that it is shortened. `last` is the read that the violation is about. */
+void memory_order_argue(memory_order *o, uint64_t effort, const memory_access *last, GString *text);
 
 /* Call memory_order_derive first. Appends the steps in the order that was found to `witness`
  * (uint32_t), unless it is NULL. */

@@ -1,6 +1,6 @@
 /*
  * Small random runs of memories. The search must find the same verdict and the same read as a test
- * of all orders.
+ * of all orders, and the accesses that a reason names must have no order by themselves.
  */
 #include "dice.h"
 #include "memory_judging.h"
@@ -110,6 +110,35 @@ static uint64_t reference(const memory_history *h, const clocks *c, memory_model
         }
     }
     return worst;
+}
+
+static bool is_named(const char *reason, const memory_access *a)
+{
+    char words[64];
+    g_snprintf(words, sizeof words, "(record %" PRIu64 ")", a->is_write ? a->request : a->done);
+    return strstr(reason, words) != NULL;
+}
+
+/* Is there an order of the accesses that the reason names? A read without its write would have no
+ * order either, but that is no explanation. So all writes of its value must be named, too. */
+static bool has_order_of_named(const memory_history *h, const clocks *c, memory_model model,
+                               const char *reason)
+{
+    uint32_t count;
+    const memory_access *all = memory_history_accesses(h, &count);
+    attempt t = {c, all, .until = MEMORY_NEVER - 1, .real_time = model == MEMORY_LINEARIZABLE};
+    for (const memory_access *a = all; a < all + count; a++) {
+        if (!is_named(reason, a)) {
+            continue;
+        }
+        t.all[t.count++] = a;
+        cr_assert(model != MEMORY_COHERENT || a->object == t.all[0]->object, "%s", reason);
+        for (const memory_access *w = all; !a->is_write && w < all + count; w++) {
+            bool is_source = w->is_write && w->object == a->object && w->value == a->value;
+            cr_assert(!is_source || is_named(reason, w), "a write is missing: %s", reason);
+        }
+    }
+    return try_all(&t, 0, (const uint64_t[3]){0});
 }
 
 /* ------------------------------------------------------------------------- random histories */
@@ -270,4 +299,31 @@ Test (memory_fuzz, verdicts_equal_those_of_trying_all_orders) {
     cr_expect_gt(t.found[1][1][1], 3000);
     cr_expect_eq(t.found[0][0][1] + t.found[0][1][0] + t.found[0][1][1] + t.found[1][0][1], 0,
                  "the models imply each other");
+}
+
+Test (memory_fuzz, the_accesses_that_a_reason_names_have_no_order_by_themselves) {
+    uint32_t reasons = 0, with_premises = 0;
+    dice d = {11};
+    for (uint32_t i = 0; i < CASES * G_N_ELEMENTS(inventions) / 2; i++) {
+        const invention *v = &inventions[i % G_N_ELEMENTS(inventions)];
+        memory_player p = memory_player_new();
+        clocks c = {0};
+        invent(&d, v, &p, &c);
+        for (memory_model m = MEMORY_COHERENT; m <= MEMORY_LINEARIZABLE; m++) {
+            finding f;
+            memory_history_judge(p.h.self, p.h.world, m, MEMORY_EFFORT, NULL, &f);
+            if (f.reason && strstr(f.reason, "(record") && !strstr(f.reason, "(shortened")) {
+                cr_assert(!has_order_of_named(p.h.self, &c, m, f.reason), "case %u: %s", i,
+                          f.reason);
+                reasons++;
+                with_premises += strstr(f.reason, "; ") != NULL;
+            } else if (f.reason && v->values == 0) {
+                cr_assert_fail("case %u has unique values, but: %s", i, f.reason);
+            }
+            finding_clear(&f);
+        }
+        memory_player_end(&p);
+    }
+    cr_expect_gt(reasons, 10000);
+    cr_expect_gt(with_premises, 100);
 }

@@ -105,8 +105,9 @@ Test (memory_history, the_earliest_read_without_explanation_is_named) {
         "0x=1 0x=2 | 1x?2 1x?1 1x?2 | 0x?7", MEMORY_COHERENT, 8,
         "node 1 read 1 from object 0 at 8 ns, but no order of the accesses to this object explains "
         "this: node 0's write of 1 to object 0 (record 1) must come before its write of 2 to "
-        "object 0 (record 3), which must come before [as node 1's read of 1 from object 0 (record "
-        "8) shows] that write");
+        "object 0 (record 3), which must come before node 1's read of 2 from object 0 (record 6), "
+        "which must come before its read of 1 from object 0 (record 8), so the write of 2 to "
+        "object 0 had replaced the value that this read returned");
     expect_reason(
         "0x?7 1x?8", MEMORY_COHERENT, 2,
         "node 0 read 7 from object 0 at 2 ns, a value that no client wrote to this object");
@@ -122,8 +123,46 @@ Test (memory_history, a_contradiction_is_reported_as_a_cycle) {
     expect_reason(
         "0x=1 1x?0", MEMORY_LINEARIZABLE, 4,
         "node 1 read 0 from object 0 at 4 ns, but no order of the accesses to this object that "
-        "respects real time explains this: node 0's write of 1 to object 0 (record 1) must come "
+        "respects real time explains this: node 0's write of 1 to object 0 (record 1) ended "
         "before node 1's read of 0 from object 0 (record 4), which must come before that write");
+}
+
+Test (memory_history, a_new_old_inversion_names_the_read_of_the_new_value) {
+    expect_reason(
+        "0x=1 (0x=2 1x?2 2x?1 0)", MEMORY_LINEARIZABLE, 7,
+        "node 2 read 1 from object 0 at 7 ns, but no order of the accesses to this object that "
+        "respects real time explains this: node 0's write of 1 to object 0 (record 1) must come "
+        "before its write of 2 to object 0 (record 3), which must come before node 1's read of 2 "
+        "from object 0 (record 5), which ended before node 2's read of 1 from object 0 (record 7), "
+        "so the write of 2 to object 0 had replaced the value that this read returned");
+}
+
+Test (memory_history, an_order_that_follows_from_other_accesses_is_shown_first) {
+    expect_reason(
+        "0x=1 1x=2 | 2x?1 2x?2 | 3x?2 3x?1", MEMORY_COHERENT, 12,
+        "node 3 read 1 from object 0 at 12 ns, but no order of the accesses to this object "
+        "explains this: node 0's write of 1 to object 0 (record 1) must come before node 2's read "
+        "of 1 from object 0 (record 6), which must come before its read of 2 from object 0 (record "
+        "8), so the write of 1 to object 0 must come before node 1's write of 2 to object 0 "
+        "(record 3); node 0's write of 1 to object 0 (record 1) must come before node 1's write of "
+        "2 to object 0 (record 3), which must come before node 3's read of 2 from object 0 (record "
+        "10), which must come before its read of 1 from object 0 (record 12), so the write of 2 to "
+        "object 0 had replaced the value that this read returned");
+}
+
+Test (memory_history, a_long_reason_says_that_it_is_shortened) {
+    static const char *const histories[] = {
+        /* a long cycle */
+        "0x?9 0x=1 1x?1 1x=2 2x?2 2x=3 3x?3 3x=4 4x?4 4x=5 5x?5 5x=6 6x?6 6x=7 7x?7 7x=8 8x?8 8x=9",
+        /* many premises */
+        "0x=1 0x?2 1x=2 1x?3 2x=3 2x?4 3x=4 3x?5 4x=5 4x?6 5x=6 5x?1"};
+    for (size_t i = 0; i < G_N_ELEMENTS(histories); i++) {
+        finding f = memory_judged(histories[i], MEMORY_COHERENT);
+        cr_expect(g_str_has_suffix(f.reason, "(shortened: the contradiction needs more accesses)"),
+                  "%s", f.reason);
+        cr_expect_lt(strlen(f.reason), 1500);
+        finding_clear(&f);
+    }
 }
 
 Test (memory_history, the_sentence_about_one_instant_names_accesses_to_all_objects) {
