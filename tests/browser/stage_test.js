@@ -51,6 +51,11 @@ function onlyEndedWritesAreCalledWritten() {
         workload = programs { [0] = { write(0, 7) }, [1] = { wait("2ms"), read(0) }, [2] = { wait("3ms"), read(0) } }`);
     const text = explanationOf(run, 'linearizable');
     claim(text.startsWith('Node 2 read 0 from object 0, although node 1 had already read 7.'), 'a write in progress counts because of a read', text);
+    const inversion = runOfKeys(`nodes = 4, run = memory.write_update { acknowledge = true }, links = { latency = "1ms", fifo = true },
+        workload = programs { [1] = { write(0, 1), wait("8ms"), write(0, 2) }, [2] = { wait("15ms"), read(0) }, [3] = { wait("20ms"), read(0) } },
+        faults = { delay({ sent = "UPDATE", to = 3 }, nth(2), "20ms") }`);
+    equal(explanationOf(inversion, 'linearizable').split('.')[0], 'Node 3 read 1 from object 0, although node 2 had already read 2 after node 1 had written 1',
+        'also if the old value has a write');
 }
 
 /* Nodes 1 and 2 write at the same time, so each of the two reads would be legal without the other one. */
