@@ -425,6 +425,24 @@ bool reply_has_type_for(const open_request *r, const char *type)
     return strcmp(type, wanted) == 0;
 }
 
+static const char *result_words(const struct request_kind *k)
+{
+    return k->form == FORM_LIST          ? "a list of whole numbers"
+           : k->form == FORM_ANY         ? "a value"
+           : k->form == FORM_TRANSACTION ? "the operations of the request"
+           : k->form == FORM_POLL        ? "an object with lists of [offset, message]"
+           : k->form == FORM_ALL         ? "an object with only whole numbers"
+           : has_own_operations(k)       ? "a whole number"
+                                         : "a whole number of 0 or more";
+}
+
+static void reject(program_reply *a, const char *what, const char *wanted, const char *member)
+{
+    a->kind = REPLY_WRONG;
+    a->member = member;
+    snprintf(a->error, sizeof a->error, "%s without %s under the key `%s`", what, wanted, member);
+}
+
 void reply_read(const open_request *r, const char *body, program_reply *a)
 {
     const struct request_kind *k = &kinds[r->kind];
@@ -438,25 +456,14 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         if (json_integer(json_member(body, "code"), &a->code)) {
             read_error(k, r, a->code, a);
         } else {
-            *a = (program_reply){.kind = REPLY_WRONG, .error = "an error without a code"};
+            reject(a, "an error", "a whole number", "code");
         }
     } else if (!request_is_answered(r)) {
         a->kind = REPLY_NEEDLESS;
     } else if (!reply_has_type_for(r, type)) {
-        a->kind = REPLY_WRONG;
-        a->error = "a wrong answer";
-        a->member = "type";
+        snprintf(type, sizeof type, "%s_ok", k->type);
+        reject(a, "an answer", type, "type");
     } else if (!read_result(k, r, body, a)) {
-        a->kind = REPLY_WRONG;
-        a->member = k->result;
-        a->error = k->form == FORM_LIST          ? "an answer without a list of whole numbers"
-                   : k->form == FORM_ANY         ? "an answer without an id"
-                   : k->form == FORM_TRANSACTION ? "an answer without the operations of the request"
-                   : k->form == FORM_POLL        ? "an answer without lists of offsets and messages"
-                   : k->form == FORM_ALL         ? "an answer without offsets"
-                   : k->form == FORM_STREAM      ? "an answer without a whole number as offset"
-                   : has_own_operations(k)
-                       ? "an answer without a whole number as value"
-                       : "an answer without a whole number of 0 or more as value";
+        reject(a, "an answer", result_words(k), k->result);
     }
 }
