@@ -34,7 +34,17 @@ static const register_kind answered[KINDS] = {READ, WRITE, CAS, CAS, WRITE, CAS,
 
 static const char *const changes[] = {"WRITE", "CAS", NULL};
 static const char *const change_answers[] = {"WRITE_OK", "CAS_OK", NULL};
-static const operation_names of_registers = {changes, change_answers, true};
+static const operation_use uses[] = {
+    {"READ", .fields = {"key"}},
+    {"READ_OK", USES_VALUE, {"key"}},
+    {"WRITE", USES_VALUE, {"key"}},
+    {"WRITE_OK", .fields = {"key"}},
+    {"CAS", .fields = {"key", "from", "to"}},
+    {"CAS_OK", .fields = {"key"}},
+    {"CAS_FAILED", .fields = {"key"}},
+    {0},
+};
+static const operation_names of_registers = {changes, change_answers, true, .uses = uses};
 
 /* A request without an answer. */
 typedef struct open_request {

@@ -22,8 +22,22 @@ static const char *const insertions[] = {"BROADCAST", "INSERT", NULL};
 static const char *const additions[] = {"ADD", NULL};
 static const char *const read_answers[] = {"READ_OK", NULL};
 
-static const operation_names of_sets = {insertions, read_answers, .without_value = true};
-static const operation_names of_counters = {additions, read_answers, .without_value = true};
+static const operation_use set_uses[] = {
+    {"BROADCAST", USES_VALUE},
+    {"BROADCAST_OK", .fields = {"value"}},
+    {"INSERT", USES_VALUE},
+    {"INSERT_OK", .fields = {"value"}},
+    {"READ"},
+    {"READ_OK", USES_VALUE},
+    {0},
+};
+static const operation_use counter_uses[] = {
+    {"ADD", USES_VALUE}, {"ADD_OK", .fields = {"value"}}, {"READ"}, {"READ_OK", USES_VALUE}, {0},
+};
+static const operation_names of_sets = {insertions, read_answers, .without_value = true,
+                                        .uses = set_uses};
+static const operation_names of_counters = {additions, read_answers, .without_value = true,
+                                            .uses = counter_uses};
 
 /* With request() or processes, a node can have several requests at the same time, and answer them
  * in any order. So the changes from the first request to the last answer form a batch. It is known

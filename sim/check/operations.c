@@ -280,6 +280,72 @@ char *operations_advise_index(const operation_reader *r, const char *field, char
     return g_string_free(text, FALSE);
 }
 
+/* One bit for each field that the property reads. */
+static uint64_t used_parts(const world_config *config, const dasim_message *o,
+                           const operation_use *use)
+{
+    value_fields value = {0};
+    if (use->value == USES_VALUE) {
+        operations_find_value(o, &value);
+    }
+    uint32_t longest = fields_longest(o->fields, config->nodes, config->resources);
+    if (use->value != USES_NO_VALUE && value.parts == 0 &&
+        (use->value == USES_LIST || field_is_list(&o->fields[longest]))) {
+        value.parts = UINT64_C(1) << longest;
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(use->fields) && use->fields[i]; i++) {
+        value.parts |= fields_named(o, use->fields[i]).parts;
+    }
+    return value.parts;
+}
+
+/* A request, or else an indication. NULL: the algorithm has none with this name. */
+static const dasim_message *find_any(const dasim_algorithm *a, const char *name)
+{
+    const char *const names[] = {name, NULL};
+    uint32_t unused;
+    const dasim_message *request = find_one(a, true, names, &unused);
+    return request ? request : find_one(a, false, names, &unused);
+}
+
+void operations_mention_ignored(const world_config *config, const property *p, finding *violation)
+{
+    uint32_t component = p->operations ? property_component(config, p) : STACK_MAX;
+    if (component == STACK_MAX) {
+        return;
+    }
+    const dasim_algorithm *a = config->stack[component].algorithm;
+    GString *text = g_string_new(violation->reason);
+    const char *before = "; the property ignores ";
+    const char *flagged = NULL; /* an answer that could report a failure in an ignored field */
+    for (const operation_use *use = p->operations->uses; use && use->name; use++) {
+        const dasim_message *o = find_any(a, use->name);
+        if (o == NULL || o->fields == NULL || o->fields[0].name == NULL || has_too_many_fields(o)) {
+            continue;
+        }
+        const dasim_message *request = o->answers ? find_any(a, o->answers) : NULL;
+        const uint64_t used = used_parts(config, o, use);
+        for (uint32_t i = 0; o->fields[i].name; i++) {
+            const dasim_field *f = &o->fields[i];
+            if ((used >> i & 1) || is_counter(o->fields, f->name) ||
+                (request && operations_has_field(request, f->name))) {
+                continue;
+            }
+            g_string_append_printf(text, "%sthe field `%s` of %s", before, f->name, o->name);
+            before = ", ";
+            if (!flagged && g_str_has_suffix(o->name, "_OK") &&
+                (f->type == DASIM_BOOL || f->values)) {
+                flagged = o->name;
+            }
+        }
+    }
+    if (flagged) {
+        g_string_append_printf(text, "; each %s counts as a success", flagged);
+    }
+    g_free(violation->reason);
+    violation->reason = g_string_free(text, FALSE);
+}
+
 static void append_names(GString *text, const char *const *names)
 {
     for (size_t i = 0; names[i]; i++) {

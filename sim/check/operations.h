@@ -17,6 +17,13 @@
 
 #include "check/property.h"
 
+/* What a property reads of a request or an answer, see operations_mention_ignored(). */
+typedef struct operation_use {
+    const char *name;
+    enum { USES_NO_VALUE, USES_VALUE, USES_LIST /* see operations_list() */ } value;
+    const char *fields[3]; /* further ones */
+} operation_use;
+
 /* The component needs one of the requests and one of the indications. The lists end with NULL. */
 struct operation_names {
     const char *const *requests, *const *indications;
@@ -25,6 +32,7 @@ struct operation_names {
     bool is_per_node;      /* operations of different nodes have no order, unless they have the same
                          * value */
     bool has_synonyms;     /* the first two indications mean the same, so only one is allowed */
+    const operation_use *uses; /* ends with an entry without a name; NULL: not described */
 };
 
 /* The fields of an operation that make up a value: a list of records has several. */
@@ -70,6 +78,10 @@ bool operations_has_field(const dasim_message *o, const char *name);
 bool operations_has_origin(const dasim_message *o);
 /* Appends to the reason of a violation that it rests on this field of the indication. */
 void operations_mention_origin(const operation_reader *reader, finding *violation);
+/* A correct service can seem wrong if a field changes the meaning of an operation, as in CAS_OK =
+ * { ok = false }. Appends to the reason of a violation the fields that the property ignores,
+ * according to its `uses`. A field that an answer repeats from its request is not named again. */
+void operations_mention_ignored(const world_config *config, const property *p, finding *violation);
 /* For a decision without `index`: the first of its further fields that the request has, too, or
  * else the first one; NULL: it has none. Such a field can be an index with another name, or a
  * ballot. The value, `origin`, counters and booleans are no further fields. */

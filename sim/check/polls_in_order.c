@@ -24,7 +24,16 @@
 
 static const char *const requests[] = {"SEND", NULL};
 static const char *const answers[] = {"SEND_OK", NULL};
-static const operation_names of_streams = {requests, answers, .without_value = true};
+static const operation_use uses[] = {
+    {"SEND", USES_VALUE, {"stream"}},
+    {"SEND_OK", USES_VALUE, {"offset"}},
+    {"POLL", USES_LIST},
+    {"POLL_OK", USES_LIST},
+    {"COMMIT", USES_LIST},
+    {"COMMITTED_OK", USES_LIST},
+    {0},
+};
+static const operation_names of_streams = {requests, answers, .without_value = true, .uses = uses};
 
 typedef struct message {
     int64_t stream, offset, value;

@@ -29,7 +29,9 @@
 
 static const char *const requests[] = {"TXN", NULL};
 static const char *const answers[] = {"TXN_OK", NULL};
-static const operation_names of_transactions = {requests, answers, .without_value = true};
+static const operation_use uses[] = {{"TXN", USES_LIST}, {"TXN_OK", USES_LIST}, {0}};
+static const operation_names of_transactions = {requests, answers, .without_value = true,
+                                                .uses = uses};
 
 typedef enum dependency_kind { WW = 1, WR = 2, RW = 4, RT = 8 } dependency_kind;
 

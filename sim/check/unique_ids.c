@@ -10,7 +10,8 @@
 
 static const char *const requests[] = {"GENERATE", NULL};
 static const char *const answers[] = {"GENERATE_OK", NULL};
-static const operation_names of_ids = {requests, answers, .only_indications = true};
+static const operation_use uses[] = {{"GENERATE"}, {"GENERATE_OK", USES_VALUE, {"index"}}, {0}};
+static const operation_names of_ids = {requests, answers, .only_indications = true, .uses = uses};
 
 typedef struct generated {
     uint64_t record, node;

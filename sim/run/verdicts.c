@@ -391,8 +391,11 @@ static void judge_once(check *c, const world *w, run_end end)
     if (!world_allows_check(w, 0)) {
         finding_interrupt(&c->finding);
     }
-    if (c->property->liveness && c->finding.verdict == VERDICT_VIOLATED && c->finding.reason) {
-        lasting_faults_complete(w, &notes, &c->finding);
+    if (c->finding.verdict == VERDICT_VIOLATED && c->finding.reason) {
+        if (c->property->liveness) {
+            lasting_faults_complete(w, &notes, &c->finding);
+        }
+        operations_mention_ignored(world_config_of(w), c->property, &c->finding);
     }
     reason_notes_clear(&notes);
     c->finding.is_empty &= c->finding.verdict == VERDICT_HOLDS;
