@@ -95,7 +95,8 @@ static void refuse_changed_variables(process_steps *p, uint32_t process)
         refuse_earlier_step(
             p, process,
             "changes a variable outside of its function, which a search cannot follow; use a "
-            "word of p:attach() instead");
+            "word of p:attach() instead, but only within a node: each node has its own words; "
+            "between nodes, use messages, or check the outcome with `expect` or property()");
     }
 }
 
@@ -147,7 +148,8 @@ static operation resume(process_steps *p, uint32_t process, uint32_t given, bool
     } else if (rests == RESTS_MAX) {
         process_steps_refuse(p, process,
                              "only sleeps, again and again; to wait for another process, it must "
-                             "read a word of p:attach(), not a variable of Lua");
+                             "read a word of p:attach(), not a variable of Lua; each node has its "
+                             "own words, so between nodes it must wait for a message");
     } else if (next.kind < OPERATION_END && !is_known(&next)) {
         process_steps_refuse(p, process, unknown_words(&next));
     }

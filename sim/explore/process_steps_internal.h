@@ -73,7 +73,7 @@ struct process_steps {
     map sleeps;    /* see sleep_key() -> int64_t, ns; only if the process sleeps */
     int64_t slept; /* ns, since the latest answer that a process has received */
     char *warning; /* see process_steps_warning() */
-    char error[240];
+    char error[400];
 };
 
 /* The number of a structure without padding, followed by a text. */

@@ -1,5 +1,5 @@
 -- A run ends, because the second process sets the variable. A search cannot follow that.
--- explore | 2 | it must read a word of p:attach\(\), not a variable of Lua
+-- explore | 2 | must read a word of p:attach\(\), not a variable of Lua; each node has its own
 local done = false
 return scenario {
   nodes = 1, run = channel.shared_memory {}, processes = {
