@@ -413,11 +413,16 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
     const uint64_t steps = x->result.steps ? x->result.steps->len : 0;
     const run_options options = {.events = MAX(RANDOM_EVENTS, EVENTS_PER_STEP * steps),
                                  .interrupted = x->options.interrupted};
+    /* A run needs many events to recognise an endless loop of a process. */
+    run_options first = options;
+    if (x->result.end == SEARCH_ENDLESS && may_try_more(x)) {
+        first.events = MAX(first.events, REPEATED_EVENTS);
+    }
     scenario_files *files = scenario_files_new();
     scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
     for (uint64_t seed = 1, last = RANDOM_RUNS; s && seed <= last && words == NULL; seed++) {
-        run_result *r = run_scenario(s, seed, &options, NULL);
+        run_result *r = run_scenario(s, seed, seed == 1 ? &first : &options, NULL);
         const char *violated = r ? violated_in(x, r, wanted) : NULL;
         if (violated && wanted && r->status == RUN_LIMIT && can_become_true(x) &&
             !finding_in(x, r)->is_final) {
