@@ -263,8 +263,8 @@ bool process_holds_and_waits(const processes *p, const world *w, uint32_t proces
 /* Has a node requested a resource that is not granted yet? */
 bool processes_await_grant(const processes *p, const world *w);
 
-/* Does a process of this node wait? A server counts only while it is the client of a service. */
-bool processes_wait_as_clients(const processes *p, const world *w, uint32_t node);
+/* Is the process on this node, and does it wait for an answer, with or without a timeout? */
+bool process_is_in_call(const processes *p, const world *w, uint32_t process, uint32_t node);
 
 /* Returns false if the process has not started. */
 bool process_status_of(const processes *p, const world *w, uint32_t process, process_status *out);

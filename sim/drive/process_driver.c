@@ -152,22 +152,10 @@ static bool waits(const client_load *load, const world *w, uint32_t node)
     return false;
 }
 
-bool processes_wait_as_clients(const processes *self, const world *w, uint32_t node)
+bool process_is_in_call(const processes *self, const world *w, uint32_t id, uint32_t node)
 {
-    const processes_config *c = &self->config;
     const process_state *s = process_state_of(self, w);
-    for (uint32_t id = 0; id < self->count; id++) {
-        const process *p = &s->processes[id];
-        if (p->phase != PHASE_WAITING || process_node(self, s, id) != node) {
-            continue;
-        }
-        bool uses_service = p->kind != OPERATION_CALL && p->kind != OPERATION_FORK &&
-                            p->kind != OPERATION_AWAIT && p->kind != OPERATION_HEAR;
-        if (uses_service || !c->serves || !c->serves(c->context, id)) {
-            return true;
-        }
-    }
-    return false;
+    return s->processes[id].phase == PHASE_WAITING && process_node(self, s, id) == node;
 }
 
 static bool is_of_busy(const client_load *load, const world *w, uint32_t node, uint64_t alarm)

@@ -368,13 +368,36 @@ bool settling_client_waits(const session *s, uint32_t node)
     return waits;
 }
 
-/* The same without servers that wait for their own clients. */
+/* A server is idle unless it waits for a service, a lock or room. */
+static bool is_idle_server(const session *s, uint32_t process)
+{
+    process_status status;
+    if (!scenario_process_serves(s->scenario, process) ||
+        !process_status_of(s->processes, s->world, process, &status)) {
+        return false;
+    }
+    return status.kind == OPERATION_CALL
+               ? !scenario_process_needs_lock_or_room(s->scenario, process)
+               : status.kind == OPERATION_FORK || status.kind == OPERATION_AWAIT ||
+                     status.kind == OPERATION_HEAR;
+}
+
+static bool has_waiting_process(const session *s, uint32_t node)
+{
+    bool has = false;
+    for (uint32_t i = 0, count = session_process_count(s); i < count && !has; i++) {
+        has = process_is_in_call(s->processes, s->world, i, node) && !is_idle_server(s, i);
+    }
+    return has;
+}
+
+/* settling_client_waits() without idle servers. */
 static bool has_waiting_client(const session *s, uint32_t node)
 {
     bool has = false;
     for (uint32_t i = 0; i < s->load_count; i++) {
         has |= s->processes && s->loads[i] == processes_load(s->processes)
-                   ? processes_wait_as_clients(s->processes, s->world, node)
+                   ? has_waiting_process(s, node)
                    : s->loads[i]->waits(s->loads[i], s->world, node);
     }
     return has;

@@ -740,6 +740,15 @@ const char *scenario_process_global(const scenario *of, uint32_t process)
     return h ? h->global : NULL;
 }
 
+bool scenario_process_needs_lock_or_room(const scenario *of, uint32_t process)
+{
+    const call_asked *a = &of->script->processes[process]->call->asked;
+    if (a->form->call != DASIM_WAIT) {
+        return dasim_needs_room(a->form->call, a->text, a->size);
+    }
+    return a->size == 0 && a->descriptor && a->descriptor->kind != DESCRIPTOR_SEMAPHORE;
+}
+
 char *scenario_process_call(const scenario *of, uint32_t process)
 {
     const call_asked *a = &of->script->processes[process]->call->asked;

@@ -201,6 +201,19 @@ Test (blocked, an_idle_server_is_no_client_that_waits) {
     outcome_clear(&o);
 }
 
+Test (blocked, a_server_that_waits_for_a_lock_is_not_idle) {
+    outcome o =
+        perform("return scenario { nodes = 3, run = channel.shared_memory {}, processes = { "
+                "process(0, function(p) p:lock(p:mutex('m')) end), "
+                "process(0, function(p) p:serve() p:sleep('1ms') p:lock(p:mutex('m')) end), "
+                "process(1, function(p) p:serve() p:wait(p:semaphore('s', 0)) end), "
+                "process(2, function(p) p:serve() while true do p:sleep('1s') end end) } }",
+                1, NULL);
+    cr_expect_not_null(strstr(o.result->explanation, "; a client of node 0 waits;"), "%s",
+                       o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (blocked, a_process_that_counts_how_often_it_tries_again_ends_a_run_without_a_verdict) {
     outcome o = perform(TRIES_AGAIN("n = n + 1"), 1, NULL);
     cr_assert_not_null(o.result->explanation);
