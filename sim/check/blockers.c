@@ -57,6 +57,7 @@ static void add_owners(const descriptors *d, const caller *c, const open_end *en
         if (held->object != end->object) {
             continue;
         }
+        out->taken_at = MAX(out->taken_at, held->taken_at);
         if (held->opened) {
             add_users(d, c, held->object, 0, held->opened, out);
         } else {
@@ -104,6 +105,7 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
         const held_lock *taken = has_owner ? NULL : taken_as_lock(d, end->object, 0);
         if (taken) {
             out->is_taken = true;
+            out->taken_at = taken->taken_at;
             out->taker = taken->owner ? taken->owner->index : NOBODY;
         }
     } else if (end && end->users == USERS_OF_NODE) {
@@ -172,11 +174,14 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint
             *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
             out->failures = c->failures;
             out->since = c->first_failure;
+            out->tried_at = c->since.at;
             out->released = use_of(c, end->object).last_release;
             if (is_real_lock(c, end)) {
                 add_owners(d, c, end, out);
             } else {
-                add_owner(taken_as_lock(d, end->object, target->word), out);
+                const held_lock *taken = taken_as_lock(d, end->object, target->word);
+                add_owner(taken, out);
+                out->taken_at = taken->taken_at;
                 out->can_be_request = !dasim_is_update(c->failed_op);
             }
             return call_words(d, c, end);

@@ -41,7 +41,9 @@ typedef struct blocked_call {
     GArray *streams;     /* open_end: it waits only for these connections; NULL: for more */
     bool needs_room;     /* see dasim_needs_room() */
     uint64_t released;   /* a record: the process has last released this lock; 0: never */
+    int64_t taken_at;    /* all owners of this lock have held it since then */
     uint64_t failures;   /* blockers_of_try(): attempts in a row */
+    int64_t tried_at;    /* blockers_of_try(): the last of them */
     bool can_be_request; /* blockers_of_try(): it polls a semaphore, or only reads a word */
     moment_of_run since; /* it began to wait, or the last process that could have helped left */
 } blocked_call;

@@ -10,7 +10,8 @@
  * So it is if the holder waits for a request, and the server has taken one without the lock.
  * The same is true of a server that only reads words which no other process changes, of servers
  * that wait for each other at semaphores, conditions, pipes or connections which are not for
- * requests, and of a long wait for processes that only repeat the same steps.
+ * requests, and of a long wait for processes that only repeat the same steps, or for a holder that
+ * goes on without a release.
  *
  * The property is inconclusive if a process can continue but has not ended, and if a process waits
  * for a semaphore or a condition that only processes can signal which have never opened it: they
@@ -77,6 +78,17 @@ static guint mark_servers_behind_loops(process_graph *g)
     return count;
 }
 
+static guint mark_servers_behind_busy_holders(process_graph *g)
+{
+    guint count = 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        p->is_stuck = waits_for_busy_holder(g, p);
+        count += p->is_stuck;
+    }
+    return count;
+}
+
 /* Returns the number of servers that no request can reach, if only servers are left. Needs a
  * reduction without requests. */
 static guint mark_unreachable_servers(process_graph *g)
@@ -114,6 +126,10 @@ static const char *mark_doubtful(process_graph *g)
     if (mark_servers_behind_loops(g) > 0) {
         return "; the processes that could end this wait only repeat the same steps, so it is "
                "probably endless";
+    }
+    if (mark_servers_behind_busy_holders(g) > 0) {
+        return "; the holder goes on, but has kept the lock for most of the run: if it releases "
+               "the lock later, set a longer `duration`";
     }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {

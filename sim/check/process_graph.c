@@ -298,6 +298,65 @@ bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_cert
     return false;
 }
 
+/* Another process has the object open for which `p` has waited last. It continues, and needs no
+ * lock. */
+static bool has_helper(const process_graph *g, const process *p, const caller *waiter)
+{
+    for (guint i = 0; i < g->processes->len && world_allows_check(g->world, 1); i++) {
+        const process *other = process_at(g, i);
+        bool can_help = other != p && other->node == p->node && other->continues &&
+                        other->failures <= 1 && holder_for(g, other) != p;
+        const caller *c =
+            can_help ? find_caller(g->descriptors, p->node, waiter->component, other->body.index)
+                     : NULL;
+        for (guint k = 0; c && k < c->ends->len; k++) {
+            if (g_array_index(c->ends, open_end, k).object == waiter->awaited) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* What the holder of a lock has done in the second half of the run. */
+typedef enum holder_activity {
+    HOLDER_IS_FINE,       /* nothing suggests that it keeps the lock by mistake */
+    HOLDER_WAITS_IN_VAIN, /* with timeouts, for a semaphore or a condition without a helper */
+    HOLDER_GOES_ON
+} holder_activity;
+
+/* `since`: from then on, the lock was never free, and another process has needed it. The end of the
+ * workload can stop a holder long before the run ends, so its last step counts as the end. */
+static holder_activity activity_of(const process_graph *g, const process *holder, int64_t since)
+{
+    const int64_t end = holder->step == PROCESS_REPEATS ? g->reported_at : holder->body.since;
+    const int64_t middle = end / 2;
+    if (since > middle || end <= g->reported_at / 2 || !holder->body.serves ||
+        holder->failures > 1 || holder->blocked.is_of_server) {
+        return HOLDER_IS_FINE;
+    }
+    holder_activity activity = HOLDER_GOES_ON;
+    for (uint32_t component = 0; component < STACK_MAX; component++) {
+        const caller *c = find_caller(g->descriptors, holder->node, component, holder->body.index);
+        bool has_waited = c && c->awaited_at > middle;
+        if ((c && c->looked_at > middle) || (has_waited && has_helper(g, holder, c))) {
+            return HOLDER_IS_FINE;
+        }
+        activity = has_waited ? HOLDER_WAITS_IN_VAIN : activity;
+    }
+    return activity;
+}
+
+/* The same for the holder of the lock for which a server waits. */
+static holder_activity activity_in_front(const process_graph *g, const process *p)
+{
+    const process *holder = p->body.serves && p->step == PROCESS_WAITS ? holder_for(g, p) : NULL;
+    int64_t taken_at = p->body.awaits == AWAITS_RESOURCE
+                           ? wait_graph_last_end(g->locks, p->body.object).at.at
+                           : p->blocked.taken_at;
+    return holder ? activity_of(g, holder, MAX(p->body.since, taken_at)) : HOLDER_IS_FINE;
+}
+
 /* Workers can take turns: each takes a lock, waits for a request, and releases the lock. But this
  * one has taken a request after its own last release, from the channel at which the holder looks
  * for one. */
@@ -315,7 +374,7 @@ static bool has_request_without_lock(const process_graph *g, const process *p,
     return has;
 }
 
-/* The same for a server that tries a lock again and again. */
+/* waits_for_idle_holder() for a server that tries a lock again and again. */
 static bool polls_idle_holder(const process_graph *g, const process *p)
 {
     blocked_call attempt;
@@ -328,9 +387,12 @@ static bool polls_idle_holder(const process_graph *g, const process *p)
             ? NULL
             : find(g->processes, &g->by_index,
                    key_of(p->node, g_array_index(attempt.processes, uint32_t, 0)));
-    bool polls = holder && holder->body.serves && !attempt.can_be_request &&
-                 attempt.since.at <= g->reported_at / 2 &&
-                 has_request_without_lock(g, p, &attempt, holder);
+    bool polls =
+        holder && holder->body.serves && !attempt.can_be_request &&
+        attempt.since.at <= g->reported_at / 2 &&
+        (has_request_without_lock(g, p, &attempt, holder) ||
+         (attempt.tried_at > g->reported_at / 2 &&
+          activity_of(g, holder, MAX(attempt.since.at, attempt.taken_at)) == HOLDER_WAITS_IN_VAIN));
     blocked_call_clear(&attempt);
     g_free(call);
     return polls;
@@ -345,6 +407,9 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
     if (holder == NULL) {
         return !p->continues && p->blocked.is_taken;
     }
+    if (activity_in_front(g, p) == HOLDER_WAITS_IN_VAIN) {
+        return true;
+    }
     bool has_request = p->blocked.has_object && has_request_without_lock(g, p, &p->blocked, holder);
     if (p->continues) { /* the holder can wait for requests with a timeout */
         return has_request && holder->body.serves && p->body.serves && p->step == PROCESS_WAITS &&
@@ -352,6 +417,11 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
     }
     return has_request || holder->blocked.reads_socket ||
            (holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE);
+}
+
+bool waits_for_busy_holder(const process_graph *g, const process *p)
+{
+    return activity_in_front(g, p) == HOLDER_GOES_ON;
 }
 
 /* A request can end a loop that looks for one. */

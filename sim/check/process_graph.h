@@ -114,8 +114,12 @@ const process *ended_holder(const process_graph *g, const process *p);
  * semaphore counts if it is used as a lock. `is_certain`: no other process could post it. */
 bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain);
 /* It waits for such a lock, and the holder has ended, or waits for a semaphore, a condition or the
- * other end of a connection, or for a request although this process has already taken one. */
+ * other end of a connection, or for a request although this process has already taken one. Waits
+ * with timeouts count if they have filled the second half of the run. */
 bool waits_for_idle_holder(const process_graph *g, const process *p);
+/* It is a server that has waited for a lock during the second half of the run. The holder has kept
+ * the lock all that time, has made steps, and has looked for no request. */
+bool waits_for_busy_holder(const process_graph *g, const process *p);
 /* It is a server that has waited for a lock or for room during the second half of the run, and the
  * processes that could end the wait only repeat the same steps. `all_repeat`: the result of the
  * second function, for a wait that any process could end. */

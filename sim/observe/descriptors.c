@@ -129,18 +129,20 @@ static void unlock(descriptors *d, uint64_t object, uint64_t opened)
 }
 
 /* The owner of a mutex is a process, so `opened` is 0 there. */
-static void lock(descriptors *d, const caller *c, const open_end *end)
+static void lock(descriptors *d, const caller *c, const open_end *end, int64_t now)
 {
     bool is_mutex = end->kind == DASIM_ATTACH_MUTEX;
     held_lock new = {.object = end->object,
                      .opened = is_mutex ? 0 : end->opened,
                      .owner = is_mutex ? c : NULL,
+                     .taken_at = now,
                      .depth = 1,
                      .is_shared = !is_mutex && (c->call.flags & DASIM_WAIT_SHARED)};
     for (guint i = 0; i < d->locks->len; i++) {
         held_lock *old = &g_array_index(d->locks, held_lock, i);
         if (old->object == new.object && old->opened == new.opened) {
             new.depth = is_mutex && old->owner == c ? old->depth + 1 : 1;
+            new.taken_at = new.depth > 1 ? old->taken_at : now;
             *old = new;
             return;
         }
@@ -162,7 +164,7 @@ static improvised_lock *find_improvised(const descriptors *d, uint64_t object, u
 
 /* `answer`: NULL for the request. */
 static void follow_improvised(descriptors *d, caller *c, const open_end *end,
-                              const dasim_call *answer)
+                              const dasim_call *answer, int64_t now)
 {
     if (end == NULL || end->kind > DASIM_ATTACH_SEMAPHORE ||
         (end->kind != DASIM_ATTACH_SEMAPHORE && !dasim_is_access(c->op))) {
@@ -175,7 +177,7 @@ static void follow_improvised(descriptors *d, caller *c, const open_end *end,
     uint32_t is_other = improvised_lock_holder(before) >= 0 && known->held.owner != c;
     const improvised_lock after = {c->node,
                                    improvised_lock_after(before, is_other, c->op, answer),
-                                   {.owner = c}};
+                                   {.owner = c, .taken_at = now}};
     if (after.state != before && improvised_lock_holder(before) >= 0 && !is_other) {
         ((object_use *)map_at(&c->uses, end->object))->last_release = c->since.record;
     }
@@ -404,7 +406,8 @@ static void set_address(descriptors *d, caller *c, const open_end *end)
                                       : UNNAMED_BIT | ADDRESS_BIT | (address & (ADDRESS_BIT - 1));
 }
 
-static void on_wait(descriptors *d, caller *c, const open_end *end, const dasim_call *answer)
+static void on_wait(descriptors *d, caller *c, const open_end *end, const dasim_call *answer,
+                    int64_t now)
 {
     if (answer->flags & DASIM_WAIT_UNLOCKED) {
         return;
@@ -412,7 +415,7 @@ static void on_wait(descriptors *d, caller *c, const open_end *end, const dasim_
     bool has_waited_for_condition = c->call.size > 0;
     if ((answer->value >= 0 || answer->value == -DASIM_EOWNERDEAD || has_waited_for_condition) &&
         (end->kind == DASIM_ATTACH_MUTEX || end->kind == DASIM_ATTACH_FILE)) {
-        lock(d, c, end);
+        lock(d, c, end, now);
     } else if (answer->value >= 0) {
         ((object_use *)map_at(&c->uses, end->object))->takes++;
     }
@@ -531,7 +534,7 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
     if (c->op != r->type) {
         return;
     }
-    follow_improvised(d, c, end, answer);
+    follow_improvised(d, c, end, answer, r->at);
     if ((c->op == DASIM_BIND || c->op == DASIM_CONNECT) &&
         (answer->value >= 0 || answer->value == -DASIM_EINPROGRESS)) {
         set_address(d, c, end);
@@ -556,7 +559,7 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
         count_failure(c, target);
     }
     if (r->type == DASIM_WAIT && end && answer->descriptor >= 0) {
-        on_wait(d, c, end, answer);
+        on_wait(d, c, end, answer, r->at);
     } else if (answer->value >= 0) {
         on_success(d, c, answer, r);
     }
@@ -574,6 +577,23 @@ static void release_before_wait(descriptors *d, const caller *c)
             unlock(d, held->object, held->opened);
             return;
         }
+    }
+}
+
+/* Notes the new call of the process if a request can arrive by it. */
+static void note_listening(caller *c, const void *text)
+{
+    const open_end *end = c->op == DASIM_WAIT ? end_at(c, c->call.descriptor) : NULL;
+    if (end ? end->kind != DASIM_ATTACH_SEMAPHORE && c->call.size == 0
+            : !call_listens(c->op, &c->call, text)) {
+        return;
+    }
+    c->listened_at = c->since.at;
+    if (end && !(c->call.flags & DASIM_WAIT_TRY)) {
+        c->awaited = end->object;
+        c->awaited_at = c->since.at;
+    } else {
+        c->looked_at = c->since.at;
     }
 }
 
@@ -599,11 +619,7 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     c->has_stepped = false;
     c->call = *call;
     c->since = (moment_of_run){r->number, r->at};
-    const open_end *awaited = r->type == DASIM_WAIT ? end_at(c, call->descriptor) : NULL;
-    if (awaited ? awaited->kind == DASIM_ATTACH_SEMAPHORE || call->size > 0
-                : call_listens(r->type, call, has_text ? call + 1 : NULL)) {
-        c->listened_at = r->at;
-    }
+    note_listening(c, has_text ? call + 1 : NULL);
     g_free(c->text);
     c->text = NULL;
     if (has_text) {
@@ -619,7 +635,7 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     if (r->type == DASIM_WAIT) {
         release_before_wait(d, c);
     }
-    follow_improvised(d, c, end, NULL);
+    follow_improvised(d, c, end, NULL, r->at);
 }
 
 void descriptors_record(descriptors *d, const world *w, const record *r)

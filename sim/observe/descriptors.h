@@ -97,6 +97,9 @@ typedef struct caller {
     bool has_stepped;      /* the timer with its index has expired since the call */
     bool is_woken;         /* its wait for a condition has ended, but it needs the mutex again */
     int64_t listened_at;   /* its last call by which a request can arrive; 0: there was none */
+    int64_t looked_at;     /* the last of these calls that was no wait for a post or a signal */
+    uint64_t awaited;      /* the semaphore or monitor of the last one that was such a wait ... */
+    int64_t awaited_at;    /* ... and its time */
     uint64_t last_request; /* the record of its last call_takes_request(); 0: there was none */
     uint64_t ends_read;    /* reads that have found the end of a stream again ... */
     int64_t end_read_at;   /* ... and the last of them */
@@ -110,6 +113,7 @@ typedef struct held_lock {
     const caller *owner; /* of a mutex; NULL: it has ended ... */
     moment_of_run ended; /* ... at this time ... */
     uint32_t index;      /* ... and had this index on its node */
+    int64_t taken_at;    /* it has not been free since then */
     uint32_t depth;      /* a process can lock some mutexes several times */
     bool is_shared;      /* the lock of a file, for readers */
 } held_lock;

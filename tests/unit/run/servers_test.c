@@ -611,6 +611,70 @@ Test (servers, a_holder_may_look_for_requests_for_ever) {
 }
 
 #define SERVES_ON(node, body) "process(" #node ", function(p) p:serve() " body " end),\n"
+#define KEEPS(step) ON(0, RECURSIVE "local n = 0 p:lock(m) while true do " step " end")
+#define OPENS_S "local s = p:semaphore('s', 0) "
+#define NESTED(second)                                                                             \
+    ON(0, RECURSIVE "local k = p:monitor('" second "') p:lock(m) p:enter(k) "                      \
+                    "while true do p:wait(k, 'c', { timeout = '5ms' }) end")
+#define KEEPS_FOR_S                                                                                \
+    ON(0, RECURSIVE OPENS_S "p:lock(m) while true do p:wait(s, { timeout = '5ms' }) end")
+#define NEEDS_LOCK ON(0, RECURSIVE OPENS_S TAKES_TURNS)
+
+Test (servers, a_holder_that_repeats_a_wait_with_a_timeout_locks_others_out) {
+    static const char *const lists[] =
+        {NESTED("k") NEEDS_LOCK,
+         NESTED("m") NEEDS_LOCK,
+         KEEPS_FOR_S NEEDS_LOCK,
+         KEEPS_FOR_S NEEDS_LOCK NEEDS_LOCK,
+         NESTED("k") ON(0, RECURSIVE "p:sleep('1ms') while not p:try_lock(m)" PAUSES),
+         NESTED("k") ON(0, RECURSIVE "p:sleep('1ms') repeat until p:lock(m, { timeout = '9ms' })")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE, "this is a deadlock");
+    }
+    expect_verdict("duration = '1s', preempt = false,", lists[0], VERDICT_INCONCLUSIVE, "deadlock");
+    expect_verdict("duration = '1s', preempt = false,", lists[1], VERDICT_INCONCLUSIVE, "deadlock");
+}
+
+Test (servers, a_holder_that_goes_on_without_a_release_is_no_success) {
+    static const char *const lists[] =
+        {KEEPS("n = n + 1 p:sleep('1ms')") NEEDS_LOCK,
+         KEEPS("n = n + 1 p:sleep('300ms')") NEEDS_LOCK,
+         SERVES_ON(0, "p:wait(p:semaphore('l', 1)) for _ = 1, 1e9 do p:sleep('9ms') end")
+             SERVES_ON(0, "p:sleep('1ms') p:wait(p:semaphore('l', 1))")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE, "has kept the lock");
+    }
+}
+
+Test (servers, may_wait_for_a_lock_when_the_run_ends) {
+    static const char *const lists[] = {
+        /* The queue is long, but the holder changes. */
+        ON(0, RECURSIVE OPENS_S
+           "for _ = 1, 20 do p:fork(function(c) c:serve() while true do "
+           "c:lock(m) c:wait(s, { timeout = '90ms' }) c:unlock(m) end end) end p:receive()"),
+        KEEPS("p:sleep('1h')") NEEDS_LOCK,
+        KEEPS_FOR_S NEEDS_LOCK
+            SERVES_ON(0, OPENS_S
+                      "while true do if p:receive({ timeout = '1ms' }) then p:post(s) end end"),
+        /* The second server has given up. */
+        NESTED("k")
+            ON(0, RECURSIVE "p:sleep('1ms') p:try_lock(m) p:try_lock(m) while true" PAUSES)};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s', children = 32,", lists[i], VERDICT_HOLDS, "serving");
+    }
+}
+
+Test (servers, a_holder_that_the_end_of_the_workload_stops_has_not_kept_its_lock_too_long) {
+    outcome o = perform("local function work(p) p:serve() local m = p:mutex('m') while true do "
+                        "p:lock(m) for _ = 1, 10 do p:sleep('10ms') end p:unlock(m) p:sleep('1ms') "
+                        "end end return scenario { nodes = 5, duration = '1s', settle = '900ms', "
+                        "run = { channel.shared_memory {}, mutex.token_ring {} }, processes = { "
+                        "process(0, work), process(0, work), process(0, work) } }",
+                        1, NULL);
+    expect_finding(&o, "work", VERDICT_HOLDS, "serving");
+    outcome_clear(&o);
+}
+
 #define LISTENS(domain, address)                                                                   \
     "local l = p:socket('" domain "', 'stream') p:bind(l, " address ") p:listen(l, 8) "
 #define CONNECTS(domain, address)                                                                  \
