@@ -98,7 +98,7 @@ Test (metrics, are_defined_as_in_the_literature) {
 }
 
 /* The warm-up ends at 100 ns, the duration at 200 ns. So a tenth of the rest lasts 10 ns. The
- * first message belongs to no request. */
+ * first message belongs to no request. The rate of fewer than ten entries is for the whole time. */
 Test (metrics, with_a_warm_up_costs_begin_and_end_at_similar_requests) {
     static const struct {
         const char *claim, *text, *per_entry, *per_second;
@@ -119,9 +119,9 @@ Test (metrics, with_a_warm_up_costs_begin_and_end_at_similar_requests) {
          "1M2>3 95A0 96A1 102G0 103R0 103A0 103M0>1 130G1 131R1 131A1 131M1>0 150G0 151R0 151A0 "
          "151M0>1 "
          "195G1 196R1 196A1 196M1>0 197G0 198R0 198A0 198M0>1 199G1 201R1",
-         "1.000", "32258064.516"},
+         "1.000", "50000000.000"},
         {"if there is no request, with the tenth",
-         "1M2>3 105M0>1 120A0 120M0>1 121G0 122R0 201M0>1", "1.000", "11111111.111"},
+         "1M2>3 105M0>1 120A0 120M0>1 121G0 122R0 201M0>1", "1.000", "10000000.000"},
     };
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
         run r = {.h = records_of(4, 1)};
