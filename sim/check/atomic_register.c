@@ -426,7 +426,10 @@ static void on_operation(registers *self, const world *w, const record *r)
 {
     static const char *const known[] = {"READ", "WRITE", "CAS", NULL};
     for (uint32_t kind = READ; kind < KINDS; kind++) {
-        operation_step s = operations_read(&self->readers[kind], r, &self->texts);
+        /* The only field of another operation, such as `ok`, is no value of the register. */
+        bool has_value = kind == (r->kind == RECORD_REQUEST ? WRITE : READ);
+        operation_step s =
+            operations_read(&self->readers[kind], r, has_value ? &self->texts : NULL);
         if (s.direction == DIRECTION_REQUEST && kind <= CAS) {
             on_request(self, r, (register_kind)kind, s.value);
         } else if (s.direction == DIRECTION_INDICATION) {

@@ -59,3 +59,14 @@ Test (ignored_fields, are_named_in_the_reason_of_a_violation) {
         g_free(text);
     }
 }
+
+Test (ignored_fields, do_not_decide_how_a_value_is_written) {
+    char *text =
+        g_strdup_printf(service, "READ = {}, WRITE = { value = 0 }",
+                        "READ_OK = { value = 0 }, WRITE_OK = { ok = false }", "atomic_register");
+    outcome o = perform(text, 1, NULL);
+    const char *reason = verdict_of(&o, "atomic_register")->finding.reason;
+    cr_expect(reason && strstr(reason, " reads 0 "), "%s", reason);
+    outcome_clear(&o);
+    g_free(text);
+}
