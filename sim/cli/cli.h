@@ -137,12 +137,15 @@ char *cli_writes(const char *file);
  * although the command writes `format`. */
 bool cli_extension_fits(const char *file, const char *format);
 /* A scenario replaces only a scenario, and a report only a report. No other kind replaces a
- * scenario or a .dtrace file. */
+ * scenario or a .dtrace file. A file that ends with .md, .gp or .tex is replaced only by its own
+ * kind. */
 typedef enum output_kind {
     OUTPUT_OTHER,
     OUTPUT_SCENARIO,
     OUTPUT_DTRACE,
-    OUTPUT_REPORT
+    OUTPUT_REPORT,
+    OUTPUT_MERMAID,
+    OUTPUT_FIGURE /* an image, its data or its script */
 } output_kind;
 /* Can this output be written without destroying the work of a user? It changes nothing, so call it
  * before long work. Returns EXIT_AS_EXPECTED, or the exit status after an error was printed. */

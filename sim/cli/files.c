@@ -271,6 +271,18 @@ static bool has_source_extension(const char *file)
 
 static const char unsealed_report[] =
     "is not a report as dasim wrote it, so it may contain your work, which would be lost";
+static const char other_document[] = "is a document or a gnuplot script, which would be lost";
+
+/* People edit these files, so an output of another kind must not replace them. */
+static bool is_other_document(const char *file, output_kind kind)
+{
+    if (g_str_has_suffix(file, ".md")) {
+        return kind != OUTPUT_MERMAID ||
+               !begins_with(file, "sequenceDiagram\n", strlen("sequenceDiagram\n"));
+    }
+    return kind != OUTPUT_FIGURE &&
+           (g_str_has_suffix(file, ".gp") || g_str_has_suffix(file, ".tex"));
+}
 
 /* The work of a user that this output would destroy, or NULL. `--out *.lua` does that if the name
  * of the output was forgotten. A scenario can read other data files with other parameters, so no
@@ -304,9 +316,13 @@ static const char *work_in(const char *file, output_kind kind)
     if (is_program) {
         return "is a program, which would be lost";
     }
-    bool is_other =
-        kind == OUTPUT_REPORT && status.st_size > 0 && !seal_is_intact(file, SEAL_MARKDOWN);
-    return is_other ? unsealed_report : NULL;
+    if (status.st_size == 0) {
+        return NULL;
+    }
+    if (kind == OUTPUT_REPORT) {
+        return seal_is_intact(file, SEAL_MARKDOWN) ? NULL : unsealed_report;
+    }
+    return is_other_document(file, kind) ? other_document : NULL;
 }
 
 /* In a folder that all users share, only the owner of a file can replace it. */
@@ -352,7 +368,8 @@ int cli_check_output(const char *file, output_kind kind)
     free(real);
     if (work) {
         complain("%s: this file %s; choose another file for this output%s", file, work,
-                 work == unsealed_report || (kind == OUTPUT_SCENARIO && cli_runs_as_scenario(file))
+                 work == unsealed_report || work == other_document ||
+                         (kind == OUTPUT_SCENARIO && cli_runs_as_scenario(file))
                      ? ", or remove this one if you do not need it"
                      : "");
     } else if (reason) {

@@ -60,7 +60,7 @@ static int write_file(const figure *f, const char *extension, const char *bytes,
     output o;
     char *file = file_name(f, extension);
     int status = gnuplot_refuse_special(file);
-    status = status == EXIT_AS_EXPECTED ? output_open(&o, file) : status;
+    status = status == EXIT_AS_EXPECTED ? output_open_as(&o, file, OUTPUT_FIGURE) : status;
     if (status == EXIT_AS_EXPECTED) {
         fwrite(bytes, 1, size, o.file);
         status = output_close(&o) ? EXIT_AS_EXPECTED : EXIT_FILE;

@@ -148,8 +148,10 @@ int writing_open(writing *x, const char *file, const exporter *as, const window 
                    .window = seen,
                    .limit = TRACE_LIMIT,
                    .is_page = as == export_find("html")};
-    bool is_dtrace = g_str_equal(as->extension, ".dtrace");
-    int status = output_open_as(&x->out, file, is_dtrace ? OUTPUT_DTRACE : OUTPUT_OTHER);
+    output_kind kind = as == export_find("dtrace")    ? OUTPUT_DTRACE
+                       : as == export_find("mermaid") ? OUTPUT_MERMAID
+                                                      : OUTPUT_OTHER;
+    int status = output_open_as(&x->out, file, kind);
     if (status == EXIT_AS_EXPECTED && as->is_binary && isatty(fileno(x->out.file))) {
         complain("%s is a binary format and is not written to a terminal; name a file, or use a "
                  "pipe",
