@@ -33,6 +33,20 @@ static bool open_outputs(const arguments *a, const window *seen, writings *x, in
     return x->count > 0;
 }
 
+/* A .dtrace that is cut would lose the verdicts of the run. */
+static bool limit_fits(const arguments *a, const writings *x, int *status)
+{
+    for (size_t i = 0; i < x->count; i++) {
+        if (x->all[i].as == export_find("dtrace") && arguments_value(a, "trace-limit")) {
+            complain("a .dtrace is exported whole, so that it keeps its verdicts; omit "
+                     "--trace-limit");
+            *status = EXIT_USAGE;
+            return false;
+        }
+    }
+    return true;
+}
+
 typedef struct exporting {
     writings *outputs;
     native_trace *trace;
@@ -158,7 +172,8 @@ static int export_with(const arguments *a)
     native_trace *t = cli_window(a, &seen) ? reading_open(file, &w, &status) : NULL;
     if (t) {
         status = EXIT_USAGE;
-        if (cli_window_fits_trace(&seen, t, w) && open_outputs(a, &seen, &x, &status)) {
+        if (cli_window_fits_trace(&seen, t, w) && open_outputs(a, &seen, &x, &status) &&
+            limit_fits(a, &x, &status)) {
             cli_confine(&(confinement){0});
             status = write_all(t, file, w, &x);
         }
@@ -199,6 +214,7 @@ const command command_export = {
             "or damaged, the records before the damage are exported, and the exit status is 4. "
             "With two\n"
             "traces and --to html, the page shows where they begin to differ.\n"
+            "The format dtrace is never cut, and refuses --trace-limit.\n"
             "In a pipe, --trace-limit does not cut text, jsonl, csv and shiviz.",
     .run = run,
 };
