@@ -6,9 +6,10 @@
  * The property counts the grants to other nodes between the ACQUIRE and the GRANTED of the node
  * that waits. Entries that began before the ACQUIRE do not count, nor do those that began at the
  * same instant, unless the node that entered can know of the ACQUIRE. Grants count for the node
- * that receives them, even if it did not request them, and also across its crashes. If a node that
- * waits crashes, its request ends. If all clients of a node give up, the node no longer waits,
- * although its request remains; it waits again when another client needs the request.
+ * that receives them, also across its crashes. A grant without a request is no entry, because
+ * clients ignore it. If a node that waits crashes, its request ends. If all clients of a node give
+ * up, the node no longer waits, although its request remains; it waits again when another client
+ * needs the request.
  *
  * One rule is enough: at a grant, the grant that the same node received `BYPASS_MAX` entries ago
  * must not be later than a request that still waits. So the state contains the last grants of each
@@ -175,6 +176,9 @@ static uint64_t number_of_grant(bypassing *self, const record *r, uint32_t resou
 static bool on_granted(bypassing *self, const record *r, uint32_t resource, finding *v)
 {
     client *c = client_at(self, r->node, resource);
+    if (c->request == 0) {
+        return false;
+    }
     end_request(self, r->node, resource);
     uint64_t *grant = &c->grants[c->next_grant];
     uint32_t oldest = self->lists[resource].oldest;
@@ -247,7 +251,8 @@ const property bounded_bypass = {
     .statement = "no other node overtakes a waiting node more than twice",
     .detail = "The lock sees nodes, not processes. A node waits from its ACQUIRE to its GRANTED.\n"
               "If several processes of a node wait for the resource, the node requests it for one\n"
-              "after the other. So other nodes can overtake the last of them more often.",
+              "after the other. So other nodes can overtake the last of them more often.\n"
+              "A GRANTED without a request does not count, because clients ignore it.",
     .reference = "J. E. Burns, P. Jackson, N. A. Lynch, M. J. Fischer, G. L. Peterson, \"Data "
                  "Requirements for Implementation of N-Process Mutual Exclusion Using a Single "
                  "Shared Variable\", JACM 29(1), 1982 (bounded waiting); M. Raynal, \"Concurrent "
