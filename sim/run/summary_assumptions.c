@@ -391,6 +391,29 @@ static void put_ignored_indication(page *p, const scenario *s, const run_result 
     }
 }
 
+/* The reason of every_request_granted names a step without a message, which can be correct. Records
+ * do not show at which step a grant is missing. If the run breaks an assumption, that says more. */
+static void put_missing_grant(page *p, const scenario *s, const run_result *r)
+{
+    uint32_t lock = property_component(&s->world, &mutual_exclusion);
+    if (lock != property_component(&s->world, &every_request_granted)) {
+        return;
+    }
+    bool waits = false, has_no_grant = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        waits |= v->property == &every_request_granted && v->finding.verdict == VERDICT_VIOLATED;
+        has_no_grant |= v->property == &mutual_exclusion && v->finding.is_empty;
+    }
+    if (waits && has_no_grant && r->breaches && breaches_has_request(r->breaches, lock) &&
+        breaches_broken(r->breaches, r->world) == 0) {
+        put_remark(p, "missing_answer", "no grant",
+                   g_strdup_printf("%s has never indicated GRANTED on any node; a client enters "
+                                   "only after this indication",
+                                   stack_component_name(&s->world, lock).text));
+    }
+}
+
 /* An algorithm in Lua needs no handler for rare indications, such as LOST. */
 static void put_unhandled_indication(page *p, const scenario *s, const run_result *r)
 {
@@ -668,6 +691,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_refused(p, r);
     put_stray_answer(p, s, r);
     put_ignored_indication(p, s, r);
+    put_missing_grant(p, s, r);
     put_unhandled_indication(p, s, r);
     put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {

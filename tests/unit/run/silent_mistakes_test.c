@@ -26,6 +26,21 @@ Test (silent_mistakes, a_grant_without_a_request_is_a_remark_even_if_no_client_w
                     "no pending request for it");
 }
 
+Test (silent_mistakes, a_lock_that_never_indicates_a_grant_is_a_remark) {
+    remarks_of_lock("me.n = 1", "", "a has never indicated GRANTED on any node");
+}
+
+Test (silent_mistakes, a_lock_that_has_granted_once_has_no_such_remark) {
+    outcome o = perform(
+        "return scenario { nodes = 2, workload = lock_clients { entries = 1, hold = '1ms' },\n"
+        "run = algorithm { name = 'a', provides = 'mutex', state = { n = 0 }, on_request = {\n"
+        "ACQUIRE = function(me) if me.id == 0 then me:indicate('GRANTED') end end,\n"
+        "RELEASE = function(me) end } } {} }",
+        1, NULL);
+    cr_expect_str_eq(o.result->remarks, "[]");
+    outcome_clear(&o);
+}
+
 Test (silent_mistakes, a_loss_without_a_holder_is_a_remark) {
     remarks_of_lock("me:indicate('LOST')", "",
                     "a indicated LOST for resource 0 on node 0 (record 3), but the client did not");
