@@ -142,7 +142,7 @@ static wait_evidence evidence_of_report(const detection *self, const GArray *cyc
         if (has_reported(self, edge.client)) {
             return WAIT_SHOWN;
         }
-        for (guint k = 0; edge.is_behind_writer && k < self->reporters->len; k++) {
+        for (guint k = 0; edge.writers > 0 && k < self->reporters->len; k++) {
             uint32_t writer = g_array_index(self->reporters, uint32_t, k);
             if (wait_graph_may_be_behind(self->graph, edge, writer) &&
                 world_allows_check(w, wait_graph_clients(self->graph))) {

@@ -33,6 +33,15 @@ static const read_request *request_of(const wait_graph *g, wait_edge from)
     return read_requests_find(&g->reads, wait_graph_node(g, from.client), from.resource);
 }
 
+/* Many readers have many edges for the same resource, and the search is needed only once. */
+static uint32_t oldest_writer(const wait_case *c, uint32_t resource)
+{
+    const wait_edge *last = c->edges->len > 0 ? &edge_at(c, c->edges->len - 1)->from : NULL;
+    return last && last->resource == resource && last->writers > 0
+               ? last->oldest_writer
+               : wait_graph_oldest_writer(c->graph, resource);
+}
+
 static void add_edge(wait_case *c, wait_edge from, uint32_t to, bool is_to_writer)
 {
     case_edge new = {from, to, WAIT_SHOWN, .is_to_writer = is_to_writer};
@@ -40,7 +49,8 @@ static void add_edge(wait_case *c, wait_edge from, uint32_t to, bool is_to_write
         new.evidence = WAIT_OPEN;
         new.request = request_of(c->graph, from)->record;
         new.is_followed = request_of(c->graph, from)->effects != NULL;
-        new.from.is_behind_writer = wait_graph_writers(c->graph, from.resource) > 0;
+        new.from.writers = wait_graph_writers(c->graph, from.resource);
+        new.from.oldest_writer = new.from.writers > 0 ? oldest_writer(c, from.resource) : NOBODY;
     }
     g_array_append_val(c->edges, new);
 }
@@ -51,7 +61,7 @@ static void add_edges_of(wait_case *c, uint32_t id, uint32_t writer)
     const wait_graph *g = c->graph;
     const set *wanted = &client_at(g, id)->wanted;
     for (uint32_t i = 0; i < wanted->count; i++) {
-        const wait_edge from = {id, wanted->members[i].id, false};
+        const wait_edge from = {id, wanted->members[i].id};
         const set *holders = &g->holders[from.resource];
         for (uint32_t k = 0; k < holders->count; k++) {
             uint32_t holder = holders->members[k].id;
@@ -140,7 +150,7 @@ bool wait_case_equals(const wait_case *a, const wait_case *b)
     for (guint i = 0; i < a->edges->len && equals; i++) {
         const case_edge *left = edge_at(a, i), *right = edge_at(b, i);
         equals = left->from.client == right->from.client && left->to == right->to &&
-                 left->from.is_behind_writer == right->from.is_behind_writer &&
+                 (left->from.writers > 0) == (right->from.writers > 0) &&
                  left->evidence == right->evidence && left->request == right->request &&
                  left->is_to_writer == right->is_to_writer && left->has_ended == right->has_ended &&
                  left->was_delivered == right->was_delivered;
@@ -160,7 +170,7 @@ static bool is_delivered(const wait_graph *g, const case_edge *e)
  * share. */
 static wait_evidence without_proof(const wait_graph *g, const case_edge *e)
 {
-    return e->from.is_behind_writer || is_delivered(g, e) ? WAIT_UNKNOWN : WAIT_ABSENT;
+    return e->from.writers > 0 || is_delivered(g, e) ? WAIT_UNKNOWN : WAIT_ABSENT;
 }
 
 static wait_evidence after_grant(const wait_graph *g, const case_edge *e, uint32_t node)
@@ -173,7 +183,7 @@ static wait_evidence after_grant(const wait_graph *g, const case_edge *e, uint32
         (e->is_to_writer && node != wait_graph_node(g, e->to))) {
         return WAIT_OPEN;
     }
-    bool is_shown = e->from.is_behind_writer && e->is_followed && is_delivered(g, e);
+    bool is_shown = e->from.writers > 0 && e->is_followed && is_delivered(g, e);
     return is_shown ? WAIT_SHOWN : without_proof(g, e);
 }
 
@@ -208,7 +218,7 @@ static bool fault_explains(const wait_graph *g, const case_edge *e, const world 
 {
     bool explains =
         read_requests_has_lost(&g->reads, wait_graph_node(g, e->from.client), e->request) ||
-        (!e->from.is_behind_writer && g->last_crash > e->request);
+        (e->from.writers == 0 && g->last_crash > e->request);
     for (uint32_t node = 0; node < g->nodes && !explains; node++) {
         explains = world_is_paused(w, node);
     }
@@ -223,7 +233,7 @@ static wait_evidence evidence_of(const wait_graph *g, const case_edge *e, const 
     }
     uint32_t writers = wait_graph_writers(g, e->from.resource);
     /* Of several writers, any can be the first. A later writer has a later case. */
-    bool is_ambiguous = e->is_to_writer ? writers > 1 : writers > 0 && !e->from.is_behind_writer;
+    bool is_ambiguous = e->is_to_writer ? writers > 1 : writers > 0 && e->from.writers == 0;
     return is_delivered(g, e) && !is_ambiguous && !fault_explains(g, e, w) ? WAIT_SHOWN
                                                                            : without_proof(g, e);
 }

@@ -106,6 +106,20 @@ uint32_t wait_graph_writers(const wait_graph *self, uint32_t resource)
     return self->writers[resource];
 }
 
+uint32_t wait_graph_oldest_writer(const wait_graph *self, uint32_t resource)
+{
+    uint32_t writer = NOBODY;
+    uint64_t oldest = UINT64_MAX;
+    for (uint32_t node = 0; node < self->nodes; node++) {
+        const member *request = find(&client_at(self, node)->to_write, resource);
+        if (request && request->since.record < oldest) {
+            oldest = request->since.record;
+            writer = node;
+        }
+    }
+    return writer;
+}
+
 bool wait_graph_node_reads(const wait_graph *self, uint32_t node, uint32_t resource)
 {
     return only_reads(self, node, resource);

@@ -19,7 +19,8 @@ typedef struct wait_graph wait_graph;
 /* `client` waits for `resource`, which the client of the next edge holds. */
 typedef struct wait_edge {
     uint32_t client, resource;
-    bool is_behind_writer; /* both only read, and a writer has requested the resource */
+    uint32_t writers;       /* if both only read: the nodes that have requested to write it */
+    uint32_t oldest_writer; /* if there are any: the node with the oldest of these requests */
 } wait_edge;
 
 wait_graph *wait_graph_new(const world *w, uint32_t component); /* for this lock */

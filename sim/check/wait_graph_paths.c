@@ -76,6 +76,20 @@ static void append_name(const wait_graph *self, GString *text, uint32_t id, bool
     }
 }
 
+/* Records do not show which of several writers the lock serves before the reader. */
+static void append_writers(const wait_edge *edge, GString *text)
+{
+    if (edge->writers == 1) {
+        g_string_append_printf(text, " behind node %" PRIu32 "'s request to write it",
+                               edge->oldest_writer);
+    } else if (edge->writers > 1) {
+        g_string_append_printf(text,
+                               " behind one of %" PRIu32
+                               " requests to write it (the oldest is from node %" PRIu32 ")",
+                               edge->writers, edge->oldest_writer);
+    }
+}
+
 char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t now)
 {
     GString *text = g_string_new(NULL);
@@ -97,7 +111,7 @@ char *wait_graph_sentence(const wait_graph *self, const GArray *cycle, int64_t n
             g_string_append_printf(text,
                                    " holds resource %" PRIu32 " and waits for resource %" PRIu32,
                                    edges[(first + i + count - 1) % count].resource, edge->resource);
-            g_string_append(text, edge->is_behind_writer ? " behind a request to write it" : "");
+            append_writers(edge, text);
         }
     }
     if (count > CLIENTS_NAMED_MAX) {

@@ -202,15 +202,19 @@ Test (no_deadlock, processes_of_a_node_are_distinguished) {
 #define READERS "1O0.0 2G0.0 3A1.1 4G1.1 5O1.0 "
 #define BEHIND_WRITER                                                                              \
     "at 7 ns node 0 holds resource 0 and waits for resource 1; node 1 holds resource 1 and waits " \
-    "for resource 0 behind a request to write it"
+    "for resource 0 behind node 2's request to write it"
 
 Test (no_deadlock, grants_show_whether_a_reader_was_behind_a_writer) {
     static const judged_case cases[] = {
         HOLDS("the reader is first", READERS "6A2.0 7A0.1 8G1.0"),
         {"of readers, if a client that writes is before one of them",
          "1O0.0 2G0.0 3O1.1 4G1.1 5A2.1 6O0.1 7A3.0 8O1.0", VERDICT_VIOLATED, 8, 8,
-         "at 8 ns node 0 holds resource 0 and waits for resource 1 behind a request to write it; "
-         "node 1 holds resource 1 and waits for resource 0 behind a request to write it"},
+         "at 8 ns node 0 holds resource 0 and waits for resource 1 behind node 2's request to "
+         "write it; node 1 holds resource 1 and waits for resource 0 behind node 3's request to "
+         "write it"},
+        {"two writers", READERS "6A3.0 6A2.0 7A0.1", VERDICT_VIOLATED, 8, 7,
+         "at 7 ns node 0 holds resource 0 and waits for resource 1; node 1 holds resource 1 and "
+         "waits for resource 0 behind one of 2 requests to write it (the oldest is from node 3)"},
         {"a later request to write is first", READERS "6A0.1 7A2.0", VERDICT_VIOLATED, 7, 7,
          BEHIND_WRITER},
         {"a timeout ends the deadlock", READERS "6A0.1 7A2.0 8Q0.1 8R0.0 9G2.0 10R2.0 11G1.0",
