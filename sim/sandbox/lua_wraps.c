@@ -268,8 +268,11 @@ static NOINLINE void check_operands(lua_State *lua, lua_value userdata, lua_valu
 {
     lua_thread *thread = (lua_thread *)lua;
     int type = other.type & 0x0f;
-    if ((type != LUA_TNUMBER && type != LUA_TSTRING && type != LUA_TTABLE) ||
-        !is_userdata_with_equal(&userdata) || !sandbox_running->check_equality)
+    bool is_checked = userdata.type == LUA_TLIGHTUSERDATA
+                          ? type == LUA_TNUMBER && sandbox_running
+                          : (type == LUA_TNUMBER || type == LUA_TSTRING || type == LUA_TTABLE) &&
+                                is_userdata_with_equal(&userdata);
+    if (!is_checked || !sandbox_running->check_equality)
         return;
     spend(CHECK_UNITS);
     thread->top = thread->frame->top;
@@ -290,9 +293,9 @@ static NOINLINE int before_equality(lua_State *lua, const uint32_t *next)
     const lua_value *right = i.operation == OP_EQ    ? &function[1 + i.b]
                              : i.operation == OP_EQK ? &closure->code->constants[i.b]
                                                      : &number;
-    if (left->type == TYPE_USERDATA)
+    if (left->type == TYPE_USERDATA || left->type == LUA_TLIGHTUSERDATA)
         check_operands(lua, *left, *right);
-    else if (right->type == TYPE_USERDATA)
+    else if (right->type == TYPE_USERDATA || right->type == LUA_TLIGHTUSERDATA)
         check_operands(lua, *right, *left);
     return goes_on;
 }

@@ -11,6 +11,7 @@ enum opcode {
     OP_MOVE = 0,
     OP_LOADI = 1,
     OP_LOADK = 3,
+    OP_LFALSESKIP = 6, /* follows a test whose result is needed as a value */
     OP_LOADNIL = 8,
     OP_GETUPVAL = 9,
     OP_SETUPVAL = 10,
@@ -27,10 +28,13 @@ enum opcode {
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */
     OP_MMBINK = 48,
     OP_NOT = 51,
+    OP_LEN = 52,
     OP_CONCAT = 53,
     OP_CLOSE = 54,
     OP_JMP = 56, /* the tests follow, up to OP_TEST */
     OP_EQ = 57,
+    OP_LT = 58,
+    OP_LE = 59,
     OP_EQK = 60,
     OP_EQI = 61,
     OP_TEST = 66,

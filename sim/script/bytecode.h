@@ -28,6 +28,9 @@ typedef enum fact_kind {
     FACT_ASSERTS_CONSTANT, /* the condition of assert() is a text or a number, as it is written */
     FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .., or of count() */
     FACT_ASSERTS_FUNCTION, /* that of assert() or me:check() is a local function */
+    FACT_TESTS_NUMBER,     /* the result of #, or of count() of a field, is a whole condition */
+    FACT_COMPARES_LENGTH,  /* compares the length of `path` with `outer_path`, or with that - 1 */
+    FACT_REMOVES_FOUND,    /* list:remove(list:find(x)), or the same with table.remove() */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
     FACT_READS_ZERO,       /* reads the entry [0], written in this way, of `path` */
     FACT_CALLS_METHOD,     /* calls the method `name` of `object` */
@@ -77,7 +80,9 @@ typedef struct fact {
     const char *name, *text; /* valid during the call */
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
     test_purpose purpose;
-    bool is_up; /* the test matters only if `up` is true in the table that has the field */
+    bool is_up;     /* the test matters only if `up` is true in the table that has the field */
+    bool is_unused; /* the value is an entry, and the code that depends on the test reads none */
+    bool is_value;  /* FACT_COMPARES_LENGTH: the result is stored or passed on */
     const value_path *path; /* FACT_COMPARES */
     const value_path *outer_path;
     /* The local variable or parameter that has the method; NULL: another. */

@@ -96,6 +96,7 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
         (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
         f.purpose = flow_purpose(b, n);
         f.is_up = flow_needs_up(b, n, from);
+        f.is_unused = flow_ignores_entry(b, n);
     }
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
 }
@@ -106,8 +107,85 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
     report_comparison(in, b, n, value, (fact){.with = with}, other);
 }
 
-/* Instruction n compares two registers. It counts if `other` can be shown to be a table, the
- * result of `not`, or a part of a variable. */
+/* The instruction that has loaded the function of this call, if it is a method or a field with this
+ * name. */
+static origin member_called(origin call, const char *name)
+{
+    if (origin_instruction(call).operation != OP_CALL) {
+        return (origin){NULL};
+    }
+    const origin load = flow_origin(call.in, call.at, origin_instruction(call).a);
+    const decoded i = origin_instruction(load);
+    const bool has_name = i.operation == OP_GETFIELD || (i.operation == OP_SELF && i.k);
+    return has_name && text_is(load.in->constants[i.c], name) ? load : (origin){NULL};
+}
+
+/* The value before the colon, if this is a call of the method `name`. */
+static origin object_of_call(origin call, const char *name)
+{
+    const origin load = member_called(call, name);
+    const decoded i = origin_instruction(load);
+    return i.operation == OP_SELF ? flow_origin(load.in, load.at, i.b) : (origin){NULL};
+}
+
+/* #x, me.votes:count() */
+static bool is_count(origin value)
+{
+    value_path object;
+    flow_path(object_of_call(value, "count"), &object);
+    return origin_instruction(value).operation == OP_LEN ||
+           (object.count > 0 && strcmp(object.root, "me") == 0);
+}
+
+/* Instruction n uses the register `value` as a condition. */
+static void read_test(const input *in, const body *b, size_t n, uint32_t value)
+{
+    const origin from = flow_origin(b, n, value);
+    if (is_count(from) && is_written_out(b, n, value, from) && flow_decides_alone(b, n)) {
+        in->report(in->context, &(fact){.kind = FACT_TESTS_NUMBER, .line = b->lines[n]});
+    }
+    read_comparison(in, b, n, value, COMPARED_AS_CONDITION, (text){.size = 0});
+}
+
+/* Instruction n compares two registers in any way. It counts if `value` is a length. */
+static void read_length(const input *in, const body *b, size_t n, uint32_t value, uint32_t other)
+{
+    const origin length = flow_origin(b, n, value);
+    if (origin_instruction(length).operation != OP_LEN) {
+        return;
+    }
+    origin limit = flow_origin(b, n, other);
+    const decoded sum = origin_instruction(limit);
+    if (sum.operation == OP_ADDI && sum.c == SIGNED_OPERAND_OFFSET - 1) {
+        limit = flow_origin(limit.in, limit.at, sum.b);
+    }
+    value_path path, outer;
+    flow_path(flow_origin(length.in, length.at, origin_instruction(length).b), &path);
+    flow_path(limit, &outer);
+    in->report(in->context, &(fact){.kind = FACT_COMPARES_LENGTH,
+                                    .line = b->lines[n],
+                                    .is_value = decode(b, n + 2).operation == OP_LFALSESKIP,
+                                    .path = &path,
+                                    .outer_path = &outer});
+}
+
+/* Instruction n is a call whose last arguments are all results of the call before it. */
+static void read_removal(const input *in, const body *b, size_t n)
+{
+    const origin call = {b, n}, inner = {b, n - 1};
+    const uint32_t first = decode(b, n).a + 1;
+    if (decode(b, n - 1).a != first + 1 || member_called(call, "remove").in == NULL) {
+        return;
+    }
+    const origin object = object_of_call(call, "remove");
+    if (flow_is_same_value(object.in ? object : flow_origin(b, n, first),
+                           object_of_call(inner, "find"))) {
+        in->report(in->context, &(fact){.kind = FACT_REMOVES_FOUND, .line = b->lines[n]});
+    }
+}
+
+/* Instruction n compares two registers. It counts if `other` can be shown to be a table, a count,
+ * the result of `not`, or a part of a variable. */
 static void read_comparison_with(const input *in, const body *b, size_t n, uint32_t value,
                                  uint32_t other)
 {
@@ -119,6 +197,8 @@ static void read_comparison_with(const input *in, const body *b, size_t n, uint3
     if (made.operation == OP_NEWTABLE) { /* B and C are its sizes */
         bool is_empty = made.b == 0 && made.c == 0 && !flow_local(b, other, n);
         read_comparison(in, b, n, value, is_empty ? COMPARED_EMPTY_TABLE : COMPARED_TABLE, none);
+    } else if (is_count(from)) {
+        read_comparison(in, b, n, value, COMPARED_NUMBER, none);
     } else if (made.operation == OP_NOT) {
         read_comparison(in, b, n, value, COMPARED_NOT, none);
     } else if (outer.upvalue > 0 || outer.argument > 0) {
@@ -304,6 +384,9 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             if (b != 2 && text_is(before, check.bytes)) {
                 read_condition(in, code, n, a + 2);
             }
+            if (b == 0) {
+                read_removal(in, code, n);
+            }
             read_find(in, code, n);
             break;
         case OP_EQK:
@@ -328,6 +411,11 @@ void bytecode_report(const input *in, const body *code, const variable *variable
         case OP_EQ:
             read_comparison_with(in, code, n, a, b);
             read_comparison_with(in, code, n, b, a);
+            /* fall through */
+        case OP_LT:
+        case OP_LE:
+            read_length(in, code, n, a, b);
+            read_length(in, code, n, b, a);
             break;
         case OP_EQI:
             read_comparison(in, code, n, a, COMPARED_NUMBER, none);
@@ -336,7 +424,7 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             }
             break;
         case OP_TEST:
-            read_comparison(in, code, n, a, COMPARED_AS_CONDITION, none);
+            read_test(in, code, n, a);
             break;
         default:
             break;

@@ -265,8 +265,7 @@ static bool have_same_index(const body *b, size_t first, size_t second)
            keeps_value(b, held, index);
 }
 
-/* Two reads of run.nodes[i] give the same value. */
-static bool is_same_value(origin first, origin second)
+bool flow_is_same_value(origin first, origin second)
 {
     const body *b = first.in;
     while (b && first.in == b && second.in == b && first.at != second.at) {
@@ -312,7 +311,7 @@ bool flow_needs_up(const body *b, size_t n, origin read)
         }
         bool is_joined = at + 2 < n ? jump_target(b, at + 2) > n && !jumps_into(b, at, at + 1, n)
                                     : is_next_operand(b, n, at + 1);
-        if (is_joined && is_same_value(flow_origin(b, at, get.b), table)) {
+        if (is_joined && flow_is_same_value(flow_origin(b, at, get.b), table)) {
             return true;
         }
     }
@@ -404,4 +403,24 @@ test_purpose flow_purpose(const body *b, size_t test)
     bool decides = has_own_branch && returns_text(b, absent);
     return decides || !is_read_again(b, test, present, b->count) ? PURPOSE_DECISION
                                                                  : PURPOSE_GUARDS_CODE;
+}
+
+bool flow_decides_alone(const body *b, size_t test)
+{
+    return flow_purpose(b, test) != PURPOSE_GUARDS_OPERAND &&
+           !jumps_into(b, test, test + 2, test + 2);
+}
+
+/* A function from outside can read the entry, too. */
+bool flow_ignores_entry(const body *b, size_t test)
+{
+    const decoded i = decode(b, test), read = decode(b, test - 1);
+    const size_t end = jump_target(b, test + 1);
+    bool ignores = i.operation == OP_TEST && !i.k && end > test + 2 && read.a == i.a &&
+                   (read.operation == OP_GETTABLE || read.operation == OP_GETI) &&
+                   !flow_local(b, i.a, test) && flow_decides_alone(b, test);
+    for (size_t n = test + 2; ignores && n < end; n++) { /* flow_purpose() has charged for it */
+        ignores = decode(b, n).operation < OP_GETUPVAL || decode(b, n).operation > OP_GETI;
+    }
+    return ignores;
 }

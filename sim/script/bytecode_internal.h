@@ -95,6 +95,13 @@ bool flow_needs_up(const body *b, size_t n, origin read);
 /* Is the value always the result of an operator such as + or #, or a counter that begins with a
  * constant? */
 bool flow_is_computed(const body *b, size_t n, uint32_t value);
+/* Do both always give the same value, as two reads of run.nodes[i] do? */
+bool flow_is_same_value(origin first, origin second);
+/* Instruction `test` is OP_TEST. Is its value neither a guard for another operand nor the `x` of
+ * `condition and x or y`? */
+bool flow_decides_alone(const body *b, size_t test);
+/* Is it `if t[i] then ... end`, with a block that cannot need this entry? */
+bool flow_ignores_entry(const body *b, size_t test);
 /* Instruction `test` uses a value as a condition, or compares it with nil. */
 test_purpose flow_purpose(const body *b, size_t test);
 

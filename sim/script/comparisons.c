@@ -44,6 +44,9 @@ static bool can_test_presence(const judgement *j, shape_kind kind)
     if (f->purpose == PURPOSE_ASSERTION || (j->is_copy && f->purpose == PURPOSE_DECISION)) {
         return false;
     }
+    if (j->is_own && f->is_unused) {
+        return false;
+    }
     if (j->is_own && (f->path->count == 1 || kind == SHAPE_SWITCH)) {
         return f->purpose == PURPOSE_GUARDS_OPERAND && kind != SHAPE_NODE;
     }
@@ -337,16 +340,6 @@ static bool compares_with_nobody(const fact *f)
            strcmp(f->outer_path->global, "nobody") == 0;
 }
 
-static bool has_choice(lua_State *L, const shape *s, const char *name)
-{
-    bool has = s->kind == SHAPE_CHOICE && g_strv_contains(s->values, name);
-    sandbox_charge(L, 10);
-    for (uint32_t i = 0; i < shape_part_count(s) && !has; i++) {
-        has = has_choice(L, &s->parts[i], name);
-    }
-    return has;
-}
-
 /* One function can serve several algorithms or variants, whose one_of() have different names. */
 static bool can_be_of_variant(const judgement *j)
 {
@@ -357,12 +350,17 @@ static bool can_be_of_variant(const judgement *j)
 /* Is it the name of a message, or in a one_of() of this algorithm? */
 static bool declares(lua_State *L, const lua_component *c, const char *name)
 {
-    bool is = has_choice(L, &c->state, name) || has_choice(L, &c->stable, name);
+    bool is = shape_has_choice(L, &c->state, name) || shape_has_choice(L, &c->stable, name);
     for (uint32_t i = 0; i < c->declaration->message_count && !is; i++) {
         is = strcmp(c->declaration->messages[i].name, name) == 0 ||
-             has_choice(L, &c->messages[i], name);
+             shape_has_choice(L, &c->messages[i], name);
     }
     return is;
+}
+
+static bool is_field_of_me(const value_path *path, const char *name)
+{
+    return strcmp(path->root, "me") == 0 && path->count == 1 && strcmp(path->steps[0], name) == 0;
 }
 
 static bool is_number_of_me(const value_path *path)
@@ -402,9 +400,49 @@ static void check_field(const data_search *s, const lua_component *c, const fact
     }
 }
 
+/* The declaration of me.name; NULL: the path leads to something else. */
+static const shape *own_field(const lua_component *c, const value_path *path)
+{
+    return strcmp(path->root, "me") == 0 && path->count == 1 ? field_of_node(c, path->steps[0])
+                                                             : NULL;
+}
+
+/* me.votes:count() == me.neighbours, me.replies == me.neighbours */
+static void check_neighbours(lua_State *L, const lua_component *c, const fact *f)
+{
+    bool is_number = f->with == COMPARED_NUMBER;
+    if (f->with == COMPARED_PARAMETER) {
+        const shape *other = own_field(c, f->outer_path);
+        is_number = is_number_of_me(f->outer_path) || (other && other->kind == SHAPE_NUMBER);
+    }
+    if (is_number && variable_is_me(L, f->path->root, f->line)) {
+        fail_at(L, f->line,
+                "me.neighbours is a list, so it is never equal to a number; write #me.neighbours "
+                "for its length");
+    }
+}
+
+/* An assertion can state that the length is me.nodes. */
+void comparison_check_length(lua_State *L, const lua_component *c, const fact *f)
+{
+    const shape *field = own_field(c, f->path);
+    if (field && field->kind == SHAPE_ROW &&
+        (is_field_of_me(f->outer_path, "majority") ||
+         (is_field_of_me(f->outer_path, "nodes") && !f->is_value)) &&
+        variable_is_me(L, f->path->root, f->line)) {
+        fail_at(L, f->line,
+                "#me.%s is always the number of nodes, so this test always has the same result; to "
+                "count, write me.%s:count()",
+                field->name, field->name);
+    }
+}
+
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f)
 {
     const value_path *other = f->outer_path;
+    if (is_field_of_me(f->path, "neighbours")) {
+        check_neighbours(s->L, c, f);
+    }
     if (f->with != COMPARED_PARAMETER || (other->count == 0 && strcmp(other->root, "me") == 0)) {
         check_field(s, c, f);
     } else if (is_number_of_me(other)) {
@@ -573,6 +611,26 @@ static void check_list(lua_State *L, const fact *f)
     }
 }
 
+/* run.nodes[i] == "abort", run.DONE[i] == false */
+static void check_entry(lua_State *L, const fact *f)
+{
+    const bool is_node = strcmp(f->name, "nodes") == 0;
+    if ((f->with == COMPARED_TEXT || f->with == COMPARED_NUMBER || f->with == COMPARED_BOOLEAN) &&
+        f->kind == FACT_COMPARES && f->path->steps[1][0] == '\0' &&
+        (is_node || strcmp(f->name, "history") == 0 || is_operation(L, f->name)) &&
+        !source_passes_other(&script_of(L)->text, f->line, f->path->root)) {
+        fail_at(L, f->line,
+                "run.%s[...] is a table, so it is never equal to %s; compare one of its fields%s",
+                f->name,
+                f->with == COMPARED_TEXT     ? "a text"
+                : f->with == COMPARED_NUMBER ? "a number"
+                                             : "true or false",
+                is_node && f->with == COMPARED_NUMBER
+                    ? ", or the ID: for id, node in pairs(run.nodes)"
+                    : "");
+    }
+}
+
 /* run.DONE[i].value, run.history[i].value */
 static void judge_operations(judgement *j, const char *list)
 {
@@ -630,6 +688,8 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     bool is_run = strcmp(path->root, "run") == 0 || (path->argument == 1 && is_current(s, watcher));
     if (is_run && path->count == 1 && is_operation(L, f->name)) {
         check_list(L, f);
+    } else if (is_run && path->count == 2) {
+        check_entry(L, f);
     } else if (is_run && path->count > 2 && strcmp(path->steps[0], "nodes") == 0) {
         judge_nodes(&j);
     } else if (is_run && path->count > 2) {

@@ -21,6 +21,8 @@
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_COMPARES_GLOBAL: `leader` instead of me.leader is a function of dasim. */
 void comparison_check_global(const data_search *s, const lua_component *c, const fact *f);
+/* The same for a FACT_COMPARES_LENGTH: #me.votes >= me.majority. */
+void comparison_check_length(lua_State *L, const lua_component *c, const fact *f);
 /* A FACT_COMPARES or FACT_FINDS of a function for property(), measure() or reach, whose reference
  * is `watcher`. */
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);

@@ -109,6 +109,8 @@ static void on_fact(data_search *data, const fact *f)
         return;
     } else if (f->kind == FACT_COMPARES) {
         comparison_check_in_handler(data, s->component, f);
+    } else if (f->kind == FACT_COMPARES_LENGTH) {
+        comparison_check_length(L, s->component, f);
     } else if (f->kind == FACT_COMPARES_GLOBAL) {
         comparison_check_global(data, s->component, f);
     } else if (f->kind == FACT_CALLS_METHOD && field_of_node(s->component, f->name) &&

@@ -31,17 +31,21 @@ static void collect_names(script *s)
     g_ptr_array_add(s->names, NULL);
 }
 
-/* A field of the state without `me.`, or a message without quotation marks. */
-static const char *did_you_mean_own(const script *s, const char *name, char hint[96])
+/* A field without `me.`, or a message or a name of a one_of() without quotation marks. */
+static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96])
 {
+    const script *s = script_of(L);
     hint[0] = '\0';
     for (guint i = 0; i < s->algorithms->len; i++) {
         const algorithm_declaration *d = s->algorithms->pdata[i];
         const shape *const parts[] = {&d->state, &d->stable};
+        bool is_text = shape_has_choice(L, parts[0], name) || shape_has_choice(L, parts[1], name);
         for (uint32_t k = 0; k < d->message_count; k++) {
-            if (strcmp(d->messages[k].name, name) == 0) {
-                g_snprintf(hint, 96, "; write \"%.60s\", with quotation marks", name);
-            }
+            is_text |= strcmp(d->messages[k].name, name) == 0 ||
+                       shape_has_choice(L, &d->messages[k], name);
+        }
+        if (is_text) {
+            g_snprintf(hint, 96, "; write \"%.60s\", with quotation marks", name);
         }
         for (uint32_t k = 0; k < 2 * MAX(parts[0]->count, parts[1]->count); k++) {
             const shape *block = parts[k % 2];
@@ -121,7 +125,7 @@ static int find_global(lua_State *L)
                 "unknown name \"m\"; a message or request is the second parameter of its handler: "
                 "write function(me, m)");
     }
-    if (did_you_mean_own(script_of(L), name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
+    if (did_you_mean_own(L, name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
         g_snprintf(hint, sizeof hint, "; in Lua, write %s", hint_for_foreign_name(name));
     }
     if (hint[0] == '\0' &&

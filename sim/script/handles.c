@@ -470,6 +470,10 @@ bool quantity_is_written_as(lua_State *L, int index, int other)
  * may be compared with a mark such as -1 or "never", because that result is right. */
 static int refuse_wrong_inequality(lua_State *L)
 {
+    if (lua_islightuserdata(L, 1)) {
+        run_check_equal_to_number(L, 1);
+        return 0;
+    }
     char found[2][128];
     const handle *first = lua_touserdata(L, 1);
     if (first->kind == HANDLE_VIEW && lua_istable(L, 2)) {

@@ -8,6 +8,8 @@
  *   if not a == 3 then      `not a` is true or false
  *   assert("text", ok)      a text or a number is always true
  *   me:check(has_quorum)    so is a function that is not called
+ *   if #queue then          so is a length
+ *   q:remove(q:find(x))     find() has two results, and remove() takes them as a range
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
  *   scenario(t) t.seed = 2  the change is too late
@@ -126,6 +128,11 @@ static bool asserts_nothing(const source *text, const fact *f)
             (f->name == NULL || !source_defines(text, f->name)));
 }
 
+static bool can_have_own_method(const source *text, const char *name)
+{
+    return source_defines(text, name) || source_assigns(text, name);
+}
+
 /* What the file does with the global variables that have the names of scenario_keys. */
 typedef struct key_variables {
     lua_State *L;
@@ -191,6 +198,17 @@ static void on_fact(void *context, const fact *f)
         fail_at(L, f->line,
                 "argument 1 of assert() is a text or a number, which is always true, even 0; write "
                 "a condition first: assert(count == 0, \"text\")");
+    }
+    if (f->kind == FACT_TESTS_NUMBER && !source_mentions(&script_of(L)->text, "__len")) {
+        fail_at(L, f->line,
+                "the result of # or count() is a number, which is always true, even 0; compare it, "
+                "for example #me.queue > 0");
+    }
+    if (f->kind == FACT_REMOVES_FOUND && !can_have_own_method(&script_of(L)->text, "find") &&
+        !can_have_own_method(&script_of(L)->text, "remove")) {
+        fail_at(L, f->line,
+                "find() returns the entry and its index, but remove() needs only the index; write "
+                "local _, i = list:find(x), and then: if i then list:remove(i) end");
     }
     if (f->kind == FACT_ASSERTS_FUNCTION) {
         fail_at(L, f->line, ASSERTS_FUNCTION);

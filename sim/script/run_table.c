@@ -468,6 +468,23 @@ const operation_entry *run_record(lua_State *L, int index)
     return is ? history_at(script_of(L)->history, part_at(L, index).index) : NULL;
 }
 
+void run_check_equal_to_number(lua_State *L, int index)
+{
+    const part p = part_at(L, index);
+    if (p.kind == PART_NODES) {
+        fail_at(L, line_of_caller(L),
+                "run.nodes is a table, so it is never equal to a number; write #run.nodes for the "
+                "number of nodes");
+    }
+    if (p.kind == PART_LIST) {
+        const char *name =
+            p.index == HISTORY_ALL ? "history" : history_names(judging(L)->history)[p.index - 1];
+        fail_at(L, line_of_caller(L),
+                "run.%s is a list, so it is never equal to a number; write #run.%s for its length",
+                name, name);
+    }
+}
+
 static int check_as_list(lua_State *L)
 {
     judging(L);

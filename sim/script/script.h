@@ -573,6 +573,9 @@ void run_open(lua_State *L);
 void run_push(lua_State *L); /* once for each call of such a function */
 /* The operation, if the value at `index` is one of `run`; else NULL. */
 const struct operation_entry *run_record(lua_State *L, int index);
+/* The part of `run` at `index` is compared with a number. Raises an error if it is a list or
+ * run.nodes. A variable for an entry can begin with a mark such as 0, so entries are accepted. */
+void run_check_equal_to_number(lua_State *L, int index);
 
 /* Pushes a record as a table, for functions of on(). */
 void record_push(lua_State *L, const world *w, const record *r);

@@ -314,3 +314,13 @@ void shapes_open(lua_State *L)
     lua_rawsetp(L, LUA_REGISTRYINDEX, &nobody_key);
     lua_setfield(L, -2, "nobody");
 }
+
+bool shape_has_choice(lua_State *L, const shape *s, const char *name)
+{
+    bool has = s->kind == SHAPE_CHOICE && g_strv_contains(s->values, name);
+    sandbox_charge(L, 10);
+    for (uint32_t i = 0; i < shape_part_count(s) && !has; i++) {
+        has = shape_has_choice(L, &s->parts[i], name);
+    }
+    return has;
+}

@@ -90,6 +90,9 @@ uint32_t shape_length(const shape *s, const unsigned char *block, uint32_t at);
 /* The member of a record; NULL: there is none. */
 const shape *shape_member(const shape *of, const char *name);
 
+/* Does a one_of() anywhere in the shape have this name? */
+bool shape_has_choice(lua_State *L, const shape *s, const char *name);
+
 /* The value is replaced: views of it, and of what is inside it, are no longer valid. */
 void shape_replaced(const shape *s);
 

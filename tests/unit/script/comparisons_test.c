@@ -16,7 +16,7 @@ static void check(const char *in_handler, const char *in_property, const char *e
         "messages = { M = { n = 0, ok = false, who = nobody, phase = one_of('one', 'two') } },\n"
         "state = { n = 0, ok = false, who = nobody, since = 0 * ms, log = list(4, 0),\n"
         "  votes = per_node(false), phase = one_of('idle', 'busy'), pair = { x = 0 },\n"
-        "  queue = list(2, nobody), logs = per_node(list(2, 0)),\n"
+        "  queue = list(2, nobody), logs = per_node(list(2, 0)), counts = per_node(0),\n"
         "  steps = list(2, one_of('commit', 'abort')), marks = list(2, { kind = one_of('a', 'b') "
         "}) },\n"
         "on_message = { M = function(me, m) %s end } }\n"
@@ -357,4 +357,81 @@ Test (comparisons, a_function_a_field_or_a_counter_is_no_condition_of_an_asserti
           "me:check(({ one = near })[m.phase]) local a if m.ok then a = m.n + 1 end assert(a) "
           "local b = m.ok and m.n + 1 assert(b) local c = m.n + 1 c = me.log[c] assert(c)",
           "", NULL);
+}
+
+Test (comparisons, the_results_of_find_are_no_range_to_remove) {
+    check("me.queue:remove(me.queue:find(m.from))", "", "local _, i = list:find(x)");
+    check("local q = me.marks q:remove(q:find { kind = 'a' })", "", "needs only the index");
+    check("table.remove(me.log, me.log:find(m.n))", "", "needs only the index");
+    check("local _, i = me.log:find(m.n) me.log:remove(i) me.log:remove(select(2, me.log:find(1))) "
+          "me.log:remove(('abc'):find('b')) me.log:remove(1, me.queue:find(1))",
+          "", NULL);
+    check("local own = { find = next, remove = rawset } own:remove(own:find())", "", NULL);
+}
+
+Test (comparisons, a_count_is_no_condition) {
+    static const char *const bodies[] = {
+        "if #me.log then me.log:remove(1) end",
+        "if not #me.log then return end",
+        "while #me.log do me.log:remove(1) end",
+        "if m.ok and me.votes:count() then me.n = 1 end",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check(bodies[i], "", "is a number, which is always true, even 0");
+    }
+    check("", "if not #run.DONE then return 'no' end", "always true, even 0");
+    check("me.n = #me.log or 0 me.n = m.ok and #me.log or 0 me.n = m.ok and me.votes:count() or 0 "
+          "if #me.log and #me.log > 0 then me.n = 1 end "
+          "if not #me.log or #me.log == 0 then me.n = 1 end "
+          "if (m.ok and #me.log or nil) and me.ok then me.n = 1 end "
+          "local n = #me.log if n then me.n = n end if OUTER:count() then me.n = 1 end",
+          "", NULL);
+}
+
+Test (comparisons, an_entry_that_always_exists_is_only_a_guard) {
+    check("if me.counts[m.from] then me:send(0, 'M') end", "", "me.counts[...] is a number");
+    check("if me.counts[0] then return end me.counts[0] = 1", "", "always counts as true");
+    static const char *const bodies[] = {
+        "if not me.counts[m.from] then me.counts[m.from] = 0 end",
+        "if me.counts[m.from] then me.counts[m.from] = me.counts[m.from] + 1 end",
+        "if me.counts[m.from] then near(me) end",
+        "if me.counts[0] and me.counts[0] > 1 then me.n = 1 end",
+        "local n = me.counts[0] if n then me.n = n end",
+        "me.n = (me.counts[0] or 0) + (m.ok and me.counts[1] or 0)",
+        "if me.votes[0] then me.n = 1 end if me.log[1] then me.n = 2 end",
+        "if me.logs[0][1] then me.n = 1 end",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+        check(bodies[i], "", NULL);
+    }
+}
+
+Test (comparisons, the_length_of_a_per_node_counts_nothing) {
+    check("if #me.votes >= me.majority then return end", "", "write me.votes:count()");
+    check("return me.majority < #me.counts", "", "write me.counts:count()");
+    check("if #me.votes == me.nodes - 1 then return end", "", "always the number of nodes");
+    check("me:check(#me.votes == me.nodes) if #me.log >= me.majority then return end "
+          "if me.votes:count() == #me.votes or me.n < #me.votes then return end",
+          "", NULL);
+}
+
+Test (comparisons, a_list_is_never_equal_to_a_count) {
+    check("print(me.votes:count() == me.neighbours)", "", "write #me.neighbours");
+    check("print(me.neighbours ~= me.n)", "", "write #me.neighbours");
+    check("print(me.votes == #me.neighbours)", "", "write me.votes:count()");
+    check("", "print(run.DONE == #run.nodes)", "write #run.DONE");
+    check("print(me.n == #me.neighbours, me.neighbours == me.log:sub(1), me.neighbours[1] == me.n, "
+          "me.who == #me.log, me.log[1] == me.votes:count())",
+          "", NULL);
+}
+
+Test (comparisons, a_node_or_an_operation_is_never_equal_to_a_constant) {
+    check("", "for _, node in pairs(run.nodes) do print(node == 'busy') end", "one of its fields");
+    check("", "for _, node in pairs(run.nodes) do print(node == 0) end", "or the ID");
+    check("", "for _, e in ipairs(run.DONE) do print(e == false) end", "one of its fields");
+    check("",
+          "for id in pairs(run.nodes) do print(id == 0) end local last = false "
+          "for _, e in ipairs(run.history) do print(last == false, e == last) last = e end "
+          "print(run.DONE[1] == nil, (run.DONE[1] or false) == false, run.DONE[1] == run.DONE[2])",
+          NULL);
 }
