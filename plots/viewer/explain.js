@@ -291,9 +291,9 @@ function explain(run, violation, index = violation.index) {
 }
 
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
- * For an alternative, see withRecovery(). */
+ * For an alternative, see withLongerFirst() and withRecovery(). */
 function otherCauses(reasons, best) {
-    const alternative = best === reasons[0] && reasons[1]?.isAlternative ? [reasons[1]] : [];
+    const alternative = best === reasons[0] ? reasons.filter(({ isAlternative }) => isAlternative) : [];
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
     return [...new Set([...alternative, ...(all[0] === best ? all.slice(1) : [])])].slice(0, CAUSES_MAX - 1).map(({ text }) => text);
 }

@@ -9,6 +9,7 @@
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing.
  * - A message that has only queued behind another reason on its link comes after that one.
+ * - A slow message comes after a reason that has cost far more time, such as a long pause.
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
@@ -30,6 +31,7 @@ const USUAL_DRIFT = 1e6; /* ppb; a real clock has less, also while it is synchro
 
 const FORGOTTEN = -50; /* what befell a message before a crash then comes after the crash, and an old message after a later fault */
 const LATE = 1.5; /* a message is late if it takes at least so many times the usual latency */
+const FAR_LONGER = 8; /* a time is far longer than another one if it is at least so many times as long */
 
 /* ---------------------------------------------------------------------------------- the rule */
 
@@ -192,6 +194,9 @@ function keepsAway(run, scene, fault) {
     return false;
 }
 
+/* Without a fault, do all nodes handle a message when it arrives? Otherwise no link has a known latency, see usualOnLink(). */
+const hasPromptNodes = (run) => run.about.latencies.some((latency) => latency > 0);
+
 /* Do the records show that no event has waited for the end of this pause? The record of a message or timer comes only after its
  * service time, and not every step of a process has one. */
 function isIdlePause(run, { what, node, to, lasts }) {
@@ -199,7 +204,7 @@ function isIdlePause(run, { what, node, to, lasts }) {
         return false;
     }
     const next = run.events.subarray(run.eventStart[node], run.eventStart[node + 1])[run.ordinal[to]];
-    const hasNoServiceTime = () => run.about.latencies.some((latency) => latency > 0) && !run.kind.includes(KIND.SLOW);
+    const hasNoServiceTime = () => hasPromptNodes(run) && !run.kind.includes(KIND.SLOW);
     return next !== undefined && run.at[next] > run.at[to] && (run.kind[next] === KIND.REQUEST || hasNoServiceTime());
 }
 
@@ -240,6 +245,15 @@ function usualOnLink(run, m) {
 
 /* Other links say nothing about this one, so a message is never called delayed if its usual latency is unknown. */
 const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usualOnLink(run, m) * LATE;
+
+/* Can the message have waited at its receiver before this record? No record says when a message arrives, and a part of a run
+ * can lack those of a slow node or disk. */
+function canHaveWaited(run, m, index) {
+    const sent = run.messageSend[m], to = run.peer[sent];
+    const slowsDown = (i) => run.kind[i] === KIND.SLOW || (run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk has a fault'));
+    const isPlain = usualOnLink(run, m) > 0 || (hasPromptNodes(run) && run.number[index] === index + 1);
+    return !isPlain || isPausedBetween(run, to, sent, index) || run.node.some((node, i) => node === to && i < index && slowsDown(i));
+}
 
 /* The record at which the receiver became slow, if that explains why the message is late: the node has been busy since the
  * message could have arrived. -1: it does not. */
@@ -467,6 +481,36 @@ function wrongSuspicions(run, scene, faults) {
 /* The time that the sentence of the reason names. */
 const timeOfReason = (run, { kind, m, at, arrivals }) => arrivals?.at(-1) ?? (kind === 'dropped' ? run.at[run.messageEnd[m]] : at);
 
+const isSlowMessage = ({ kind }) => kind === 'late' || kind === 'inFlight';
+
+/* The time that the reason has cost until the violation, or by which it has changed a clock, ns. 0: it has no duration. */
+function durationOfReason(run, scene, reason) {
+    const { kind, fault, drift, index, at } = reason, now = run.at[scene.index];
+    if (kind === 'clock') {
+        return Math.abs(drift ? gainOf(run, drift, 0, now) : Number(fieldOf(run, index, 'step')));
+    }
+    return isSlowMessage(reason) ? reason.latency : ['dropped', 'violation'].includes(kind) ? now - at : fault ? Math.min(fault.toAt, now) - fault.fromAt : 0;
+}
+
+/* Has a timeout taken the resource from a holder of the violation that this pause has stopped? */
+function isHolderTimedOut(run, scene, { kind, fault }) {
+    return kind === 'pause' && scene.hasHolders && scene.steps.some((i) => run.kind[i] === KIND.TIMER && fault.from < i && i <= fault.to) &&
+        scene.anchors.some((anchor) => run.node[anchor] === fault.node && run.at[anchor] <= fault.toAt);
+}
+
+/* Some message is slow in almost every run with jitter, so it must not hide a reason that has cost far more time. But a short delay
+ * can decide a race. So the message gets `isAlternative`, unless the pause of a holder explains everything. */
+function withLongerFirst(run, scene, reasons) {
+    const [best] = reasons, isFarLonger = (time, reason) => isSlowMessage(reason) && time >= FAR_LONGER * reason.latency;
+    const place = reasons.findIndex((reason) => reason.weight >= WEIGHTS.crash && isFarLonger(durationOfReason(run, scene, reason), best));
+    if (place <= 0) {
+        return reasons;
+    }
+    const time = durationOfReason(run, scene, reasons[place]), ahead = reasons.slice(0, place + 1);
+    const short = ahead.slice(1).filter((reason) => isFarLonger(time, reason)), long = ahead.filter((reason) => !isFarLonger(time, reason));
+    return [...long, { ...best, isAlternative: !isHolderTimedOut(run, scene, long[0]) }, ...short, ...reasons.slice(place + 1)];
+}
+
 /* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message, unless the property
  * names it, or it was lost after the recovery. Correct algorithms survive slow messages, so the recovery comes
  * before one that had arrived before the crash. The second of the two gets `isAlternative`. */
@@ -475,7 +519,7 @@ function withRecovery(run, scene, reasons) {
     if (!recovery || best.m === undefined || best.weight >= WEIGHTS.named || (best.kind === 'dropped' && best.index > recovery.fault.to)) {
         return reasons;
     }
-    const end = ['late', 'inFlight'].includes(best.kind) ? run.messageEnd[best.m] : -1;
+    const end = isSlowMessage(best) ? run.messageEnd[best.m] : -1;
     const [first, second] = end >= 0 && end < recovery.index ? [recovery, best] : [best, recovery];
     return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
 }
@@ -485,7 +529,7 @@ function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    return withRecovery(run, scene, sorted).slice(0, 8 * REASONS_MAX)
+    return withRecovery(run, scene, withLongerFirst(run, scene, sorted)).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i).slice(0, REASONS_MAX);
 }
@@ -514,18 +558,18 @@ function markOfReason(run, { kind, m, latency }) {
 
 function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
     const { message, receiver } = messageInWords(run, m), sent = run.messageSend[m], end = run.messageEnd[m];
-    const usual = usualOnLink(run, m); /* without it, the message can have waited at the receiver, too */
+    const usual = usualOnLink(run, m), to = receiver.replace(/,$/, '');
     /* The message can be a repetition, so the sentence must not deny that others of its kind have arrived. */
     const missing = hasHandledAlike(run, m, violation.index, (other) => other !== sent) ? `the ${message.replace(/ from (node \d+)$/, ' that $1')} sent ${timeInWords(run.at[sent])}` : message;
+    const pending = `${missing} was still in flight or waiting at ${to}`;
     switch (kind) {
     case 'late': {
-        const to = receiver.replace(/,$/, ''), slow = slowReceiver(run, m);
-        if (slow < 0 && usual === 0 && sent <= violation.index && end > violation.index) {
-            return `${receiver} had not handled ${missing} yet; it did so ${timeInWords(run.at[end])}`;
+        const slow = slowReceiver(run, m);
+        if (slow >= 0) {
+            return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${missing}` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
-        if (slow >= 0 || usual === 0) {
-            const became = slow >= 0 ? `became slow ${timeInWords(run.at[slow])}, and ` : '';
-            return `${receiver} ${became}${end < 0 ? `has not handled ${missing}` : `handled ${message} only after ${formatDuration(latency)}`}`;
+        if (usual === 0 && canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {
+            return end < 0 ? pending : `${message} needed ${formatDuration(latency)} to reach ${receiver} and to be handled`;
         }
         return end < 0 ? `${missing} has not reached ${to}`
             : isDelayed(run, m, latency) ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}`;
@@ -533,8 +577,8 @@ function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
     case 'dropped': return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}`;
     case 'changed': return `${message} to ${receiver} was changed on its way`;
     case 'twice': return `${message} reached ${receiver} ${arrivals.length === 2 ? 'twice, the second' : `${arrivals.length} times, the last`} time ${timeInWords(arrivals.at(-1))}`;
-    case 'overtaken': return `${run.what[run.whatOf[run.messageSend[by]]].label} from node ${run.node[sent]} overtook its ${message.replace(/ from node \d+$/, '')} on the way to ${receiver.replace(/,$/, '')}`;
-    default: return usual > 0 ? `${missing} had not reached ${receiver} yet` : `${receiver} had not handled ${missing} yet`;
+    case 'overtaken': return `${run.what[run.whatOf[run.messageSend[by]]].label} from node ${run.node[sent]} overtook its ${message.replace(/ from node \d+$/, '')} on the way to ${to}`;
+    default: return canHaveWaited(run, m, Math.max(sent, violation.index)) ? pending : `${missing} had not reached ${receiver} yet`;
     }
 }
 

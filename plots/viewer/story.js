@@ -137,14 +137,27 @@ function violationsInWords(run, violations, index) {
 
 /* -------------------------------------------------------------------------------------- list */
 
+/* Outside the selected time, the page has only the faults. Without this remark, they seem to be all that happens there. */
+function gapInWords({ about, at }, index) {
+    return at[index] < about.from ? `Before ${formatDuration(about.from)}, this page has only the faults.`
+        : at[index] > about.until ? `After ${formatDuration(about.until)}, this page has only the faults.` : '';
+}
+
+/* The remark above an entry at which the story leaves or enters the selected time, or ''. */
+function gapBefore(run, number) {
+    const entries = entriesOf(run), gap = gapInWords(run, entries[number].from), last = number > 0 ? gapInWords(run, entries[number - 1].from) : '';
+    return gap === last ? '' : gap || `From ${formatDuration(run.about.from)} on, it has the other records, too.`;
+}
+
 function storyRow(run, entry, number, isNewTime) {
+    const remark = gapBefore(run, number), gap = remark && h('span.gap', remark);
     const when = h('span.when', isNewTime ? timeOfStory(run.at[entry.from]) : '');
     const at = { 'data-entry': number, onclick: () => goTo(momentOf(run, entry.from)) };
     if (entry.violations) {
-        return h('button.told.bad', at, when, h('span', '✕ ', violationsInWords(run, entry.violations).join(' ✕ ')));
+        return h('button.told.bad', at, gap, when, h('span', '✕ ', violationsInWords(run, entry.violations).join(' ✕ ')));
     }
     const { who, label, text, tone } = tellRecords(run, entry.all);
-    return h(`button.told.${tone || 'plain'}`, at, when, h('span', who && h('b', who), who && ' ', label && h('span.label', label), label && ' ', text));
+    return h(`button.told.${tone || 'plain'}`, at, gap, when, h('span', who && h('b', who), who && ' ', label && h('span.label', label), label && ' ', text));
 }
 
 const timeOfStory = (at) => (at === 0 ? '0' : formatDuration(at));
@@ -205,6 +218,9 @@ function renderCaption() {
             const { who, label, text, tone } = tellRecords(run, entries[k].all);
             parts.unshift(h(`span.${tone || 'plain'}`, who && h('b', who), ' ', label && h('span.label', label), ' ', text));
         }
+    }
+    if (gapInWords(run, index)) {
+        parts.push(h('span.quiet', gapInWords(run, index)));
     }
     caption.replaceChildren(...(parts.length === 0 ? [h('span.quiet', 'Press ▶ play or the space bar.')] : parts.flatMap((part, i) => (i > 0 ? [' · ', part] : [part]))));
     byId('situation').textContent = situationInWords(run, index);

@@ -72,4 +72,20 @@ async function cutPageHasVerdicts(browser, name) {
     }
 }
 
-module.exports = { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts };
+async function gapsAreMarked(browser, name) {
+    const file = writeScenario(`gaps-${browser.name}`, `workload = lock_clients { think = "4ms", hold = "8ms", entries = 2 },
+        faults = { at("1ms", pause(0, { lasts = "1ms" })), at("18ms", pause(0, { lasts = "1ms" })) }`);
+    const gaps = `[...document.querySelectorAll('#story .gap')].map((gap) => [gap.textContent, gap.nextSibling.textContent])`;
+    const page = await open(browser, writePage(file, `${file}.html`, '--from', '3ms', '--until', '5ms')), later = 'After 5.00 ms, this page has only the faults.';
+    await page.click('#story .told:last-child');
+    await page.nextFrame();
+    equal(await page.evaluate(gaps), [['Before 3.00 ms, this page has only the faults.', '1.00 ms'], ['From 3.00 ms on, it has the other records, too.', '4.00 ms'], [later, '18.0 ms']],
+        `${name}: the story marks the faults outside the selected time`);
+    claim((await page.text('#caption')).endsWith(later), `${name}: ... and so does the caption`, await page.text('#caption'));
+    await page.close();
+    const whole = await open(browser, writePage(file, `${file}.html`));
+    equal(await whole.evaluate(gaps), [], `${name}: a whole run has no such mark`);
+    await whole.close();
+}
+
+module.exports = { gapsAreMarked, emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts };

@@ -19,7 +19,7 @@ const story = require('./story_test');
 const stage = require('./stage_test');
 const editor = require('./editor_test');
 const { differenceIsShown, partsAreCompared, restsAreNotEqual } = require('./difference_test');
-const { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts } = require('./absence_test');
+const { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts, gapsAreMarked } = require('./absence_test');
 const { damageIsSaid } = require('./damage_test');
 const { lessonsAreReadable, makeContactSheets } = require('./layout_test');
 const { hostileTextsAreTexts, hostileLinksAreHarmless } = require('./hostile_test');
@@ -127,6 +127,7 @@ const GROUPS = {
     'absent records': { test: emptyRunLoads },
     'absent fault': { test: missedFaultIsNamed },
     'absent violation': { test: remarksAreInTheHead },
+    'absent time': { test: gapsAreMarked },
     'absent end': { test: cutPageHasVerdicts },
     difference: { test: compareTwo },
     'difference of rests': { test: restsAreNotEqual },

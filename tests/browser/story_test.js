@@ -361,12 +361,25 @@ function noDelayIsInvented() {
         on_message = { ASK = function(me, m) me:send(m.from, "GRANT") end, GRANT = function(me) me:indicate("GRANTED") end } }
         return scenario { run = lock {}, workload = lock_clients { clients = { ${clients} }, hold = "20ms", entries = 1 }, ${keys} }`)).split('Before that, ')[1] ?? '';
     const line = 'nodes = 8, topology = line(), routing = "shortest"';
-    equal(before('1, 3', line), 'node 0 handled ASK from node 3 only after 3.00 ms.', 'a long route is no delay');
+    equal(before('1, 3', line), 'ASK from node 3 needed 3.00 ms to reach node 0.', 'a long route is no delay');
     claim(!before('1, 2, 7', line).includes('node 7'), 'the slow message of a node without a part in the violation is no reason', before('1, 2, 7', line));
-    equal(before('1, 3', 'nodes = 4, service_time = "3ms"'), 'node 0 handled ASK from node 3 only after 7.00 ms.', 'the time at a busy node is no delay');
-    equal(before('1, 3', 'nodes = 40, links = { link(0, 3, { latency = "9ms", both = true }) }'), 'node 0 handled ASK from node 3 only after 9.00 ms.',
+    equal(before('1, 3', 'nodes = 4, service_time = "3ms"'), 'ASK from node 3 needed 7.00 ms to reach node 0 and to be handled.', 'the time at a busy node is no delay');
+    equal(before('1, 3', 'nodes = 40, links = { link(0, 3, { latency = "9ms", both = true }) }'), 'ASK from node 3 needed 9.00 ms to reach node 0 and to be handled.',
         'a slow link among many nodes is no delay');
     equal(before('1, 3', `${line}, faults = { delay("ASK", nth(1), "15ms") }`), 'ASK from node 1 was delayed by 15.0 ms on its way to node 0.', 'a delay between neighbours is one');
+}
+
+function shortDelaysHideNoFault() {
+    const causes = (links, faults, ...options) => explanationOf(runOfText('short_delay', `return scenario { nodes = 3, links = { latency = ${links} },
+        run = mutex.coordinator { request_timeout = "20ms", lease = "100ms" }, faults = { ${faults} },
+        workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "10ms", entries = 1 } }`, ...options)).split('Before that, ')[1];
+    const jitter = ['1', '2', '3', '4', '5', '6'].map((seed) => causes('exponential("1ms")', 'when("GRANT", nth(1), pause(receiver(), { lasts = "500ms" }))', '--seed', seed));
+    claim(jitter.every((text) => /^node \d was paused from [\d.]+ ms to \d+ ms\.$/.test(text)), 'jitter does not hide the pause of a holder', jitter);
+    equal(causes('"1ms"', 'at("15ms", pause(1, { lasts = "500ms" })), delay("REQUEST", nth(2), "4ms")'), 'node 1 was paused from 15.0 ms to 515 ms.', 'nor does a short delay');
+    const drift = explanationOf(runOfText('short_drift', `return scenario { nodes = 3, run = mutex.coordinator { request_timeout = "20ms", lease = "1s" },
+        workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "1090ms", entries = 1 },
+        faults = { at(0, set_drift(1, "-10%")), when("GRANT", nth(1), cut(1, 0, { both = true, lasts = "2s" })), delay("REQUEST", nth(2), "4ms") } }`));
+    claim(/Before that, the clock of node 1 .*\. Another possible cause: REQUEST .* delayed by 4\.00 ms/.test(drift), 'a short delay comes after a drift, but is still named', drift);
 }
 
 function partsBlameTheSameFault() {
@@ -427,7 +440,7 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+module.exports = { recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
