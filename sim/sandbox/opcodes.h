@@ -24,7 +24,9 @@ enum opcode {
     OP_SETFIELD = 18,
     OP_NEWTABLE = 19,
     OP_SELF = 20,
-    OP_ADDI = 21,  /* the operators for two numbers follow, up to OP_MMBIN */
+    OP_ADDI = 21, /* the operators for two numbers follow, up to OP_MMBIN */
+    OP_DIVK = 27,
+    OP_IDIVK = 28,
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */
     OP_MMBINK = 48,
     OP_NOT = 51,

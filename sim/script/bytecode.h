@@ -29,7 +29,7 @@ typedef enum fact_kind {
     FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .., or of count() */
     FACT_ASSERTS_FUNCTION, /* that of assert() or me:check() is a local function */
     FACT_TESTS_NUMBER,     /* the result of #, or of count() of a field, is a whole condition */
-    FACT_COMPARES_LENGTH,  /* compares the length of `path` with `outer_path`, or with that - 1 */
+    FACT_COMPARES_LENGTH,  /* compares #`path` with `outer_path`, apart from constants */
     FACT_REMOVES_FOUND,    /* list:remove(list:find(x)), or the same with table.remove() */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
     FACT_READS_ZERO,       /* reads the entry [0], written in this way, of `path` */

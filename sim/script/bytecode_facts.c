@@ -147,18 +147,26 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
     read_comparison(in, b, n, value, COMPARED_AS_CONDITION, (text){.size = 0});
 }
 
+/* The x of x - 1, x + 1, x / 2 or x // 2 + 1. */
+static origin without_constants(origin value)
+{
+    for (int steps = 0; steps < 2; steps++) {
+        const decoded i = origin_instruction(value);
+        if (i.operation == OP_ADDI || i.operation == OP_DIVK || i.operation == OP_IDIVK) {
+            value = flow_origin(value.in, value.at, i.b);
+        }
+    }
+    return value;
+}
+
 /* Instruction n compares two registers in any way. It counts if `value` is a length. */
 static void read_length(const input *in, const body *b, size_t n, uint32_t value, uint32_t other)
 {
-    const origin length = flow_origin(b, n, value);
+    const origin length = without_constants(flow_origin(b, n, value));
     if (origin_instruction(length).operation != OP_LEN) {
         return;
     }
-    origin limit = flow_origin(b, n, other);
-    const decoded sum = origin_instruction(limit);
-    if (sum.operation == OP_ADDI && sum.c == SIGNED_OPERAND_OFFSET - 1) {
-        limit = flow_origin(limit.in, limit.at, sum.b);
-    }
+    const origin limit = without_constants(flow_origin(b, n, other));
     value_path path, outer;
     flow_path(flow_origin(length.in, length.at, origin_instruction(length).b), &path);
     flow_path(limit, &outer);

@@ -410,6 +410,9 @@ Test (comparisons, the_length_of_a_per_node_counts_nothing) {
     check("if #me.votes >= me.majority then return end", "", "write me.votes:count()");
     check("return me.majority < #me.counts", "", "write me.counts:count()");
     check("if #me.votes == me.nodes - 1 then return end", "", "always the number of nodes");
+    check("if #me.votes > me.nodes / 2 then return end", "", "always the number of nodes");
+    check("if #me.votes >= me.nodes // 2 + 1 then return end", "", "always the number of nodes");
+    check("if #me.votes + 1 >= me.majority then return end", "", "always the number of nodes");
     check("me:check(#me.votes == me.nodes) if #me.log >= me.majority then return end "
           "if me.votes:count() == #me.votes or me.n < #me.votes then return end",
           "", NULL);
