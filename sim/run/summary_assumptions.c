@@ -392,7 +392,7 @@ static void put_ignored_indication(page *p, const scenario *s, const run_result 
 }
 
 /* The reason of every_request_granted names a step without a message, which can be correct. Records
- * do not show at which step a grant is missing. If the run breaks an assumption, that says more. */
+ * do not show at which step a grant is missing. A fault or a broken assumption says more. */
 static void put_missing_grant(page *p, const scenario *s, const run_result *r)
 {
     uint32_t lock = property_component(&s->world, &mutual_exclusion);
@@ -405,8 +405,9 @@ static void put_missing_grant(page *p, const scenario *s, const run_result *r)
         waits |= v->property == &every_request_granted && v->finding.verdict == VERDICT_VIOLATED;
         has_no_grant |= v->property == &mutual_exclusion && v->finding.is_empty;
     }
-    if (waits && has_no_grant && r->breaches && breaches_has_request(r->breaches, lock) &&
-        breaches_broken(r->breaches, r->world) == 0) {
+    bool is_undisturbed = !r->has_fault && r->metrics && r->metrics->lost == 0;
+    if (waits && has_no_grant && is_undisturbed && r->breaches &&
+        breaches_has_request(r->breaches, lock) && breaches_broken(r->breaches, r->world) == 0) {
         put_remark(p, "missing_answer", "no grant",
                    g_strdup_printf("%s has never indicated GRANTED on any node; a client enters "
                                    "only after this indication",

@@ -41,6 +41,18 @@ Test (silent_mistakes, a_lock_that_has_granted_once_has_no_such_remark) {
     outcome_clear(&o);
 }
 
+Test (silent_mistakes, a_lock_whose_message_is_lost_has_no_such_remark) {
+    outcome o = perform(
+        "return scenario { nodes = 2, workload = lock_clients { entries = 1, clients = { 1 } },\n"
+        "faults = { drop('ASK', nth(1)) }, run = algorithm { name = 'a', provides = 'mutex',\n"
+        "messages = { ASK = '?' }, on_request = { ACQUIRE = function(me) me:send(0, 'ASK') end,\n"
+        "RELEASE = function(me) end }, on_message = { ASK = function(me) end } } {} }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_VIOLATED);
+    cr_expect_str_eq(o.result->remarks, "[]");
+    outcome_clear(&o);
+}
+
 Test (silent_mistakes, a_loss_without_a_holder_is_a_remark) {
     remarks_of_lock("me:indicate('LOST')", "",
                     "a indicated LOST for resource 0 on node 0 (record 3), but the client did not");
