@@ -307,8 +307,8 @@ static bool read_values(const char *list, program_reply *a)
     bool good = is_list(list);
     for (const char *e = json_element(list, NULL); e && good; e = json_element(list, e)) {
         a->element = e;
-        uint64_t index = a->argument.values.count++;
-        good = index < VALUES_MAX && json_integer(e, &a->argument.values.all[index]);
+        good = a->argument.values.count < VALUES_MAX &&
+               json_integer(e, &a->argument.values.all[a->argument.values.count++]);
     }
     a->size = sizeof(uint64_t) * (a->argument.values.count + 1);
     return good;
@@ -436,13 +436,6 @@ static const char *result_words(const struct request_kind *k)
                                          : "a whole number of 0 or more";
 }
 
-static bool is_too_long(const struct request_kind *k, const program_reply *a)
-{
-    bool has_list = k->form == FORM_LIST || k->form == FORM_TRANSACTION || k->form == FORM_POLL ||
-                    k->form == FORM_ALL;
-    return has_list && a->argument.values.count > VALUES_MAX;
-}
-
 static void reject(program_reply *a, const char *what, const char *wanted, const char *member)
 {
     a->kind = REPLY_WRONG;
@@ -457,7 +450,6 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
     a->kind = REPLY_GOOD;
     a->element = NULL;
     a->remark[0] = '\0';
-    a->argument.values.count = 0;
     a->op = k->indication;
     json_string(json_member(body, "type"), type, sizeof type);
     if (strcmp(type, "error") == 0) {
@@ -473,9 +465,5 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         reject(a, "an answer", type, "type");
     } else if (!read_result(k, r, body, a)) {
         reject(a, "an answer", result_words(k), k->result);
-        if (is_too_long(k, a)) {
-            snprintf(a->error, sizeof a->error,
-                     "more than the %d numbers that dasim can read in one answer", VALUES_MAX);
-        }
     }
 }
