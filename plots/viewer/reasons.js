@@ -9,7 +9,7 @@
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing.
  * - A message that has only queued behind another reason on its link comes after that one.
- * - A slow message comes after a reason that has cost far more time, such as a long pause.
+ * - A slow message comes after a reason that has cost far more time, such as a long pause, unless that ended long ago.
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
@@ -483,13 +483,18 @@ const timeOfReason = (run, { kind, m, at, arrivals }) => arrivals?.at(-1) ?? (ki
 
 const isSlowMessage = ({ kind }) => kind === 'late' || kind === 'inFlight';
 
-/* The time that the reason has cost until the violation, or by which it has changed a clock, ns. 0: it has no duration. */
+/* The time that the reason has cost until the violation, or by which it has changed a clock, ns. 0: it has no duration, or more
+ * than this time has passed since its end. The run has probably recovered from such a fault. */
 function durationOfReason(run, scene, reason) {
     const { kind, fault, drift, index, at } = reason, now = run.at[scene.index];
+    const ifRecent = (time, end) => (now - end <= time ? time : 0);
     if (kind === 'clock') {
-        return Math.abs(drift ? gainOf(run, drift, 0, now) : Number(fieldOf(run, index, 'step')));
+        return drift ? Math.abs(gainOf(run, drift, 0, now)) : ifRecent(Math.abs(Number(fieldOf(run, index, 'step'))), run.at[index]);
     }
-    return isSlowMessage(reason) ? reason.latency : ['dropped', 'violation'].includes(kind) ? now - at : fault ? Math.min(fault.toAt, now) - fault.fromAt : 0;
+    if (isSlowMessage(reason)) {
+        return ifRecent(reason.latency, run.at[run.messageSend[reason.m]] + reason.latency);
+    }
+    return ['dropped', 'violation'].includes(kind) ? now - at : fault ? ifRecent(Math.min(fault.toAt, now) - fault.fromAt, fault.toAt) : 0;
 }
 
 /* Has a timeout taken the resource from a holder of the violation that this pause has stopped? */

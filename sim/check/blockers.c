@@ -134,6 +134,9 @@ static const char *method_of(const descriptors *d, const caller *c, const open_e
     if (end->kind == DASIM_ATTACH_SEMAPHORE) {
         return tries ? "try_wait" : "wait";
     }
+    if (end->kind == DASIM_ATTACH_FILE) {
+        return "flock";
+    }
     return map_find(&d->monitors, end->object) ? "enter" : tries ? "try_lock" : "lock";
 }
 

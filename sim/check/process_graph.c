@@ -34,7 +34,6 @@ process_graph *process_graph_new(const world *w)
     g->nodes = world_nodes(w);
     g->continuing = g_new0(uint32_t, g->nodes + 1u);
     g->paused = g_new0(moment_of_run, g->nodes);
-    g->requested_at = g_new0(int64_t, g->nodes);
     return g;
 }
 
@@ -71,7 +70,6 @@ void process_graph_free(process_graph *g)
     finding_clear(&g->earlier);
     g_free(g->continuing);
     g_free(g->paused);
-    g_free(g->requested_at);
     g_free(g);
 }
 
@@ -126,10 +124,6 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         }
         wait_graph_record(g->locks, r);
         setbacks_record(g->setbacks, r);
-        if (r->kind == RECORD_REQUEST &&
-            !algorithm_provides(world_config_of(w)->stack[r->component].algorithm, DASIM_CHANNEL)) {
-            g->requested_at[r->node] = r->at;
-        }
         if (r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME || r->kind == RECORD_CRASH) {
             g->paused[r->node] =
                 r->kind == RECORD_PAUSE ? (moment_of_run){r->number, r->at} : (moment_of_run){0};
@@ -380,26 +374,6 @@ static bool has_request_without_lock(const process_graph *g, const process *p,
     return has;
 }
 
-/* NULL: the lock is free, or its owner has ended. */
-static const process *first_owner(const process_graph *g, const process *p,
-                                  const blocked_call *attempt)
-{
-    return attempt->processes->len == 0
-               ? NULL
-               : find(g->processes, &g->by_index,
-                      key_of(p->node, g_array_index(attempt->processes, uint32_t, 0)));
-}
-
-/* activity_in_front() for a lock that a server has tried until the second half of the run. */
-static holder_activity activity_at_attempt(const process_graph *g, const process *p,
-                                           const blocked_call *attempt)
-{
-    const process *holder = first_owner(g, p, attempt);
-    return holder && !attempt->can_be_request && attempt->tried_at > g->reported_at / 2
-               ? activity_of(g, holder, MAX(attempt->since.at, attempt->taken_at))
-               : HOLDER_IS_FINE;
-}
-
 /* waits_for_idle_holder() for a server that tries a lock again and again. */
 static bool polls_idle_holder(const process_graph *g, const process *p)
 {
@@ -408,11 +382,17 @@ static bool polls_idle_holder(const process_graph *g, const process *p)
     if (call == NULL) {
         return false;
     }
-    const process *holder = first_owner(g, p, &attempt);
-    bool polls = holder && holder->body.serves && !attempt.can_be_request &&
-                 attempt.since.at <= g->reported_at / 2 &&
-                 (has_request_without_lock(g, p, &attempt, holder) ||
-                  activity_at_attempt(g, p, &attempt) == HOLDER_WAITS_IN_VAIN);
+    const process *holder =
+        attempt.processes->len == 0
+            ? NULL
+            : find(g->processes, &g->by_index,
+                   key_of(p->node, g_array_index(attempt.processes, uint32_t, 0)));
+    bool polls =
+        holder && holder->body.serves && !attempt.can_be_request &&
+        attempt.since.at <= g->reported_at / 2 &&
+        (has_request_without_lock(g, p, &attempt, holder) ||
+         (attempt.tried_at > g->reported_at / 2 &&
+          activity_of(g, holder, MAX(attempt.since.at, attempt.taken_at)) == HOLDER_WAITS_IN_VAIN));
     blocked_call_clear(&attempt);
     g_free(call);
     return polls;
@@ -439,38 +419,9 @@ bool waits_for_idle_holder(const process_graph *g, const process *p)
            (holder->blocked.has_object && holder->blocked.scope == BLOCKED_BY_NODE);
 }
 
-/* `failures` counts only the calls to one channel, so the server can work with other components
- * between its attempts. */
-static bool uses_other_components(const process_graph *g, const process *p)
-{
-    const int64_t middle = g->reported_at / 2;
-    guint channels = 0;
-    for (uint32_t component = 0; component < STACK_MAX; component++) {
-        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
-        channels += c && (c->since.at > middle || c->op != 0);
-    }
-    return channels > 1 || g->requested_at[p->node] > middle;
-}
-
-/* waits_for_busy_holder() for a server that only tries a lock, or several locks in turn. */
-static bool polls_busy_holders(const process_graph *g, const process *p)
-{
-    bool all = p->failures > 1 && !uses_other_components(g, p);
-    blocked_call attempt;
-    char *call;
-    for (guint i = 0;
-         all && (call = blockers_of_try(g->descriptors, p->node, p->body.index, i, &attempt));
-         i++) {
-        all = activity_at_attempt(g, p, &attempt) == HOLDER_GOES_ON;
-        blocked_call_clear(&attempt);
-        g_free(call);
-    }
-    return all;
-}
-
 bool waits_for_busy_holder(const process_graph *g, const process *p)
 {
-    return activity_in_front(g, p) == HOLDER_GOES_ON || polls_busy_holders(g, p);
+    return activity_in_front(g, p) == HOLDER_GOES_ON;
 }
 
 /* A request can end a loop that looks for one. */

@@ -59,7 +59,6 @@ typedef struct process_graph {
                             * -> one of these processes continues */
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
-    int64_t *requested_at; /* by node: the last request to a component that is no channel */
     bool is_final;         /* a node that is paused now is never resumed */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
@@ -118,9 +117,8 @@ bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_cert
  * other end of a connection, or for a request although this process has already taken one. Waits
  * with timeouts count if they have filled the second half of the run. */
 bool waits_for_idle_holder(const process_graph *g, const process *p);
-/* It is a server that has waited for a lock during the second half of the run, or has only tried to
- * take it. The holder has kept the lock all that time, has made steps, and has looked for no
- * request. */
+/* It is a server that has waited for a lock during the second half of the run. The holder has kept
+ * the lock all that time, has made steps, and has looked for no request. */
 bool waits_for_busy_holder(const process_graph *g, const process *p);
 /* It is a server that has waited for a lock or for room during the second half of the run, and the
  * processes that could end the wait only repeat the same steps. `all_repeat`: the result of the

@@ -189,9 +189,7 @@ static void append_loop(const process_graph *g, GString *text, const process *p)
         g_string_append_printf(text, "requests resource %" PRIu32 " in an endless loop",
                                p->body.object);
     } else {
-        bool can_succeed = p->failures > 1 && p->continues;
-        bool is_endless = p->step == PROCESS_REPEATS && !g->keeps_trying && !can_succeed;
-        g_string_append_printf(text, "is in %s loop with %s", is_endless ? "an endless" : "a",
+        g_string_append_printf(text, "is in %s loop with %s", g->keeps_trying ? "a" : "an endless",
                                call ? call : p->call);
     }
     if (call) {
@@ -233,8 +231,7 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
                                p->polled);
     } else if (p->body.awaits == AWAITS_ROOM) {
         g_string_append(text, "tries to write or connect again and again, but never finds room");
-    } else if (p->step == PROCESS_REPEATS || p->failures > 1 ||
-               (g->keeps_trying && tries_again(p))) {
+    } else if (p->step == PROCESS_REPEATS || (g->keeps_trying && tries_again(p))) {
         append_loop(g, text, p);
     } else if (p->body.awaits == AWAITS_RESOURCE) {
         g_string_append_printf(text, "waits for resource %" PRIu32, p->body.object);

@@ -380,6 +380,11 @@ function shortDelaysHideNoFault() {
         workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "1090ms", entries = 1 },
         faults = { at(0, set_drift(1, "-10%")), when("GRANT", nth(1), cut(1, 0, { both = true, lasts = "2s" })), delay("REQUEST", nth(2), "4ms") } }`));
     claim(/Before that, the clock of node 1 .*\. Another possible cause: REQUEST .* delayed by 4\.00 ms/.test(drift), 'a short delay comes after a drift, but is still named', drift);
+    const old = explanationOf(runOfText('old_pause', `return scenario { nodes = 4, run = mutex.coordinator { request_timeout = "15ms", alive_timeout = "10ms" },
+        faults = { at(0, pause(3, { lasts = "300ms" })), delay("HOLD", nth(1), "14ms") }, processes = {
+            process(1, function(p) p:sleep("10s") p:lock(0) p:sleep("100ms") p:unlock(0) end),
+            process(2, function(p) p:sleep("10010ms") p:lock(0) p:sleep("100ms") p:unlock(0) end), process(3, function(p) p:lock(0) p:unlock(0) end) } }`));
+    claim(/Before that, HOLD [^.]* delayed by 14\.0 ms/.test(old), 'but not after a pause that has ended long ago', old);
 }
 
 function partsBlameTheSameFault() {

@@ -148,6 +148,12 @@ static const struct ending {
          B("local x = p:attach(\"x\", \"r\", { file = true }) p:sleep(\"1ms\") p:flock(x, "
            "\"exclusive\")"),
      VERDICT_INCONCLUSIVE, "not ended: b (line 3) in p:flock(file x), a.1 (line 2) in p:sleep"},
+    {"a loop that tries the lock of a file", MEMORY,
+     A("local x = p:attach('x', 'r', { file = true }) p:flock(x, 'exclusive') "
+       "p:wait(p:semaphore('s', 0))")
+         B("local x = p:attach('x', 'r', { file = true }) p:sleep('20ms') "
+           "while not p:flock(x, 'exclusive', { timeout = '2ms' }) do end"),
+     VERDICT_VIOLATED, "endless loop with p:flock(file x)"},
     {"a pipe whose write end the reader has open", PIPES,
      A("local r, w = p:pipe() p:fork({ name = \"b\" }, function(c) c:close(r) c:sleep(\"1ms\") "
        "c:close(w) end) p:read(r)"),

@@ -794,42 +794,6 @@ Test (servers, that_have_a_request_do_not_poll_the_lock_of_an_idle_server) {
     expect_verdict(SHORT, SPINS_IN_TURN SPINS_IN_TURN THREE_REQUESTS, VERDICT_HOLDS, "serving");
 }
 
-#define IDLES " while true do p:sleep('10ms') end"
-#define FORGETS(name) SERVES_ON(0, "p:lock(p:mutex('" name "'))" IDLES)
-#define POLLER(loop) SERVES_ON(0, "local m = p:mutex('m') p:sleep('5ms') " loop)
-#define TRIES_TWO POLLER("local k = p:mutex('k') while not (p:try_lock(m) or p:try_lock(k))" PAUSES)
-
-Test (servers, that_only_poll_the_lock_of_a_busy_holder_are_no_success) {
-    static const char *const lists[] = {
-        FORGETS("m") POLLER(TRIES),
-        FORGETS("m") POLLER("repeat until p:lock(m, { timeout = '20ms' })"),
-        FORGETS("m") POLLER("while not p:try_lock(m) do p:sleep(exponential('1ms')) end"),
-        SERVES_ON(0, TAKES_WORD IDLES) POLLER(TAKES_WORD),
-        FORGETS("m") FORGETS("k") TRIES_TWO,
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE,
-                       " holds; the holder goes on, but has kept the lock");
-    }
-}
-
-Test (servers, may_poll_a_lock_beside_other_work_or_behind_a_holder_that_looks_for_requests) {
-    static const char *const lists[] = {
-        FORGETS("m") POLLER("while not p:try_lock(m) do p:receive({ timeout = '1ms' }) end"),
-        FORGETS("m") POLLER("local s = p:semaphore('s', 0) "
-                            "while not p:try_lock(m) do p:post(s) p:sleep('1ms') end"),
-        FORGETS("m") POLLER("p:try_lock(m) p:try_lock(m)" IDLES),
-        WORKER("p:lock(m) while true do p:receive({ timeout = '10ms' }) end") POLLER(TRIES),
-        FORGETS("m") SERVES_ON(0, "p:lock(p:mutex('k')) p:receive()") TRIES_TWO,
-    };
-    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        expect_verdict("duration = '1s',", lists[i], VERDICT_HOLDS, "serving");
-    }
-    expect_with_locks(FORGETS("m") POLLER("while not p:try_lock(m) do p:lock(0) p:sleep('1ms') "
-                                          "p:unlock(0) end"),
-                      VERDICT_HOLDS, "serving");
-}
-
 Test (servers, that_sleep_between_their_timeouts_are_serving) {
     expect_verdict("preempt = false,",
                    SERVES_ON(0, "local m = p:monitor('m') while true do p:broadcast(m, 'c') "
