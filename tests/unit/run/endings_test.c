@@ -153,7 +153,8 @@ static const struct ending {
        "p:wait(p:semaphore('s', 0))")
          B("local x = p:attach('x', 'r', { file = true }) p:sleep('20ms') "
            "while not p:flock(x, 'exclusive', { timeout = '2ms' }) do end"),
-     VERDICT_VIOLATED, "endless loop with p:flock(file x)"},
+     VERDICT_VIOLATED,
+     "a (line 2) waits for semaphore s; b (line 3) is in an endless loop with p:flock(file x)"},
     {"a pipe whose write end the reader has open", PIPES,
      A("local r, w = p:pipe() p:fork({ name = \"b\" }, function(c) c:close(r) c:sleep(\"1ms\") "
        "c:close(w) end) p:read(r)"),
