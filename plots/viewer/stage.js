@@ -151,8 +151,8 @@ const ROLE_SIGNS = { leader: '♛ leader', token_holder: '● token' };
 function labelNode(pen, run, layout, node, looks) {
     const { x, y } = layout.at(node), { radius, size } = layout, line = 1.25 * size;
     looks.roles.slice(0, 2).forEach((role, i) => writeLabel(pen, layout, ROLE_SIGNS[role] ?? inWords(role), x, y - radius - 0.95 * size - i * line,
-        { leader: colours.leader, token_holder: colours.token }[role] ?? colours.muted, '650', { nodeY: y }));
-    namesBelow(run, node).forEach((name, i) => writeLabel(pen, layout, name, x, y + radius + 0.95 * size + i * line, colours.ink, '600', { nodeY: y }));
+        { leader: colours.leader, token_holder: colours.token }[role] ?? colours.muted, '650', { node }));
+    namesBelow(run, node).forEach((name, i) => writeLabel(pen, layout, name, x, y + radius + 0.95 * size + i * line, colours.ink, '600', { node }));
 }
 
 /* Below the names: facts, such as the value of an object. They are left out where another label stands. */
@@ -161,17 +161,24 @@ function labelFacts(pen, run, layout, node, { facts }) {
     facts.forEach((fact, i) => writeLabel(pen, layout, fact, x, y + radius + (0.95 + 1.25 * (first + i)) * size, colours.muted, '', { isOptional: true }));
 }
 
-/* Above or below its node, or beside it, at `nodeY`, if another label is there. */
-function writeLabel(pen, layout, text, x, y, colour, weight, { nodeY = y, isOptional = false } = {}) {
-    const { size, radius } = layout, height = 1.25 * size;
+/* The layout with a free line above and below the labels of other nodes: two labels that touch read as one. */
+function apartFromOthers(layout, node) {
+    const widen = (box) => ({ ...box, y: box.y - box.height, height: 3 * box.height });
+    return { ...layout, taken: layout.taken.map((box) => ((box.node ?? node) === node ? box : widen(box))) };
+}
+
+/* Above or below its `node`, or beside it if another label is there. */
+function writeLabel(pen, layout, text, x, y, colour, weight, { node, isOptional = false } = {}) {
+    const { size, radius } = layout, height = 1.25 * size, nodeY = node === undefined ? y : layout.at(node).y;
     pen.font = font(size, weight);
     const width = pen.measureText(text).width, left = Math.max(3, Math.min(x - width / 2, layout.width - width - 3));
     const outwards = (radius + GAP + width / 2) * (x < layout.width / 2 ? -1 : 1);
     const steps = nodeY === y ? [[0, 0]] : [[0, 0], [outwards, nodeY - y], [0, 2 * (nodeY - y)], [-outwards, nodeY - y]];
-    const place = freePlace(layout, left + width / 2, y, width - 1, height - 2, steps);
+    const placeIn = (room) => freePlace(room, left + width / 2, y, width - 1, height - 2, steps);
+    const place = (node !== undefined && placeIn(apartFromOthers(layout, node))) || placeIn(layout);
     if (place || !isOptional) {
         const box = place ?? { x: left, y: y - height / 2, width, height };
-        layout.taken.push(box);
+        layout.taken.push({ ...box, node });
         writeClear(pen, text, box.x + width / 2, box.y + box.height / 2, colour, size, weight);
     }
 }

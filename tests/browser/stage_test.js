@@ -254,7 +254,18 @@ function slidersFitTheScenario() {
     equal(['loss = loss', 'latency = "1ms"'].map((key) => canAddLoss(`return scenario { links = { ${key} } }`)), [false, true], 'no slider writes a second key loss');
 }
 
-module.exports = { legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
+function labelsOfTwoNodesDoNotTouch() {
+    const { writeLabel } = loadViewer('writeLabel'), written = new Map();
+    const pen = { measureText: () => ({ width: 60 }), strokeText() {}, fillText: (text, x, y) => written.set(text, y) };
+    const layout = { width: 600, height: 300, radius: 24, size: 12, taken: [], at: (node) => ({ x: 300, y: [130, 40][node] }) };
+    for (const [text, y, node] of [['coordinator', 95, 0], ['leader', 80, 0], ['Toronto', 65, 1]]) {
+        writeLabel(pen, layout, text, 300, y, 'black', '', { node });
+    }
+    equal(written.get('leader'), 80, 'the labels of one node stand in a column');
+    equal(written.get('Toronto'), 40, 'a name moves beside its node if it would continue that column');
+}
+
+module.exports = { labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait, rowsNameAllChildren };
