@@ -319,7 +319,7 @@ static const safety_rule rule = {
 const property race_free = {
     .name = "race_free",
     .subject =
-        "access to a segment or file without `atomic`; put protected data into such a segment",
+        "access to a segment or file without `atomic`, such as to the data that a lock protects",
     .statement =
         "happened-before orders any two accesses to a word of shared_memory, if one writes",
     .detail = "All calls of a node to pipes, sockets, mailboxes and other services count as\n"
