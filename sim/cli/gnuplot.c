@@ -27,6 +27,8 @@ typedef struct request {
     uint32_t script_size; /* the script follows the request */
 } request;
 
+const char *const gnuplot_formats[] = {"svg", "pdf", "png", "tex", NULL};
+
 static const char *figure_folder; /* the helper works only there */
 static GSList *new_folders;       /* of gnuplot_make_folder(), the innermost one first */
 static int helper = -1;
@@ -323,9 +325,8 @@ static int draw_as(const figure *f, const char *format)
 
 static bool is_known(const request *r)
 {
-    static const char *const formats[] = {"svg", "pdf", "png", "tex", NULL};
     return memchr(r->name, '\0', sizeof r->name) && strchr(r->name, '/') == NULL &&
-           memchr(r->format, '\0', sizeof r->format) && g_strv_contains(formats, r->format);
+           memchr(r->format, '\0', sizeof r->format) && g_strv_contains(gnuplot_formats, r->format);
 }
 
 static void on_interrupt(int number)

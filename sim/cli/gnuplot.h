@@ -9,6 +9,8 @@
 
 #define GNUPLOT_TABLE "trace.in-flight.csv" /* in the folder of the figures */
 
+extern const char *const gnuplot_formats[]; /* "svg", ...; NULL-terminated */
+
 typedef struct figure {
     const char *folder;  /* that of gnuplot_begin() */
     const char *name;    /* of the files, without extension */

@@ -6,6 +6,7 @@
 #include "cli/tracing.h"
 
 #include "text/escape.h"
+#include "text/order.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>
@@ -33,12 +34,11 @@ static const option options[] = {
 
 static bool take_formats(plot_job *job)
 {
-    static const char *const known[] = {"pdf", "png", "svg", "tex", NULL};
     const char *list = arguments_value(job->arguments, "format");
     job->formats = g_strsplit(list ? list : "svg,pdf,png", ",", -1);
     bool fine = job->formats[0] != NULL;
     for (char **format = job->formats; *format; format++) {
-        fine &= g_strv_contains(known, *format) != FALSE;
+        fine &= g_strv_contains(gnuplot_formats, *format) != FALSE;
     }
     if (!fine) {
         complain("--format is '%s', but must be some of svg,pdf,png,tex", list);
@@ -126,8 +126,57 @@ void plot_draw(plot_job *job, const char *name, double height, const char *comma
         g_string_append_printf(line, "/%s.%s\n", name, job->formats[0]);
         job->has_lost_name = !cli_print(line);
         g_string_free(line, TRUE);
+        for (char **format = job->formats; *format; format++) {
+            g_ptr_array_add(job->images, g_strconcat(name, ".", *format, NULL));
+        }
     }
     g_string_free(text, TRUE);
+}
+
+/* The file is an image beside its script that this job has not drawn. With --figure, the other
+ * figures do not count. */
+static bool is_old_image(const plot_job *job, const char *file)
+{
+    const char *only = arguments_value(job->arguments, "figure"), *dot = strrchr(file, '.');
+    if (dot == NULL || !g_strv_contains(gnuplot_formats, dot + 1) ||
+        g_ptr_array_find_with_equal_func(job->images, file, g_str_equal, NULL)) {
+        return false;
+    }
+    char *name = g_strndup(file, (gsize)(dot - file));
+    char *script = g_strdup_printf("%s/%s.gp", job->folder, name);
+    bool is_old = (only == NULL || g_str_equal(only, name)) && g_access(script, F_OK) == 0;
+    g_free(script);
+    g_free(name);
+    return is_old;
+}
+
+/* A paper that includes such an image would show results that the file no longer has. */
+static void mention_old_images(const plot_job *job)
+{
+    enum { NAMED_MAX = 4 };
+    GPtrArray *old = g_ptr_array_new_with_free_func(g_free);
+    GDir *folder = g_dir_open(job->folder, 0, NULL);
+    for (const char *file; folder && (file = g_dir_read_name(folder)) != NULL;) {
+        if (is_old_image(job, file)) {
+            g_ptr_array_add(old, g_strdup(file));
+        }
+    }
+    g_clear_pointer(&folder, g_dir_close);
+    g_ptr_array_sort(old, compare_strings);
+    GString *names = g_string_new(NULL);
+    for (guint i = 0; i < MIN(old->len, NAMED_MAX); i++) {
+        g_string_append(names, i > 0 ? ", " : "");
+        append_visible(names, old->pdata[i]);
+    }
+    if (old->len > NAMED_MAX) {
+        g_string_append_printf(names, " and %u more", old->len - NAMED_MAX);
+    }
+    if (old->len > 0) {
+        complain("%s: not drawn again, and so still from an earlier plot: %s", job->folder,
+                 names->str);
+    }
+    g_string_free(names, TRUE);
+    g_ptr_array_free(old, TRUE);
 }
 
 /* -------------------------------------------------------------------------------- of a sweep */
@@ -284,6 +333,9 @@ static void plot_file(plot_job *job)
         } else {
             plot_trace(job);
         }
+        if (job->status == EXIT_AS_EXPECTED && !cli_signal) {
+            mention_old_images(job);
+        }
         gnuplot_remove_folders();
     }
     g_free(job->folder);
@@ -294,7 +346,9 @@ static int run(int count, char **words)
     arguments a;
     int status = EXIT_USAGE;
     if (arguments_parse(&command_plot, count, words, 1, 1, &a)) {
-        plot_job job = {.arguments = &a, .status = EXIT_USAGE};
+        plot_job job = {.arguments = &a,
+                        .images = g_ptr_array_new_with_free_func(g_free),
+                        .status = EXIT_USAGE};
         if (a.help) {
             job.status = EXIT_AS_EXPECTED;
         } else if (take_formats(&job) && take_paper(&job)) {
@@ -304,6 +358,7 @@ static int run(int count, char **words)
         }
         status = job.has_lost_name ? EXIT_FILE : job.status;
         g_strfreev(job.formats);
+        g_ptr_array_free(job.images, TRUE);
     }
     arguments_clear(&a);
     cli_raise_again();
@@ -324,7 +379,7 @@ const command command_plot = {
         "lines, distributions, and maps over two parameters. A trace gives space_time (messages "
         "as\n"
         "arrows), gantt (when nodes wait, hold and lead) and, if the run has messages, in_flight,\n"
-        "in the chosen window.\n"
+        "in the chosen window. Means that are equal in all cells are drawn only with --figure.\n"
         "\n"
         "Exit status: 0 drawn; 2 FILE is neither results nor a trace, or nothing fits the "
         "options;\n"

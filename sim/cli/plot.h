@@ -14,6 +14,7 @@ typedef struct plot_job {
     const char *title;       /* of --title; NULL: the question of the scenario; "": none */
     const plot_paper *paper; /* of --width */
     int status; /* exit status; if not EXIT_AS_EXPECTED, a line was printed on standard error */
+    GPtrArray *images;  /* char *: those that were drawn, without their folder: "gantt.svg" */
     bool has_lost_name; /* standard output cannot be written, which stops no figure */
 } plot_job;
 

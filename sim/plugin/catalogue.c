@@ -4,6 +4,7 @@
 #include "plugin/loading.h"
 #include "plugin/vet.h"
 #include "text/escape.h"
+#include "text/order.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -32,11 +33,6 @@ static void entry_free(gpointer data)
     g_free(e);
 }
 
-static gint by_bytes(gconstpointer a, gconstpointer b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 /* Adds a folder, and the folders in it, which sort modules by their service. */
 static void add_folder(GPtrArray *folders, const char *folder)
 {
@@ -55,7 +51,7 @@ static void add_folder(GPtrArray *folders, const char *folder)
     if (dir) {
         g_dir_close(dir);
     }
-    g_ptr_array_sort(inner, by_bytes);
+    g_ptr_array_sort(inner, compare_strings);
     g_ptr_array_extend_and_steal(folders, inner);
 }
 
@@ -292,7 +288,7 @@ char **catalogue_names(catalogue *c)
         }
         g_ptr_array_free(names, TRUE);
     }
-    g_ptr_array_sort(unique, by_bytes);
+    g_ptr_array_sort(unique, compare_strings);
     g_ptr_array_add(unique, NULL);
     return (char **)g_ptr_array_free(unique, FALSE);
 }

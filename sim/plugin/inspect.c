@@ -7,6 +7,7 @@
 #include "plugin/loading.h"
 #include "plugin/plugin.h"
 #include "text/escape.h"
+#include "text/order.h"
 
 #include <string.h>
 
@@ -266,11 +267,6 @@ static bool inspect_symbols(const report *r, const elf_file *e, bool all)
     return true;
 }
 
-static int by_name(const void *first, const void *second)
-{
-    return strcmp(*(const char *const *)first, *(const char *const *)second);
-}
-
 /* The functions that a foreign module needs but may not call, sorted: linkers differ in order. */
 static GPtrArray *refused_calls(const elf_file *e)
 {
@@ -283,7 +279,7 @@ static GPtrArray *refused_calls(const elf_file *e)
             g_ptr_array_add(names, (void *)(uintptr_t)name);
         }
     }
-    g_ptr_array_sort(names, by_name);
+    g_ptr_array_sort(names, compare_strings);
     return names;
 }
 

@@ -310,7 +310,8 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
     if (all->len == 0) {
         g_set_error_literal(error, PLOT_ERROR, PLOT_ERROR_EMPTY,
                             "there is nothing to draw: no mean differs between cells, and no "
-                            "duration has a distribution; sweep more cells with --grid or --vary");
+                            "duration has a distribution; sweep more cells with --grid or --vary, "
+                            "or name a metric with --figure");
     } else if (kept->len == 0) {
         g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
                     "there is no figure '%s'; choose one of %s", choice->only, names->str);
@@ -324,12 +325,14 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
     return kept;
 }
 
-/* Some counts only follow from the scenario; they are drawn only if the user chooses them. */
+/* Some counts only follow from the scenario; they are drawn only if the user chooses them. So is a
+ * metric that is always 0. */
 static bool is_drawn(const analysis_metric *m, const plot_choice *choice)
 {
     static const char *const omitted[] = {"entries", "messages_received", "bytes_sent", "requests",
                                           NULL};
-    return m->is_notable && (choice->only || !g_strv_contains(omitted, m->kind->name));
+    return g_strcmp0(choice->only, m->kind->name) == 0 ||
+           (m->is_notable && (choice->only || !g_strv_contains(omitted, m->kind->name)));
 }
 
 /* Returns false and an error if no run of the chosen cells has a result. */

@@ -77,8 +77,14 @@ static bounds with_margin(bounds b, bool is_logarithmic)
     }
     double low = b.min >= 0 ? fmax(b.low, 0) : b.low;
     double min = low >= 0 && low < b.high / 2 ? 0 : low;
-    double margin = b.high > min ? (b.high - min) / 20 : fmax(fabs(b.high), 1) / 2;
+    double margin = b.high > min ? (b.high - min) / 20 : b.high != 0 ? fabs(b.high) / 2 : 1;
     return (bounds){.min = min == 0 ? 0 : min - margin, .max = b.high + margin};
+}
+
+/* Equal means are drawn only if the user has chosen their figure. */
+static bool is_worth_drawing(const plot_frame *f, const analysis_metric *m, bounds b)
+{
+    return b.min < b.max || (b.min == b.max && g_strcmp0(f->choice->only, m->kind->name) == 0);
 }
 
 /* ----------------------------------------------------------------------------- published costs */
@@ -261,7 +267,7 @@ void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
         }
         g_string_append_printf(p->settings, "rows[%u] = %u\n", i + 1, rows);
     }
-    if (b.min < b.max) {
+    if (is_worth_drawing(f, m, b)) {
         append_published(p, published_costs(f, m, &b));
         bool is_logarithmic = plot_is_wide(b.min, b.max);
         bounds axis = with_margin(b, is_logarithmic);
@@ -272,7 +278,7 @@ void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
         set_names(f, p, last, axis, is_logarithmic);
         g_ptr_array_add(out, p);
         g_free(title);
-    } else { /* all values are equal */
+    } else {
         plot_free(p);
     }
     g_free(last);
@@ -293,7 +299,7 @@ void plot_dots(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
         guint cell = g_array_index(series->points, plot_point, 0).cell;
         append_row(p, i + 1, &m->cells[cell], unit, &b);
     }
-    if (b.min < b.max) {
+    if (is_worth_drawing(f, m, b)) {
         bounds axis = with_margin(b, false);
         char *title = plot_title(m, unit);
         plot_set_names(p, f->paper, names, f->series);

@@ -5,16 +5,12 @@
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 #include "script/hints.h"
+#include "text/order.h"
 
 #include <lauxlib.h>
 #include <string.h>
 
 /* ---------------------------------------------------------------------------- unknown names */
-
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
 
 /* Collects the names of all globals, for "did you mean". */
 static void collect_names(script *s)
@@ -27,7 +23,7 @@ static void collect_names(script *s)
         }
     }
     lua_pop(L, 1);
-    g_ptr_array_sort(s->names, by_text); /* all names are different */
+    g_ptr_array_sort(s->names, compare_strings); /* all names are different */
     g_ptr_array_add(s->names, NULL);
 }
 

@@ -1,5 +1,7 @@
 #include "text/json.h"
 
+#include "text/order.h"
+
 #include <errno.h>
 #include <glib.h>
 #include <stdlib.h>
@@ -215,11 +217,6 @@ static void append_normal_string(GString *text, const char *p)
     g_string_append_c(text, '"');
 }
 
-static int compare_texts(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 static void append_normal(GString *text, const char *value);
 
 static void append_normal_object(GString *text, const char *p)
@@ -234,7 +231,7 @@ static void append_normal_object(GString *text, const char *p)
         g_ptr_array_add(members, g_string_free(member, FALSE));
         p = skip_blanks(skip_value(value));
     }
-    g_ptr_array_sort(members, compare_texts);
+    g_ptr_array_sort(members, compare_strings);
     g_string_append_c(text, '{');
     for (guint i = 0; i < members->len; i++) {
         g_string_append_printf(text, "%s%s", i > 0 ? "," : "", (const char *)members->pdata[i]);
