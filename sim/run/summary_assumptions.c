@@ -599,13 +599,13 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
     }
 }
 
-static void put_unused_key(page *p, const scenario *s)
+static void put_unused_variable(page *p, const scenario *s)
 {
-    if (s->unused_key) {
+    if (s->unused_name) {
         put_remark(p, "unused_variable", "unused variable",
-                   g_strdup_printf("`local %s` in line %d has no effect; write %s = %s into "
-                                   "scenario { ... }",
-                                   s->unused_key, s->unused_line, s->unused_key, s->unused_key));
+                   g_strdup_printf("`%s` in line %d has no effect, because nothing reads it; use "
+                                   "it in scenario { ... }, or delete it",
+                                   s->unused_name, s->unused_line));
     }
 }
 
@@ -684,7 +684,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
     put_replaced_properties(p, r);
     put_doubtful_functions(p, s, r);
-    put_unused_key(p, s);
+    put_unused_variable(p, s);
     put_missing_requests(p, s, r);
     put_no_hold(p, s, r);
     put_no_reads(p, s, r);

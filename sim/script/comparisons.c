@@ -16,6 +16,7 @@ typedef struct judgement {
     bool exists;        /* ... but this one is not nil */
     bool is_own;        /* it is a field of `me` */
     bool is_nobody;     /* it is compared with nobody */
+    bool is_whole_node; /* it is compared with run.nodes[i] */
     const shape *wrong; /* a declaration for which the comparison is a mistake */
     bool can_be_right;
 } judgement;
@@ -73,7 +74,7 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     case COMPARED_OUTER:
         return j->is_nobody ? value->kind == SHAPE_NODE : j->is_copy || shape_is_leaf(value);
     case COMPARED_PARAMETER: /* in a handler, this is `me` itself */
-        return j->is_copy;
+        return j->is_copy && !j->is_whole_node;
     default: /* a test for nil is a harmless guard, unless it is meant as one for nobody */
         can_be_nil |= j->is_copy && j->fact->with == COMPARED_NIL && value->kind != SHAPE_NODE;
         return (j->is_copy && !j->exists) || can_be_nil || can_test_presence(j, value->kind);
@@ -222,6 +223,12 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
                 "%s is %s, so it is never nobody; only a field with the default nobody can be",
                 name, kinds[value->kind]);
     }
+    if (j->is_whole_node) {
+        fail_at(L, f->line,
+                "%s is %s, so it is never equal to the table run.nodes[...]; compare it with a "
+                "field, or with the ID: for id, node in pairs(run.nodes)",
+                name, kinds[value->kind]);
+    }
     if (value == &any_method) {
         fail_at(L, f->line, "%s is a method, %s; write :%s()", name, results[f->with],
                 f->path->steps[f->path->count - 1]);
@@ -340,11 +347,57 @@ static bool compares_with_nobody(const fact *f)
            strcmp(f->outer_path->global, "nobody") == 0;
 }
 
-/* One function can serve several algorithms or variants, whose one_of() have different names. */
+/* Is there a member `key` anywhere in the shape, with a one_of() that has this name? */
+static bool has_field_with(lua_State *L, const shape *of, const char *key, const char *name)
+{
+    bool has = false;
+    sandbox_charge(L, 10);
+    for (uint32_t i = 0; i < shape_part_count(of) && !has; i++) {
+        const shape *part = &of->parts[i];
+        has = of->kind == SHAPE_RECORD && strcmp(part->name, key) == 0
+                  ? shape_has_choice(L, part, name)
+                  : has_field_with(L, part, key, name);
+    }
+    return has;
+}
+
+/* Does `key = one_of(...)` declare another field than the compared one? The key can also be that of
+ * a table of variants. In a copy, the field `kind` of `log` is called log_kind. */
+static bool is_other_field(const judgement *j, const char *key)
+{
+    const GPtrArray *algorithms = script_of(j->L)->algorithms;
+    bool is = false;
+    for (guint i = 0; i < algorithms->len && !g_str_has_suffix(j->fact->name, key); i++) {
+        const algorithm_declaration *d = algorithms->pdata[i];
+        const shape *const records[] = {&d->state, &d->stable, d->messages, d->requests,
+                                        d->indications};
+        const uint32_t counts[] = {1, 1, d->message_count, d->request_count, d->indication_count};
+        for (size_t kind = 0; kind < G_N_ELEMENTS(records); kind++) {
+            for (uint32_t k = 0; k < counts[kind] && !is; k++) {
+                is = has_field_with(j->L, &records[kind][k], key, j->fact->text);
+            }
+        }
+    }
+    return is;
+}
+
+/* One function can serve several algorithms or variants, whose one_of() have different names. A
+ * property can also store a text of its own in its copy. */
 static bool can_be_of_variant(const judgement *j)
 {
-    return j->wrong->kind == SHAPE_CHOICE && j->fact->with == COMPARED_TEXT &&
-           source_can_declare_text(&script_of(j->L)->text, j->fact->text);
+    const source *text = &script_of(j->L)->text;
+    const fact *f = j->fact;
+    if (j->wrong->kind != SHAPE_CHOICE || f->with != COMPARED_TEXT ||
+        !source_can_declare_text(text, f->text)) {
+        return false;
+    }
+    char key[64];
+    for (size_t at = 0; source_next_choice(text, &at, f->text, key);) {
+        if (!is_other_field(j, key)) {
+            return true;
+        }
+    }
+    return j->is_copy && source_assigns_field(text, NULL, f->name);
 }
 
 /* Is it the name of a message, or in a one_of() of this algorithm? */
@@ -677,12 +730,21 @@ static void judge_nodes(judgement *j)
     }
 }
 
+/* e.node == run.nodes[i] */
+static bool compares_with_node(const fact *f)
+{
+    const value_path *other = f->outer_path;
+    return f->with == COMPARED_PARAMETER && strcmp(other->root, f->path->root) == 0 &&
+           other->count == 2 && strcmp(other->steps[0], "nodes") == 0 && other->steps[1][0] == '\0';
+}
+
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f)
 {
     lua_State *L = s->L;
     const script *of = script_of(L);
     const value_path *path = f->path;
-    judgement j = {L, f, .is_copy = true, .is_nobody = compares_with_nobody(f)};
+    judgement j = {L, f, .is_copy = true, .is_nobody = compares_with_nobody(f),
+                   .is_whole_node = compares_with_node(f)};
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
     bool is_run = strcmp(path->root, "run") == 0 || (path->argument == 1 && is_current(s, watcher));

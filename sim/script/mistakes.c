@@ -91,8 +91,8 @@ static void check_param_comparison(lua_State *L, const fact *f)
     }
 }
 
-/* The functions whose result belongs to a key of scenario { ... }, apart from actions. */
-static void check_discarded(lua_State *L, const fact *f)
+/* Where the result of this function belongs in scenario { ... }; NULL: nowhere, or in `faults`. */
+static const char *key_for_result(const char *function)
 {
     static const char *const places[][2] = {
         {"process", "processes = { ... }"},    {"link", "links = { ... }"},
@@ -100,10 +100,18 @@ static void check_discarded(lua_State *L, const fact *f)
         {"request_clients", "workload = ..."}, {"programs", "workload = ..."},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(places); i++) {
-        if (strcmp(f->name, places[i][0]) == 0) {
-            fail_at(L, f->line, "%s() alone does nothing; put it into scenario { %s }", f->name,
-                    places[i][1]);
+        if (strcmp(function, places[i][0]) == 0) {
+            return places[i][1];
         }
+    }
+    return NULL;
+}
+
+static void check_discarded(lua_State *L, const fact *f)
+{
+    if (key_for_result(f->name)) {
+        fail_at(L, f->line, "%s() alone does nothing; put it into scenario { %s }", f->name,
+                key_for_result(f->name));
     }
     if (action_is_name(f->name)) {
         fail_at(L, f->line,
@@ -174,14 +182,31 @@ static void refuse_key_outside(const key_variables *v)
     }
 }
 
-/* Only a remark: dasim itself leaves such variables behind when it shrinks a scenario. */
-static void find_unused_key(const script *s)
+/* Does its name or its value show that the variable is meant for scenario { ... }? */
+static bool is_part_of_scenario(const source *text, const source_variable *v)
 {
-    static const char *const keys[] = {"faults",   "links",     "topology", "clocks",
-                                       "workload", "processes", "expect",   "reach"};
-    for (size_t i = 0; i < G_N_ELEMENTS(keys) && s->out->unused_line == 0; i++) {
-        s->out->unused_line = source_unused_local(&s->text, keys[i]);
-        s->out->unused_key = s->out->unused_line > 0 ? keys[i] : NULL;
+    static const char *const keys[] = {"faults",    "links",  "topology", "clocks", "workload",
+                                       "processes", "expect", "reach",    NULL};
+    return g_strv_contains(keys, v->name) ||
+           ((key_for_result(v->maker) || action_is_name(v->maker) ||
+             is_in(fault_functions, v->maker)) &&
+            !source_has_local(text, v->at, v->maker));
+}
+
+/* Only a remark: dasim itself leaves such variables behind when it shrinks a scenario. */
+static void find_unused_variable(const script *s)
+{
+    size_t budget = SOURCE_BUDGET; /* the checks that follow keep theirs */
+    const source text = {s->text.text, s->text.size, &budget};
+    source_variable v;
+    for (size_t at = 0; s->out->unused_name == NULL && source_next_variable(&text, &at, &v);) {
+        if (v.name[0] && is_part_of_scenario(&text, &v) && !source_reads(&text, v.name)) {
+            char words[80];
+            g_snprintf(words, sizeof words, "%s%s",
+                       source_has_local(&text, v.at + 1, v.name) ? "local " : "", v.name);
+            s->out->unused_name = script_keep(s->L, words);
+            s->out->unused_line = source_line(&text, v.at);
+        }
     }
 }
 
@@ -266,6 +291,6 @@ int find_mistakes(lua_State *L)
     key_variables variables = {L, script_allocate(L, size)};
     bytecode_read(L, on_fact, &variables);
     refuse_key_outside(&variables);
-    find_unused_key(script_of(L));
+    find_unused_variable(script_of(L));
     return 0;
 }

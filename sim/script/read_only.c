@@ -12,6 +12,7 @@
 #include "script/script.h"
 
 #include <lauxlib.h>
+#include <string.h>
 
 /* `assigned` is a table on the Lua stack: the variables (name of a global, address of another) that
  * watching functions assign, with the line. */
@@ -36,6 +37,17 @@ static void check_use(const search *s, const char *name)
     lua_pop(L, 1);
 }
 
+/* commited = true: the variable that the author means keeps its value, and the property holds. */
+static void refuse_unread_global(lua_State *L, const fact *f)
+{
+    if (strcmp(f->name, "_") != 0 && !source_reads(&script_of(L)->text, f->name)) {
+        fail_at(L, f->line,
+                "this assigns the global variable %s, which nothing reads; correct the name, or "
+                "write `local %s`",
+                f->name, f->name);
+    }
+}
+
 static void on_fact(data_search *data, const fact *f)
 {
     search *s = (search *)data;
@@ -57,6 +69,7 @@ static void on_fact(data_search *data, const fact *f)
         check_use(s, f->name);
     } else if (s->user == NULL && (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_SETS_UPVALUE)) {
         if (f->kind == FACT_SETS_GLOBAL) {
+            refuse_unread_global(L, f);
             s->global = s->global ? s->global : script_keep(L, f->name);
             lua_pushstring(L, f->name);
         } else {

@@ -70,13 +70,13 @@ typedef struct scenario {
     GArray *rules;        /* message_rule */
     GArray *expectations; /* expectation, in the order of their names */
     int drawing_line; /* of a function of property() or `reach` that has drawn a random number */
-    int remembering_line;   /* such a function changes something outside of it; 0: none does */
-    const char *unused_key; /* a key that the file has only as an unused `local`; NULL: none */
-    int unused_line;        /* of this variable */
-    GPtrArray *cases;       /* const scenario_case *: the key `reach`, sorted by name */
-    GPtrArray *properties;  /* const property *: those of dasim and of property(), sorted by name;
+    int remembering_line;    /* such a function changes something outside of it; 0: none does */
+    const char *unused_name; /* a variable for scenario { ... } that nothing reads; NULL: none */
+    int unused_line;         /* of this variable */
+    GPtrArray *cases;        /* const scenario_case *: the key `reach`, sorted by name */
+    GPtrArray *properties;   /* const property *: those of dasim and of property(), sorted by name;
                             * ends with NULL */
-    GPtrArray *measures;    /* const property *: those of measure(), which have a value instead of a
+    GPtrArray *measures; /* const property *: those of measure(), which have a value instead of a
                             * verdict; ends with NULL */
 
     int64_t duration; /* ns; -1: until the clients have finished */

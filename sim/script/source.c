@@ -322,8 +322,8 @@ bool source_assigns_field(const source *s, const char *table, const char *field)
 {
     token t, dot, name;
     for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
-        if (is(s, &t, table) && next(s, t.at + t.size, &dot) && is(s, &dot, ".") &&
-            next(s, dot.at + dot.size, &name) && is(s, &name, field) &&
+        if ((table ? is(s, &t, table) : !is(s, &t, "me")) && next(s, t.at + t.size, &dot) &&
+            is(s, &dot, ".") && next(s, dot.at + dot.size, &name) && is(s, &name, field) &&
             is_assigned_in_list(s, name)) {
             return true;
         }
@@ -368,12 +368,17 @@ bool source_counts_to(const source *s, unsigned number)
 
 enum { TEXT_COMPARED = 1, TEXT_RETURNED = 2, TEXT_ELSEWHERE = 4 };
 
+static bool is_text(const source *s, const token *t, const char *text)
+{
+    return t->is_string && t->size == strlen(text) + 2 &&
+           memcmp(s->text + t->at + 1, text, t->size - 2) == 0;
+}
+
 static bool has_text(const source *s, const char *text, unsigned places)
 {
     token t, last = {0};
     for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
-        if (t.is_string && t.size == strlen(text) + 2 &&
-            memcmp(s->text + t.at + 1, text, t.size - 2) == 0) {
+        if (is_text(s, &t, text)) {
             unsigned place = is_comparison(s, &last) || is(s, &last, "find") ? TEXT_COMPARED
                              : is(s, &last, "return")                        ? TEXT_RETURNED
                                                                              : TEXT_ELSEWHERE;
@@ -412,19 +417,95 @@ bool source_mentions(const source *s, const char *name)
     return is_spent(s);
 }
 
-int source_unused_local(const source *s, const char *name)
+/* Is `t` the dot or colon before a field or method? `..` is two tokens. */
+static bool selects(const source *s, const token *t)
+{
+    return is(s, t, ":") || (is(s, t, ".") && (t->at == 0 || s->text[t->at - 1] != '.'));
+}
+
+bool source_reads(const source *s, const char *name)
 {
     token t, last = {0};
-    size_t found = SOURCE_NOWHERE;
-    for (size_t at = 0; next(s, at, &t); at = t.at + t.size, last = t) {
-        if (is(s, &t, name)) {
-            if (found != SOURCE_NOWHERE || !is(s, &last, "local")) {
-                return 0;
-            }
-            found = t.at;
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size, last = t) {
+        if (is(s, &t, "_G") || is(s, &t, "_ENV") ||
+            (is(s, &t, name) && !is(s, &last, "local") && !selects(s, &last) &&
+             !is_assigned(s, &t))) {
+            return true;
         }
     }
-    return found == SOURCE_NOWHERE ? 0 : source_line(s, found);
+    return is_spent(s);
+}
+
+/* A name that is too long becomes "". */
+static void copy_name(const source *s, const token *t, char name[64])
+{
+    g_snprintf(name, 64, "%.*s", t->size < 64 ? (int)t->size : 0, s->text + t->at);
+}
+
+static bool precedes_entry(const source *s, const token *t)
+{
+    return is(s, t, "{") || is(s, t, ",") || is(s, t, ";");
+}
+
+static void find_maker(const source *s, const token *variable, char maker[64])
+{
+    token t, open;
+    bool found = next(s, variable->at + variable->size, &t) && is(s, &t, "=");
+    do {
+        found = found && next(s, t.at + t.size, &t);
+    } while (found && is(s, &t, "{"));
+    maker[0] = '\0';
+    if (found && next(s, t.at + t.size, &open) && (is(s, &open, "(") || is(s, &open, "{"))) {
+        copy_name(s, &t, maker);
+    }
+}
+
+bool source_next_variable(const source *s, size_t *at, source_variable *found)
+{
+    token t, last = {0};
+    for (; !is_spent(s) && next(s, *at, &t); last = t) {
+        *at = t.at + t.size;
+        if (is(s, &last, "local") || (is_assigned(s, &t) && !precedes_entry(s, &last) &&
+                                      !selects(s, &last) && !is(s, &last, "for"))) {
+            found->at = t.at;
+            copy_name(s, &t, found->name);
+            find_maker(s, &t, found->maker);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `at` is after the word one_of. Names that the source computes can be any name. */
+static bool can_list_text(const source *s, size_t at, const char *text)
+{
+    token t;
+    if (!next(s, at, &t) || !is(s, &t, "(")) {
+        return true;
+    }
+    while (next(s, t.at + t.size, &t) && !is(s, &t, ")")) {
+        if (is_text(s, &t, text) || !(is(s, &t, ",") || (t.is_string && s->text[t.at] != '['))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool source_next_choice(const source *s, size_t *at, const char *name, char key[64])
+{
+    token t, last = {0}, entry = {0};
+    for (; !is_spent(s) && next(s, *at, &t); last = t) {
+        *at = t.at + t.size;
+        if (is(s, &t, "one_of") && can_list_text(s, *at, name)) {
+            copy_name(s, &entry, key);
+            return true;
+        }
+        if (t.is_name && !is(s, &t, "per_node") && !is(s, &t, "list")) {
+            entry = precedes_entry(s, &last) && is_assigned(s, &t) ? t : (token){0};
+        }
+    }
+    key[0] = '\0';
+    return is_spent(s);
 }
 
 bool source_defines(const source *s, const char *name)
@@ -660,8 +741,7 @@ size_t source_param(const source *s, const char *name)
     token t;
     size_t matched = 0;
     for (size_t at = 0; next(s, at, &t); at = t.at + t.size) {
-        if (matched == 2 && t.is_string && t.size == strlen(name) + 2 &&
-            memcmp(s->text + t.at + 1, name, t.size - 2) == 0) {
+        if (matched == 2 && is_text(s, &t, name)) {
             bool has_more = next(s, t.at + t.size, &t) && is(s, &t, ",");
             return has_more ? skip_blank(s, t.at + 1) : SOURCE_NOWHERE;
         }

@@ -66,7 +66,8 @@ bool source_repeated_key(const source *s, repeated_key *found);
 bool source_assigns(const source *s, const char *name);
 /* The same if the value is a string that begins with a digit: name = "5ms". */
 bool source_assigns_quantity(const source *s, const char *name);
-/* Returns true if it assigns `table.field`, also in a list: `table.field, other.x = ...`. */
+/* Returns true if it assigns `table.field`, also in a list: `table.field, other.x = ...`.
+ * If `table` is NULL, any table except `me` counts. */
 bool source_assigns_field(const source *s, const char *table, const char *field);
 /* Returns true if the source compares a value with this number, or a loop ends at it. */
 bool source_counts_to(const source *s, unsigned number);
@@ -78,8 +79,20 @@ bool source_can_declare_text(const source *s, const char *text);
 bool source_compares_text(const source *s, const char *text);
 /* Returns true if this name is in the source, outside of strings and comments. */
 bool source_mentions(const source *s, const char *name);
-/* The line of `local name`, if the source has this name nowhere else; otherwise 0. */
-int source_unused_local(const source *s, const char *name);
+/* Returns true if the source can read a variable of this name, also through _G or _ENV. */
+bool source_reads(const source *s, const char *name);
+
+typedef struct source_variable {
+    char name[64];
+    char maker[64]; /* its value begins with `maker(`, `maker {` or `{ maker(`; "": it does not */
+    size_t at;
+} source_variable;
+
+/* Finds the next `local name` or statement `name = ...` from `*at` on. Moves `*at` after it. */
+bool source_next_variable(const source *s, size_t *at, source_variable *found);
+/* Finds the next one_of() from `*at` on that can have this name, and moves `*at` after it. `key` is
+ * that of the table entry whose value it is; "": not known. */
+bool source_next_choice(const source *s, size_t *at, const char *name, char key[64]);
 /* Returns true if it contains `name = function`, `function name(` or `function object:name(`. */
 bool source_defines(const source *s, const char *name);
 /* Returns true if a local variable or a parameter of this name is visible at `offset`. */

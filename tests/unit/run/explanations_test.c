@@ -534,6 +534,26 @@ Test (explanations, faults_that_never_reach_the_scenario_are_named) {
     expect_words(CRASHES ELECTION("bully {}", "faults = faults"), "has no effect", false);
 }
 
+Test (explanations, a_fault_in_a_variable_that_nothing_reads_is_named) {
+    static const char *const cases[][2] = {
+        {CRASHES, "`local faults` in line 1 has no effect"},
+        {"faults = { at('10ms', crash(1)) }", "`faults` in line 1 has no effect"},
+        {"local stops = at('10ms', crash(1))", "`local stops` in line 1 has no effect"},
+        {"losses = { drop('OK', nth(1)) }", "`losses` in line 1 has no effect"},
+        {"local stop = crash(1)", "`local stop` in line 1 has no effect"},
+        {"local stops = at('10ms', crash(1)) local used = param('all', false) and stops"},
+        {"local t = { stops = at('10ms', crash(1)) } t.faults = {}"},
+        {"local function delay(n) return n end local unused = delay(1)"},
+        {"faults = {} local used = _G['faults']"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strconcat(cases[i][0], " ",
+                                 ELECTION("bully {}", "faults = { at(0, elect(0)) }"), NULL);
+        expect_words(text, cases[i][1] ? cases[i][1] : "has no effect", cases[i][1] != NULL);
+        g_free(text);
+    }
+}
+
 #define SLOWER(warm_up, later)                                                                     \
     ELECTION("bully { timeout = '10ms' }",                                                         \
              "warm_up = '" warm_up "', links = { latency = '6ms' }, expect = { "                   \

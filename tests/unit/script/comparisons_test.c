@@ -148,6 +148,48 @@ Test (comparisons, a_name_can_belong_to_another_variant_or_table) {
     check("", "for _, step in ipairs { { name = 'M' } } do print(step.name == 'M') end", NULL);
 }
 
+Test (comparisons, a_name_with_another_meaning_is_no_name_of_a_variant) {
+    const char *const refused = "not one of its values";
+    check("me:send(0, 'M')", "print(run.nodes[0].phase == 'M')", refused);
+    check("print(me.phase == 'own')", "", refused);
+    check("", "print(run.nodes[0].phase == 'own')", refused);
+    check("me.phase = 'idle'", "print(run.nodes[0].phase == 'commit')", refused);
+    check("", "print(run.nodes[0].steps:find('a'))", refused);
+}
+
+Test (comparisons, a_variant_can_declare_its_names_in_any_way) {
+    static const char *const variants[] = {
+        "local other = { phase = one_of('idle', 'commit') }",
+        "local by_variant = { long = one_of('idle', 'commit') }",
+        "local steps = one_of('idle', 'commit')",
+        "local names = { 'idle', 'commit' } print(one_of(table.unpack(names)))",
+        "local choice = one_of print(choice('idle', 'commit'))",
+        "local node = run.nodes[0] node.phase = node.phase or 'commit'",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(variants); i++) {
+        char *body = g_strconcat(variants[i], " print(run.nodes[0].phase == 'commit')", NULL);
+        check("", body, NULL);
+        g_free(body);
+    }
+}
+
+Test (comparisons, a_field_is_never_equal_to_a_whole_node) {
+    check("", "for _, node in pairs(run.nodes) do print(run.DONE[1].node == node) end",
+          "or with the ID");
+    check("", "print(run.nodes[1] ~= run.nodes[0].who)", "or with the ID");
+    check("",
+          "for id, node in pairs(run.nodes) do print(run.DONE[1].node == id, node == run.nodes[0], "
+          "node.who == run.nodes[0].who, run.nodes[run.DONE[1].node] == node) end",
+          NULL);
+}
+
+Test (comparisons, a_property_cannot_assign_a_global_variable_that_nothing_reads) {
+    check("", "local committed = false commited = true if committed then return 'no' end",
+          "the global variable commited, which nothing reads");
+    check("", "count = #run.DONE print(run.nodes[0].votes.count)", "which nothing reads");
+    check("", "found, _ = next(run.DONE) word = 'o' if found then return 'n' .. word end", NULL);
+}
+
 Test (comparisons, a_method_keeps_its_name_after_many_constants) {
     GString *body = g_string_new("print(me.n, me.ok, me.who, me.log, me.pair, { ");
     for (int i = 0; i < 300; i++) {
