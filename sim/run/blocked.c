@@ -403,8 +403,9 @@ static bool has_waiting_client(const session *s, uint32_t node)
     return has;
 }
 
-/* "; clients of nodes 1 and 2 wait" */
-static void append_waiting(const session *s, GString *text)
+/* "; clients of nodes 1 and 2 wait". The run goes on to complete pending requests. If grants still
+ * come, these clients need not wait at its end, so the text has the time. */
+static void append_waiting(const session *s, bool grants_come, GString *text)
 {
     uint32_t count = 0, named = 0, nodes = world_nodes(s->world);
     for (uint32_t node = 0; node < nodes; node++) {
@@ -424,7 +425,12 @@ static void append_waiting(const session *s, GString *text)
     if (count > named) {
         g_string_append_printf(text, " and %" PRIu32 " more", count - named);
     }
-    g_string_append(text, count == 0 ? "" : count == 1 ? " waits" : " wait");
+    if (count > 0 && grants_come) {
+        g_string_append_printf(text, " waited when the workload was stopped at %s",
+                               duration_format(world_now(s->world)).text);
+    } else if (count > 0) {
+        g_string_append(text, count == 1 ? " waits" : " wait");
+    }
 }
 
 /* The last time at which a process that cannot continue began to wait, or ended. */
@@ -536,7 +542,7 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
     since = progress_watch_sees_loop(s) ? since : MAX(since, last_wait(s));
     g_string_append_printf(text, "no client has made progress since %s%s",
                            duration_format(since).text, or_earlier);
-    append_waiting(s, text);
+    append_waiting(s, setbacks(s) > p->setbacks, text);
     bool has_loops = progress_watch_sees_loop(s) || progress_watch_cuts_processes(p);
     if (has_loops && all_loops_serve(s)) {
         g_string_append(text,
@@ -547,7 +553,7 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
                               "p:sleep(), and one that is meant to go on p:serve()");
     } else if (setbacks(s) > p->setbacks) {
         g_string_append_printf(text,
-                               "; since then clients have acquired a resource and lost it "
+                               "; until then clients have acquired a resource and lost it "
                                "at least %" PRIu64 " time%s",
                                setbacks(s) - p->setbacks, plural_s(setbacks(s) - p->setbacks));
     } else if (settling_sees_overload(s)) {
