@@ -7,7 +7,8 @@
  * when it enters and when it releases. Two holders at the same time do no harm if their tokens
  * differ, because the first access with the larger token excludes the other holder. With equal
  * tokens, or without tokens (0), the resource accepts both: this is the violation. If the property
- * holds, the finding says how many late accesses the resource rejected.
+ * holds, the finding says how many late accesses the resource rejected. The token of a grant that
+ * no client takes never reaches the resource.
  *
  * As for mutual_exclusion, a holder that leaves at the instant of a grant is still there, unless
  * the next holder can know that it has left.
@@ -35,6 +36,7 @@ typedef struct fencing {
     uint64_t held; /* holders of all resources */
     uint64_t rejected;
     bool has_grant;
+    kept_grant grant;
     departures *left;
     struct { /* the first rejected access */
         int64_t at;
@@ -140,15 +142,17 @@ static bool access_by(fencing *self, const record *r, uint32_t resource, finding
 
 /* A holder that receives a second grant uses the new token. The last request says whether the grant
  * is only to read; a later request does not change that. */
-static bool on_granted(fencing *self, const record *r, uint32_t resource, finding *v)
+static bool on_granted(fencing *self, finding *v)
 {
+    const record *r = &self->grant.record;
+    uint32_t resource = self->grant.resource;
     uint32_t *link = find_link(self, r->node, resource);
     if (*link == 0) {
         *link = r->node + 1;
         self->held++;
     }
     holder *h = holder_at(self, r->node, resource);
-    h->token = ((const dasim_lock *)r->body)->fencing;
+    h->token = self->grant.token;
     h->reads = h->wants_to_read;
     if (access_by(self, r, resource, v)) {
         return true;
@@ -158,6 +162,13 @@ static bool on_granted(fencing *self, const record *r, uint32_t resource, findin
         is_accepted(&self->guarded[resource], h) ? departures_rival(self->left, r, user) : NOBODY;
     v->reason = rival != NOBODY ? sentence(r, resource, h->token, rival) : NULL;
     return rival != NOBODY;
+}
+
+static bool handle_grant(fencing *self, const record *next, finding *v)
+{
+    kept_grant *grant = &self->grant;
+    return grant->is_pending &&
+           kept_grant_end(grant, !kept_grant_is_refused(grant, next) && on_granted(self, v), v);
 }
 
 static void leave(fencing *self, const record *r, uint32_t resource)
@@ -190,6 +201,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     (void)w;
     fencing *self = state;
     uint32_t resource;
+    if (handle_grant(self, r, v)) {
+        return true;
+    }
     if (r->kind == RECORD_RECEIVE) {
         departures_receive(self->left, r);
         return false;
@@ -200,7 +214,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         break;
     case LOCK_GRANTED:
         self->has_grant = true;
-        return on_granted(self, r, resource, v);
+        kept_grant_set(&self->grant, r);
+        break;
     case LOCK_RELEASE:
         return on_release(self, r, resource, v);
     case LOCK_CRASH:
@@ -218,9 +233,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 static void finish(void *state, const world *w, finding *result)
 {
     (void)w;
-    const fencing *self = state;
+    fencing *self = state;
     result->is_empty = !self->has_grant;
-    if (self->rejected == 0) {
+    if (handle_grant(self, NULL, result) || self->rejected == 0) {
         return;
     }
     char *token = token_text(self->first.token), *largest = token_text(self->first.largest);
@@ -239,7 +254,7 @@ static void finish(void *state, const world *w, finding *result)
 }
 
 static const safety_rule rule = {
-    .records = LOCK_RECORDS,
+    .records = KEPT_GRANT_RECORDS,
     .tie_records = RECORDS(RECORD_RECEIVE),
     .size = sizeof(fencing),
     .arrays = arrays,

@@ -46,6 +46,47 @@ static inline lock_step lock_step_of(uint32_t component, uint32_t resources, con
 }
 
 /*
+ * Only the record after a GRANTED shows whether a client takes the grant: if the waits for it were
+ * given up, that record is a CLIENT_REFUSES. A property that must know this keeps the grant, and
+ * handles it before the next record, or at the end of the run.
+ */
+typedef struct kept_grant {
+    record record; /* without its body */
+    uint64_t token;
+    uint32_t resource;
+    bool is_pending;
+} kept_grant;
+
+#define KEPT_GRANT_RECORDS (LOCK_RECORDS | RECORDS(RECORD_CLIENT))
+
+static inline void kept_grant_set(kept_grant *grant, const record *r)
+{
+    const dasim_lock *lock = r->body;
+    *grant = (kept_grant){*r, lock->fencing, lock->resource, .is_pending = true};
+    grant->record.body = NULL;
+}
+
+/* `next`: the record after the grant; NULL: there is none. */
+static inline bool kept_grant_is_refused(const kept_grant *grant, const record *next)
+{
+    return next && next->kind == RECORD_CLIENT && next->type == CLIENT_REFUSES &&
+           next->node == grant->record.node;
+}
+
+/* Ends the handling of the grant, and returns `is_violation`. A grant that violates the property
+ * remains pending, so that each call of finish() reports it. */
+static inline bool kept_grant_end(kept_grant *grant, bool is_violation, finding *v)
+{
+    grant->is_pending = is_violation;
+    if (is_violation) {
+        v->verdict = VERDICT_VIOLATED;
+        v->record = grant->record.number;
+        v->at = grant->record.at;
+    }
+    return is_violation;
+}
+
+/*
  * Does any client still wait for the request of its node? A node requests a resource once for all
  * its clients, and cannot cancel the request if they give up.
  */

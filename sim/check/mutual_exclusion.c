@@ -2,7 +2,9 @@
  * Mutual exclusion, for each resource and in simulated time: from a GRANTED until the RELEASE or
  * the crash of the holder, no client receives another GRANTED for the resource.
  *
- * Readers, which requested the resource with ACQUIRE_SHARED, may hold it together.
+ * Readers, which requested the resource with ACQUIRE_SHARED, may hold it together. But a second
+ * grant to the same reader is a violation: it releases only once, so the lock counts wrongly.
+ * A grant that no client takes counts, too: the lock cannot rely on a client that gives up.
  *
  * L. Lamport, "The Mutual Exclusion Problem: Part I", JACM 33(2), 1986, demands that of any two
  * critical sections one precedes the other. At the same instant, a RELEASE precedes a GRANTED only
@@ -23,12 +25,14 @@ typedef struct holders {
 typedef struct reader {
     bool wants_to_read; /* the last request of the node was to read, even if that has ended */
     bool reads;         /* it holds the resource as a reader; a later request changes nothing */
+    bool has_refused;   /* no client has taken the last grant of the node */
 } reader;
 
 typedef struct exclusion {
     uint32_t component, resources, nodes;
     uint32_t held; /* number of writers and readers */
     bool has_grant;
+    kept_grant grant;
     departures *left;
     holders resource[]; /* then a reader for each resource and node */
 } exclusion;
@@ -108,29 +112,47 @@ static void take(exclusion *self, uint32_t node, uint32_t resource)
     self->held++;
 }
 
-static char *sentence(const record *r, uint32_t resource, uint32_t holder, bool has_left)
+static char *sentence(exclusion *self, uint32_t holder, bool has_left)
 {
+    const record *r = &self->grant.record;
+    uint32_t resource = self->grant.resource;
     duration_text at = duration_format(r->at);
     if (holder == r->node) {
         return g_strdup_printf("node %" PRIu32 " is granted resource %" PRIu32
-                               " again at %s, although it already holds it",
-                               holder, resource, at.text);
+                               " again at %s, although it already holds it%s",
+                               holder, resource, at.text,
+                               reader_at(self, holder, resource)->reads
+                                   ? "; a reader, too, may have only one grant at a time"
+                                   : "");
     }
+    uint32_t refuser = reader_at(self, r->node, resource)->has_refused  ? r->node
+                       : reader_at(self, holder, resource)->has_refused ? holder
+                                                                        : NOBODY;
     GString *text = g_string_new(NULL);
     g_string_append_printf(text,
-                           "nodes %" PRIu32 " and %" PRIu32 " both hold resource %" PRIu32 " at %s",
-                           MIN(holder, r->node), MAX(holder, r->node), resource, at.text);
+                           "nodes %" PRIu32 " and %" PRIu32 " both %s resource %" PRIu32 " at %s",
+                           MIN(holder, r->node), MAX(holder, r->node),
+                           refuser == NOBODY ? "hold" : "have a grant for", resource, at.text);
     if (has_left) {
         g_string_append_printf(text,
                                ": node %" PRIu32 " leaves it at this instant, but node %" PRIu32
                                " cannot know that",
                                holder, r->node);
     }
+    if (refuser != NOBODY) {
+        g_string_append_printf(text,
+                               "; node %" PRIu32 " returns its grant unused, because its client "
+                               "has given up",
+                               refuser);
+    }
     return g_string_free(text, FALSE);
 }
 
-static bool on_granted(exclusion *self, const record *r, uint32_t resource, finding *v)
+static bool on_granted(exclusion *self, const record *next, finding *v)
 {
+    const record *r = &self->grant.record;
+    uint32_t resource = self->grant.resource;
+    reader_at(self, r->node, resource)->has_refused = kept_grant_is_refused(&self->grant, next);
     uint32_t rival = rival_of(self, r->node, resource);
     bool has_left = rival == NOBODY;
     if (has_left) {
@@ -138,11 +160,16 @@ static bool on_granted(exclusion *self, const record *r, uint32_t resource, find
         rival = departures_rival(self->left, r, (lock_user){r->node, resource, .reads = reads});
     }
     if (rival != NOBODY) {
-        v->reason = sentence(r, resource, rival, has_left);
+        v->reason = sentence(self, rival, has_left);
         return true;
     }
     take(self, r->node, resource);
     return false;
+}
+
+static bool handle_grant(exclusion *self, const record *next, finding *v)
+{
+    return self->grant.is_pending && kept_grant_end(&self->grant, on_granted(self, next, v), v);
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)
@@ -150,6 +177,9 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     (void)w;
     exclusion *self = state;
     uint32_t resource;
+    if (handle_grant(self, r, v)) {
+        return true;
+    }
     if (r->kind == RECORD_RECEIVE) {
         departures_receive(self->left, r);
         return false;
@@ -160,7 +190,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         break;
     case LOCK_GRANTED:
         self->has_grant = true;
-        return on_granted(self, r, resource, v);
+        kept_grant_set(&self->grant, r);
+        break;
     case LOCK_RELEASE:
         release(self, r, resource);
         break;
@@ -179,12 +210,13 @@ static bool step(void *state, const world *w, const record *r, finding *v)
 static void finish(void *state, const world *w, finding *result)
 {
     (void)w;
-    const exclusion *self = state;
+    exclusion *self = state;
     result->is_empty = !self->has_grant;
+    handle_grant(self, NULL, result);
 }
 
 static const safety_rule rule = {
-    .records = LOCK_RECORDS,
+    .records = KEPT_GRANT_RECORDS,
     .tie_records = RECORDS(RECORD_RECEIVE),
     .size = sizeof(exclusion),
     .arrays = arrays,
@@ -197,10 +229,13 @@ static const safety_rule rule = {
 const property mutual_exclusion = {
     .name = "mutual_exclusion",
     .subject = "grant",
-    .statement = "no client is granted a resource that a client holds, unless both only read it",
+    .statement = "no client is granted a resource that a client holds, unless they are two "
+                 "different readers",
     .detail =
         "A client that is granted the resource exactly when another one releases it violates\n"
-        "this, too, unless messages that take no time can have told it of the release.",
+        "this, too, unless messages that take no time can have told it of the release.\n"
+        "So does a second grant to a reader that holds the resource, and a grant that its node\n"
+        "returns unused because the client has given up.",
     .reference = "E. W. Dijkstra, \"Solution of a Problem in Concurrent Programming Control\", "
                  "CACM 8(9), 1965",
     .service = DASIM_MUTEX,

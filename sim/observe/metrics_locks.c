@@ -26,6 +26,7 @@ typedef struct lock_use {
     int64_t granted_at;   /* -1: it waits */
     int64_t waiting_from; /* of the process that holds it, if that is known; otherwise -1 */
     uint64_t token;       /* for fencing */
+    fence before_grant;   /* of the resource; restored if no client takes the grant */
     bool is_shared;
     bool is_abandoned; /* a client has quit; only `queued` can say that others wait for it */
 } lock_use;
@@ -226,6 +227,7 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     m->requests_of[r->node].held++;
     m->requests_of[r->node].granted_at = r->at;
     use->token = ((const dasim_lock *)r->body)->fencing;
+    use->before_grant = m->fences[resource];
     fence_access(&m->fences[resource], use->token, use->is_shared);
     take_wait(m, use, only_client_of(r->node));
     m->waiters[resource] -= !use->is_abandoned;
@@ -330,6 +332,9 @@ static void on_refused(metrics *m, uint32_t node, uint32_t resource)
     const lock_use *use = map_find(&m->uses, client_of(m, node, resource));
     if (use && use->waiting_from >= 0) {
         map_put(m->waits, only_client_of(node), use->waiting_from);
+    }
+    if (use && use->granted_at >= 0) {
+        m->fences[resource] = use->before_grant;
     }
     cancel(m, node, resource);
     m->freed[resource] = m->handed_over_from;

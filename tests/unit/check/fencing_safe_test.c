@@ -119,3 +119,16 @@ Test (fencing_safe, a_request_of_a_holder_counts_for_its_next_grant) {
     };
     JUDGE_ALL(&fencing_safe, cases, true);
 }
+
+Test (fencing_safe, a_grant_that_no_client_takes_is_no_access) {
+    static const judged_case cases[] = {
+        HOLDS("an equal token", "1G0#1 2A1 3Q1 4G1#1 4F1 4R1 5R0"),
+        HOLDS("a larger token rejects nobody", "1G0#1 2A1 3Q1 4G1#2 4F1 4R1 5R0"),
+        HOLDS("a smaller token is not rejected", "1G0#2 2A1 3Q1 4G1#1 4F1 4R1 5R0"),
+        HOLDS("another grant at the same instant", "2A1 3Q1 4G1#1 4F1 4R1 4G0#1"),
+        {"the next grant is taken", "1G0#1 2A1 3Q1 4G1#1 4F1 4R1 5A1 6G1#1 7R1", VERDICT_VIOLATED,
+         8, 6,
+         "at 6 ns resource 0 accepts nodes 0 and 1 at the same time: both have fencing token 1"},
+    };
+    JUDGE_ALL(&fencing_safe, cases, true);
+}

@@ -72,3 +72,27 @@ Test (mutual_exclusion, a_request_of_a_holder_counts_for_its_next_grant) {
     };
     JUDGE_ALL(&mutual_exclusion, cases, true);
 }
+
+Test (mutual_exclusion, a_reader_may_not_have_two_grants) {
+    static const judged_case cases[] = {
+        {"it requests again after a crash", "1O0 2X0 3B0 4O0 5G0 6G0", VERDICT_VIOLATED, 6, 6,
+         "node 0 is granted resource 0 again at 6 ns, although it already holds it; a reader, too, "
+         "may have only one grant at a time"},
+    };
+    JUDGE_ALL(&mutual_exclusion, cases, true);
+}
+
+Test (mutual_exclusion, a_grant_that_no_client_takes_counts_but_is_not_called_holding) {
+    static const judged_case cases[] = {
+        {"the second grant", "1G0 2A1 3Q1 4G1 4F1 4R1", VERDICT_VIOLATED, 4, 4,
+         "nodes 0 and 1 both have a grant for resource 0 at 4 ns; node 1 returns its grant unused, "
+         "because its client has given up"},
+        {"the first grant", "2A1 3Q1 4G1 4F1 4R1 4G0", VERDICT_VIOLATED, 6, 4,
+         "nodes 0 and 1 both have a grant for resource 0 at 4 ns: node 1 leaves it at this "
+         "instant, but node 0 cannot know that; node 1 returns its grant unused, because its "
+         "client has given up"},
+        {"an earlier grant", "2A1 3Q1 4G1 4F1 4R1 5A1 6G1 7G0", VERDICT_VIOLATED, 8, 7,
+         "nodes 0 and 1 both hold resource 0 at 7 ns"},
+    };
+    JUDGE_ALL(&mutual_exclusion, cases, true);
+}

@@ -275,6 +275,8 @@ Test (metrics, an_entry_that_the_resource_rejects_is_not_completed) {
         {"the late grant of a lower token", "0A0 0A1 1G0#2 5G1#1 7R0 8R1", 1, 1},
         {"the resource accepts equal tokens", "0A0 0A1 1G0#1 5G1#1 7R0 8R1", 2, 0},
         {"no tokens", "0A0 0A1 1G0 5G1 7R0 8R1", 2, 0},
+        {"no client takes the higher token", "0A0 0A1 1G0#1 2Q1 5G1#2 5F1 5R1 7R0", 1, 0},
+        {"a refusal keeps earlier tokens", "0A0 0A1 0A2 1G0#1 2G2#2 3Q1 5G1#3 5F1 5R1 7R0", 0, 1},
         {"two readers", "0O0 0O1 1G0#1 5G1#2 7R0 8R1", 2, 0},
         {"a writer excludes a reader", "0O0 0A1 1G0#1 5G1#2 7R0 8R1", 1, 1},
         {"a reader excludes a writer", "0A0 0O1 1G0#1 5G1#2 7R0 8R1", 1, 1},
