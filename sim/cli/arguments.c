@@ -4,8 +4,6 @@
 
 #include "drive/chaos.h"
 
-#include <glib/gstdio.h>
-
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -103,25 +101,6 @@ static const char *long_name(const char *word)
     return strcmp(word, "-h") == 0   ? "help"
            : strcmp(word, "-o") == 0 ? "out"
                                      : word + 1 + (word[1] == '-');
-}
-
-static bool is_newer(const char *file, const char *other)
-{
-    GStatBuf a, b;
-    return g_stat(file, &a) == 0 && g_stat(other, &b) == 0 && a.st_mtime > b.st_mtime;
-}
-
-/* The author has changed the source beside a module, but has not built it again. */
-static void name_old_modules(const scenario *s)
-{
-    for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        const char *file = s->stack[i].file;
-        char *source = file ? g_strdup_printf("%.*s.c", (int)strlen(file) - 3, file) : NULL;
-        if (source && is_newer(source, file)) {
-            complain("%s is newer than %s, which runs; build the module again", source, file);
-        }
-        g_free(source);
-    }
 }
 
 /* words[*i] is an option. If the next word is its value, *i moves there. */
@@ -332,8 +311,8 @@ static scenario *load(const char *file, const arguments *a, catalogue *modules,
         scenario_free(s);
         return NULL;
     }
-    if (s) {
-        name_old_modules(s);
+    for (uint32_t i = 0; s && i < s->world.stack_size; i++) {
+        cli_warn_of_unused_files(a, file, s->stack[i].algorithm->name);
     }
     return s;
 }

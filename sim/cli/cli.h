@@ -99,6 +99,11 @@ bool arguments_seed(const arguments *a, uint64_t *seed);
 char **arguments_path(const arguments *a);
 catalogue *arguments_catalogue(const arguments *a); /* the modules in these folders */
 
+/* The algorithm `name` runs. Warns, once for each name, if the user probably means other code: a
+ * source that is newer than the module, or a file with the name of a built-in module, in the path
+ * or beside the scenario. `scenario_file` NULL: in the current folder. */
+void cli_warn_of_unused_files(const arguments *a, const char *scenario_file, const char *name);
+
 /* Loads the scenario in `file` with the settings of --set. NULL: an error was printed, and *status
  * is the exit status. */
 scenario *cli_load(const char *file, const arguments *a, catalogue *modules, uint64_t seed,

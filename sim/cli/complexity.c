@@ -134,9 +134,10 @@ static bool measure(task *t, catalogue *modules, const char *name)
         return false;
     }
     const char *dot = strchr(name, '.'); /* "mutex.raymond" is allowed, too */
-    complexity *c =
-        complexity_measure(modules, dot ? dot + 1 : name, (const uint32_t *)(void *)t->nodes->data,
-                           t->nodes->len, &cli_signal, &error);
+    name = dot ? dot + 1 : name;
+    cli_warn_of_unused_files(t->arguments, NULL, name);
+    complexity *c = complexity_measure(modules, name, (const uint32_t *)(void *)t->nodes->data,
+                                       t->nodes->len, &cli_signal, &error);
     if (c) {
         g_ptr_array_add(t->all, c);
         return print(t, c) || arguments_value(t->arguments, "out"); /* the figure needs them */

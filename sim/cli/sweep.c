@@ -208,6 +208,7 @@ static bool take_options(const arguments *a, grid *g, sweep_options *o)
 /* ------------------------------------------------------------------------------------ progress */
 
 typedef struct display {
+    const arguments *arguments;
     progress_meter meter;
     bool on_terminal, is_drawn, json, quiet;
     gint64 printed_at;
@@ -239,6 +240,7 @@ static void on_progress(void *context, const sweep_progress *p)
 
 static void begin_display(display *d, const arguments *a)
 {
+    d->arguments = a;
     d->json = arguments_value(a, "json") != NULL;
     d->quiet = arguments_value(a, "quiet") != NULL;
     d->on_terminal = !d->json && isatty(STDERR_FILENO);
@@ -273,6 +275,12 @@ static bool print_summary(sweep *s, const sweep_options *o, const display *d)
 static void on_loaded(void)
 {
     cli_set_starting(false);
+}
+
+static void on_algorithm(void *context, const char *name)
+{
+    const arguments *a = ((const display *)context)->arguments;
+    cli_warn_of_unused_files(a, a->words->pdata[0], name);
 }
 
 static int run_sweep(const sweep_options *o, const display *d)
@@ -319,6 +327,7 @@ static int run(int count, char **words)
         o.metrics = names;
         o.are_known = metric_option_is_known;
         o.on_progress = on_progress;
+        o.on_algorithm = on_algorithm;
         o.context = &d;
         int elsewhere = cli_sweep_elsewhere ? cli_sweep_elsewhere(&o) : -1;
         o.on_loaded = on_loaded;

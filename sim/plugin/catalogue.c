@@ -268,6 +268,13 @@ void catalogue_try_all(catalogue *c)
     g_strfreev(names);
 }
 
+char *catalogue_find(catalogue *c, const char *name, bool *is_built_in)
+{
+    char *file = vet_is_name(name) ? find(c, name) : NULL;
+    *is_built_in = file && is_own(c, file);
+    return file;
+}
+
 bool catalogue_has(catalogue *c, const char *name)
 {
     char *file = vet_is_name(name) ? find(c, name) : NULL;

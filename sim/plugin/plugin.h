@@ -43,6 +43,9 @@ void catalogue_try_all(catalogue *c);
 /* Returns true if there is a module with this name. Does not load it. */
 bool catalogue_has(catalogue *c, const char *name);
 
+/* The file of this module, to be freed; NULL: there is none. Does not load it. */
+char *catalogue_find(catalogue *c, const char *name, bool *is_built_in);
+
 /* The names of all modules, sorted, also of those that would be refused. Free them with
  * g_strfreev(). */
 char **catalogue_names(catalogue *c);

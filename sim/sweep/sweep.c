@@ -251,6 +251,17 @@ static bool cells_differ(execution *x)
     return error == NULL || fail(x->sweep, EXIT_USAGE, error);
 }
 
+static void report_algorithms(const execution *x)
+{
+    for (guint i = 0; x->options->on_algorithm && i < x->facts->len; i++) {
+        const GArray *modules = g_array_index(x->facts, cell_facts, i).modules;
+        for (guint k = 0; k < modules->len; k++) {
+            x->options->on_algorithm(x->options->context,
+                                     g_array_index(modules, cell_module, k).algorithm);
+        }
+    }
+}
+
 static bool plan(execution *x)
 {
     int status;
@@ -275,6 +286,7 @@ static bool plan(execution *x)
     if (x->options->on_loaded) {
         x->options->on_loaded();
     }
+    report_algorithms(x);
     bool (*are_known)(const char *const *names) = x->options->are_known;
     return are_known == NULL || are_known(x->options->metrics) || fail(x->sweep, EXIT_USAGE, NULL);
 }

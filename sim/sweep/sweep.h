@@ -42,9 +42,11 @@ typedef struct sweep_options {
      * NULL. */
     bool (*are_known)(const char *const *names);
     void (*on_loaded)(void); /* the scenario of each cell was loaded; may be NULL */
-    const char *compare;     /* an axis whose values the table compares; NULL: none */
-    bool retry;              /* repeat runs that failed in an earlier sweep */
-    pool *pool; /* was started before; the sweep frees it. NULL: the sweep starts one */
+    /* Then this is called with `context` for each algorithm of each cell; may be NULL. */
+    void (*on_algorithm)(void *context, const char *name);
+    const char *compare; /* an axis whose values the table compares; NULL: none */
+    bool retry;          /* repeat runs that failed in an earlier sweep */
+    pool *pool;          /* was started before; the sweep frees it. NULL: the sweep starts one */
     const remote_workers *remote;             /* NULL: the workers of the pool */
     const volatile sig_atomic_t *interrupted; /* the sweep ends soon after this is set */
     void (*on_progress)(void *context, const sweep_progress *p); /* about ten times per second */
