@@ -12,6 +12,8 @@
 /* A handler that calls functions of dasim may use this part of the stack. The rest is for them. */
 enum { STACK_BYTES = 4 << 20, PAGE_BYTES = 4096 };
 
+enum { ENTRIES_MAX = 1024 }; /* no list of a description is longer */
+
 COLD static _Noreturn void abandon_wrong_self(void)
 {
     module_abandon(MODULE_MISUSE, "it called a function of dasim.h with a wrong `self`");
@@ -57,6 +59,12 @@ __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *wh
     if (entries && count == 0) {
         return misuse(self, "%s %" PRIu32 ", but entry 0 of %s is empty, which ends the list", what,
                       number, list);
+    }
+    if (count > 0 && number > count && number < ENTRIES_MAX) { /* the list can have a gap */
+        return misuse(self,
+                      "%s %" PRIu32 ", but %s has only %" PRIu32 "; is its entry %" PRIu32
+                      " missing? An empty entry ends the list",
+                      what, number, list, count, count);
     }
     return count > 0 ? misuse(self, "%s %" PRIu32 ", but %s has only %" PRIu32 "%s", what, number,
                               list, count, pattern_reason(number))
@@ -178,6 +186,45 @@ static bool has_no_padding(dasim_node *self, const body_form *form, const void *
                   at, form->declared->name);
 }
 
+/* Is it a pattern with which unset variables are filled? Only in an ID or a time can such a value
+ * not be intended. */
+static bool is_unset(dasim_type type, const unsigned char *value)
+{
+    uint32_t first;
+    if (type != DASIM_NODE && type != DASIM_TIME) {
+        return false;
+    }
+    memcpy(&first, value, sizeof first);
+    return *pattern_reason(first) &&
+           (type == DASIM_NODE || memcmp(value, value + sizeof first, sizeof first) == 0);
+}
+
+/* Only `dasim verify` takes the time for this. */
+COLD static bool has_set_fields(dasim_node *self, const dasim_message *m, const unsigned char *body,
+                                size_t size)
+{
+    const world *w = handler_of(self)->world;
+    for (uint32_t i = 0; m->fields && m->fields[i].name; i++) {
+        const dasim_field *f = &m->fields[i];
+        uint32_t bytes = field_type_size(f->type), stride = f->stride ? f->stride : bytes;
+        uint64_t at = field_offset(m->fields, i, w->node_count, w->config.resources);
+        for (uint32_t left = field_count(f, w->node_count, w->config.resources);
+             left > 0 && at + bytes <= size; left--, at += stride) {
+            if (is_unset(f->type, body + at)) {
+                return misuse(self, "it sent %s, but has not set the field %s", m->name, f->name);
+            }
+        }
+    }
+    return true;
+}
+
+static bool has_defined_bytes(dasim_node *self, const body_form *form, const void *body,
+                              size_t size)
+{
+    return has_no_padding(self, form, body, size) &&
+           (LIKELY(!running->checks_all) || has_set_fields(self, form->declared, body, size));
+}
+
 /* ------------------------------------------------------------------------------ messages */
 
 /* The node crashes now, but its module goes on until it returns. */
@@ -248,7 +295,7 @@ static bool can_send(dasim_node *self, uint32_t type, const void *body, size_t s
                       form->declared->name, size, form->declared->size);
     }
     return has_whole_values(self, form, size) && is_readable(self, body, size) &&
-           has_no_padding(self, form, body, size);
+           has_defined_bytes(self, form, body, size);
 }
 
 /* True if can_send() has accepted this type and size before, and would accept the body, too. */
@@ -490,7 +537,7 @@ static bool can_pass(dasim_node *self, uint32_t component, bool is_request, uint
         w->stack[component].forms[is_request ? FORMS_OF_REQUESTS : FORMS_OF_INDICATIONS];
     return has_whole_values(self, &forms[op - DASIM_OWN], size) &&
            has_all_values(self, forms[op - DASIM_OWN].declared, arg, size) &&
-           has_no_padding(self, &forms[op - DASIM_OWN], arg, size);
+           has_defined_bytes(self, &forms[op - DASIM_OWN], arg, size);
 }
 
 static uint32_t use_count(const dasim_algorithm *a)

@@ -45,7 +45,8 @@ static bool refuse(const report *r, const char *format, ...)
 
 static bool refuse_damage(const report *r)
 {
-    return refuse(r, "the description of the algorithm is damaged; build the module again");
+    return refuse(r, "the description of the algorithm is damaged; does each list end with {0} or "
+                     "NULL? If so, build the module again");
 }
 
 /* Compilers align everything that a description contains. */
@@ -243,10 +244,6 @@ static bool vet_identity(const report *r, const dasim_algorithm *a, const char *
 /* `owner` has `bytes` bytes, in which the field must lie. */
 static bool vet_extent(const report *r, const char *owner, const dasim_field *f, uint32_t bytes)
 {
-    if ((uint32_t)f->type >= DASIM_TYPES) {
-        return refuse(r, "field %s of %s has the unknown type %u", f->name, owner,
-                      (unsigned)f->type);
-    }
     if (f->stride != 0 && f->stride < field_type_size(f->type)) {
         return refuse(r, "field %s of %s has the stride %u, but each value needs %u bytes", f->name,
                       owner, f->stride, field_type_size(f->type));
@@ -312,6 +309,10 @@ static bool vet_used(const report *r, const char *owner, const dasim_field *fiel
 static bool vet_field(const report *r, const char *owner, const dasim_field *fields,
                       const dasim_field *f, uint32_t bytes)
 {
+    if ((uint32_t)f->type >= DASIM_TYPES) {
+        return refuse(r, "field %s of %s has the unknown type %u%s", f->name, owner,
+                      (unsigned)f->type, f > fields ? VET_LIST_END : "");
+    }
     return vet_extent(r, owner, f, bytes) && vet_values(r, owner, f) &&
            vet_used(r, owner, fields, f) && vet_text(r, "help", f->name, f->help, false);
 }

@@ -217,7 +217,8 @@ Test (plugin, a_list_of_the_description_must_be_aligned) {
     m->relocations[2].r_offset = offsetof(crafted, module) + offsetof(dasim_algorithm, params);
     m->relocations[2].r_addend = offsetof(crafted, params) + 1;
     expect_refused(m, CRAFTED_SIZE,
-                   "the description of the algorithm is damaged; build the module again");
+                   "the description of the algorithm is damaged; does each list end with {0} or "
+                   "NULL? If so, build the module again");
     g_free(m);
 }
 

@@ -304,6 +304,8 @@ Test (vet, fields_end_within_their_message) {
             p.body[0].offset = 9);
     REFUSED("field pair of REQUEST ends at byte 18, but REQUEST has 16 bytes", p.body[1].count = 3);
     REFUSED("field clock of REQUEST has the unknown type 10", p.body[0].type = DASIM_TYPES);
+    REFUSED("field pair of REQUEST has the unknown type 10; does the list end with {0} or NULL?",
+            p.body[1].type = DASIM_TYPES);
     REFUSED("field clock of REQUEST has the stride 7, but each value needs 8 bytes",
             p.body[0].stride = 7);
     REFUSED("field clock of REQUEST has 16777217 values, but the maximum is 16777216",
@@ -438,7 +440,9 @@ Test (vet, lists_have_at_most_1024_entries) {
             p.a.costs = costs);
 }
 
-#define DAMAGED "the description of the algorithm is damaged; build the module again"
+#define DAMAGED                                                                                    \
+    "the description of the algorithm is damaged; does each list end with {0} or NULL? If so, "    \
+    "build the module again"
 
 Test (vet, a_flag_is_0_or_1) {
     REFUSED(DAMAGED, memset(&p.a.foreign, 38, 1));
