@@ -63,6 +63,12 @@ static const cost_method *const all_methods[] = {cost_methods_of_deadlocks,
                                                  cost_methods_of_memories,
                                                  cost_methods_of_transports};
 
+static bool is_isolated_handover(const dasim_cost *cost)
+{
+    return g_str_has_prefix(cost->metric, "synchronisation delay") &&
+           g_str_equal(cost->when, "isolated");
+}
+
 /* Why there is no method for a metric. */
 static char *unknown_metric(const dasim_algorithm *a, const char *metric)
 {
@@ -283,6 +289,19 @@ static void explain_low_costs(const experiment *e, cost_row *row)
                                 !e->traffic->lacks_centre;
 }
 
+/* Does a time differ from its formula, and is the formula not 0 even if T and E are 0? */
+static bool lacks_unit(formula *f, const cost_row *row)
+{
+    bool found = false;
+    for (guint i = 0; row->is_time && !found && i < row->points->len; i++) {
+        const cost_point *p = &g_array_index(row->points, cost_point, i);
+        double value;
+        found = (p->finding == COST_WRONG || p->finding == COST_NOT_REACHED) &&
+                formula_value(f, p->n, 0, 0, &value, NULL) && value != 0;
+    }
+    return found;
+}
+
 static progress measure_row(const experiment *e, const cost_method *m, cost_row *row,
                             const uint32_t *nodes, size_t count, GError **error)
 {
@@ -299,6 +318,7 @@ static progress measure_row(const experiment *e, const cost_method *m, cost_row 
         }
         state = measure_point(e, m, row, nodes[i], value);
     }
+    row->lacks_unit = lacks_unit(f, row);
     formula_free(f);
     explain_low_costs(e, row);
     if (row->points->len == 0 && row->error == NULL) {
@@ -321,6 +341,9 @@ static cost_row *row_new(const dasim_algorithm *a, const dasim_cost *cost, const
             !cost_is_of_each(cost)) {
             row->load = "saturated"; /* a mean needs a load; with few clients it can be longer */
         }
+    } else if (is_isolated_handover(cost)) {
+        row->error = g_strdup("with isolated requests, no client waits at a release; write "
+                              "\"saturated\", \"best\" or \"worst\"");
     } else {
         row->error = unknown_metric(a, cost->metric);
     }
@@ -354,7 +377,7 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
     traffic seen = {0};
     progress state = CONTINUE;
     for (const dasim_cost *cost = a->costs; cost && cost->metric; cost++) {
-        const cost_method *m = method_of(a, cost->metric);
+        const cost_method *m = is_isolated_handover(cost) ? NULL : method_of(a, cost->metric);
         bool has_two_loads = m && m->depends_on_load && cost_is_of_each(cost);
         bool is_saturated = strcmp(cost->when, "saturated") == 0;
         for (int load = 0; load <= has_two_loads && state != INTERRUPTED && !cause; load++) {
@@ -370,6 +393,7 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
             g_prefix_error(&cause, "the cost '%s' is \"%s\": ", cost->metric, cost->formula);
         }
     }
+    c->has_two_holders = seen.has_two_holders;
     g_hash_table_destroy(cache);
     if (state == INTERRUPTED || cause) {
         if (cause) {

@@ -43,6 +43,7 @@ typedef struct cost_row {
     char *error;        /* why it could not be measured; else NULL */
     bool has_one_order; /* the formula is about all orders of a ring, but only one was tried */
     bool holds;         /* no point is wrong or failed */
+    bool lacks_unit;    /* a time that was not met has a term without T or E */
     /* Possible reasons why a wrong point is below the formula: */
     bool has_free_messages;    /* nodes have sent messages to themselves */
     bool may_have_coordinator; /* one node of a lock has sent or received every message */
@@ -50,10 +51,11 @@ typedef struct cost_row {
 
 typedef struct complexity {
     const dasim_algorithm *algorithm;
-    GPtrArray *rows; /* cost_row * */
-    bool holds;      /* all rows hold */
-    bool has_points; /* something was measured */
-    bool has_unknown_metric;
+    GPtrArray *rows;         /* cost_row * */
+    bool holds;              /* all rows hold */
+    bool has_points;         /* something was measured */
+    bool has_unknown_metric; /* or one that does not exist under its load */
+    bool has_two_holders;    /* a lock has violated mutual_exclusion, which it does not promise */
 } complexity;
 
 /* The default numbers of nodes, from 2 to 64. */

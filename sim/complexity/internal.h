@@ -21,10 +21,11 @@ typedef enum ring_use {
     RING_OF_SCENARIO /* it follows dasim_ring_node() */
 } ring_use;
 
-/* What the runs of an algorithm have shown. It can explain a cost below the formula. */
+/* What the runs of an algorithm have shown. The messages can explain a cost below the formula. */
 typedef struct traffic {
     bool has_self_messages; /* a node has sent a message to itself */
     bool lacks_centre;      /* in some run, no node was the sender or receiver of every message */
+    bool has_two_holders;   /* mutual_exclusion was violated */
 } traffic;
 
 /* The measurement of one formula. */

@@ -82,6 +82,17 @@ static char *problem_of(const run_result *r)
     return r->status != RUN_DONE ? g_strdup(r->explanation) : cost_unexpected_verdict(r->verdicts);
 }
 
+static bool has_two_holders(const run_result *r)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (g_str_equal(v->property->name, "mutual_exclusion")) {
+            return v->finding.verdict == VERDICT_VIOLATED;
+        }
+    }
+    return false;
+}
+
 static scenario *load(const experiment *e, const char *text, uint64_t seed, GError **error)
 {
     scenario_files *files = scenario_files_new();
@@ -143,6 +154,8 @@ bool measured_run_start(const experiment *e, const char *text, uint64_t seed, co
     g_clear_error(&cause);
     if (*error) {
         measured_run_clear(run);
+    } else {
+        e->traffic->has_two_holders |= has_two_holders(run->result);
     }
     return *error == NULL;
 }

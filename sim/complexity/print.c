@@ -93,6 +93,15 @@ static void append_row(const cost_row *row, GString *text)
     for (guint i = 0; i < row->points->len; i++) {
         append_point(row, &g_array_index(row->points, cost_point, i), text);
     }
+    if (row->lacks_unit) {
+        g_string_append(text, "  a term without T or E is in nanoseconds; for two message delays, "
+                              "write 2*T, not 2\n");
+    }
+    if (row->load && !row->holds && !row->error && g_str_equal(row->cost->when, "mean")) {
+        g_string_append_printf(text, "  this mean is measured only with %s, not over all loads\n",
+                               g_str_equal(row->load, "idle") ? "isolated requests"
+                                                              : "saturated clients");
+    }
     if (row->has_one_order) {
         g_string_append(text, "  only one order of the ring was tried; for others, the module must "
                               "use dasim_ring_node()\n");
@@ -119,6 +128,12 @@ void complexity_append(const complexity *c, GString *text)
                            c->algorithm->title);
     for (guint i = 0; i < c->rows->len; i++) {
         append_row(c->rows->pdata[i], text);
+    }
+    if (c->has_two_holders) {
+        g_string_append(
+            text,
+            "Two clients have held the resource at the same time. If that is a mistake, "
+            "add\n\"mutual_exclusion\" to .promises: then such a run fails, with its reason.\n\n");
     }
     complexity_append_line(c, text);
 }
@@ -159,6 +174,9 @@ void complexity_append_line(const complexity *c, GString *text)
     append_count(text, counts[COST_WRONG], "WRONG");
     append_count(text, counts[COST_FAILED], "FAILED");
     append_count(text, unmeasured, "not measured");
+    if (c->has_two_holders) {
+        g_string_append(text, "; but mutual_exclusion is violated");
+    }
     g_string_append_c(text, '\n');
 }
 
