@@ -163,8 +163,10 @@ static bool slow_messages_matter(const execution *x)
 
 bool execution_run_round(execution *x, int64_t limit, world_status *status)
 {
-    while (slow_messages_matter(x)) {
-        int64_t next = marks_next(&x->marks, x->scenario->settle, limit);
+    /* Otherwise the marks only explain why the whole second phase was not enough. */
+    const int64_t end = slow_messages_matter(x) ? limit : x->settles_until;
+    while (end >= limit) {
+        int64_t next = marks_next(&x->marks, x->scenario->settle, end);
         if (next >= limit) {
             break;
         }

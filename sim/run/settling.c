@@ -221,6 +221,20 @@ static char *why_election_can_change(const execution *x, int64_t last_change)
                            duration_format(x->scenario->settle).text);
 }
 
+/* To be freed. If a queue grows for ever, it can be that no `settle` is long enough. */
+static char *why_short(const execution *x)
+{
+    const int64_t settle = x->scenario->settle;
+    char *queue = marks_growing_queue(&x->marks, settle);
+    char *why = queue ? g_strdup_printf("%s has grown throughout `settle` = %s: it gets more than "
+                                        "it can handle, so a longer `settle` may not help",
+                                        queue, duration_format(settle).text)
+                      : g_strdup_printf("`settle` = %s is too short for what is still pending",
+                                        duration_format(settle).text);
+    g_free(queue);
+    return why;
+}
+
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers.
  * `since`: the end of the first phase. Returns the words about a slow message or a timer that can
  * violate a property, to be freed. */
@@ -286,9 +300,7 @@ static char *run_settling(execution *x, int64_t since)
     if ((is_short || (needs_timeouts && settling_misses_timeout(x->session, last_change))) &&
         x->result->status == RUN_DONE) {
         x->unseen.is_short = true;
-        execution_end_early(x, RUN_SHORT,
-                            g_strdup_printf("`settle` = %s is too short for what is still pending",
-                                            duration_format(x->scenario->settle).text));
+        execution_end_early(x, RUN_SHORT, why_short(x));
         slow = slow ? slow : why_election_can_change(x, last_change);
     }
     char *at_work = x->result->status == RUN_DONE ? execution_why_still_at_work(x) : NULL;

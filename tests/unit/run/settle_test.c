@@ -700,6 +700,27 @@ Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
     }
 }
 
+/* The link carries one REQUEST in 60 ms or more, and the client repeats it every 50 ms. */
+Test (settle, it_is_not_blamed_while_a_queue_grows) {
+    static const char *const cases[][2] = {
+        {"return scenario { nodes = 3, duration = '600s', settle = '30s', "
+         "run = mutex.coordinator { lease = '100ms', request_timeout = '50ms' }, links = { "
+         "bandwidth = '400B/s' }, workload = lock_clients { clients = { 1 }, hold = '2ms' } }",
+         "the link from node 1 to node 0 has grown throughout"},
+        {"return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '50ms' }, "
+         "links = { bandwidth = '100B/s' }, "
+         "workload = lock_clients { hold = '2ms', entries = 20 } }",
+         "the link from node 0 to node 1 has grown throughout"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i][0], 1, NULL);
+        const char *why = o.result->explanation;
+        cr_expect_eq(o.result->exit_status, 3, "%s", cases[i][0]);
+        cr_expect(why && strstr(why, cases[i][1]), "%s: %s", cases[i][0], why);
+        outcome_clear(&o);
+    }
+}
+
 /* This queue has its final length after about 8 s, and the run ends at 12 s. */
 Test (settle, a_queue_that_has_levelled_off_is_not_said_to_grow_still) {
     outcome o = perform("return scenario { nodes = 3, duration = '2s', run = election.bully { "
