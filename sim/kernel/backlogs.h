@@ -11,4 +11,7 @@
 void world_node_backlogs(const world *w, map *lengths);
 void world_link_backlogs(const world *w, map *lengths);
 
+/* Have messages passed a limited rate, and did all of them have 0 bytes, including the header? */
+bool world_rates_had_no_bytes(const world *w);
+
 #endif

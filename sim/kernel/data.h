@@ -319,7 +319,8 @@ typedef struct transmitter {
     uint64_t waiting_bytes;
     uint32_t id; /* 1, 2, ... */
     uint32_t first, end;
-    uint32_t spare; /* 2^-32 ns by which busy_until was rounded up */
+    uint32_t spare;         /* 2^-32 ns by which busy_until was rounded up */
+    uint64_t has_had_bytes; /* 0 or 1; this type leaves no padding */
 } transmitter;
 
 /* A changed byte in the unused bytes before a state or a stable storage; see guards.c. */

@@ -59,6 +59,7 @@ int64_t transmit(world *w, uint64_t key, uint64_t rate, const link_quality *qual
     const uint64_t bytes = size + quality->header_bytes;
     transmitter *t = map_at(&w->transmitters, key);
     t->id = t->id ? t->id : w->transmitters.count;
+    t->has_had_bytes |= bytes > 0;
     forget_begun(w, t, at);
     int64_t begins = t->busy_until > at ? t->busy_until : at;
     if (begins > at) {
@@ -92,4 +93,24 @@ static void note_backlog(void *context, uint64_t key, int64_t unused)
 void world_link_backlogs(const world *w, map *lengths)
 {
     map_each(&w->transmitters, note_backlog, &(backlog_search){w, lengths});
+}
+
+typedef struct byte_search {
+    const world *w;
+    bool has_found;
+} byte_search;
+
+static void look_for_bytes(void *context, uint64_t key, int64_t unused)
+{
+    (void)unused;
+    byte_search *s = context;
+    const transmitter *t = map_find(&s->w->transmitters, key);
+    s->has_found |= t->has_had_bytes != 0;
+}
+
+bool world_rates_had_no_bytes(const world *w)
+{
+    byte_search search = {w, false};
+    map_each(&w->transmitters, look_for_bytes, &search);
+    return map_count(&w->transmitters) > 0 && !search.has_found;
 }

@@ -6,6 +6,7 @@
 #include "base/duration.h"
 #include "base/service.h"
 #include "drive/request_clients.h"
+#include "kernel/backlogs.h"
 #include "observe/breaches.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
@@ -609,6 +610,16 @@ static void put_unused_key(page *p, const scenario *s)
     }
 }
 
+/* A message without fields has no size, so the run would look like a test of a slow network. */
+static void put_no_bytes(page *p, const run_result *r)
+{
+    if (world_rates_had_no_bytes(r->world)) {
+        put_remark(p, "no_bytes", "rate without effect",
+                   g_strdup("all messages on links with `bandwidth`, `uplink` or `downlink` had 0 "
+                            "bytes; add `header` to `links`, for example \"40B\""));
+    }
+}
+
 /* Traces and properties then read wrong values. It is no error, because a union is allowed. */
 static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, const char *owner,
                         const dasim_field *fields)
@@ -685,6 +696,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_replaced_properties(p, r);
     put_doubtful_functions(p, s, r);
     put_unused_key(p, s);
+    put_no_bytes(p, r);
     put_missing_requests(p, s, r);
     put_no_hold(p, s, r);
     put_no_reads(p, s, r);

@@ -212,3 +212,31 @@ Test (network, a_missing_link_does_not_end_a_run_whose_parameters_tolerate_losse
     cr_expect(f->verdict == VERDICT_VIOLATED && strstr(f->reason, "no link"), "%s", f->reason);
     outcome_clear(&o);
 }
+
+/* `words`: NULL if the run must not have a remark of this kind. */
+static void expect_remark(const char *keys, const char *kind, const char *words)
+{
+    char *text = g_strdup_printf("return scenario { duration = '1s', %s }", keys);
+    outcome o = perform(text, 1, NULL);
+    const char *remarks = o.result->remarks ? o.result->remarks : "";
+    cr_expect_eq(strstr(remarks, kind) != NULL, words != NULL, "%s: %s", keys, remarks);
+    cr_expect(words == NULL || strstr(remarks, words), "%s: %s", keys, remarks);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define HEARTBEATS(nodes) "nodes = " #nodes ", run = failure_detector.heartbeat {}, "
+
+Test (network, a_rate_for_messages_without_bytes_gets_a_remark) {
+    static const char *const cases[][2] = {
+        {HEARTBEATS(3) "links = { bandwidth = '1B/s', queue = '0B' }", "had 0 bytes"},
+        {HEARTBEATS(3) "links = { link(any(), 0, { downlink = '1B/s' }) }", "had 0 bytes"},
+        {HEARTBEATS(3) "faults = { at(0, set_links { uplink = '1B/s' }) }", "had 0 bytes"},
+        {HEARTBEATS(3) "links = { bandwidth = '1MB/s', header = '40B' }", NULL},
+        {HEARTBEATS(3) "links = { latency = '2ms' }", NULL},
+        {"nodes = 3, run = mutex.coordinator {}, links = { bandwidth = '1MB/s' }, " LOCK, NULL},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        expect_remark(cases[i][0], "no_bytes", cases[i][1]);
+    }
+}
