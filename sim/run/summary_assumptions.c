@@ -610,6 +610,36 @@ static void put_unused_key(page *p, const scenario *s)
     }
 }
 
+/* "link(1, any()) in line 4" */
+static void append_link(GString *text, const link_rule *rule, int line)
+{
+    const uint32_t ends[] = {rule->from, rule->to};
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
+        g_string_append(text, i == 0 ? "link(" : "," GLUE);
+        if (ends[i] == NOBODY) {
+            g_string_append(text, "any()");
+        } else {
+            g_string_append_printf(text, "%" PRIu32, ends[i]);
+        }
+    }
+    g_string_append_printf(text, ") in line %d", line);
+}
+
+/* It is no error, because the entry can apply with other values of the parameters. */
+static void put_replaced_link(page *p, const scenario *s)
+{
+    const replaced_link *found = &s->replaced_link;
+    if (found->rule) {
+        GString *words = g_string_new(NULL);
+        append_link(words, found->rule, found->line);
+        g_string_append(words,
+                        " applies to no link: only the last entry for a link applies, here ");
+        append_link(words, found->later, found->later_line);
+        g_string_append(words, "; write all keys of a link into its last entry");
+        put_remark(p, "replaced_link", "link() without effect", g_string_free(words, FALSE));
+    }
+}
+
 /* A message without fields has no size, so the run would look like a test of a slow network. */
 static void put_no_bytes(page *p, const run_result *r)
 {
@@ -696,6 +726,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_replaced_properties(p, r);
     put_doubtful_functions(p, s, r);
     put_unused_key(p, s);
+    put_replaced_link(p, s);
     put_no_bytes(p, r);
     put_missing_requests(p, s, r);
     put_no_hold(p, s, r);

@@ -3,6 +3,7 @@
 #include "script/script.h"
 
 #include "base/map.h"
+#include "script/replaced_links.h"
 
 #include <lauxlib.h>
 #include <string.h>
@@ -179,8 +180,8 @@ static void mark_link(void *links, uint32_t a, uint32_t b)
 }
 
 /* A loop can describe all pairs of nodes, whatever the topology is. So only a line that describes
- * no link at all is a mistake. `lines`: of the rules. */
-static void check_rules(lua_State *L, const world_config *config, const int *lines)
+ * no link at all is a mistake. */
+static void check_rules(lua_State *L, const world_config *config, const rule_origin *origins)
 {
     const network_config *network = &config->network;
     topology_kind kind = network->shape.kind;
@@ -193,17 +194,18 @@ static void check_rules(lua_State *L, const world_config *config, const int *lin
     topology_each_link(&network->shape, config->nodes, mark_link, &links);
     for (uint32_t i = 0; i < network->rule_count; i++) {
         uint32_t from = network->rules[i].from, to = network->rules[i].to;
-        *(bool *)map_at(&used_lines, (uint32_t)lines[i]) |=
+        *(bool *)map_at(&used_lines, (uint32_t)origins[i].line) |=
             from == NOBODY || to == NOBODY || *(bool *)map_at(&links, pair_of(from, to));
     }
     uint32_t first = 0;
-    while (first < network->rule_count && *(bool *)map_at(&used_lines, (uint32_t)lines[first])) {
+    while (first < network->rule_count &&
+           *(bool *)map_at(&used_lines, (uint32_t)origins[first].line)) {
         first++;
     }
     map_clear(&links);
     map_clear(&used_lines);
     if (first < network->rule_count) {
-        fail_at(L, lines[first],
+        fail_at(L, origins[first].line,
                 "link(): the topology has no link from node %u to node %u; name two neighbours, or "
                 "choose another topology",
                 network->rules[first].from, network->rules[first].to);
@@ -219,7 +221,7 @@ static void rules_read(const reader *r, uint32_t usual, scenario *out)
         fail_at(r->L, r->line, "links has %zu entries, but the maximum is 100000", count);
     }
     link_rule *rules = script_allocate(r->L, (count * 2 + 1) * sizeof *rules);
-    int *lines = script_allocate(r->L, (count * 2 + 1) * sizeof *lines);
+    rule_origin *origins = script_allocate(r->L, (count * 2 + 1) * sizeof *origins);
     network->rules = rules;
     location p;
     for (size_t i = 0; i < count && reader_entry(r, i + 1, &p); i++) {
@@ -232,14 +234,16 @@ static void rules_read(const reader *r, uint32_t usual, scenario *out)
         check_needs(r->L, h->head.line, "link", h->mask, usual);
         link_quality q = network->usual;
         link_quality_merge(&q, h->mask, &h->quality);
-        lines[network->rule_count] = lines[network->rule_count + 1] = h->head.line;
+        origins[network->rule_count] = origins[network->rule_count + 1] =
+            (rule_origin){h->head.line, h->mask};
         rules[network->rule_count++] = (link_rule){from, to, q};
         if (h->both) {
             rules[network->rule_count++] = (link_rule){to, from, q};
         }
         lua_pop(r->L, 1);
     }
-    check_rules(r->L, &out->world, lines);
+    check_rules(r->L, &out->world, origins);
+    find_replaced_link(origins, out);
 }
 
 void links_read(const reader *r, scenario *out)

@@ -53,6 +53,12 @@ typedef struct scenario_case {
     bool has_read_time; /* of a node, which a search through all runs does not know */
 } scenario_case;
 
+/* The first link() that applies to no link, and a later one that applies instead. */
+typedef struct replaced_link {
+    const link_rule *rule, *later; /* NULL: there is none */
+    int line, later_line;
+} replaced_link;
+
 typedef struct scenario {
     char *file;  /* as given */
     char **path; /* folders in which modules are searched first, NULL-ended; see catalogue_new() */
@@ -73,10 +79,11 @@ typedef struct scenario {
     int remembering_line;   /* such a function changes something outside of it; 0: none does */
     const char *unused_key; /* a key that the file has only as an unused `local`; NULL: none */
     int unused_line;        /* of this variable */
-    GPtrArray *cases;       /* const scenario_case *: the key `reach`, sorted by name */
-    GPtrArray *properties;  /* const property *: those of dasim and of property(), sorted by name;
+    replaced_link replaced_link;
+    GPtrArray *cases;      /* const scenario_case *: the key `reach`, sorted by name */
+    GPtrArray *properties; /* const property *: those of dasim and of property(), sorted by name;
                             * ends with NULL */
-    GPtrArray *measures;    /* const property *: those of measure(), which have a value instead of a
+    GPtrArray *measures;   /* const property *: those of measure(), which have a value instead of a
                             * verdict; ends with NULL */
 
     int64_t duration; /* ns; -1: until the clients have finished */

@@ -240,3 +240,29 @@ Test (network, a_rate_for_messages_without_bytes_gets_a_remark) {
         expect_remark(cases[i][0], "no_bytes", cases[i][1]);
     }
 }
+
+#define UP_AND_DOWN                                                                                \
+    "links = { link(1, any(), { uplink = '4B/s' }), link(any(), 0, { downlink = '1MB/s' }) }"
+
+Test (network, an_entry_that_later_ones_replace_for_all_its_links_gets_a_remark) {
+    static const char words[] = "link(1, any()) in line 1 applies to no link: only the last entry "
+                                "for a link applies, here link(any(), 0) in line 1;";
+    static const char *const cases[][2] = {
+        {HEARTBEATS(2) UP_AND_DOWN, words},
+        {HEARTBEATS(4) "topology = star(), routing = 'shortest', " UP_AND_DOWN, words},
+        {HEARTBEATS(3) UP_AND_DOWN, NULL},
+        {HEARTBEATS(3) "links = { link(0, 1, { loss = '1%' }),\n"
+                       "link(any(), any(), { loss = '2%' }) }",
+         "here link(any(), any()) in line 2"},
+        {HEARTBEATS(2) "links = { link(0, 1, { loss = '1%', both = true }),\n"
+                       "link(0, 1, { fifo = true }) }",
+         NULL},
+        {HEARTBEATS(3) "links = (function() local all = {} for i = 1, 2 do "
+                       "all[i] = link(0, i, { loss = '1%' }) end\n"
+                       "all[3] = link(0, 1, { loss = '5%' }) return all end)()",
+         NULL},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        expect_remark(cases[i][0], "replaced_link", cases[i][1]);
+    }
+}

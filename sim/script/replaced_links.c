@@ -1,0 +1,121 @@
+/*
+ * Finds a link() that applies to no link, because later entries match all its links.
+ *
+ * A loop often describes many links, and later entries make exceptions. So the rules that have the
+ * same line and the same keys count as one call, which is used if any of its rules applies.
+ */
+#include "script/replaced_links.h"
+
+#include "base/map.h"
+
+/* A full topology can have too many links to visit. The search then finds nothing. */
+enum { VISITS_MAX = 100000 };
+
+/* The rules with the same `from` and `to`. The numbers of rules count from 1; 0: none. */
+typedef struct rule_pattern {
+    uint32_t last;
+    uint32_t applied; /* the rule that applies to one of the links that match */
+} rule_pattern;
+
+typedef struct rule_search {
+    const rule_origin *origins;
+    map patterns; /* rule_pattern */
+    map used;     /* the keys are those of call_key() */
+    uint32_t visits;
+} rule_search;
+
+/* NOBODY becomes 0, because UINT64_MAX is no valid key. */
+static uint64_t ends_key(uint32_t from, uint32_t to)
+{
+    return (uint64_t)(from + 1) << 32 | (to + 1);
+}
+
+static uint64_t call_key(rule_origin origin)
+{
+    return (uint64_t)origin.line << 32 | origin.keys;
+}
+
+static bool is_used(const rule_search *s, uint32_t rule)
+{
+    return map_find(&s->used, call_key(s->origins[rule])) != NULL;
+}
+
+static void visit_link(rule_search *s, uint32_t from, uint32_t to)
+{
+    rule_pattern *matches[4];
+    uint32_t applied = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(matches); i++) {
+        matches[i] = map_find(&s->patterns, ends_key(i & 1 ? NOBODY : from, i & 2 ? NOBODY : to));
+        applied = matches[i] ? MAX(applied, matches[i]->last) : applied;
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(matches); i++) {
+        if (matches[i]) {
+            matches[i]->applied = applied;
+        }
+    }
+    if (applied > 0) {
+        map_at(&s->used, call_key(s->origins[applied - 1]));
+    }
+}
+
+static void visit_neighbours(void *search, uint32_t a, uint32_t b)
+{
+    visit_link(search, a, b);
+    visit_link(search, b, a);
+}
+
+/* In a full topology: visits the links of a rule until its call is known to be used. */
+static void visit_links_of(rule_search *s, const world_config *config, uint32_t index)
+{
+    const link_rule *rule = &config->network.rules[index];
+    const uint64_t senders = rule->from == NOBODY ? config->nodes : 1;
+    const uint64_t receivers = rule->to == NOBODY ? config->nodes : 1;
+    for (uint64_t i = 0; i < senders * receivers && !is_used(s, index) && s->visits < VISITS_MAX;
+         i++, s->visits++) {
+        uint32_t from = rule->from == NOBODY ? (uint32_t)(i / receivers) : rule->from;
+        uint32_t to = rule->to == NOBODY ? (uint32_t)(i % receivers) : rule->to;
+        if (from != to) {
+            visit_link(s, from, to);
+        }
+    }
+}
+
+static void visit_links(rule_search *s, const world_config *config)
+{
+    const network_config *network = &config->network;
+    if (network->shape.kind != TOPOLOGY_FULL && network->shape.kind != TOPOLOGY_RANDOM) {
+        topology_each_link(&network->shape, config->nodes, visit_neighbours, s);
+        return;
+    }
+    for (uint32_t i = 0; i < network->rule_count; i++) {
+        visit_links_of(s, config, i);
+    }
+}
+
+void find_replaced_link(const rule_origin *origins, scenario *out)
+{
+    const link_rule *rules = out->world.network.rules;
+    const uint32_t count = out->world.network.rule_count;
+    if (count < 2) {
+        return;
+    }
+    rule_search s = {.origins = origins};
+    map_init(&s.patterns, sizeof(rule_pattern));
+    map_init(&s.used, sizeof(uint64_t));
+    for (uint32_t i = 0; i < count; i++) {
+        rule_pattern *pattern = map_at(&s.patterns, ends_key(rules[i].from, rules[i].to));
+        pattern->last = i + 1;
+    }
+    visit_links(&s, &out->world);
+    for (uint32_t i = 0; i < count && s.visits < VISITS_MAX; i++) {
+        const rule_pattern *pattern = map_find(&s.patterns, ends_key(rules[i].from, rules[i].to));
+        if (pattern->applied > 0 && !is_used(&s, i)) {
+            out->replaced_link =
+                (replaced_link){&rules[i], &rules[pattern->applied - 1], origins[i].line,
+                                origins[pattern->applied - 1].line};
+            break;
+        }
+    }
+    map_clear(&s.patterns);
+    map_clear(&s.used);
+}
