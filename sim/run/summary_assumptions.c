@@ -6,6 +6,7 @@
 #include "base/duration.h"
 #include "base/service.h"
 #include "drive/request_clients.h"
+#include "kernel/backlogs.h"
 #include "observe/breaches.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
@@ -609,6 +610,46 @@ static void put_unused_variable(page *p, const scenario *s)
     }
 }
 
+/* "link(1, any()) in line 4" */
+static void append_link(GString *text, const link_rule *rule, int line)
+{
+    const uint32_t ends[] = {rule->from, rule->to};
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
+        g_string_append(text, i == 0 ? "link(" : "," GLUE);
+        if (ends[i] == NOBODY) {
+            g_string_append(text, "any()");
+        } else {
+            g_string_append_printf(text, "%" PRIu32, ends[i]);
+        }
+    }
+    g_string_append_printf(text, ") in line %d", line);
+}
+
+/* It is no error, because the entry can apply with other values of the parameters. */
+static void put_replaced_link(page *p, const scenario *s)
+{
+    const replaced_link *found = &s->replaced_link;
+    if (found->rule) {
+        GString *words = g_string_new(NULL);
+        append_link(words, found->rule, found->line);
+        g_string_append(words,
+                        " applies to no link: only the last entry for a link applies, here ");
+        append_link(words, found->later, found->later_line);
+        g_string_append(words, "; write all keys of a link into its last entry");
+        put_remark(p, "replaced_link", "link() without effect", g_string_free(words, FALSE));
+    }
+}
+
+/* A message without fields has no size, so the run would look like a test of a slow network. */
+static void put_no_bytes(page *p, const run_result *r)
+{
+    if (world_rates_had_no_bytes(r->world)) {
+        put_remark(p, "no_bytes", "rate without effect",
+                   g_strdup("all messages on links with `bandwidth`, `uplink` or `downlink` had 0 "
+                            "bytes; add `header` to `links`, for example \"40B\""));
+    }
+}
+
 /* Traces and properties then read wrong values. It is no error, because a union is allowed. */
 static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, const char *owner,
                         const dasim_field *fields)
@@ -685,6 +726,8 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_replaced_properties(p, r);
     put_doubtful_functions(p, s, r);
     put_unused_variable(p, s);
+    put_replaced_link(p, s);
+    put_no_bytes(p, r);
     put_missing_requests(p, s, r);
     put_no_hold(p, s, r);
     put_no_reads(p, s, r);
