@@ -324,7 +324,9 @@ static void note_answer(process *p, const world *w, answer last)
     } else if (has_waited) {
         p->loop.answered_at = world_now(w);
     }
-    if (p->kind != OPERATION_SLEEP && p->kind != OPERATION_CALL && (p->is_idle || p->until >= 0)) {
+    bool has_no_child = p->kind == OPERATION_AWAIT && last.value == NOBODY;
+    if (p->kind != OPERATION_SLEEP && p->kind != OPERATION_CALL && !has_no_child &&
+        (p->is_idle || p->until >= 0)) {
         p->loop.looked_at = p->loop.steps.steps;
     }
 }

@@ -74,6 +74,17 @@ void process_free_child(const processes *self, world *w, uint32_t id)
     }
 }
 
+/* ECHILD changes nothing, and lasts until the process itself forks: no process adopts orphans. But
+ * a server may look for any ended child in each round, also while it has no children. */
+static void answer_no_child(const processes *self, world *w, uint32_t id)
+{
+    process *p = &process_state_of(self, w)->processes[id];
+    p->is_idle = true;
+    p->loop.can_change = false;
+    p->loop.futile += p->object != NOBODY;
+    process_answer(self, w, id, NOBODY);
+}
+
 void process_await(const processes *self, world *w, uint32_t id, uint32_t child)
 {
     process_state *s = process_state_of(self, w);
@@ -84,6 +95,7 @@ void process_await(const processes *self, world *w, uint32_t id, uint32_t child)
         if (p->parent != id + 1 || (child != NOBODY && child != i)) {
             continue;
         }
+        s->processes[id].loop.futile = 0;
         if (p->phase == PHASE_OVER) {
             answer_await(self, w, id, i);
             return;
@@ -91,7 +103,7 @@ void process_await(const processes *self, world *w, uint32_t id, uint32_t child)
         has_child = true;
     }
     if (!has_child) {
-        process_answer(self, w, id, NOBODY);
+        answer_no_child(self, w, id);
     }
 }
 

@@ -279,7 +279,8 @@ void process_look(const processes *self, world *w, uint32_t id, const operation 
         l->has_looked = true;
     }
     if (o->kind != OPERATION_CALL && o->kind != OPERATION_SLEEP) {
-        l->futile = l->without_room = 0;
+        l->futile = o->kind == OPERATION_AWAIT ? l->futile : 0; /* its answer decides */
+        l->without_room = 0;
     }
     l->only_sleeps = reach == REACH_NOTHING;
     if (self->config.position == NULL) {

@@ -26,9 +26,20 @@ static char *call_words(const scenario *s, uint32_t process, const process_statu
         return g_strdup_printf("p:write(%" G_GUINT32_FORMAT ", ...)", status->object);
     case OPERATION_ELECT:
         return g_strdup("p:elect()");
-    default:
-        return g_strdup("p:sleep(...)");
+    case OPERATION_KILL:
+        return g_strdup("p:kill(...)");
+    case OPERATION_UNLOCK: /* this and the next one are steps only with `preempt` */
+        return g_strdup_printf("p:unlock(%" G_GUINT32_FORMAT ")", status->object);
+    case OPERATION_LEADER:
+        return g_strdup("p:leader()");
+    case OPERATION_SLEEP:
+    case OPERATION_RANDOM: /* no process stands in this or the following ones */
+    case OPERATION_NOTE:
+    case OPERATION_END:
+    case OPERATION_FAIL:
+        break;
     }
+    return g_strdup("p:sleep(...)");
 }
 
 unseen unseen_now(const session *s)

@@ -272,7 +272,8 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
         return ": it reads and writes, so it needs the mode \"rw\"";
     }
     if (a->form->call == DASIM_ACCEPT && error == -DASIM_EINVAL) {
-        return ": it needs p:listen() first";
+        return ": the socket does not listen; p:listen() is missing, or p:shutdown() has stopped "
+               "it";
     }
     if (lacks_connection(a, error)) {
         return error == -DASIM_EDESTADDRREQ
@@ -381,12 +382,14 @@ void process_add_failure(process_handle *h, process_failure failure)
     g_array_append_val(h->failures, failure);
 }
 
-/* Other entries of the list are remarks about calls that have succeeded. */
+/* Other entries of the list are remarks about calls that have succeeded, or about a process that
+ * was not found. */
 static bool has_failed_call(const process_handle *h)
 {
     bool has = false;
     for (guint i = 0; h->failures && i < h->failures->len; i++) {
-        has |= g_array_index(h->failures, process_failure, i).error != 0;
+        int64_t error = g_array_index(h->failures, process_failure, i).error;
+        has |= error != 0 && error != -DASIM_ECHILD && error != -DASIM_ESRCH;
     }
     return has;
 }

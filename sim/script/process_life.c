@@ -10,25 +10,30 @@
 
 enum { STATUS_MAX = 255 };
 
+/* Pushes nil and the name of the error, and keeps the failure for the summary. */
+static int fail_call(lua_State *L, process_failure f, const char *argument, const char *advice)
+{
+    process_handle *h = script_of(L)->running;
+    int results = call_push_error(L, f.error);
+    f.line = line_of_caller(L);
+    f.words = g_strdup_printf("%s (line %d): %s(%s) failed with %s%s", h->name, f.line, f.call,
+                              argument, string_at(L, -1), advice);
+    process_add_failure(h, f);
+    return results;
+}
+
 /* ------------------------------------------------------------------------------------- p:fork */
 
 /* A channel that has no room for the child answers EAGAIN. If it has none for the parent either, it
  * answers as to the other calls of the parent. */
 static int fail_to_fork(lua_State *L, int64_t error)
 {
-    int results = call_push_error(L, error);
-    if (error == -DASIM_EAGAIN || error == -DASIM_ENFILE || error == -DASIM_ENOMEM) {
-        process_handle *h = script_of(L)->running;
-        process_failure f = {.line = line_of_caller(L),
-                             .call = "p:fork",
-                             .error = error,
-                             .is_mistake = true};
-        f.words = g_strdup_printf("%s (line %d): p:fork() failed with %s: the node has too "
-                                  "many processes; set `processes` of each channel",
-                                  h->name, f.line, string_at(L, -1));
-        process_add_failure(h, f);
+    if (error != -DASIM_EAGAIN && error != -DASIM_ENFILE && error != -DASIM_ENOMEM) {
+        return call_push_error(L, error);
     }
-    return results;
+    process_failure f = {.call = "p:fork", .error = error, .is_mistake = true};
+    return fail_call(L, f, "",
+                     ": the node has too many processes; set `processes` of each channel");
 }
 
 static int forked(lua_State *L, int status, lua_KContext unused)
@@ -103,6 +108,24 @@ static int ask_fork(lua_State *L)
 
 /* ---------------------------------------------------------------------------- p:wait, p:exit */
 
+/* A correct program can get ECHILD: once at the end of `while p:wait() do end`, in each round of a
+ * server, or if it polls a list of children of which some have ended. */
+static int fail_to_wait(lua_State *L)
+{
+    process_handle *h = script_of(L)->running;
+    const process_handle *other = handle_at(L, 2, HANDLE_PROCESS);
+    process_failure f = {.call = "p:wait", .error = -DASIM_ECHILD};
+    if (other) {
+        f.is_mistake = other->reaped_by != h->number + 1;
+        return fail_call(L, f, other->name,
+                         f.is_mistake ? ": a process can only wait for its own children"
+                                      : ": an earlier p:wait() has already returned this child");
+    }
+    bool is_usual = !h->found_no_child || h->serves;
+    h->found_no_child = true;
+    return is_usual ? call_push_error(L, f.error) : fail_call(L, f, "", ": no child is left");
+}
+
 static int waited(lua_State *L, int status, lua_KContext unused)
 {
     (void)status;
@@ -113,8 +136,10 @@ static int waited(lua_State *L, int status, lua_KContext unused)
         return call_push_error(L, -DASIM_ETIMEDOUT);
     }
     if (child == NOBODY) {
-        return call_push_error(L, -DASIM_ECHILD);
+        return fail_to_wait(L);
     }
+    s->running->found_no_child = false;
+    s->processes[child]->reaped_by = s->running->number + 1;
     lua_rawgeti(L, LUA_REGISTRYINDEX, s->processes[child]->self);
     if (end >= STATUS_SIGNAL) {
         lua_pushstring(L, end - STATUS_SIGNAL == SIGNAL_KILL ? "SIGKILL" : "SIGPIPE");
@@ -188,7 +213,9 @@ static int killed(lua_State *L, int status, lua_KContext unused)
     (void)status;
     (void)unused;
     if (script_of(L)->answer.value == 0) {
-        return call_push_error(L, -DASIM_ESRCH);
+        const process_handle *other = handle_at(L, 2, HANDLE_PROCESS);
+        process_failure f = {.call = "p:kill", .error = -DASIM_ESRCH};
+        return fail_call(L, f, other ? other->name : "...", "");
     }
     lua_pushboolean(L, true);
     return 1;

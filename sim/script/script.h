@@ -187,6 +187,8 @@ typedef struct process_handle {
     GArray *mailboxes;    /* indications for p:await(): see process_asking.c. NULL: none yet */
     int on_broken_pipe;   /* SIGNAL_..., process_calls.h */
     uint32_t forks;       /* number of forks so far */
+    uint32_t reaped_by;   /* 1 + number of the process whose p:wait() has returned it; 0: none */
+    bool found_no_child;  /* the last p:wait() for any child has failed with ECHILD */
     bool has_asked_time;  /* since its last call that blocks */
     uint64_t surprises;   /* answers so far that do not depend on other processes: times, draws */
     uint64_t draws;       /* the random draws among them */

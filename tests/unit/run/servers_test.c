@@ -358,6 +358,36 @@ Test (servers, every_error_lasts_unless_it_means_try_again) {
     expect_verdict(SHORT, AT_END("while not p:open('f', 'r')" PAUSES), VERDICT_HOLDS, "serving");
 }
 
+#define REAPED(loop) ON(0, "local child = p:fork(function(c) end) p:wait() " loop)
+
+Test (servers, a_loop_that_waits_for_a_missing_child_is_endless) {
+    expect_verdict("", REAPED("while not p:wait() do end"), VERDICT_VIOLATED, "endless loop");
+    expect_verdict("", REAPED("while not p:wait(child, { timeout = 0 })" PAUSES), VERDICT_VIOLATED,
+                   "endless loop");
+    expect_verdict("", REAPED("p:serve() while not p:wait(child, { timeout = 0 })" PAUSES),
+                   VERDICT_VIOLATED, "error that lasts");
+    expect_verdict("", AT_END("while p:wait() or p:read(r)" PAUSES), VERDICT_VIOLATED,
+                   "end of a stream");
+}
+
+Test (servers, may_look_for_children_while_they_have_none) {
+    static const char *const lists[] =
+        {REAPED("p:serve() while true do p:wait({ timeout = 0 }) p:sleep('1ms') end"),
+         REAPED("p:serve() while true do p:wait(child) p:receive({ timeout = '1ms' }) end"),
+         REAPED("p:serve() local other = p:fork(function(c) c:serve() c:receive() end) "
+                "while true do p:wait(child) p:wait(other, { timeout = '1ms' }) end")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict(SHORT, lists[i], VERDICT_HOLDS, "serving");
+        expect_verdict("", lists[i], VERDICT_HOLDS, "serving");
+    }
+}
+
+Test (servers, only_a_sleep_is_named_as_a_sleep) {
+    expect_verdict("duration = '10us',",
+                   ON(0, "local child = p:fork(function(c) end) while p:kill(child) do end"),
+                   VERDICT_INCONCLUSIVE, "in p:kill(...)");
+}
+
 #define POLLS_AND(call)                                                                            \
     AT_END("local m, d = p:monitor('m'), p:attach('d', 'rw') "                                     \
            "while p:read(d, 0) == 0 do " call " p:sleep('1ms') end")

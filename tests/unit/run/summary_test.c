@@ -947,7 +947,10 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
         {PROCESSES("1", "mutex.coordinator {}", "p:lock(0)", "p:sleep('1ms') p:lock(0)"),
          "waits for resource 0, which ann held when it ended", NULL},
         {PROCESSES("1", SOCKETS(""), SOCKET("stream") "p:accept(s)", ""),
-         "failed with EINVAL: it needs p:listen() first", NULL},
+         "EINVAL: the socket does not listen; p:listen()", NULL},
+        {PROCESSES("1", SOCKETS(""),
+                   SOCKET("stream") "p:listen(s) p:shutdown(s, 'both') p:accept(s)", ""),
+         "p:shutdown()", NULL},
         {PROCESSES("1", SOCKETS(""), SOCKET("stream") "p:listen(s) p:read(s)", ""),
          "failed with ENOTCONN: the socket has no connection", NULL},
         {PROCESSES("1", SOCKETS(""), "p:read(p:socket('unix', 'stream'))", ""),
@@ -967,6 +970,32 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
         char *text = summary_of(cases[i].scenario);
         cr_expect(strstr(text, cases[i].expected), "case %zu:\n%s", i, text);
         cr_expect(!cases[i].missing || !strstr(text, cases[i].missing), "case %zu:\n%s", i, text);
+        g_free(text);
+    }
+}
+
+#define WITH_CHILD(first, second)                                                                  \
+    PROCESSES("1", "channel.mailbox {}", "local child = p:fork(function(c) end) " first, second)
+
+Test (summary, names_a_process_that_was_not_found) {
+    summary_has(WITH_CHILD("p:fork(function(c) c:wait(child) end)", ""),
+                "ann.2 (line 2): p:wait(ann.1) failed with ECHILD: a process can only wait");
+    summary_has(WITH_CHILD("p:wait() while not p:wait(child) do end", ""),
+                "p:wait(ann.1) failed with ECHILD: an earlier p:wait()");
+    summary_has(WITH_CHILD("p:wait() while not p:wait() do end", ""),
+                "p:wait() failed with ECHILD: no child is left");
+    summary_has(WITH_CHILD("p:wait() while not p:kill(child) do end", ""),
+                "p:kill(ann.1) failed with ESRCH");
+}
+
+Test (summary, is_silent_if_a_correct_program_finds_no_child) {
+    static const char *const files[] =
+        {WITH_CHILD("while p:wait() do end", "p:receive()"),
+         WITH_CHILD("p:serve() while true do p:wait() p:sleep('1s') end", "p:receive()"),
+         WITH_CHILD("p:wait() p:wait(child) p:kill(child)", "")};
+    for (size_t i = 0; i < G_N_ELEMENTS(files); i++) {
+        char *text = summary_of(files[i]);
+        cr_expect_null(strstr(text, "failed"), "%s", text);
         g_free(text);
     }
 }
