@@ -51,8 +51,9 @@ int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uin
         }
         return lua_toboolean(L, index);
     case SHAPE_TIME: {
-        const reader me = {L, 0, line_of_caller(L), SOURCE_NOWHERE, "me"};
-        const location p = {.table = &me, .name = name, .line = me.line};
+        /* Like a key of scenario { ... }, a field has no table before its name in an error. */
+        const reader owner = {L, 0, line_of_caller(L), SOURCE_NOWHERE, "scenario"};
+        const location p = {.table = &owner, .name = name, .line = owner.line};
         time_use(L, index, TIME_FOR_FIELD);
         return take_quantity(L, index, &p, DIMENSION_DURATION, INT64_MIN, INT64_MAX);
     }

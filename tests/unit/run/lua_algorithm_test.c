@@ -280,7 +280,7 @@ Test (lua_algorithm, mistakes_have_their_line) {
          "votes was replaced after this value was taken from it, which refers to the field; use it "
          "before, or copy what you need"},
         {"rawset(limits, 1, 2)", "rawset cannot change this table"},
-        {"me.t = 5", "me.t is 5, but a duration needs a unit; did you mean \"5ms\"?"},
+        {"me.t = 5", "t is 5, but a duration needs a unit; did you mean \"5ms\"?"},
         {"limits[1] = 2",
          "this table is used by an algorithm, so it cannot change during the run: all nodes would "
          "share it. Declare a field in state = { ... }, and use me.field"},
