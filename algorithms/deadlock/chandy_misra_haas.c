@@ -375,6 +375,9 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 {
     state *my = self->state;
     uint32_t resource = ((const dasim_lock *)arg)->resource;
+    if (resource >= self->resources) { /* dasim checks only the requests of dasim.h */
+        dasim_leave(self, "the request names a resource that does not exist");
+    }
     resource_state *s = state_of(self, resource);
     if (op == GIVE_UP || op == WAIT_AGAIN) {
         my->waits -= s->wanted;
@@ -401,6 +404,9 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
                           size_t size)
 {
     (void)from;
+    if (op >= DASIM_OWN) { /* the lock can have more indications than its service */
+        return;
+    }
     state *my = self->state;
     uint32_t resource = ((const dasim_lock *)arg)->resource;
     resource_state *s = state_of(self, resource);

@@ -247,6 +247,9 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
                           size_t size)
 {
     (void)from, (void)size;
+    if (op >= DASIM_OWN) { /* the detector can have more indications than its service */
+        return;
+    }
     state *my = self->state;
     uint32_t node = *(const uint32_t *)arg;
     my->suspected[node] = op == DASIM_SUSPECT;

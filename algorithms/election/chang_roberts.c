@@ -208,6 +208,9 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
                           size_t size)
 {
     (void)from, (void)size;
+    if (op >= DASIM_OWN) { /* the detector can have more indications than its service */
+        return;
+    }
     state *my = self->state;
     uint32_t node = *(const uint32_t *)arg;
     bool was_held = my->peers[node].is_held;

@@ -67,6 +67,9 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     (void)from, (void)size;
     uint64_t *values = self->state;
     const result *r = arg;
+    if (r->object >= self->resources) { /* the log does not know the number of objects */
+        dasim_leave(self, "the log has a command for an object that does not exist");
+    }
     dasim_access access = {.object = r->object, .tag = r->tag, .value = r->value};
     switch (op) {
     case APPLIED:

@@ -543,7 +543,10 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const void *arg,
                           size_t size)
 {
-    (void)from, (void)op, (void)size;
+    (void)from, (void)size;
+    if (op >= DASIM_OWN) { /* the election can have more indications than its service */
+        return;
+    }
     const dasim_leader *now = arg;
     state *my = self->state;
     bool had_leader = my->leader != DASIM_NO_NODE;

@@ -405,7 +405,7 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     const uint32_t *node = arg;
     if (op == DASIM_SUSPECT) {
         suspect(self, *node);
-    } else {
+    } else if (op == DASIM_RESTORE) {
         restore(self, *node);
     }
 }
