@@ -6,6 +6,7 @@
 
 #include "base/duration.h"
 #include "drive/chaos.h"
+#include "run/crashes.h"
 #include "run/summary.h"
 #include "sandbox/self_test.h"
 
@@ -51,7 +52,8 @@ typedef struct outputs {
     writings traces;
     stop stop; /* record 0: none */
     output json;
-    const char *chaos; /* value of --chaos; NULL: none */
+    GString *json_text; /* the result, until it is written; NULL: there is none */
+    const char *chaos;  /* value of --chaos; NULL: none */
     bool has_json, quiet, is_untrusted, shows_progress;
 } outputs;
 
@@ -128,14 +130,26 @@ static bool write_result(const scenario *s, run_result *r, outputs *o)
         r->exit_status = cli_print_page(text) ? r->exit_status : EXIT_FILE;
     }
     if (o->has_json) { /* last, because its `exit_status` includes the errors of other outputs */
-        g_string_truncate(text, 0);
-        result_append_json(s, r, text);
-        fwrite(text->str, 1, text->len, o->json.file);
-        good = output_close(&o->json) && good;
-        o->has_json = false;
+        o->json_text = g_string_new(NULL);
+        result_append_json(s, r, o->json_text);
     }
     g_string_free(text, TRUE);
     return good;
+}
+
+/* The JSON states the exit status. So it is written after the run has been freed: if a module has
+ * damaged the memory, dasim can crash as late as that. Returns the exit status. */
+static int finish_json(outputs *o, int status)
+{
+    if (o->json_text) {
+        fwrite(o->json_text->str, 1, o->json_text->len, o->json.file);
+        g_string_free(o->json_text, TRUE);
+        status = output_close(&o->json) ? status : EXIT_FILE;
+        crashes_keep_status(status);
+    } else if (o->has_json) {
+        output_drop(&o->json);
+    }
+    return status;
 }
 
 /* On a terminal, a long run prints a line after ten million events, and whenever their number has
@@ -207,20 +221,13 @@ static int run_with(scenario *s, uint64_t seed, outputs *o)
     return status;
 }
 
-static void drop_outputs(outputs *o)
-{
-    writings_drop(&o->traces);
-    if (o->has_json) {
-        output_drop(&o->json);
-    }
-}
-
 static int run_seeded(const arguments *a, uint64_t seed, outputs *o)
 {
     int status = EXIT_USAGE;
     o->chaos = arguments_value(a, "chaos");
     bool good = cli_window(a, &o->window) && cli_chaos_fits(o->chaos);
     if (o->is_untrusted) {
+        scenario_distrust();
         scenario_limit_instructions(UNTRUSTED_INSTRUCTIONS);
         cli_limit(&(run_limits){.cpu_ms = UNTRUSTED_CPU_MS, .memory = UNTRUSTED_MEMORY});
         confine_leave_time(); /* that limit has replaced the timer for `ulimit -t 1` */
@@ -232,12 +239,12 @@ static int run_seeded(const arguments *a, uint64_t seed, outputs *o)
             cli_confine(&(confinement){0});
             status = run_with(s, seed, o);
         }
-        drop_outputs(o); /* if there was no run, there are no files */
+        writings_drop(&o->traces); /* if there was no run, there are no files */
         scenario_free(s);
     }
     window_clear(&o->window);
     catalogue_free(modules);
-    return status;
+    return finish_json(o, status);
 }
 
 /* `upload`: a real path, or NULL. `may_be_below`: a folder below it counts, too. */

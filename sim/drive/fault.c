@@ -225,8 +225,12 @@ static void on_send(void *self, world *w, const record *send, interception *what
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
         const body_change *change = change_for(rule, send->component);
-        if (change && is_triggered(f, w, f->config.fault_count + i, send)) {
-            fault_progress *p = &fault_state_of(f, w)->progress[f->config.fault_count + i];
+        const uint32_t index = f->config.fault_count + i;
+        if (change && send->size < change->size_min) {
+            fault_state_of(f, w)->progress[index].has_seen_short |=
+                matcher_matches(&f->matchers[index], &f->config, w, send);
+        } else if (change && is_triggered(f, w, index, send)) {
+            fault_progress *p = &fault_state_of(f, w)->progress[index];
             p->first_hit = p->first_hit > 0 ? p->first_hit : send->number;
             p->last_hit = send->number;
             fault_note_time(f, w);
@@ -246,8 +250,9 @@ static void on_wasted(void *self, world *w, const record *send)
         const message_rule *rule = &f->config.rules[i];
         const uint32_t index = f->config.fault_count + i;
         fault_progress *p = &fault_state_of(f, w)->progress[index];
+        const body_change *change = change_for(rule, send->component);
         p->wasted += !rule->what.drop && p->first_hit <= send->number &&
-                     send->number <= p->last_hit && change_for(rule, send->component) &&
+                     send->number <= p->last_hit && change && send->size >= change->size_min &&
                      matcher_matches(&f->matchers[index], &f->config, w, send);
     }
 }

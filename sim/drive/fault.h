@@ -134,6 +134,7 @@ typedef struct fault {
 typedef struct body_change {
     const unsigned char *value, *mask; /* NULL: nothing changes */
     uint32_t size, component;          /* whose messages change */
+    uint32_t size_min;                 /* a shorter message lacks one of the fields */
     const struct body_change *next;    /* for another component with such a message; NULL: none */
 } body_change;
 
@@ -277,6 +278,7 @@ typedef struct missed_fault {
     int64_t at;
     bool has_no_time;     /* its first period ends after `until` */
     bool is_change;       /* it has seen only the messages that it fits, see body_change */
+    bool has_seen_short;  /* ... and has left out one that was too short for its fields */
     const action *action; /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */
 } missed_fault;

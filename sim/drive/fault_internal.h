@@ -60,6 +60,7 @@ typedef struct fault_progress {
     planned_end end;         /* the same of its last occurrence */
     uint64_t first_hit, last_hit; /* of a message rule: SEND records; 0: none */
     uint64_t wasted;              /* messages that the rule has hit, and that were lost anyway */
+    uint64_t has_seen_short;      /* of change(): a matching message has lacked one of its fields */
 } fault_progress;
 
 enum {

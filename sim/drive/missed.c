@@ -9,7 +9,8 @@ static bool rule_is_missed(const message_rule *rule, const fault_progress *p, mi
     *out = (missed_fault){.line = rule->line,
                           .event = &rule->event,
                           .seen = p->count,
-                          .is_change = rule->change.value != NULL};
+                          .is_change = rule->change.value != NULL,
+                          .has_seen_short = p->has_seen_short};
     if (p->count < rule->event.nth) {
         return true;
     }

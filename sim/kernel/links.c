@@ -456,7 +456,8 @@ static interception intercept(world *w, const event *head, const void *body)
 
 COLD static void report_wasted(world *w, const event *head)
 {
-    const record send = event_send_record(head);
+    record send = event_send_record(head);
+    send.size = head->size;
     for (uint32_t i = 0; i < w->driver_count; i++) {
         if (w->drivers[i].on_wasted) {
             w->drivers[i].on_wasted(w->drivers[i].self, w, &send);

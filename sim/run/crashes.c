@@ -34,6 +34,7 @@ static struct sigaction before[CAUGHT]; /* how the signals were handled */
 bool crashes_in_debugger;
 static const volatile sig_atomic_t *is_interrupted;
 static char suspicion[1024]; /* the line of crashes_suspect(); "": there is no module of the user */
+static int kept_status = -1; /* see crashes_keep_status(); -1: none */
 
 #ifdef __GLIBC__
 void _pthread_cleanup_pop(struct _pthread_cleanup_buffer *last, int runs_it);
@@ -159,7 +160,12 @@ _Noreturn static void end_with(int status, const char *line)
 {
     ssize_t written = write(STDERR_FILENO, line, strlen(line));
     (void)written;
-    _exit(status);
+    _exit(kept_status >= 0 ? kept_status : status);
+}
+
+void crashes_keep_status(int status)
+{
+    kept_status = status;
 }
 
 static void end_if_overwritten(void)

@@ -31,6 +31,10 @@ void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms
  * the user in this scenario: one of them can have damaged its data. */
 void crashes_suspect(const scenario *s, uint64_t seed);
 
+/* An output has stated this exit status. If dasim crashes from now on, for example in exit(), it
+ * still reports the crash, but ends with this status. */
+void crashes_keep_status(int status);
+
 /* To be set in a debugger, before a run: it would stop whenever module_needs_page() is true. */
 extern bool crashes_in_debugger;
 

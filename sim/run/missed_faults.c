@@ -163,7 +163,10 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         break;
     default:
         append_missed_trigger(text, missed, r);
-        if (missed->is_change && world_config_of(r->world)->stack_size > 1) {
+        if (missed->has_seen_short) {
+            g_string_append(text,
+                            "; it does not count messages that are sent without one of its fields");
+        } else if (missed->is_change && world_config_of(r->world)->stack_size > 1) {
             g_string_append(text, "; it counts only messages whose fields can hold its values");
         }
     }

@@ -216,6 +216,20 @@ static int make_change(lua_State *L)
     return 1;
 }
 
+/* The size of the shortest message that contains the beginning of this field. The beginning is
+ * enough, because a module sends only the used part of a list. `size`: of the longest message. */
+static uint32_t size_with_field(const shape *field, uint32_t size)
+{
+    unsigned char *marks = g_malloc0(size);
+    shape_mark(field, marks, 0);
+    uint32_t offset = 0;
+    while (offset < size && marks[offset] == 0) {
+        offset++;
+    }
+    g_free(marks);
+    return MIN(offset + 1, size);
+}
+
 /* The change for one message of a component. If the message lacks one of the fields, `value` of the
  * result is NULL, or with `must_fit` this is an error. */
 static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t component, uint32_t type,
@@ -228,6 +242,7 @@ static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t compo
     lua_rawgeti(L, LUA_REGISTRYINDEX, rule->changes);
     int table = lua_gettop(L);
     size_t count = sandbox_keys(L, table);
+    uint32_t size_min = 0;
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, table + 1, (lua_Integer)i);
         const shape *part = shape_member(s, lua_type(L, -1) == LUA_TSTRING ? string_at(L, -1) : "");
@@ -241,10 +256,13 @@ static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t compo
         lua_rawget(L, table);
         value_store(L, lua_gettop(L), part->name, part, value, 0, of->world.nodes);
         shape_mark(part, mask, 0);
+        sandbox_charge(L, size / 16);
+        const uint32_t needed = size_with_field(part, size);
+        size_min = MAX(size_min, needed);
         lua_pop(L, 1);
     }
     lua_settop(L, table - 1);
-    return (body_change){value, mask, size, component, NULL};
+    return (body_change){value, mask, size, component, size_min, NULL};
 }
 
 typedef struct change_trial {
@@ -388,6 +406,20 @@ static void refuse_service(lua_State *L, const scenario *of, const message_rule 
             "to services never fail; when(\"SERVICE\", ...) can crash or pause a node");
 }
 
+/* A module trusts its messages: it uses their fields as indices and lengths, now or after it has
+ * stored them. The safe values depend on its state, so no declaration can list them. */
+static void refuse_untrusted_change(lua_State *L, const scenario *of, const message_rule *rule)
+{
+    for (const body_change *c = &rule->change; script_is_untrusted() && c; c = c->next) {
+        if (!of->stack[c->component].is_of_user) {
+            fail_at(L, rule->line,
+                    "with --untrusted, change() works only for algorithms in Lua, but %s is a "
+                    "message of the module %s",
+                    rule->event.type, of->stack[c->component].algorithm->name);
+        }
+    }
+}
+
 static void append(lua_State *L, const fault_handle *h, scenario *out)
 {
     sandbox_charge(L, 20 * (uint64_t)(h->fault_count + h->rule_count));
@@ -409,6 +441,7 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
             script_of(L)->line = h->head.line;
             resolve_changes(L, &h->rules[i], &rule.change);
             script_of(L)->line = 0;
+            refuse_untrusted_change(L, out, &rule);
         }
         g_array_append_val(out->rules, rule);
     }

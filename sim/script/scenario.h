@@ -134,6 +134,10 @@ bool scenario_reserves(const char *word);
 void scenario_limit_instructions(uint64_t instructions);
 uint64_t scenario_reached_instructions(void); /* this limit, if it is reached; otherwise 0 */
 
+/* From now on, this process refuses scenarios that could choose the addresses which a module of
+ * dasim reads or writes. */
+void scenario_distrust(void);
+
 /* In all scenarios of this process, print() writes this label in place of its file and line. With
  * "" it writes nothing at all; NULL ends both. The label is not copied. */
 void scenario_label_prints(const char *label);

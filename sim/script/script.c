@@ -435,6 +435,18 @@ void scenario_label_prints(const char *label)
     sandbox_label_prints(label);
 }
 
+static bool is_untrusted;
+
+void scenario_distrust(void)
+{
+    is_untrusted = true;
+}
+
+bool script_is_untrusted(void)
+{
+    return is_untrusted;
+}
+
 static uint64_t instructions_max, instructions_reserved;
 
 void scenario_limit_instructions(uint64_t instructions)

@@ -312,6 +312,7 @@ struct script {
 void script_fail(script *s, const GError *error, const char *where);
 /* After a function has run during an event: see scenario_limit_instructions(). */
 void script_stop_at_limit(const world *w);
+bool script_is_untrusted(void); /* see scenario_distrust() */
 
 /* __concat of values that are no texts. */
 int refuse_to_join(lua_State *L);

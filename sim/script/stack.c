@@ -644,6 +644,40 @@ static void read_list(const reader *run, const char *workload_uses, scenario *ou
     }
 }
 
+/* The service by which this algorithm can give system calls or frames to a channel; NULL: none. */
+static const char *way_to_channel(const dasim_algorithm *a)
+{
+    for (uint32_t use = 0; use < use_count(a); use++) {
+        const char *service = a->uses[use].service;
+        if (service_is(service, DASIM_CHANNEL) || service_is(service, DASIM_TRANSPORT)) {
+            return service;
+        }
+    }
+    return algorithm_provides(a, DASIM_TRANSPORT) ? DASIM_TRANSPORT : NULL;
+}
+
+/* A channel trusts that its system calls come from processes, and its frames from its own code on
+ * another node. Frames reach all users of a transport, so one that shares it can forge them. */
+static void refuse_untrusted_calls(lua_State *L, int line, const scenario *out)
+{
+    const char *channel = NULL, *sender = NULL, *service = NULL;
+    for (uint32_t i = 0; i < out->world.stack_size; i++) {
+        const dasim_algorithm *a = out->stack[i].algorithm;
+        if (!out->stack[i].is_of_user && algorithm_provides(a, DASIM_CHANNEL)) {
+            channel = a->name;
+        } else if (out->stack[i].is_of_user && way_to_channel(a)) {
+            sender = a->name;
+            service = way_to_channel(a);
+        }
+    }
+    if (script_is_untrusted() && channel && sender) {
+        fail_at(L, line,
+                "with --untrusted, channel.%s cannot run together with %s, an algorithm in Lua "
+                "that uses or provides the service %s",
+                channel, name_as_written(L, sender), service);
+    }
+}
+
 void stack_read(const reader *r, scenario *out)
 {
     location p;
@@ -654,5 +688,6 @@ void stack_read(const reader *r, scenario *out)
     } else {
         offer(r->L, &p, workload_service(r), out);
     }
+    refuse_untrusted_calls(r->L, r->line, out);
     lua_pop(r->L, 1);
 }

@@ -349,6 +349,18 @@ Test (summary, a_rule_whose_messages_are_lost_anyway_is_named) {
                 DID_NOT "all of its messages were lost anyway\n");
 }
 
+Test (summary, a_change_of_a_field_that_the_messages_leave_out_is_named) {
+    const char *missed = "it does not count messages that are sent without one of its fields";
+    const char *const scenarios[] = {
+        LOCK("faults = { change('REQUEST', nth(1), { epoch = 3 }) }"),
+        LOCK("faults = { change('REQUEST', nth(1), { resource = 0, epoch = 3 }) }"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(scenarios); i++) {
+        summary_has(scenarios[i], DID_NOT "it waited for REQUEST number 1, but saw none");
+        summary_has(scenarios[i], missed);
+    }
+}
+
 Test (summary, a_rule_has_happened_if_one_of_its_messages_has_left) {
     cr_expect(all_faults_happen(TWO_MESSAGES("drop('M', nth(1)), duplicate('M', each())")));
     cr_expect(all_faults_happen(TWO_MESSAGES("drop('M', nth(1)), duplicate('M', nth(2))")));
