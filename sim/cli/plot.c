@@ -379,7 +379,7 @@ const command command_plot = {
         "lines, distributions, and maps over two parameters. A trace gives space_time (messages "
         "as\n"
         "arrows), gantt (when nodes wait, hold and lead) and, if the run has messages, in_flight,\n"
-        "in the chosen window. Means that are equal in all cells are drawn only with --figure.\n"
+        "in the chosen window. Equal means are drawn only with --figure METRIC, not as a map.\n"
         "\n"
         "Exit status: 0 drawn; 2 FILE is neither results nor a trace, or nothing fits the "
         "options;\n"

@@ -314,7 +314,8 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
                             "or name a metric with --figure");
     } else if (kept->len == 0) {
         g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
-                    "there is no figure '%s'; choose one of %s", choice->only, names->str);
+                    "there is no figure '%s'; choose one of %s, or a metric whose means are equal",
+                    choice->only, names->str);
     }
     if (kept->len == 0) {
         g_ptr_array_free(kept, TRUE);
