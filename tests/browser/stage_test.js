@@ -222,7 +222,7 @@ function endedProcessesStayEnded() {
 
 function killersDoNotWait() {
     const run = runOfProcesses('pipe', 'local r = p:pipe() local kid = p:fork(function(c) c:read(r) end) p:sleep("1ms") p:kill(kid)');
-    equal(sentencesOf(run, /or a kill/), ['a has not ended just before a crash or a kill; its last call is p:sleep(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill'],
+    equal(sentencesOf(run, /or a kill/), ['a has not ended just before a crash or a kill; its last call is p:kill(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill'],
         'a process that continues is not said to wait');
 }
 
