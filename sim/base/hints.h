@@ -19,6 +19,10 @@
 #define NOINLINE __attribute__((noinline))
 #endif
 
+/* For the functions that every message passes. The linker puts them next to each other, so they do
+ * not compete for the same places in the processor's caches of instructions, whatever the size of
+ * the other code. Scattered, they made a run up to 4 % slower after an unrelated change. */
+#define HOT __attribute__((hot))
 #define COLD __attribute__((cold, noinline)) /* for errors */
 
 #endif

@@ -70,7 +70,7 @@ static void *resized(void *block, size_t size)
     return checked(realloc(block, size));
 }
 
-static void empty_list(histogram *h)
+static HOT void empty_list(histogram *h)
 {
     for (uint32_t i = 0; i < h->listed; i++) {
         h->steps[step_of(h->few[i])]++;
@@ -182,7 +182,7 @@ static NOINLINE void add_without_room(histogram *h, int64_t value)
     add_with_room(h, value);
 }
 
-void histogram_add(histogram *h, int64_t value)
+HOT void histogram_add(histogram *h, int64_t value)
 {
     value = value < 0 ? 0 : value;
     if (LIKELY(h->listed < h->room)) {

@@ -116,13 +116,13 @@ static NOINLINE void *grow_and_add(map *m, uint64_t key)
     return find_or_add(m, key);
 }
 
-void *map_at(map *m, uint64_t key)
+HOT void *map_at(map *m, uint64_t key)
 {
     bool has_room = m->count < m->capacity / 2 && key != UINT64_MAX;
     return LIKELY(has_room) ? find_or_add(m, key) : grow_and_add(m, key);
 }
 
-bool map_take(map *m, uint64_t key, void *value)
+HOT bool map_take(map *m, uint64_t key, void *value)
 {
     if (m->count == 0 || key == UINT64_MAX) {
         return false;

@@ -101,7 +101,7 @@ static void spill(queue *q)
     }
 }
 
-static void sort_front(queue *q)
+static HOT void sort_front(queue *q)
 {
     queue_entry *first = q->front, *end = first + q->front_end;
     for (queue_entry *next = first; next < end; next++) {
@@ -289,7 +289,7 @@ uint64_t queue_count(const queue *q)
     return q->count;
 }
 
-static NOINLINE void push_anywhere(queue *q, queue_entry entry)
+static HOT NOINLINE void push_anywhere(queue *q, queue_entry entry)
 {
     wide key = key_of(entry);
     if (q->count++ == 0) {
@@ -313,7 +313,7 @@ static NOINLINE void push_anywhere(queue *q, queue_entry entry)
     }
 }
 
-void queue_push(queue *q, queue_entry entry)
+HOT void queue_push(queue *q, queue_entry entry)
 {
     uint32_t first = q->front_first, end = q->front_end;
     bool has_room = first < end && end - first < FRONT_SPILL && end < q->front_capacity;
@@ -339,12 +339,12 @@ static ALWAYS_INLINE bool pop_front(queue *q, int64_t limit, queue_entry *entry)
     return true;
 }
 
-static NOINLINE bool pop_after_refill(queue *q, int64_t limit, queue_entry *entry)
+static HOT NOINLINE bool pop_after_refill(queue *q, int64_t limit, queue_entry *entry)
 {
     return refill(q, limit) && pop_front(q, limit, entry);
 }
 
-bool queue_pop(queue *q, int64_t limit, queue_entry *entry)
+HOT bool queue_pop(queue *q, int64_t limit, queue_entry *entry)
 {
     return LIKELY(q->front_first < q->front_end) ? pop_front(q, limit, entry)
                                                  : pop_after_refill(q, limit, entry);

@@ -246,7 +246,7 @@ static NOINLINE int64_t sample_other(const distribution *d, uint64_t u)
     return clamp(unclamped(d, u), d->min, d->max);
 }
 
-int64_t distribution_sample(const distribution *d, uint64_t u)
+HOT int64_t distribution_sample(const distribution *d, uint64_t u)
 {
     if (UNLIKELY(d->kind != DISTRIBUTION_EXPONENTIAL)) {
         return sample_other(d, u);

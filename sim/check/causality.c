@@ -356,7 +356,7 @@ void causality_record(causality *c, const record *r)
     }
 }
 
-static void observe_send(void *self, const world *w, const record *r)
+static HOT void observe_send(void *self, const world *w, const record *r)
 {
     (void)w;
     if (counts(self, r)) {
@@ -370,7 +370,7 @@ static NOINLINE void receive_in_large_world(causality *c, const world *w, const 
     on_receive(c, r);
 }
 
-static void observe_receive(void *self, const world *w, const record *r)
+static HOT void observe_receive(void *self, const world *w, const record *r)
 {
     if (!counts(self, r)) {
         return;

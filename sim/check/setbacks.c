@@ -255,13 +255,13 @@ static NOINLINE void on_receive_after_loss(setbacks *s, const record *r)
     followups_add(s->followups, r);
 }
 
-static void on_send(void *self, const world *w, const record *r)
+static HOT void on_send(void *self, const world *w, const record *r)
 {
     (void)w;
     followups_add(((setbacks *)self)->followups, r);
 }
 
-static void on_receive(void *self, const world *w, const record *r)
+static HOT void on_receive(void *self, const world *w, const record *r)
 {
     (void)w;
     setbacks *s = self;

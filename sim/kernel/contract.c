@@ -331,7 +331,8 @@ static NOINLINE void send_with_checks(dasim_node *self, uint32_t to, uint32_t ty
     }
 }
 
-static void api_send(dasim_node *self, uint32_t to, uint32_t type, const void *body, size_t size)
+static HOT void api_send(dasim_node *self, uint32_t to, uint32_t type, const void *body,
+                         size_t size)
 {
     world *w = running;
     handler *h = &w->handler;
@@ -466,7 +467,7 @@ static int64_t api_clock(dasim_node *self)
     return clock_of(h);
 }
 
-static uint64_t api_random(dasim_node *self, uint64_t bound)
+static HOT uint64_t api_random(dasim_node *self, uint64_t bound)
 {
     handler *h = enter(self);
     uint64_t subject = (uint64_t)h->component << 32 | h->node;

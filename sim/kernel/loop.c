@@ -392,7 +392,7 @@ typedef struct slice {
     world_status status;
 } slice;
 
-static void run_slice(world *w, void *context)
+static HOT void run_slice(world *w, void *context)
 {
     slice *s = context;
     calls_drain(w);

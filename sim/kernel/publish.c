@@ -100,12 +100,12 @@ void publish_new_record(world *w, record *r)
     publish_of_kind(w, r, r->kind);
 }
 
-void publish_send(world *w, record *r)
+HOT void publish_send(world *w, record *r)
 {
     publish_of_kind(w, r, RECORD_SEND);
 }
 
-void publish_receive(world *w, record *r)
+HOT void publish_receive(world *w, record *r)
 {
     publish_of_kind(w, r, RECORD_RECEIVE);
 }

@@ -31,7 +31,7 @@ static void count_since_completion(const metrics *m, message_count *count)
 }
 
 /* A message from a node to itself costs nothing. */
-static NOINLINE void on_send(metrics *m, const record *r)
+static HOT NOINLINE void on_send(metrics *m, const record *r)
 {
     if (r->node == r->peer) {
         return;
@@ -234,7 +234,7 @@ delay_range metrics_all_delays(const metrics *m)
     return (delay_range){MIN(all.min, all.max), all.max};
 }
 
-static NOINLINE void on_receive(metrics *m, const world *w, const record *r)
+static HOT NOINLINE void on_receive(metrics *m, const world *w, const record *r)
 {
     int64_t sent_at;
     recent_prefetch(&m->in_flight, world_coming(w).send);
@@ -460,7 +460,7 @@ static NOINLINE void count_with_checks(metrics *m, const world *w, const record 
     }
 }
 
-static void on_record(void *self, const world *w, const record *r)
+static HOT void on_record(void *self, const world *w, const record *r)
 {
     metrics *m = self;
     m->last = r->at;
