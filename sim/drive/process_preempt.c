@@ -68,19 +68,32 @@ static int64_t random_gap(int64_t step, uint64_t draw)
     return part_of(draw % 32 == 0 ? 4 * step : step / 8, draw);
 }
 
+/* A loop that asks a component the same again and again would need millions of steps until the next
+ * timer expires. It changes nothing, so it can as well be preempted after each step. If an answer
+ * can still change, the gap is only a small part of the time for which the process has waited. */
+static int64_t gap_of_loop(const processes *self, const world *w, uint32_t id, int64_t step)
+{
+    enum { STEPS_MIN = 10000, PARTS = 1000 };
+    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    int64_t longest = MIN(counted_step(step) << (MAGNITUDES - 1), GAP_MAX);
+    if (l->looks.length == 0 || l->looks.reach != REACH_ALL) {
+        return 0;
+    }
+    if (l->repeats && !l->looks.can_change) {
+        return longest;
+    }
+    return step == 0 && l->looks.steps > STEPS_MIN
+               ? MIN((world_now(w) - process_loop_since(self, w, id).at) / PARTS, longest)
+               : 0;
+}
+
 int64_t process_gap(const processes *self, world *w, uint32_t id, int64_t step)
 {
     if (self->config.preempt.kind != PREEMPT_RANDOM) {
         return 0;
     }
-    /* Such a loop, for example at the end of a stream, would need millions of steps until the next
-     * timer expires. It changes nothing, so it can as well be preempted after each step. */
-    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    if (l->repeats && l->looks.reach == REACH_ALL && !l->looks.can_change) {
-        return MIN(counted_step(step) << (MAGNITUDES - 1), GAP_MAX);
-    }
-    uint64_t draw = choose_for(self, w, PURPOSE_GAP, id);
-    return random_gap(counted_step(step), draw);
+    int64_t gap = gap_of_loop(self, w, id, step);
+    return gap > 0 ? gap : random_gap(counted_step(step), choose_for(self, w, PURPOSE_GAP, id));
 }
 
 /* The time until a process that is new or woken has a processor. */

@@ -4,10 +4,11 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+/* The loop counts, so it runs at full speed. */
 #define POLLS(algorithm, latency)                                                                  \
     "return scenario { nodes = 3, run = memory." algorithm " {}, links = { latency = '" latency    \
     "' }, processes = { process(1, function(p) p:write(0, 1) end), "                               \
-    "process(0, function(p) while p:read(0) == 0 do end end) } }"
+    "process(0, function(p) local n = 0 while p:read(0) == 0 do n = n + 1 end end) } }"
 
 Test (polling, repeated_reads_do_not_use_up_the_search) {
     outcome o = perform(POLLS("write_update", "5ms"), 1, NULL);
@@ -23,4 +24,25 @@ Test (polling, a_client_that_has_finished_is_not_said_to_wait) {
     const char *words = o.result->explanation;
     cr_expect(words && strstr(words, "was still completed at 100 ms"), "%s", words);
     outcome_clear(&o);
+}
+
+/* At full speed, this loop needs 70 million events for each second. */
+#define WAITS_FOR_LEADER(other)                                                                    \
+    "return scenario { nodes = 3, run = election.bully {}, events = 1000000, "                     \
+    "faults = { at('1ms', crash(2)) }, processes = { " other                                       \
+    "process(0, function(p) while p:leader() ~= 1 do end p:note(p:now()) end) } }"
+
+Test (polling, a_loop_that_waits_in_vain_is_judged_after_few_events) {
+    outcome o = perform(WAITS_FOR_LEADER(""), 1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
+
+Test (polling, a_long_loop_sees_a_change_soon) {
+    char *seen = notes_of(WAITS_FOR_LEADER("process(1, function(p) p:sleep('2s') p:elect() "
+                                           "p:sleep('1s') end), "),
+                          0, false);
+    /* The election needs a timeout of 100 ms and a message of 1 ms. */
+    cr_expect(strcmp(seen, "p2: 2.101") > 0 && strcmp(seen, "p2: 2.10106") < 0, "%s", seen);
+    g_free(seen);
 }
