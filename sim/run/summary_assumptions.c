@@ -4,6 +4,7 @@
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
+#include "base/plural.h"
 #include "base/service.h"
 #include "drive/request_clients.h"
 #include "kernel/backlogs.h"
@@ -571,6 +572,26 @@ static void put_no_reads(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* A litmus test holds easily without some of its reads. */
+static void put_missing_reads(page *p, const scenario *s, const run_result *r)
+{
+    const client_load *load = r->session->load;
+    if (s->duration < 0 || load == NULL || load->outcome == NULL) {
+        return;
+    }
+    reading value;
+    uint32_t missing = 0;
+    for (uint32_t i = 0; load->outcome(load, r->world, i, &value); i++) {
+        missing += !value.done;
+    }
+    if (missing > 0 && world_now(r->world) >= s->duration) {
+        put_remark(p, "missing_reads", "weak test",
+                   g_strdup_printf("%" PRIu32 " read%s of the programs returned no value; no step "
+                                   "begins after the `duration` of %s",
+                                   missing, plural_s(missing), duration_format(s->duration).text));
+    }
+}
+
 /* The line "chaos" of the summary is only the plan. */
 static void put_no_chaos(page *p, const run_result *r)
 {
@@ -731,6 +752,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_missing_requests(p, s, r);
     put_no_hold(p, s, r);
     put_no_reads(p, s, r);
+    put_missing_reads(p, s, r);
     put_no_chaos(p, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);

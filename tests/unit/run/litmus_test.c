@@ -310,3 +310,18 @@ Test (litmus, a_manager_gives_up_only_after_complete_intervals) {
     cr_expect_eq(verdict_of(&o, "single_writer_or_readers")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
+
+Test (litmus, a_remark_says_that_duration_has_ended_a_program) {
+    const char *durations[] = {"10ms", "30ms"};
+    for (int i = 0; i < 2; i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 2, run = memory.write_update {}, duration = '%s', workload "
+            "= programs { [0] = { write(0, 1) }, [1] = { read(0), wait('20ms'), read(0) } } }",
+            durations[i]);
+        outcome o = perform(text, 1, NULL);
+        const char *words = "1 read of the programs returned no value; no step begins after";
+        cr_expect_eq(strstr(o.result->remarks, words) != NULL, i == 0, "%s", o.result->remarks);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
