@@ -139,6 +139,9 @@ static int shrink_loaded(const shrink_options *o)
         return status;
     }
     int status = write_scenario(&r, o->seed);
+    if (r.doubt && status == EXIT_AS_EXPECTED) {
+        complain("%s", r.doubt);
+    }
     if (!r.is_minimal && status == EXIT_AS_EXPECTED) {
         complain("stopped after %" PRIu64 " run%s; %s, it can become smaller", r.runs,
                  plural_s(r.runs), cli_signal ? "without the interruption" : "with more --runs");

@@ -65,7 +65,7 @@ static char *reason_in_new_file(const trial *t)
     return g_string_free(reason, FALSE);
 }
 
-char *comment_on(const shrink_options *o, const trial *t, const char *text)
+char *comment_on(const shrink_options *o, const trial *t, const char *doubt, const char *text)
 {
     GString *comment = g_string_new(NULL);
     char *reason = reason_in_new_file(t);
@@ -74,6 +74,12 @@ char *comment_on(const shrink_options *o, const trial *t, const char *text)
     char *origin = origin_of(o);
     append_comment(comment, happened);
     g_string_append(comment, "--\n");
+    if (doubt) {
+        char *warning = g_strdup_printf("Warning: %s.", doubt);
+        append_comment(comment, warning);
+        g_string_append(comment, "--\n");
+        g_free(warning);
+    }
     append_comment(comment, origin);
     char *all = draft_set_comment(text, comment->str);
     g_string_free(comment, TRUE);

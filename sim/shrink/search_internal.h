@@ -15,8 +15,10 @@ typedef struct search {
     int requests;              /* that have happened in its run */
     majority majority;         /* of its run */
     expected_verdict expected; /* of the property that it violates */
+    bool needs_links;          /* the failure needs no fault, but plain links have worked */
     bool has_tested_draws;     /* `needs_draws` is known */
     bool needs_draws;          /* the failure needs no fault, but other seeds have worked */
+    bool has_doubt;            /* `best` may fail only because work was removed */
     GPtrArray *pool;           /* memory of the plans */
 } search;
 

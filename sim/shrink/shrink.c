@@ -124,14 +124,21 @@ static bool works_with_plain_links(search *s, const candidate *c)
 
 /* A property() that counts on all nodes, clients or entries is false in every run of a smaller
  * world, often with the same words. If the failure needs no fault, keeps_cause() cannot notice
- * this. But if it needs the delays of `links` or certain random draws, it must still do so. The
- * draws are tested only once, because later steps replace the distributions. */
+ * this. */
+static bool can_lack_work(search *s, const candidate *c)
+{
+    return s->trial.own_words && has_less_work(c, &s->best) && !works_without_faults(s, &s->best);
+}
+
+/* If such a failure needs the delays of `links` or certain random draws, it must still do so. The
+ * search remembers both needs, because later steps remove `links` and replace the distributions. */
 static bool keeps_timing(search *s, const candidate *c)
 {
-    if (!s->trial.own_words || !has_less_work(c, &s->best) || works_without_faults(s, &s->best)) {
+    if (!can_lack_work(s, c)) {
         return true;
     }
-    if (works_with_plain_links(s, &s->best)) {
+    s->needs_links = s->needs_links || works_with_plain_links(s, &s->best);
+    if (s->needs_links) {
         return works_with_plain_links(s, c);
     }
     if (!s->has_tested_draws) {
@@ -139,6 +146,25 @@ static bool keeps_timing(search *s, const candidate *c)
         s->has_tested_draws = true;
     }
     return !s->needs_draws || works_sometimes(s, c);
+}
+
+/* Do the processes work in some order of their steps? With fixed priorities they rarely overlap, so
+ * this finds such an order even if a race shows with every seed, or if `preempt` is a list. */
+static bool works_in_some_order(search *s, const candidate *c)
+{
+    candidate calm = candidate_copy(c);
+    bool works = strcmp(c->parts_path, "processes") == 0 &&
+                 search_set(&calm, "preempt", "{ changes = 0 }") && works_sometimes(s, &calm);
+    candidate_clear(&calm);
+    return works;
+}
+
+/* For a candidate that keeps_timing() has accepted. If no run with its amount of work is known to
+ * work, the missing work can be the only reason of its failure. */
+static bool is_doubtful(search *s, const candidate *c)
+{
+    return can_lack_work(s, c) && !s->needs_links && !s->needs_draws &&
+           !works_with_all_nodes(s, &s->best) && !(c->parts && works_in_some_order(s, c));
 }
 
 static guint count_like(const GArray *outages, const outage *wanted, bool on_any_node)
@@ -196,6 +222,7 @@ bool search_try(search *s, candidate c)
     fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
             !loses_majority(s, m) && keeps_cause(s, &c) && has_enough_requests(s, &c) &&
             keeps_timing(s, &c);
+    const bool has_doubt = s->has_doubt || (fails && is_doubtful(s, &c));
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);
     if (fails) {
@@ -204,6 +231,7 @@ bool search_try(search *s, candidate c)
         s->nodes = nodes;
         s->requests = requests;
         s->majority = m;
+        s->has_doubt = has_doubt;
         g_array_unref(s->permanent);
         s->permanent = g_steal_pointer(&permanent);
         c = before;
@@ -276,17 +304,6 @@ static bool reduce_requests(search *s)
 static bool reduce_clients(search *s)
 {
     return s->best.clients && minimise(s, offsetof(candidate, clients), 1);
-}
-
-/* Do the processes work in some order of their steps? With fixed priorities they rarely overlap, so
- * this finds such an order even if a race shows with every seed, or if `preempt` is a list. */
-static bool works_in_some_order(search *s, const candidate *c)
-{
-    candidate calm = candidate_copy(c);
-    bool works = strcmp(c->parts_path, "processes") == 0 &&
-                 search_set(&calm, "preempt", "{ changes = 0 }") && works_sometimes(s, &calm);
-    candidate_clear(&calm);
-    return works;
 }
 
 /* Removes processes, or programs of nodes. A process can need others: a server without clients
@@ -498,6 +515,21 @@ static char *without_other_violations(const trial *t, char *text)
     return text;
 }
 
+/* A small world can work with other seeds although the large one has failed with all of them. */
+static bool is_known_to_work(search *s)
+{
+    return (works_without_faults(s, &s->best) || works_sometimes(s, &s->best)) && !is_over(s);
+}
+
+static const char *doubt_of(const search *s)
+{
+    return s->has_doubt ? "the small scenario may fail only because nodes, clients or requests "
+                          "were removed: the property() was false in all runs that were compared. "
+                          "If it expects a fixed number, compute that number from `run`, and "
+                          "shrink the original scenario again"
+                        : NULL;
+}
+
 /* The complete file. The comment can move lines that the reason names, so the last run counts.
  *
  * With a limit `events`, the scenario would be inconclusive after the algorithm has been repaired.
@@ -520,10 +552,10 @@ static char *finished_text(search *s)
         g_free(text);
         text = limited;
     }
-    char *all = comment_on(s->options, t, text);
+    char *all = comment_on(s->options, t, doubt_of(s), text);
     for (int i = 1; i < FINAL_RUNS && trial_fails(t, all, NULL); i++) {
         g_free(all);
-        all = comment_on(s->options, t, text);
+        all = comment_on(s->options, t, doubt_of(s), text);
     }
     g_free(text);
     return all;
@@ -605,6 +637,8 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         shrink_all(&s);
         result->after = size_of(&s);
         result->is_minimal = !is_over(&s);
+        s.has_doubt = s.has_doubt && !is_known_to_work(&s);
+        result->doubt = doubt_of(&s);
         char *text = finished_text(&s);
         result->text = draft_without_marks(text);
         g_free(text);
