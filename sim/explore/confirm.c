@@ -717,12 +717,10 @@ static const char *why_not_repeated(const exploration *x)
                ? "the search does not know whether these steps also repeat with the random "
                  "numbers that it has left out, and no run that was tried has the violation; if "
                  "runs are inconclusive, set `settle` to the time that the nodes may take"
-           : has_random_steps(x) && !may_try_more(x)
-               ? "it needs certain random numbers, and `--time` ended the search for a seed that "
-                 "draws them"
            : !may_try_more(x) ? "`--time` ended the attempts to repeat this run"
            : has_random_steps(x)
-               ? "it needs certain random numbers, and no seed that was tried draws them"
+               ? "no seed that was tried repeats this violation; it may need other random numbers, "
+                 "or an order of steps that these runs do not have"
            : schedule_can_pass_message(x)
                ? "a message waits for `accepts` in these steps, and no run that was tried repeats "
                  "the violation; a run handles such a message as soon as its node accepts it, but "
