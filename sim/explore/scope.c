@@ -4,6 +4,7 @@
 #include "base/duration.h"
 #include "base/plural.h"
 #include "explore/client_state.h"
+#include "explore/clients.h"
 #include "explore/field_bounds.h"
 #include "explore/process_steps.h"
 #include "plugin/plugin.h"
@@ -193,6 +194,30 @@ static void append_duration(const exploration *x, GString *text)
     }
 }
 
+/* The search lacks them as each run does, so its result is still true of the scenario. */
+static void append_late_faults(const scenario *s, GString *text)
+{
+    uint32_t count = 0, line = 0;
+    for (guint i = s->faults->len; i-- > 0;) {
+        const fault *f = &g_array_index(s->faults, fault, i);
+        if (client_programs_are_over(s, f)) {
+            count++;
+            line = f->line;
+        }
+    }
+    if (count == 1) {
+        g_string_append_printf(text,
+                               "; an action in line %" PRIu32 " happens in no run: it is "
+                               "planned after `duration`",
+                               line);
+    } else if (count > 1) {
+        g_string_append_printf(text,
+                               "; %" PRIu32 " actions happen in no run: they are planned "
+                               "after `duration`, the first one in line %" PRIu32,
+                               count, line);
+    }
+}
+
 /* They limit what "all runs" means, so they do not matter after a violation. */
 static void append_omissions(const exploration *x, GString *text)
 {
@@ -272,6 +297,7 @@ void explore_append_bounds(const exploration *x, GString *text)
         g_string_append(text, "; requests of a node at the same time keep their order");
     }
     append_duration(x, text);
+    append_late_faults(x->scenario, text);
     append_omissions(x, text);
     if (x->result.is_partial || x->result.is_sampled) {
         g_string_append(text, "; not all random numbers are searched: a draw has more than 256 "
