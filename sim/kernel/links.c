@@ -465,8 +465,9 @@ COLD static void report_wasted(world *w, const event *head)
     }
 }
 
-/* The path of a message over one link if anything but its latency can matter. */
-static void pass_link(transmission *t, const event *head, const void *body,
+/* The path of a message over one link if anything but its latency can matter. `unchanged`: the body
+ * without the changes of drivers, which do not happen to a message that is lost here. */
+static void pass_link(transmission *t, const event *head, const void *body, const void *unchanged,
                       const interception *by_drivers)
 {
     int64_t leaves = 0;
@@ -480,11 +481,12 @@ static void pass_link(transmission *t, const event *head, const void *body,
         later.kind = EVENT_RELAY | (head->kind & EVENT_FLAGS);
         later.position = head->peer;
         later.full_at = t->from;
-        event_new(t->w, leaves, &later, body, t->n);
+        event_new(t->w, leaves, &later, unchanged, t->n);
         return;
     }
     if (reason != REASON_NONE) {
-        link_lose(t->w, head, body, reason, t->from, reason == REASON_DROPPED ? NOBODY : t->to);
+        link_lose(t->w, head, unchanged, reason, t->from,
+                  reason == REASON_DROPPED ? NOBODY : t->to);
         if (reason == REASON_NO_LINK) {
             handler_needs_link(t->w, head->node);
         }
@@ -561,7 +563,7 @@ static void depart(world *w, event head, const void *body)
     memcpy(by_drivers.copy_delay, held.copy_delay, sizeof held.copy_delay);
     head.kind = EVENT_MESSAGE | (head.kind & EVENT_FLAGS);
     transmission t = first_link(w, &head, held.n);
-    pass_link(&t, &head, body, &by_drivers);
+    pass_link(&t, &head, body, body, &by_drivers);
     record *duplicate = last_duplicate(w, head.component);
     if (duplicate->number == head.cause) {
         duplicate->at = held.sent_at;
@@ -578,13 +580,14 @@ static NOINLINE void send_with_features(world *w, event head, const void *body, 
     if (w->intercepted) {
         by_drivers = intercept(w, &head, body);
     }
+    const void *unchanged = body;
     if (by_drivers.changed) {
         head.kind |= EVENT_CHANGED;
-        body = by_drivers.body;
+        body = by_drivers.drop ? body : by_drivers.body; /* hold_for_sync() keeps only one body */
     }
     transmission t = first_link(w, &head, n);
     if (LIKELY(w->disks == NULL) || !hold_for_sync(&t, head, body, &by_drivers)) {
-        pass_link(&t, &head, body, &by_drivers);
+        pass_link(&t, &head, body, unchanged, &by_drivers);
     }
 }
 
@@ -606,7 +609,7 @@ static void relay(world *w, const event *head, const void *body)
     transmission t = {w, rule_of(w, from, to), NULL, from, to, n};
     event next = *head;
     next.kind = EVENT_MESSAGE | (head->kind & EVENT_FLAGS);
-    pass_link(&t, &next, body, &none);
+    pass_link(&t, &next, body, body, &none);
 }
 
 /* Each node has a link of its own to each service, and one back. They have the quality of the links
