@@ -7,7 +7,8 @@
  * acknowledgement follows: the links can lose the text, and a full mailbox discards it. DASIM_INPUT
  * returns the oldest text that the process may read, or waits for one. If several processes wait,
  * the first of them receives the text, and no other process can overtake it, as with the message
- * queues of Linux (mq_receive, msgrcv). The end of a process removes the texts for it.
+ * queues of Linux (mq_receive, msgrcv). The end of a process removes the texts for it; those that
+ * arrive later stay, and take places.
  *
  * Cost:     1 message per text.
  * Assumes:  nothing.
@@ -205,12 +206,30 @@ static uint32_t first_waiting(dasim_node *self, uint32_t to)
     return first;
 }
 
+/* The processes of a node share the mailbox, so unread texts for one can displace all others. */
+static void lose(dasim_node *self, uint32_t to, uint32_t from)
+{
+    state *my = self->state;
+    uint32_t for_others = 0;
+    for (uint32_t i = 0; i < my->mails; i++) {
+        for_others += to > 0 && mail_at(self, i)->to > 0 && mail_at(self, i)->to != to;
+    }
+    my->lost++;
+    if (for_others == 0) {
+        dasim_note(self, "the mailbox is full: a text from node %u is lost", from);
+    } else {
+        dasim_note(self,
+                   "the mailbox is full: a text from node %u is lost; other processes have not "
+                   "read their texts, which take %u of %u places",
+                   from, for_others, my->mails);
+    }
+}
+
 static void keep(dasim_node *self, const mail_body *body, uint32_t from, uint32_t size)
 {
     state *my = self->state;
     if (my->mails == self->params[MAILS]) {
-        my->lost++;
-        dasim_note(self, "the mailbox is full: a text from node %u is lost", from);
+        lose(self, body->to, from);
         return;
     }
     mail *m = mail_at(self, my->mails++);

@@ -787,6 +787,9 @@ void process_graph_date(process_graph *g)
                 bool is_local = !only_sleeps && p->blocked.scope == BLOCKED_BY_NODE;
                 take_later(&since, last[is_local ? p->node : g->nodes]);
             }
+            if (waits) { /* a sleep has no record, so a later moment can have an earlier one */
+                since.record = MAX(since.record, p->hopeless.record);
+            }
             has_changed |= is_later(since, p->hopeless);
             p->hopeless = since;
         }

@@ -741,3 +741,14 @@ Test (endings, a_memory_has_room_for_as_many_accesses_as_its_parameter_says) {
         g_free(text);
     }
 }
+
+Test (endings, the_record_of_a_violation_is_not_before_the_wait) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.mailbox {}, processes = { "
+                        "process(0, function(p) p:sleep('2s') end), "
+                        "process(0, function(p) p:sleep('1s') p:receive() end) } }",
+                        1, NULL);
+    const finding *f = &verdict_of(&o, "every_process_ends")->finding;
+    cr_expect_eq(f->at / DASIM_MS, 2000);
+    cr_expect_eq(f->record, 2, "the call; record 1 is the start of the node");
+    outcome_clear(&o);
+}

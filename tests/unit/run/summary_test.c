@@ -1267,3 +1267,13 @@ Test (summary, says_that_final_reads_alone_hardly_test_a_register) {
         outcome_clear(&o);
     }
 }
+
+Test (summary, says_that_texts_for_another_process_fill_a_mailbox) {
+    GString *text = both_forms(
+        "return scenario { nodes = 2, run = channel.mailbox { mails = 2 }, processes = { "
+        "process(0, function(p) p:send('a', 'x') p:send('b', 'y') p:send('b', 'z') end), "
+        "process(1, { name = 'a' }, function(p) end), "
+        "process(1, { name = 'b' }, function(p) p:sleep('1s') p:receive() end) } }");
+    expect_part(text, "other processes have not read their texts, which take 1 of 2 places");
+    g_string_free(text, TRUE);
+}
