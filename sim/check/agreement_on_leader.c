@@ -23,7 +23,8 @@ enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
 
 typedef struct node_changes {
     moment_of_run last; /* it changed its leader, started or crashed */
-    uint32_t right;     /* the last right leader that it has named since its start, or NOBODY */
+    moment_of_run life; /* it started or crashed */
+    uint32_t right;     /* the last right leader that it has named: ID + 1; 0: none */
 } node_changes;
 
 typedef struct leader_agreement {
@@ -31,10 +32,10 @@ typedef struct leader_agreement {
     leadership *history; /* NULL: there is no election in the stack */
     setbacks *setbacks;
     waiting_requests deferred; /* calls of an election */
-    moment_of_run last;        /* a node started, crashed or found a new right leader */
+    moment_of_run last;        /* the right leader changed, or a node found a new one */
     node_changes *changed;     /* by node */
     uint64_t active;  /* the last record of a call, a message or a result of the election */
-    record unnoticed; /* the last start or crash; number 0: the election has been active since */
+    record unnoticed; /* the last start; number 0: an activity or its crash has followed */
     uint32_t highest; /* leadership_highest(), which is too slow for each record */
     agreement_spans spans;
     int64_t agreed_at; /* the last time at which all nodes began to name the right leader */
@@ -62,9 +63,10 @@ static void note_change(leader_agreement *self, const record *r, const dasim_lea
 {
     node_changes *node = &self->changed[r->node];
     node->last = (moment_of_run){r->number, r->at};
-    if (named == NULL ||
-        (named->leader != node->right && named->leader == leadership_highest(self->history))) {
-        node->right = named ? named->leader : NOBODY;
+    if (named == NULL) {
+        node->life = node->last;
+    } else if (named->leader == self->highest && named->leader + 1 != node->right) {
+        node->right = named->leader + 1;
         self->last = node->last;
     }
 }
@@ -87,11 +89,17 @@ static void on_record(void *state, const world *w, const record *r)
         (r->kind == RECORD_SEND && r->component == self->component)) {
         self->active = r->number;
         self->unnoticed.number = 0;
-    } else if (step != LEADER_OTHER) {
+    } else if (step == LEADER_BOOT) {
         self->unnoticed = *r;
+    } else if (step == LEADER_CRASH && r->node == self->unnoticed.node) {
+        self->unnoticed.number = 0;
     }
-    self->highest = step == LEADER_OTHER ? self->highest : leadership_highest(self->history);
-    const uint32_t highest = self->highest;
+    const uint32_t highest =
+        step == LEADER_OTHER ? self->highest : leadership_highest(self->history);
+    if (highest != self->highest) {
+        self->highest = highest;
+        self->last = (moment_of_run){r->number, r->at};
+    }
     agreement_spans_record(&self->spans, r, highest);
     if (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0)) {
         agreement_spans_forget(&self->spans, r->at);
@@ -268,9 +276,18 @@ static void judge_unnoticed(const world *w, uint32_t leader, finding *result)
     }
 }
 
-/* Says so if no client has called the election that the nodes need. */
+/* Has the election done nothing since the leader of this node crashed? */
+static bool misses_crash(const leader_agreement *self, uint32_t node)
+{
+    uint32_t leader = leadership_of(self->history, node);
+    return leader != NOBODY && !leadership_lives(self->history, leader) &&
+           self->changed[leader].life.record > self->active;
+}
+
+/* Says so if no client has called the election that the nodes need. `since`: the record that the
+ * reason has just named. */
 static void append_missing_call(GString *reason, const leader_agreement *self, const world *w,
-                                uint32_t wrong)
+                                uint32_t wrong, uint64_t since)
 {
     const record *r = &self->unnoticed;
     bool is_top = world_is_heard(w, self->component); /* elect() needs this */
@@ -278,10 +295,9 @@ static void append_missing_call(GString *reason, const leader_agreement *self, c
         g_string_append(reason, is_top ? "; nobody has called an election, for example with "
                                          "at(\"1ms\", elect(0)) in `faults`"
                                        : "; the algorithm above has not called an election");
-    } else if (r->number > 0 && r->kind == RECORD_CRASH &&
-               r->node == leadership_of(self->history, wrong)) {
+    } else if (misses_crash(self, wrong)) {
         g_string_append(reason, ", and no client has called an election since then");
-    } else if (r->number > 0 && r->kind == RECORD_BOOT && r->type == 0 && r->at > 0 && is_top) {
+    } else if (r->number == since && r->type == 0 && r->at > 0 && is_top) {
         g_string_append_printf(reason,
                                ", when node %" PRIu32 " joined without calling an election: "
                                "write join(%" PRIu32 "), elect(%" PRIu32 ")",
@@ -290,15 +306,13 @@ static void append_missing_call(GString *reason, const leader_agreement *self, c
 }
 
 /* Has the election done nothing since the leader of this node crashed, or since a node started? */
-static bool lacks_call(const leader_agreement *self, const world *w, uint32_t wrong)
+static bool lacks_call(const leader_agreement *self, uint32_t wrong)
 {
-    uint32_t leader = leadership_of(self->history, wrong);
-    bool is_down = leader < world_nodes(w) && !leadership_lives(self->history, leader);
-    return self->active == 0 || (is_down && self->changed[leader].last.record > self->active) ||
-           (self->unnoticed.number > 0 && self->unnoticed.kind == RECORD_BOOT);
+    return self->active == 0 || misses_crash(self, wrong) || self->unnoticed.number > 0;
 }
 
-/* A follower that has left the right leader and has returned to it has changed nothing. */
+/* Since when has the disagreement existed? A follower that has left the right leader and has
+ * returned to it has changed nothing. Neither has the crash of a follower that no node names. */
 static moment_of_run last_change(const leader_agreement *self, const world *w, uint32_t highest)
 {
     moment_of_run since = self->last;
@@ -306,7 +320,11 @@ static moment_of_run last_change(const leader_agreement *self, const world *w, u
     uint32_t nodes = world_nodes(w);
     for (uint32_t node = next_wrong(self->history, nodes, highest, 0); node < nodes;
          node = next_wrong(self->history, nodes, highest, node + 1)) {
+        uint32_t leader = leadership_of(self->history, node);
         take_later(&since, self->changed[node].last);
+        if (leader != NOBODY) {
+            take_later(&since, self->changed[leader].life);
+        }
     }
     return since;
 }
@@ -354,10 +372,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     } else if (since.record == wait.since.record) {
         g_string_append_printf(reason, "; this has not changed since %s",
                                duration_format(since.at).text);
-        append_missing_call(reason, self, w, wrong);
+        append_missing_call(reason, self, w, wrong, since.record);
     }
     *result = finding_at_end(end, since.record, since.at, reason);
-    result->lacks_request = note == 0 && lacks_call(self, w, wrong);
+    result->lacks_request = note == 0 && lacks_call(self, wrong);
 }
 
 static void destroy(void *state)

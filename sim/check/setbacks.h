@@ -20,6 +20,9 @@
  * step of a client. So it stays a possible cause, but it follows the earlier faults, and it does
  * not date the wait.
  *
+ * In an election, a crash after `since` is remote and follows the other faults, unless it has lost
+ * a message of the election.
+ *
  * A reason names the fault itself, and a lost message only if the fault has lost no other one. A
  * crash also loses state, so it is named with this message. If no record shows the fault, as with
  * repetitions that a rule drops, the first message stands for it, but only as a possible cause.

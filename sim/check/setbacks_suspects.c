@@ -22,9 +22,18 @@ static closeness closeness_of_loss(const setbacks *s, const endless_wait *wait, 
     return hits_node || r->number > wait->served ? FAULT_NEAR : FAULT_REMOTE;
 }
 
+/* Such a crash has not begun the disagreement. Messages that it has lost have their own rank. */
+static bool follows_disagreement(const endless_wait *wait, const record *r)
+{
+    return wait->is_election && r->kind == RECORD_CRASH && r->number > wait->since.record;
+}
+
 static closeness closeness_of_stop(const setbacks *s, const world *w, const endless_wait *wait,
                                    const record *r)
 {
+    if (follows_disagreement(wait, r)) {
+        return FAULT_REMOTE;
+    }
     uint64_t last_message = followups_last_message(s->followups, r->node);
     bool takes_part = r->node == wait->node || last_message > wait->since.record;
     bool is_deserted = wait->is_election && r->node == wait->leader && r->number < wait->served;
@@ -54,6 +63,9 @@ static bool is_closer(const suspect *a, const suspect *b, const endless_wait *wa
 {
     if (a->closeness != b->closeness) {
         return a->closeness > b->closeness;
+    }
+    if (follows_disagreement(wait, &a->record) != follows_disagreement(wait, &b->record)) {
+        return follows_disagreement(wait, &b->record);
     }
     uint64_t x = begin_of(a, wait), y = begin_of(b, wait);
     return a->closeness == FAULT_REMOTE && MIN(x, y) <= wait->since.record ? x > y : x < y;

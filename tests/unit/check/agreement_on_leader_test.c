@@ -38,6 +38,10 @@ Test (agreement_on_leader, is_violated_by_a_node_that_names_another_in_a_settled
          "node 0 names node 2, which is down, node 1 names node 2, which is down, but the highest "
          "live node is 1; this has not changed since 7 ns, and no client has called an election "
          "since then"},
+        {"a follower crashes later", "0B0 0B1 0B2 1N0.2 1N1.2 1N2.2 7X2 9X0", VERDICT_VIOLATED, 7,
+         7,
+         "node 1 names node 2, which is down, but the highest live node is 1; this has not changed "
+         "since 7 ns, and no client has called an election since then"},
         {"all agree on one that is not the highest", "0B0 0B1 1N0.0 2N1.0", VERDICT_VIOLATED, 4, 2,
          "node 0 names node 0, node 1 names node 0, but the highest live node is 1; this has not "
          "changed since 2 ns"},
