@@ -226,8 +226,9 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "else the memory",
      DURATION, LESS, .read = time_to_recover},
     {"not_recovered", "faults without recovery",
-     "faults after which the service never worked again", COUNT, LESS, .line = LINE_IF_NOT_ZERO,
-     .read = not_recovered},
+     "faults after which the service was needed, but was not seen to work again; this includes a "
+     "wait that has ended with the crash of its client, if no later request was answered",
+     COUNT, LESS, .line = LINE_IF_NOT_ZERO, .read = not_recovered},
     {"leaders_declared", "leaders declared",
      "how often a node declared itself leader, until the clients had finished or the duration "
      "ended; an election that is in progress then counts until the nodes agree",

@@ -403,10 +403,10 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
                  "time leaves them\nout, so a cell can look good because it loses requests.\n");
     }
     if (has_unfinished) {
-        g_string_append(
-            out,
-            "\nunfinished: runs that ended before the nodes agreed or recovered. The mean leaves "
-            "this time out\nand can look too good, so it takes no part in comparisons.\n");
+        g_string_append(out, "\nunfinished: runs that ended before the nodes agreed, or before a "
+                             "waiting client was served after\n"
+                             "a fault, also if that client has crashed. The mean leaves this time "
+                             "out and can look too good, so\nit takes no part in comparisons.\n");
     }
     explain_stalled(a, out);
     analysis_explain_equal_cells(a, out);
