@@ -78,6 +78,8 @@ static inline const property *const *measures_of(const scenario *s)
 
 /* horizon.c */
 bool has_election(const scenario *s);
+/* Can some node exchange messages with a majority that can vote? */
+bool has_connected_majority(const world *w);
 bool has_final_reads(const scenario *s);
 bool clients_use(const world *w, const char *service);
 /* No client says when a request of a fault is complete, or one that a process has left. */

@@ -2,6 +2,7 @@
 #include "run/execution.h"
 
 #include "base/duration.h"
+#include "plugin/plugin.h"
 
 static bool is_active(const world *w, uint32_t node)
 {
@@ -35,6 +36,16 @@ static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
         count += can_vote(w, i) && are_connected(w, node, i) && round_trip(w, node, i, 0) <= limit;
     }
     return count > world_nodes(w) / 2;
+}
+
+bool has_connected_majority(const world *w)
+{
+    for (uint32_t node = 0; node < world_nodes(w) && !world_is_interrupted(w); node++) {
+        if (reaches_majority(w, node, 0)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Has it happened in the last half of `settle`? `at`: the last time; 0: never. */
@@ -83,13 +94,31 @@ static bool can_elect(const execution *x, int64_t patience)
     return can;
 }
 
-/* A node that was down needs a round trip for each entry that it lacks: no timeout limits that. */
+/* A node that was down needs a round trip for each entry that it lacks: no timeout limits that.
+ * Without a leader, the messages are those of elections, and a small drift can end a tie late. */
 static bool can_catch_up(const execution *x)
 {
     const world *w = x->session->world;
     return !x->scenario->has_settle && stack_providers(world_config_of(w), "log") != 0 &&
            session_clients_wait(x->session) && world_look_ahead(w).last_message >= 0 &&
            can_elect(x, 0);
+}
+
+/* Does the state of a log show that none of its nodes leads? */
+static bool log_lacks_leader(const world *w)
+{
+    const world_config *config = world_config_of(w);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        bool lacks = algorithm_provides(config->stack[i].algorithm, "log") &&
+                     world_role_values(config, i, ROLE_LEADER) > 0;
+        for (uint32_t node = 0; lacks && node < world_nodes(w); node++) {
+            lacks = !world_plays_role(w, node, i, ROLE_LEADER, 0);
+        }
+        if (lacks) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Do the answers of some node arrive within `timeout` (ns on the clock of `node`) only by luck? */
@@ -269,8 +298,11 @@ char *execution_why_still_at_work(const execution *x)
                               "connected: set `settle` to the time that they may take");
     }
     if (can_catch_up(x)) {
-        return g_strdup("clients wait, but a node can still be catching up with the log: set "
-                        "`settle` to the time that this may take");
+        return g_strdup(log_lacks_leader(s->world)
+                            ? "clients wait, and the log has no leader: set `settle` to the time "
+                              "that its elections may take"
+                            : "clients wait, but a node can still be catching up with the log: set "
+                              "`settle` to the time that this may take");
     }
     if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
         return progress_watch_words(&x->progress, s, x->result->metrics);

@@ -11,6 +11,7 @@
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "plugin/plugin.h"
+#include "run/execution.h"
 #include "run/session.h"
 
 #include <inttypes.h>
@@ -163,6 +164,28 @@ static bool is_short_while_slow(const run_result *r)
     return is_slow;
 }
 
+/* A component such as a log needs a leader, but no property checks that it finds one. Has it been
+ * without one for many timeouts at the end of the run, although a majority could vote? */
+static bool fails_to_elect(const run_result *r, uint32_t component)
+{
+    enum { TIMEOUTS_MIN = 10 };
+    const world *w = r->world;
+    const component_config *c = &world_config_of(w)->stack[component];
+    const metrics *m = r->metrics;
+    if (m == NULL || r->breaches == NULL || component != world_component(w, DASIM_ELECTION) ||
+        property_fits(&agreement_on_leader, c->algorithm) || component_timeout(c) == 0 ||
+        m->disagreed_at < 0 ||
+        (world_now(w) - m->disagreed_at) / TIMEOUTS_MIN < component_timeout(c)) {
+        return false;
+    }
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (leadership_of(m->election, node) == node) {
+            return false;
+        }
+    }
+    return has_connected_majority(w);
+}
+
 /* How the run has broken an assumption that can explain a violation or a failure. NULL: it has not.
  * To be freed. */
 static char *relevant_breach(const scenario *s, const run_result *r, uint32_t component,
@@ -172,7 +195,8 @@ static char *relevant_breach(const scenario *s, const run_result *r, uint32_t co
     uint32_t flag = component_assumes(c) & kind->flag;
     bool is_about_time = flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY);
     bool is_vague = is_about_time && component_timeout(c) == 0;
-    bool needs_cause = has_failed(r) || (is_about_time && is_short_while_slow(r));
+    bool needs_cause = has_failed(r) ||
+                       (is_about_time && (is_short_while_slow(r) || fails_to_elect(r, component)));
     moment_of_run until = needs_cause && !is_vague
                               ? whole_run
                               : last_violation(&s->world, component, r->verdicts, !is_vague);
@@ -339,6 +363,29 @@ static void put_short_timeout(page *p, const scenario *s, const run_result *r, u
                                    "longer than its `interval` of %s",
                                    c->algorithm->name, duration_format(timeout).text,
                                    duration_format(interval).text));
+    }
+}
+
+/* All properties of such a component can hold, although it has no leader, or none that lasts. */
+static void put_failed_elections(page *p, const scenario *s, const run_result *r,
+                                 uint32_t component)
+{
+    const component_config *c = &s->world.stack[component];
+    int64_t timeout = duration_named(c, "timeout"), heartbeat = duration_named(c, "heartbeat");
+    if (fails_to_elect(r, component)) {
+        put_remark(p, "no_leader", "no leader",
+                   g_strdup_printf("%s has no leader at the end, although a majority is connected; "
+                                   "the nodes have not agreed on one since %s",
+                                   c->algorithm->name,
+                                   duration_format(r->metrics->disagreed_at).text));
+    }
+    if (timeout > 0 && timeout <= heartbeat && r->metrics && r->metrics->leaders > 1 &&
+        component == world_component(r->world, DASIM_ELECTION)) {
+        put_remark(p, "short_timeout", "check the timeout",
+                   g_strdup_printf("%s has changed its leader; its `timeout` is %s, but must be "
+                                   "longer than its `heartbeat` of %s",
+                                   c->algorithm->name, duration_format(timeout).text,
+                                   duration_format(heartbeat).text));
     }
 }
 
@@ -742,6 +789,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         const dasim_algorithm *a = s->world.stack[i].algorithm;
         bool is_explained = false;
         put_overlaps(p, s, a);
+        put_failed_elections(p, s, r, i);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {

@@ -30,12 +30,11 @@ typedef struct timing {
     bool was_right; /* a failure detector that has not suspected a running node */
 } timing;
 
-/* 0: the component has no such parameter. */
-static int64_t duration_named(const component_config *c, const char *name)
+int64_t duration_named(const component_config *c, const char *name)
 {
     const dasim_param *params = c->algorithm->params;
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
-        if (g_str_equal(params[i].name, name)) {
+        if (params[i].unit == DASIM_DURATION && g_str_equal(params[i].name, name)) {
             return c->params[i];
         }
     }

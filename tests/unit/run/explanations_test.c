@@ -300,6 +300,50 @@ Test (explanations, a_follower_that_catches_up_is_no_violation) {
                  "violated", false);
 }
 
+#define LATE_CRASH(params, faults)                                                                 \
+    "return scenario { nodes = 5, run = election.bully { " params " }, duration = '2s', "          \
+    "faults = { " faults " } }"
+#define SPLIT_UNTIL_CRASH(node)                                                                    \
+    LATE_CRASH("failure_detector = failure_detector.heartbeat {}",                                 \
+               "at('300ms', partition({ 4 }, { 0, 1, 2, 3 })), at('1s', crash(" node "))")
+
+Test (explanations, a_late_crash_of_a_follower_does_not_date_a_disagreement) {
+    expect_words(LATE_CRASH("", "at('100ms', crash(4)), at('900ms', crash(0))"),
+                 "since 100 ms, and no client has called an election since then", true);
+    expect_words(LATE_CRASH("", "at('100ms', crash(4)), at('110ms', elect(0)), "
+                                "drop('COORDINATOR', nth(1), { to = 1 }), at('900ms', crash(0))"),
+                 "900 ms;", false);
+    expect_words(SPLIT_UNTIL_CRASH("0"), "has not changed since 552 ms", true);
+    expect_words(SPLIT_UNTIL_CRASH("2"), "has not changed since 552 ms", true);
+    expect_words(SPLIT_UNTIL_CRASH("2"), "possible cause: the network was split", true);
+}
+
+#define RAFT_ALONE(params, more)                                                                   \
+    "return scenario { nodes = 3, run = log.raft { " params " }, duration = '5s', " more " }"
+#define TIED_MEMORY(more)                                                                          \
+    "return scenario { nodes = 3, run = memory.replicated { log = log.raft { spread = 0 } }, "     \
+    "duration = '5s', workload = memory_clients { think = '5ms' }, " more " }"
+
+Test (explanations, elections_of_a_log_that_never_end_are_named) {
+    static const char remark[] = "raft has no leader at the end";
+    expect_words(TIED_MEMORY(""), "clients wait, and the log has no leader", true);
+    expect_words(TIED_MEMORY("settle = '100s'"), remark, true);
+    expect_words(RAFT_ALONE("spread = 0", ""), remark, true);
+    expect_words(RAFT_ALONE("spread = 0", ""), "inconclusive", false);
+    expect_words(RAFT_ALONE("", "links = { latency = '200ms' }"), "choose a longer one", true);
+    expect_words(RAFT_ALONE("", ""), remark, false);
+    expect_words(RAFT_ALONE("timeout = 0", ""), remark, false);
+    expect_words(RAFT_ALONE("", "faults = { at(0, crash(0), crash(1)) }"), remark, false);
+    expect_words(RAFT_ALONE("", "faults = { at(0, partition({ 0 }, { 1, 2 })) }"), remark, false);
+}
+
+Test (explanations, a_heartbeat_of_a_leader_must_be_shorter_than_the_timeout) {
+    expect_words(RAFT_ALONE("heartbeat = '400ms'", ""), "longer than its `heartbeat` of 400 ms",
+                 true);
+    expect_words(RAFT_ALONE("", "faults = { at('1s', crash(leader())) }"), "check the timeout",
+                 false);
+}
+
 Test (explanations, a_slow_message_after_the_violation_is_not_named) {
     expect_words("return scenario { nodes = 3, run = election.bully { timeout = '5ms' }, "
                  "links = { latency = '10ms' }, duration = '2s', faults = { at('1ms', elect(0)), "
