@@ -26,19 +26,36 @@ uint32_t list_used(const view *v, const unsigned char *bytes)
     return shape_length(v->shape, bytes, v->at);
 }
 
-int list_add(lua_State *L)
+/* The name that errors use for the entry in argument 2. If the value as a whole is wrong, this is
+ * `role`: with the name of the list, the mistake would seem to be in the declaration. */
+static const char *entry_words(lua_State *L, const shape *list, const char *role)
 {
-    const view *v = list_at(L, "add", 1);
+    if (shape_is_leaf(list->parts)) {
+        return role;
+    }
+    const view *given = view_at(L, 2);
+    bool has_right_kind = given ? given->shape->kind == list->parts->kind : lua_istable(L, 2);
+    return has_right_kind ? shape_words(list) : role;
+}
+
+/* Appends argument 2. `role`: see entry_words(). */
+static int append(lua_State *L, const view *v, const char *role)
+{
     unsigned char *bytes = view_bytes_to_change(L, v);
     uint32_t used = list_used(v, bytes);
     if (used == v->shape->count) {
         list_fail_full(L, shape_words(v->shape), v->shape);
     }
     lua_settop(L, 2);
-    value_store(L, 2, shape_words(v->shape), v->shape->parts, bytes, v->at * v->shape->count + used,
-                v->current->nodes);
+    value_store(L, 2, entry_words(L, v->shape, role), v->shape->parts, bytes,
+                v->at * v->shape->count + used, v->current->nodes);
     leaf_set(v->shape->used, bytes, v->at, used + 1);
     return 0;
+}
+
+int list_add(lua_State *L)
+{
+    return append(L, list_at(L, "add", 1), "argument 1 of add()");
 }
 
 /* The entries from argument 2 to argument 3, counted from 0; an end after the last entry is cut. */
@@ -149,12 +166,12 @@ int list_copy(lua_State *L)
     return 1;
 }
 
-/* The value at `index` as an entry of the list. The bytes stay on the stack. */
-static const unsigned char *take_entry(lua_State *L, int index, const view *list)
+/* Argument 2 as an entry of the list. The bytes stay on the stack. */
+static const unsigned char *take_entry(lua_State *L, const view *list, const char *name)
 {
     const shape *s = list->shape;
     unsigned char *bytes = lua_newuserdatauv(L, s->alone_size, 0);
-    value_store(L, index, shape_words(s), s->alone, bytes, 0, list->current->nodes);
+    value_store(L, 2, name, s->alone, bytes, 0, list->current->nodes);
     return bytes;
 }
 
@@ -214,8 +231,9 @@ int list_find(lua_State *L)
         value_refuse(L, 2, "argument 1 of find()", "",
                      "a table of fields, for example { term = 3 }");
     }
-    const unsigned char *wanted = shape_is_leaf(entry) ? NULL : take_entry(L, 2, v);
-    int64_t value = wanted ? 0 : leaf_take(L, 2, shape_words(s), entry, v->current->nodes);
+    const char *name = entry_words(L, s, "argument 1 of find()");
+    const unsigned char *wanted = shape_is_leaf(entry) ? NULL : take_entry(L, v, name);
+    int64_t value = wanted ? 0 : leaf_take(L, 2, name, entry, v->current->nodes);
     const uint64_t cost = 4 + MAX(s->alone_size / 64, shape_cost(entry));
     for (uint32_t i = 0; i < used; i++) {
         uint32_t at = v->at * s->count + i;
@@ -264,7 +282,7 @@ int list_set(lua_State *L)
     lua_Integer i = lua_type(L, 2) == LUA_TNUMBER ? lua_tointegerx(L, 2, &exact) : 0;
     if (exact && i == (lua_Integer)used + 1) {
         lua_remove(L, 2);
-        return list_add(L);
+        return append(L, v, "the new entry");
     }
     if (exact && i == 0 && used == 0 && lua_isnil(L, 3)) {
         return 0; /* table.remove() of an empty list */
@@ -281,7 +299,8 @@ int list_set(lua_State *L)
                 describe(L, 2, found), used, plural_of(used, "entry", "entries"),
                 exact && i < 1 ? "a list begins with entry 1" : "add() appends one");
     }
-    value_replace(L, 3, shape_words(v->shape), v->shape->parts, bytes,
+    lua_remove(L, 2);
+    value_replace(L, 2, entry_words(L, v->shape, "the new entry"), v->shape->parts, bytes,
                   v->at * v->shape->count + (uint32_t)i - 1, v->current->nodes);
     return 0;
 }

@@ -226,7 +226,7 @@ Test (lua_algorithm, the_table_library_accepts_lists) {
     gives(VALUE("tostring(table.remove(me.queue)) .. #me.queue"), "nil0");
     gives("me.queue = { 1, 2 } me.queue[2] = nil " VALUE("'' .. #me.queue"), "1");
     fails("me.queue = { 1, 2 } me.queue[1] = nil",
-          "queue is nothing, but must be a node from 0 to 3, or nobody");
+          "the new entry is nothing, but must be a node from 0 to 3, or nobody");
 }
 
 Test (lua_algorithm, tables_outside_can_be_read) {
