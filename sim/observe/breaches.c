@@ -37,6 +37,7 @@ typedef struct component_breaches {
     record loss, crash, overtaken; /* number 0: there is none */
     GArray *timeouts;              /* timeout, in the order of their ends */
     uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
+    uint64_t indicated;            /* a bit for each indication below DASIM_OWN that has occurred */
     bool needs_order, is_detector, is_channel, has_request;
     bool needs_receiver; /* its parameters let it survive crashes, but not their lost messages */
     bool has_timeouts;   /* it has timers, and assumes timely messages */
@@ -289,8 +290,11 @@ static void on_operation(breaches *b, const record *r)
     component_breaches *c = &b->components[r->component];
     dasim_call call;
     c->has_request |= r->kind == RECORD_REQUEST;
-    if (r->kind == RECORD_INDICATION && r->type < DASIM_OWN && (c->unhandled >> r->type & 1)) {
-        keep(&b->others.unhandled, r);
+    if (r->kind == RECORD_INDICATION && r->type < DASIM_OWN) {
+        c->indicated |= UINT64_C(1) << r->type;
+        if (c->unhandled >> r->type & 1) {
+            keep(&b->others.unhandled, r);
+        }
     }
     if (!c->is_channel || r->type >= DASIM_OWN || r->type == DASIM_WAKE || r->size < sizeof call ||
         b->others.stray.number > 0) {
@@ -446,15 +450,12 @@ observer breaches_observer(breaches *b)
 {
     uint32_t records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) |
                        RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK) |
-                       RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE) | RECORDS(RECORD_BOOT);
+                       RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE) | RECORDS(RECORD_BOOT) |
+                       RECORDS(RECORD_INDICATION);
     for (uint32_t i = 0; i < b->count; i++) {
         records |=
             b->components[i].needs_order || b->components[i].series ? RECORDS(RECORD_RECEIVE) : 0;
         records |= b->components[i].has_timeouts ? RECORDS(RECORD_TIMER) : 0;
-        records |= b->components[i].is_detector || b->components[i].is_channel ||
-                           b->components[i].unhandled != 0
-                       ? RECORDS(RECORD_INDICATION)
-                       : 0;
     }
     return (observer){b, on_record, records};
 }
@@ -462,6 +463,11 @@ observer breaches_observer(breaches *b)
 bool breaches_has_request(const breaches *b, uint32_t component)
 {
     return b->components[component].has_request;
+}
+
+bool breaches_has_indicated(const breaches *b, uint32_t component, uint32_t op)
+{
+    return b->components[component].indicated >> op & 1;
 }
 
 bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,

@@ -52,6 +52,8 @@ bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t fr
 
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
+/* Returns true if it has made this indication, which is below DASIM_OWN, on any node. */
+bool breaches_has_indicated(const breaches *b, uint32_t component, uint32_t op);
 
 typedef enum timing_kind {
     TIMING_PAUSE,

@@ -392,27 +392,46 @@ static void put_ignored_indication(page *p, const scenario *s, const run_result 
     }
 }
 
-/* The reason of every_request_granted names a step without a message, which can be correct. Records
- * do not show at which step a grant is missing. A fault or a broken assumption says more. */
-static void put_missing_grant(page *p, const scenario *s, const run_result *r)
+/* An indication without which a liveness property cannot hold. */
+typedef struct needed_indication {
+    const property *property;
+    uint32_t op;
+    bool is_answer; /* it follows a request; an election can also begin by itself, after a fault */
+    const char *label, *meaning;
+} needed_indication;
+
+static const needed_indication needed_indications[] = {
+    {&every_request_granted, DASIM_GRANTED, true, "no grant",
+     "a client enters only after this indication"},
+    {&agreement_on_leader, DASIM_LEADER, false, "no leader",
+     "a node names a leader only with this indication, not with a field of its state"},
+};
+
+/* The reason of a violation names a fault or a step without a message, which can be harmless.
+ * Records do not show at which step an indication is missing. A broken assumption says more, and
+ * so does a fault if an answer is missing. */
+static void put_missing_indication(page *p, const scenario *s, const run_result *r,
+                                   const needed_indication *needed)
 {
-    uint32_t lock = property_component(&s->world, &mutual_exclusion);
-    if (lock != property_component(&s->world, &every_request_granted)) {
-        return;
-    }
-    bool waits = false, has_no_grant = false;
+    bool waits = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        waits |= v->property == &every_request_granted && v->finding.verdict == VERDICT_VIOLATED;
-        has_no_grant |= v->property == &mutual_exclusion && v->finding.is_empty;
+        waits |= v->property == needed->property && v->finding.verdict == VERDICT_VIOLATED &&
+                 !v->finding.lacks_request;
+    }
+    uint32_t component = property_component(&s->world, needed->property);
+    if (!waits || component == STACK_MAX || r->breaches == NULL ||
+        breaches_has_indicated(r->breaches, component, needed->op) ||
+        breaches_broken(r->breaches, r->world) != 0) {
+        return;
     }
     bool is_undisturbed = !r->has_fault && r->metrics && r->metrics->lost == 0;
-    if (waits && has_no_grant && is_undisturbed && r->breaches &&
-        breaches_has_request(r->breaches, lock) && breaches_broken(r->breaches, r->world) == 0) {
-        put_remark(p, "missing_answer", "no grant",
-                   g_strdup_printf("%s has never indicated GRANTED on any node; a client enters "
-                                   "only after this indication",
-                                   stack_component_name(&s->world, lock).text));
+    if (!needed->is_answer || (is_undisturbed && breaches_has_request(r->breaches, component))) {
+        const dasim_algorithm *a = s->world.stack[component].algorithm;
+        put_remark(p, "missing_answer", needed->label,
+                   g_strdup_printf("%s has never indicated %s on any node; %s",
+                                   stack_component_name(&s->world, component).text,
+                                   operation_name(a, false, needed->op), needed->meaning));
     }
 }
 
@@ -735,7 +754,9 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_refused(p, r);
     put_stray_answer(p, s, r);
     put_ignored_indication(p, s, r);
-    put_missing_grant(p, s, r);
+    for (size_t i = 0; i < G_N_ELEMENTS(needed_indications); i++) {
+        put_missing_indication(p, s, r, &needed_indications[i]);
+    }
     put_unhandled_indication(p, s, r);
     put_wrong_request(p, s, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {

@@ -53,6 +53,31 @@ Test (silent_mistakes, a_lock_whose_message_is_lost_has_no_such_remark) {
     outcome_clear(&o);
 }
 
+/* Has the run of this election the remark? Its agreement_on_leader must be violated. */
+static bool lacks_leader(const char *keys, const char *on_elect, const char *faults)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 3, duration = '1s', faults = { %s }, run = algorithm { %s\n"
+        "name = 'a', provides = 'election', state = { leader = nobody },\n"
+        "on_request = { ELECT = function(me) %s end } } {} }",
+        faults, keys, on_elect);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "agreement_on_leader")->finding.verdict, VERDICT_VIOLATED);
+    bool has_remark = strstr(o.result->remarks, "a has never indicated LEADER on any node") != NULL;
+    outcome_clear(&o);
+    g_free(text);
+    return has_remark;
+}
+
+Test (silent_mistakes, an_election_that_never_indicates_a_leader_is_a_remark) {
+    const char *call = "at('2ms', elect(0))", *crash = "at('1ms', crash(2)), at('2ms', elect(0))";
+    cr_expect(lacks_leader("", "me.leader = 2", call));
+    cr_expect(lacks_leader("", "me.leader = 1", crash));
+    cr_expect_not(lacks_leader("assumes = { 'no_crash' },", "me.leader = 1", crash));
+    cr_expect_not(lacks_leader("", "me:indicate('LEADER', { leader = 2 })", call));
+    cr_expect_not(lacks_leader("", "me:indicate('LEADER', { leader = 2 })", ""));
+}
+
 Test (silent_mistakes, a_loss_without_a_holder_is_a_remark) {
     remarks_of_lock("me:indicate('LOST')", "",
                     "a indicated LOST for resource 0 on node 0 (record 3), but the client did not");
