@@ -96,6 +96,7 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
         (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
         f.purpose = flow_purpose(b, n);
         f.is_up = flow_needs_up(b, n, from);
+        f.follows_test = f.is_up && flow_follows_test(b, n, from);
         f.is_unused = flow_ignores_entry(b, n);
     }
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
@@ -320,6 +321,13 @@ static text global_after(const body *b, size_t n, fact_kind *kind)
     return reads || assigns ? b->constants[key >> 15] : (text){.bytes = "_ENV", .size = 4};
 }
 
+/* Instruction n is OP_SETTABUP. Does it store the last of several results of a call? */
+static bool stores_last_result(const body *b, size_t n)
+{
+    const decoded store = decode(b, n), call = decode(b, n - 1);
+    return call.operation == OP_CALL && call.c > 2 && !store.k && !flow_local(b, store.c, n);
+}
+
 /* Instruction n uses the value of a variable of an enclosing function, or only `field` of it. */
 static void read_use(const input *in, const body *b, size_t n, const variable *used, text field)
 {
@@ -362,6 +370,7 @@ void bytecode_report(const input *in, const body *code, const variable *variable
         case OP_SETTABUP:
             if (variables[a].is_environment && b < code->constant_count) {
                 f.kind = FACT_SETS_GLOBAL;
+                f.is_last_result = stores_last_result(code, n);
                 report_name(in, f, code->constants[b], none, none);
             } else if (b < code->constant_count) {
                 read_use(in, code, n, &variables[a], code->constants[b]);

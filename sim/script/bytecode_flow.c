@@ -318,6 +318,17 @@ bool flow_needs_up(const body *b, size_t n, origin read)
     return false;
 }
 
+bool flow_follows_test(const body *b, size_t n, origin read)
+{
+    size_t at = n;
+    while (at > 0 && decode(b, at - 1).operation >= OP_GETTABLE &&
+           decode(b, at - 1).operation <= OP_GETFIELD) {
+        at--;
+    }
+    return at >= 2 && is_test(decode(b, at - 2)) &&
+           flow_is_same_value(flow_origin(b, at - 2, decode(b, at - 2).a), read);
+}
+
 /* ------------------------------------------------------------------------------------ purposes */
 
 /* Is the code that the jump after the test leaves out the other operand of `and` or `or`? Then it

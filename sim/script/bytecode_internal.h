@@ -92,6 +92,8 @@ bool flow_chooses_value(const body *b, size_t test);
 /* Instruction n tests a field, which `read` has read. Does its absence matter only if `up` of the
  * same table is true? */
 bool flow_needs_up(const body *b, size_t n, origin read);
+/* Does that test directly follow another one of the same field, as in `a.x == 0 or a.x == nil`? */
+bool flow_follows_test(const body *b, size_t n, origin read);
 /* Is the value always the result of an operator such as + or #, or a counter that begins with a
  * constant? */
 bool flow_is_computed(const body *b, size_t n, uint32_t value);

@@ -37,10 +37,12 @@ static void check_use(const search *s, const char *name)
     lua_pop(L, 1);
 }
 
-/* commited = true: the variable that the author means keeps its value, and the property holds. */
+/* commited = true: the variable that the author means keeps its value, and the property holds.
+ * Correct code often needs only some results of a call, as in ok, err = pcall(f). */
 static void refuse_unread_global(lua_State *L, const fact *f)
 {
-    if (strcmp(f->name, "_") != 0 && !source_reads(&script_of(L)->text, f->name)) {
+    if (strcmp(f->name, "_") != 0 && !f->is_last_result &&
+        !source_reads(&script_of(L)->text, f->name)) {
         fail_at(L, f->line,
                 "this assigns the global variable %s, which nothing reads; correct the name, or "
                 "write `local %s`",

@@ -190,6 +190,15 @@ Test (comparisons, a_property_cannot_assign_a_global_variable_that_nothing_reads
     check("", "found, _ = next(run.DONE) word = 'o' if found then return 'n' .. word end", NULL);
 }
 
+Test (comparisons, a_property_need_not_read_all_results_of_a_call) {
+    check("", "ok, err = pcall(next, {}) if not ok then return 'no' end", NULL);
+    check("", "ok, err = pcall(next, {}) if err then return 'no' end", NULL);
+    check("", "local ok ok, key, entry = pcall(next, {}) if not ok then return 'no' end", NULL);
+    check("", "commited = pcall(next, {})", "which nothing reads");
+    check("", "local ok, err = pcall(next, {}) commited = err", "which nothing reads");
+    check("", "local ok, err = pcall(next, {}) commited = true", "which nothing reads");
+}
+
 Test (comparisons, a_method_keeps_its_name_after_many_constants) {
     GString *body = g_string_new("print(me.n, me.ok, me.who, me.log, me.pair, { ");
     for (int i = 0; i < 300; i++) {
@@ -350,12 +359,24 @@ Test (comparisons, up_counts_as_either_operand_and_through_an_index) {
 Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil) {
 #define EACH(body) "for _, node in pairs(run.nodes) do " body " end"
     check("", EACH("if node.up and node.who == nil then return 'no' end"), "never nil");
+    check("", EACH("if node.up and node.n == nil then return 'no' end"), "never nil");
+    check("", EACH("if node.up and node.ok == nil then return 'no' end"), "ok == false");
+    check("", EACH("if node.up and (node.n == 0 or node.ok == nil) then return 'no' end"),
+          "never nil");
+    check("", EACH("if node.up and node.phase == nil then return 'no' end"), "never nil");
+    check("", EACH("if node.up and node.since ~= nil then return 'no' end"), "never nil");
+    check("", EACH("if node.up and node.log == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up then if not node.n then return 'no' end end"), "counts as true");
     check("", "for _, e in ipairs(run.DONE) do if not e.value then return 'no' end end",
           "counts as true");
     static const char *const bodies[] = {
         "local e = run.DONE[1] if e == nil or e.value == nil then return 'no' end",
-        EACH("if node.up and node.n == nil then return 'no' end"),
+        EACH("if node.n == nil or node.ok == nil or node.phase == nil then return 'down' end"),
+        EACH("if node.up and node.n ~= nil and node.n > 3 then return 'no' end"),
+        EACH("if node.up and (node.n == nil or node.n < 3) then return 'no' end"),
+        EACH("if node.up and (node.n == 0 or node.n == nil) then return 'no' end"),
+        EACH("if node.up and (node.ok == false or node.ok == nil) then return 'no' end"),
+        EACH("if node.up and node.n ~= nil then print(node.n) end"),
         EACH("if node.up or node.who == nil then return 'no' end"),
         EACH("if not node.up and node.who == nil then return 'no' end"),
         EACH("if node.up then print(1) elseif node.who == nil then return 'no' end"),
