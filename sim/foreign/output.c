@@ -50,11 +50,20 @@ static void print(const char *text, size_t size)
     }
 }
 
+/* The C library of a machine crashes with NULL. Any other stream can come from an fopen() of the
+ * module. Without `volatile`, a compiler can omit the test: <stdio.h> says that none is NULL. */
+static void check_stream(FILE *volatile stream)
+{
+    if (stream == NULL) {
+        dasim_leave(node(), "it used a NULL pointer as a FILE *");
+    }
+}
+
 int vfprintf(FILE *restrict stream, const char *restrict format, va_list arguments)
 {
+    check_stream(stream);
     char text[TEXT_MAX];
     int size = vsnprintf(text, sizeof text, format, arguments);
-    (void)stream;
     if (size > 0) {
         print(text, (size_t)size < sizeof text ? (size_t)size : sizeof text - 1);
     }
@@ -86,14 +95,17 @@ int printf(const char *restrict format, ...)
 
 size_t fwrite(const void *restrict bytes, size_t size, size_t count, FILE *restrict stream)
 {
-    (void)stream;
+    if (size == 0 || count == 0) {
+        return 0;
+    }
+    check_stream(stream);
     print(bytes, size * count);
-    return size > 0 ? count : 0;
+    return count;
 }
 
 int fputs(const char *restrict text, FILE *restrict stream)
 {
-    (void)stream;
+    check_stream(stream);
     print(text, strlen(text));
     return 0;
 }
@@ -108,7 +120,7 @@ int puts(const char *text)
 int fputc(int character, FILE *stream)
 {
     char text = (char)character;
-    (void)stream;
+    check_stream(stream);
     print(&text, 1);
     return (unsigned char)character;
 }
@@ -125,7 +137,7 @@ int putchar(int character)
 
 int fflush(FILE *stream)
 {
-    (void)stream;
+    (void)stream; /* NULL stands for all streams */
     if (FOREIGN_WINDOW->line_size > 0) {
         end_line();
     }
