@@ -10,6 +10,9 @@
  * No later message shows that the last ones of a stream are lost. They could still come, so this is
  * a liveness property of its own: polls_catch_up.
  *
+ * A node may report an older committed offset, but none that is higher than all that clients have
+ * committed: a client that begins there would omit messages.
+ *
  * An answer may show a SEND or a COMMIT that another node gets at the same instant, as a read may
  * return the value of a concurrent write.
  */
@@ -679,10 +682,15 @@ static bool applies_to_final_polls(const world_config *config)
 const property polls_in_order = {
     .name = "polls_in_order",
     .subject = "poll that returns a message",
-    .statement = "a poll returns messages of a stream in order, none twice, and skips none",
+    .statement = "polls skip, repeat and reorder no message; nodes invent no commit",
     .detail =
-        "A client must have sent each message to this stream before. A poll may lack the newest\n"
-        "messages, even for ever: polls_catch_up checks that they come in the end.",
+        "A client must have sent each message to this stream before. Each offset has one message,\n"
+        "and each SEND has at most one offset, in all SEND_OK and POLL_OK. A poll may lack the\n"
+        "newest messages, even for ever: polls_catch_up checks that they come in the end.\n"
+        "No offset in a COMMITTED_OK is higher than the highest one of that stream in any COMMIT\n"
+        "so far; without a COMMIT, even 0 is too high. A lower offset is allowed, so a lost "
+        "commit\n"
+        "is not found.",
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .operations = &of_streams,
     .applies = applies_to_order,

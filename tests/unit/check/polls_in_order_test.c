@@ -112,6 +112,10 @@ Test (polls_in_order, only_clients_commit_offsets) {
           "node 1 says that offset 5 of stream 1 was committed, but no client has done so");
 }
 
+Test (polls_in_order, a_lost_commit_is_not_found) {
+    judge("0c14 0k14 0k02", NULL);
+}
+
 Test (polls_in_order, a_poll_invents_no_message) {
     const char *reason = "node 1 returns message 5 in stream 0, but no client has sent it before";
     judge("1p0 1=015", reason);
