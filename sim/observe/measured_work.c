@@ -143,7 +143,8 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
         restore_message(m, &m->messages[i], &kept->messages[i]);
         m->sent += m->messages[i].sent;
     }
-    m->sent_later = kept->is_cut ? all_sent - m->sent : 0;
+    /* Later messages are usual, for example heartbeats. But "none" must not hide them. */
+    m->sent_later = kept->is_cut || m->sent == 0 ? all_sent - m->sent : 0;
     for (int i = 0; i < TIMES; i++) {
         histogram_reset(*times_of(m, i));
     }

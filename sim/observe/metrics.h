@@ -42,7 +42,7 @@ typedef struct delay_range {
 typedef struct metrics {
     /* Messages to other nodes, of all components. */
     uint64_t sent, received, lost;
-    uint64_t sent_later; /* not counted: after `work_ends_at`, if a `duration` ended it */
+    uint64_t sent_later; /* after `work_ends_at`; only if a `duration` ended it, or `sent` is 0 */
     uint64_t lost_by[REASON_KINDS]; /* by record_reason */
     histogram *delay;               /* from SEND to the first RECEIVE */
 

@@ -555,6 +555,25 @@ Test (summary, messages_of_clients_that_wait_for_ever_are_shown) {
                 "not counted             1 message after the last entry: REQUEST 1\n");
 }
 
+/* The run goes on until the final read. */
+#define LATE_GOSSIP(keys)                                                                          \
+    "local a = algorithm { name = 'a', provides = 'gossip', messages = { M = 'news' },\n"          \
+    "requests = { ADD = { value = 0 }, READ = {} },\n"                                             \
+    "indications = { ADD_OK = {}, READ_OK = { value = 0 } },\n"                                    \
+    "answers = { ADD = 'ADD_OK', READ = 'READ_OK' },\n"                                            \
+    "on_request = { ADD = function(me) me:indicate('ADD_OK') me:arm('t', '500ms') end,\n"          \
+    "  READ = function(me) me:indicate('READ_OK', { value = 0 }) end },\n"                         \
+    "on_timer = { t = function(me) me:broadcast('M') end },\n"                                     \
+    "on_message = { M = function() end } }\n"                                                      \
+    "return scenario { nodes = 3, run = a {}, " keys                                               \
+    "workload = request_clients { think = '10ms', requests = 2 } }"
+
+Test (summary, messages_are_shown_if_all_are_sent_after_the_measured_time) {
+    const char *line = "not counted             6 messages after 20.0 ms, when the measured time";
+    summary_has(LATE_GOSSIP(""), line);
+    summary_has(LATE_GOSSIP("duration = '1s', "), line);
+}
+
 Test (summary, limits_apply_to_a_fixed_value) {
     summary_has(LOCK("faults = { at(0, set_links({ latency = fixed('1ms', { min = '7ms' }) })) }"),
                 "   7.00 ms\n");
