@@ -96,6 +96,7 @@ typedef struct process_loop {
     uint64_t has_descriptor;  /* the last call; a mailbox has none, and always takes a message */
     uint64_t is_of_round;     /* it is a child that a server has forked in one of many rounds */
     uint64_t watched;         /* remaining steps in which its effect on other loops is checked */
+    uint64_t timeless_steps;  /* steps in a row that took no time, apart from their gaps */
     int64_t now;              /* time of the last step ... */
     uint64_t steps_now;       /* ... number of steps before it at the same time ... */
     uint64_t position_now;    /* ... and the position after STEPS_AT_INSTANT of them */

@@ -70,11 +70,13 @@ static int64_t random_gap(int64_t step, uint64_t draw)
 
 /* A loop that asks a component the same again and again would need millions of steps until the next
  * timer expires. It changes nothing, so it can as well be preempted after each step. If an answer
- * can still change, the gap is only a small part of the time for which the process has waited. */
-static int64_t gap_of_loop(const processes *self, const world *w, uint32_t id, int64_t step)
+ * can still change, the gap is only a small part of the time for which the process has waited, and
+ * a loop that sleeps keeps its pace. */
+static int64_t gap_of_loop(const processes *self, world *w, uint32_t id, int64_t step)
 {
     enum { STEPS_MIN = 10000, PARTS = 1000 };
-    const process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    process_loop *l = &process_state_of(self, w)->processes[id].loop;
+    l->timeless_steps = step == 0 ? l->timeless_steps + 1 : 0;
     int64_t longest = MIN(counted_step(step) << (MAGNITUDES - 1), GAP_MAX);
     if (l->looks.length == 0 || l->looks.reach != REACH_ALL) {
         return 0;
@@ -82,7 +84,7 @@ static int64_t gap_of_loop(const processes *self, const world *w, uint32_t id, i
     if (l->repeats && !l->looks.can_change) {
         return longest;
     }
-    return step == 0 && l->looks.steps > STEPS_MIN
+    return MIN(l->timeless_steps, l->looks.steps) > STEPS_MIN
                ? MIN((world_now(w) - process_loop_since(self, w, id).at) / PARTS, longest)
                : 0;
 }

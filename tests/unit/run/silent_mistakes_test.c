@@ -54,13 +54,13 @@ Test (silent_mistakes, a_lock_whose_message_is_lost_has_no_such_remark) {
 }
 
 /* Has the run of this election the remark? Its agreement_on_leader must be violated. */
-static bool lacks_leader(const char *keys, const char *on_elect, const char *faults)
+static bool lacks_leader(const char *keys, const char *on_elect, const char *plan)
 {
     char *text = g_strdup_printf(
         "return scenario { nodes = 3, duration = '1s', faults = { %s }, run = algorithm { %s\n"
         "name = 'a', provides = 'election', state = { leader = nobody },\n"
         "on_request = { ELECT = function(me) %s end } } {} }",
-        faults, keys, on_elect);
+        plan, keys, on_elect);
     outcome o = perform(text, 1, NULL);
     cr_expect_eq(verdict_of(&o, "agreement_on_leader")->finding.verdict, VERDICT_VIOLATED);
     bool has_remark = strstr(o.result->remarks, "a has never indicated LEADER on any node") != NULL;
