@@ -515,10 +515,27 @@ static char *without_other_violations(const trial *t, char *text)
     return text;
 }
 
+/* A property() that needs all the work would also be false with one entry or client less. */
+static bool works_with_less_work(search *s)
+{
+    candidate c = candidate_copy(&s->best);
+    if (c.entries > 1) {
+        c.entries--;
+    } else if (c.clients && c.clients->len > 1) {
+        g_array_set_size(c.clients, c.clients->len - 1);
+    }
+    bool works = has_less_work(&c, &s->best) && works_as(s, candidate_text(&c), c.seed) &&
+                 s->trial.error == NULL;
+    candidate_clear(&c);
+    return works;
+}
+
 /* A small world can work with other seeds although the large one has failed with all of them. */
 static bool is_known_to_work(search *s)
 {
-    return (works_without_faults(s, &s->best) || works_sometimes(s, &s->best)) && !is_over(s);
+    return (works_without_faults(s, &s->best) || works_with_less_work(s) ||
+            works_sometimes(s, &s->best)) &&
+           !is_over(s);
 }
 
 static const char *doubt_of(const search *s)
