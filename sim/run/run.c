@@ -288,7 +288,11 @@ static int64_t end_of_work(const execution *x, bool ended_early)
     if (duration < 0) {
         return work_ends_with_first_phase(x) ? now : -1;
     }
-    return ended_early ? now : duration;
+    /* An endless loop would have gone on reading until the `duration`. */
+    const session *s = x->session;
+    bool cuts_reads = x->is_blocked && s->processes && processes_repeat(s->processes, s->world) &&
+                      clients_use(s->world, DASIM_MEMORY);
+    return ended_early || cuts_reads ? now : duration;
 }
 
 static int64_t end_of_experiment(const execution *x)

@@ -46,3 +46,27 @@ Test (polling, a_long_loop_sees_a_change_soon) {
     cr_expect(strcmp(seen, "p2: 2.101") > 0 && strcmp(seen, "p2: 2.10106") < 0, "%s", seen);
     g_free(seen);
 }
+
+Test (polling, a_loop_that_sleeps_keeps_its_pace) {
+    for (uint64_t seed = 1; seed <= 10; seed++) {
+        outcome o = perform(
+            "return scenario { nodes = 1, run = memory.write_invalidate {}, processes = { "
+            "process(0, function(p) while p:read(0) == 0 do p:sleep('5us') end end), process(0, "
+            "function(p) p:sleep('100ms') p:write(0, 1) p:sleep('30us') p:write(0, 0) end) } }",
+            seed, NULL);
+        cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_HOLDS);
+        outcome_clear(&o);
+    }
+}
+
+Test (polling, the_rate_of_an_endless_loop_is_for_the_time_that_was_simulated) {
+    outcome o =
+        perform("return scenario { nodes = 1, run = memory.write_invalidate {}, duration = '600s', "
+                "preempt = false, processes = { process(0, function(p) p:serve() "
+                "while true do p:read(0) p:sleep('1ms') end end) } }",
+                1, NULL);
+    int64_t reads = (int64_t)o.result->metrics->completions;
+    cr_expect_lt(reads, 600000);
+    cr_expect_leq(ABS(o.result->worked_until / DASIM_MS - reads), 1);
+    outcome_clear(&o);
+}
