@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "base/service.h"
+#include "observe/notes.h"
 #include "plugin/plugin.h"
 
 #include <dasim_channel.h>
@@ -56,10 +57,12 @@ struct breaches {
     const dasim_algorithm *algorithms[STACK_MAX];
     component_breaches components[STACK_MAX];
     uint32_t count, nodes;
-    GArray *timing;  /* timing_fault */
-    map lasting;     /* kind and node -> index in `timing` of the fault that has not ended */
-    map drifts;      /* node and direction -> size of the largest drift */
-    map lost_copies; /* SEND of a duplicated message -> lost_copies */
+    GArray *timing;    /* timing_fault */
+    map lasting;       /* kind and node -> index in `timing` of the fault that has not ended */
+    map drifts;        /* node and direction -> size of the largest drift */
+    map lost_copies;   /* SEND of a duplicated message -> lost_copies */
+    uint32_t election; /* the component of breaches_led_at(); STACK_MAX: none */
+    map led_at;        /* node -> time */
     disturbances others;
 };
 
@@ -89,8 +92,14 @@ breaches *breaches_new(const world *w)
     breaches *b = g_new0(breaches, 1);
     b->count = config->stack_size;
     b->nodes = world_nodes(w);
+    b->election = world_component(w, DASIM_ELECTION);
+    if (b->election != STACK_MAX &&
+        service_is(config->stack[b->election].algorithm->provides, DASIM_ELECTION)) {
+        b->election = STACK_MAX;
+    }
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
     map_init(&b->lasting, sizeof(int64_t));
+    map_init(&b->led_at, sizeof(int64_t));
     map_init(&b->drifts, sizeof(int64_t));
     map_init(&b->lost_copies, sizeof(lost_copies));
     for (uint32_t node = 0; node < b->nodes; node++) {
@@ -138,6 +147,7 @@ void breaches_free(breaches *b)
         g_array_free(b->timing, TRUE);
         map_clear(&b->lasting);
         map_clear(&b->drifts);
+        map_clear(&b->led_at);
         map_clear(&b->lost_copies);
     }
     g_free(b);
@@ -417,9 +427,28 @@ static void find_timeout(breaches *b, const world *w, const record *r)
     }
 }
 
+static void note_leader(breaches *b, const world *w, const record *r)
+{
+    if (r->component == b->election && world_plays_role(w, r->node, b->election, "leader", 0)) {
+        map_put(&b->led_at, r->node, r->at);
+    }
+}
+
+static bool is_fault_or_repair(const record *r)
+{
+    const uint32_t kinds = RECORDS(RECORD_CRASH) | RECORDS(RECORD_BOOT) | RECORDS(RECORD_PAUSE) |
+                           RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_LINKS);
+    return (RECORDS(r->kind) & kinds) || notes_is_about_disk(r);
+}
+
 static void on_record(void *self, const world *w, const record *r)
 {
     breaches *b = self;
+    if (r->kind == RECORD_TIMER || (r->kind == RECORD_INDICATION && r->type == DASIM_LEADER)) {
+        note_leader(b, w, r);
+    } else if (is_fault_or_repair(r)) {
+        b->others.changed_at = r->at;
+    }
     if (r->kind == RECORD_TIMER) {
         find_timeout(b, w, r);
         return;
@@ -451,7 +480,7 @@ observer breaches_observer(breaches *b)
     uint32_t records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) |
                        RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK) |
                        RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE) | RECORDS(RECORD_BOOT) |
-                       RECORDS(RECORD_INDICATION);
+                       RECORDS(RECORD_INDICATION) | RECORDS(RECORD_LINKS);
     for (uint32_t i = 0; i < b->count; i++) {
         records |=
             b->components[i].needs_order || b->components[i].series ? RECORDS(RECORD_RECEIVE) : 0;
@@ -468,6 +497,13 @@ bool breaches_has_request(const breaches *b, uint32_t component)
 bool breaches_has_indicated(const breaches *b, uint32_t component, uint32_t op)
 {
     return b->components[component].indicated >> op & 1;
+}
+
+int64_t breaches_led_at(const breaches *b, uint32_t node)
+{
+    int64_t at = 0;
+    map_get(&b->led_at, node, &at);
+    return at;
 }
 
 bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,

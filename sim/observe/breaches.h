@@ -55,6 +55,11 @@ bool breaches_has_request(const breaches *b, uint32_t component);
 /* Returns true if it has made this indication, which is below DASIM_OWN, on any node. */
 bool breaches_has_indicated(const breaches *b, uint32_t component, uint32_t op);
 
+/* The last time at which the node had the role "leader" in the state of the election, as far as its
+ * timers and its LEADER indications show that; 0: never. Only for an election that is a part of
+ * another service, such as a log. */
+int64_t breaches_led_at(const breaches *b, uint32_t node);
+
 typedef enum timing_kind {
     TIMING_PAUSE,
     TIMING_SLOW_NODE,
@@ -82,6 +87,7 @@ const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count);
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {
+    int64_t changed_at; /* the last fault or repair of a node, a link or a disk */
     bool has_step;      /* a clock has jumped */
     record lost_stable; /* the first CRASH that loses the stable storage */
     record suspicion;   /* the first SUSPECT of a node that is up and not paused */

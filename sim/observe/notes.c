@@ -15,10 +15,16 @@ struct notes {
     uint32_t warning_count;
 };
 
-static bool is_warning(const world *w, const record *r)
+bool notes_is_about_disk(const record *r)
 {
     const size_t length = strlen(DISK_NOTE);
-    if (r->type != NOBODY || (r->size >= length && memcmp(r->body, DISK_NOTE, length) == 0)) {
+    return r->kind == RECORD_NOTE && r->type == NOBODY && r->size >= length &&
+           memcmp(r->body, DISK_NOTE, length) == 0;
+}
+
+static bool is_warning(const world *w, const record *r)
+{
+    if (r->type != NOBODY || notes_is_about_disk(r)) {
         return false;
     }
     const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;

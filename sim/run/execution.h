@@ -78,8 +78,6 @@ static inline const property *const *measures_of(const scenario *s)
 
 /* horizon.c */
 bool has_election(const scenario *s);
-/* Can some node exchange messages with a majority that can vote? */
-bool has_connected_majority(const world *w);
 bool has_final_reads(const scenario *s);
 bool clients_use(const world *w, const char *service);
 /* No client says when a request of a fault is complete, or one that a process has left. */
@@ -113,6 +111,11 @@ void execution_settle(execution *x);
 bool execution_has_settling_left(const execution *x);
 
 /* still_at_work.c */
+/* Can the node exchange messages with a majority that can vote? */
+bool is_in_majority(const world *w, uint32_t node);
+bool has_connected_majority(const world *w); /* can some node do that? */
+/* Does the state of the component show that no such node leads? False if it has no such role. */
+bool shows_no_leader(const world *w, uint32_t component);
 /* Why the nodes can still complete what is missing, although the rounds of the second phase were
  * quiet. To be freed; NULL: they cannot. */
 char *execution_why_still_at_work(const execution *x);

@@ -38,10 +38,15 @@ static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
     return count > world_nodes(w) / 2;
 }
 
+bool is_in_majority(const world *w, uint32_t node)
+{
+    return reaches_majority(w, node, 0);
+}
+
 bool has_connected_majority(const world *w)
 {
     for (uint32_t node = 0; node < world_nodes(w) && !world_is_interrupted(w); node++) {
-        if (reaches_majority(w, node, 0)) {
+        if (is_in_majority(w, node)) {
             return true;
         }
     }
@@ -104,17 +109,20 @@ static bool can_catch_up(const execution *x)
            can_elect(x, 0);
 }
 
-/* Does the state of a log show that none of its nodes leads? */
+bool shows_no_leader(const world *w, uint32_t component)
+{
+    bool lacks = world_role_values(world_config_of(w), component, ROLE_LEADER) > 0;
+    for (uint32_t node = 0; lacks && node < world_nodes(w); node++) {
+        lacks = !world_plays_role(w, node, component, ROLE_LEADER, 0) || !is_in_majority(w, node);
+    }
+    return lacks;
+}
+
 static bool log_lacks_leader(const world *w)
 {
     const world_config *config = world_config_of(w);
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        bool lacks = algorithm_provides(config->stack[i].algorithm, "log") &&
-                     world_role_values(config, i, ROLE_LEADER) > 0;
-        for (uint32_t node = 0; lacks && node < world_nodes(w); node++) {
-            lacks = !world_plays_role(w, node, i, ROLE_LEADER, 0);
-        }
-        if (lacks) {
+        if (algorithm_provides(config->stack[i].algorithm, "log") && shows_no_leader(w, i)) {
             return true;
         }
     }

@@ -166,25 +166,25 @@ static bool is_short_while_slow(const run_result *r)
 }
 
 /* A component such as a log needs a leader, but no property checks that it finds one. Has it been
- * without one for many timeouts at the end of the run, although a majority could vote? */
+ * without one for many timeouts at the end of the run, although a majority could vote all that
+ * time? Only its state shows that: Raft indicates nothing when a node gives up its leader. */
 static bool fails_to_elect(const run_result *r, uint32_t component)
 {
     enum { TIMEOUTS_MIN = 10 };
     const world *w = r->world;
     const component_config *c = &world_config_of(w)->stack[component];
-    const metrics *m = r->metrics;
-    if (m == NULL || r->breaches == NULL || component != world_component(w, DASIM_ELECTION) ||
+    if (r->breaches == NULL || component != world_component(w, DASIM_ELECTION) ||
         property_fits(&agreement_on_leader, c->algorithm) || component_timeout(c) == 0 ||
-        m->disagreed_at < 0 ||
-        (world_now(w) - m->disagreed_at) / TIMEOUTS_MIN < component_timeout(c)) {
+        !shows_no_leader(w, component)) {
         return false;
     }
+    int64_t since = breaches_disturbances(r->breaches)->changed_at;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        if (leadership_of(m->election, node) == node) {
-            return false;
-        }
+        int64_t led_at = breaches_led_at(r->breaches, node);
+        since = led_at > since && is_in_majority(w, node) ? led_at : since;
     }
-    return has_connected_majority(w);
+    int64_t timeout = MAX(component_timeout(c), duration_named(c, "spread"));
+    return (world_now(w) - since) / TIMEOUTS_MIN >= timeout && has_connected_majority(w);
 }
 
 /* How the run has broken an assumption that can explain a violation or a failure. NULL: it has not.
@@ -367,26 +367,43 @@ static void put_short_timeout(page *p, const scenario *s, const run_result *r, u
     }
 }
 
-/* All properties of such a component can hold, although it has no leader, or none that lasts. */
+/* All properties of such a component can hold, although it has no leader. */
 static void put_failed_elections(page *p, const scenario *s, const run_result *r,
                                  uint32_t component)
 {
+    if (fails_to_elect(r, component)) {
+        int64_t changed_at = breaches_disturbances(r->breaches)->changed_at;
+        put_remark(p, "no_leader", "no leader",
+                   g_strdup_printf("%s has no leader at the end, or only one without a majority, "
+                                   "although a majority has been connected since %s",
+                                   s->world.stack[component].algorithm->name,
+                                   changed_at > 0 ? duration_format(changed_at).text
+                                                  : "the start"));
+    }
+}
+
+/* The same if no leader lasts. A fault can also be the reason of a new leader, so the words are
+ * only about the parameters. */
+static void put_rare_heartbeat(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
     const component_config *c = &s->world.stack[component];
     int64_t timeout = duration_named(c, "timeout"), heartbeat = duration_named(c, "heartbeat");
-    if (fails_to_elect(r, component)) {
-        put_remark(p, "no_leader", "no leader",
-                   g_strdup_printf("%s has no leader at the end, although a majority is connected; "
-                                   "the nodes have not agreed on one since %s",
-                                   c->algorithm->name,
-                                   duration_format(r->metrics->disagreed_at).text));
+    if (timeout == 0 || r->metrics == NULL || r->metrics->leaders <= 1 ||
+        component != world_component(r->world, DASIM_ELECTION)) {
+        return;
     }
-    if (timeout > 0 && timeout <= heartbeat && r->metrics && r->metrics->leaders > 1 &&
-        component == world_component(r->world, DASIM_ELECTION)) {
+    if (timeout <= heartbeat) {
         put_remark(p, "short_timeout", "check the timeout",
-                   g_strdup_printf("%s has changed its leader; its `timeout` is %s, but must be "
-                                   "longer than its `heartbeat` of %s",
+                   g_strdup_printf("`timeout` of %s is %s, but must be longer than its `heartbeat` "
+                                   "of %s, or followers can replace a leader that works",
                                    c->algorithm->name, duration_format(timeout).text,
                                    duration_format(heartbeat).text));
+    } else if (heartbeat == 0 && algorithm_provides(c->algorithm, "log") &&
+               has_duration_named(c, "heartbeat")) {
+        put_remark(p, "short_timeout", "check the timeout",
+                   g_strdup_printf("`heartbeat` of %s is 0, so followers can replace a leader that "
+                                   "has nothing to send for the `timeout` of %s",
+                                   c->algorithm->name, duration_format(timeout).text));
     }
 }
 
@@ -580,17 +597,20 @@ static bool plans_request(const scenario *s)
     return plans;
 }
 
-static void put_no_requests(page *p, const scenario *s, uint32_t component)
+static void put_no_requests(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
     const dasim_algorithm *a = s->world.stack[component].algorithm;
     bool has_clients =
         s->workload.make || s->process_count > 0 || is_used_by_another(&s->world, component);
+    /* A log that has a leader lacks commands, not an election. */
+    bool lacks_election = service_is(a->provides, DASIM_ELECTION) ||
+                          (algorithm_provides(a, DASIM_ELECTION) &&
+                           !breaches_has_indicated(r->breaches, component, DASIM_LEADER));
     const char *advice =
         has_clients ? ""
         : algorithm_provides(a, DASIM_MUTEX)
             ? "; add clients, for example workload = lock_clients { entries = 5, hold = \"1ms\" }"
-        : algorithm_provides(a, DASIM_ELECTION)
-            ? "; it needs a fault such as at(\"1ms\", elect(0)) before the `duration`"
+        : lacks_election ? "; it needs a fault such as at(\"1ms\", elect(0)) before the `duration`"
         : plans_request(s) ? ""
                            : "; add a workload, processes, or a request in `faults`";
     put_remark(
@@ -678,7 +698,7 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
     uint32_t highest = stack_highest(&s->world, lacking);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         if (highest >> i & 1) {
-            put_no_requests(p, s, i);
+            put_no_requests(p, s, r, i);
         }
     }
     char *unsent = s->world.answering > 0 ? request_service_unsent(&s->world) : NULL;
@@ -833,6 +853,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         bool is_explained = false;
         put_overlaps(p, s, a);
         put_failed_elections(p, s, r, i);
+        put_rare_heartbeat(p, s, r, i);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {

@@ -52,6 +52,7 @@ void put_missing_measures(page *p, const scenario *s, const run_result *r);
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until);
 /* In ns. 0: the component has no such parameter, or it is no duration. */
 int64_t duration_named(const component_config *c, const char *name);
+bool has_duration_named(const component_config *c, const char *name);
 /* The parameter `interval` of a failure detector with heartbeats, in ns. 0: there is none. */
 int64_t timing_interval(const component_config *c);
 

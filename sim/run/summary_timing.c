@@ -30,15 +30,26 @@ typedef struct timing {
     bool was_right; /* a failure detector that has not suspected a running node */
 } timing;
 
-int64_t duration_named(const component_config *c, const char *name)
+static const int64_t *find_duration(const component_config *c, const char *name)
 {
     const dasim_param *params = c->algorithm->params;
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
         if (params[i].unit == DASIM_DURATION && g_str_equal(params[i].name, name)) {
-            return c->params[i];
+            return &c->params[i];
         }
     }
-    return 0;
+    return NULL;
+}
+
+bool has_duration_named(const component_config *c, const char *name)
+{
+    return find_duration(c, name) != NULL;
+}
+
+int64_t duration_named(const component_config *c, const char *name)
+{
+    const int64_t *found = find_duration(c, name);
+    return found ? *found : 0;
 }
 
 int64_t timing_interval(const component_config *c)

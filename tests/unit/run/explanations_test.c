@@ -337,9 +337,44 @@ Test (explanations, elections_of_a_log_that_never_end_are_named) {
     expect_words(RAFT_ALONE("", "faults = { at(0, partition({ 0 }, { 1, 2 })) }"), remark, false);
 }
 
+Test (explanations, a_log_has_no_leader_although_its_former_leader_is_up) {
+    static const char remark[] = "raft has no leader at the end";
+    expect_words(RAFT_ALONE("", "faults = { at('1s', set_links({ latency = '400ms' })) }"), remark,
+                 true);
+    expect_words(RAFT_ALONE("spread = 0", "links = { latency = '1ms' }, faults = { at('10ms', "
+                                          "request(0, 'CAMPAIGN')), at('1s', partition({ 0 })) }"),
+                 remark, true);
+}
+
+Test (explanations, an_election_of_a_log_that_has_just_begun_has_not_failed) {
+    static const char remark[] = "raft has no leader at the end";
+    expect_words(RAFT_ALONE("", "settle = '100ms', faults = { at('1s', crash(0, { lasts = '4s' }), "
+                                "crash(1, { lasts = '4s' }), crash(2, { lasts = '4s' })) }"),
+                 remark, false);
+    expect_words(RAFT_ALONE("", "settle = '20ms', faults = { at(0, partition({ 0 }, { 1, 2 })), "
+                                "at('4990ms', crash(leader()), heal()) }"),
+                 remark, false);
+    expect_words(RAFT_ALONE("", "settle = '1ms', links = { latency = '10ms' }, faults = { "
+                                "at('4995ms', request(0, 'CAMPAIGN'), request(1, 'CAMPAIGN'), "
+                                "request(2, 'CAMPAIGN')) }"),
+                 remark, false);
+    expect_words(RAFT_ALONE("", "settle = '10ms', faults = { at('1s', crash(leader())), "
+                                "at('500ms', disk(all(), { fails = '100%', lasts = '4500ms' })) }"),
+                 remark, false);
+    expect_words(RAFT_ALONE("spread = '1h'", "settle = '1ms'"), remark, false);
+}
+
+Test (explanations, a_log_that_has_elected_its_only_node_needs_no_election) {
+    expect_words("return scenario { nodes = 1, run = log.raft {}, duration = '1s' }", "elect(0)",
+                 false);
+    expect_words(RAFT_ALONE("timeout = 0", ""), "elect(0)", true);
+}
+
 Test (explanations, a_heartbeat_of_a_leader_must_be_shorter_than_the_timeout) {
     expect_words(RAFT_ALONE("heartbeat = '400ms'", ""), "longer than its `heartbeat` of 400 ms",
                  true);
+    expect_words(RAFT_ALONE("heartbeat = '400ms'", ""), "has changed its leader", false);
+    expect_words(RAFT_ALONE("heartbeat = 0", ""), "`heartbeat` of raft is 0", true);
     expect_words(RAFT_ALONE("", "faults = { at('1s', crash(leader())) }"), "check the timeout",
                  false);
 }
