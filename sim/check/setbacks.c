@@ -25,6 +25,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     s->is_paused = g_new0(bool, world_nodes(w));
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
+    map_init(&s->rows, sizeof(loss_row));
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->hit_requests, sizeof(uint64_t));
     map_init(&s->cuts, sizeof(uint64_t));
@@ -44,6 +45,7 @@ void setbacks_separate(setbacks *s)
 void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
+    map_clear(&s->rows);
     map_clear(&s->first_losses);
     map_clear(&s->hit_requests);
     map_clear(&s->cuts);
@@ -139,6 +141,27 @@ static void add_first_loss(setbacks *s, const record *r, uint64_t fault)
     *(setback *)map_at(&s->first_losses, fault) = first;
 }
 
+/* On a route, further messages can be sent before a message is lost. */
+static void add_to_row(setbacks *s, const record *r)
+{
+    uint64_t way = key_of_way(r, r->node, r->peer);
+    if (r->reason != REASON_LOSS) {
+        map_take(&s->rows, way, NULL);
+        return;
+    }
+    loss_row *row = map_at(&s->rows, way);
+    if (r->cause < row->first.number || r->cause == row->last.cause) {
+        return; /* it was sent before the row began, or it is a copy */
+    }
+    bool is_after_gap = r->cause == row->last_send && row->lost + 1 < row->sent;
+    if (row->lost == 0 || is_after_gap) {
+        *row = (loss_row){.first = *r, .sent = 1};
+    }
+    row->has_several_hops |= r->hop.from != row->first.hop.from;
+    row->last = *r;
+    row->lost++;
+}
+
 static void on_lost(setbacks *s, const record *r)
 {
     uint64_t known = fault_of_loss(s, r), fault = known > 0 ? known : hash_of_loss(s, r);
@@ -153,8 +176,6 @@ static void on_lost(setbacks *s, const record *r)
         return;
     }
     losses *lost = map_at(&s->lost, way_of(s, r, r->node, r->peer));
-    bool is_other_hop = r->hop.from != lost->last.record.hop.from;
-    lost->has_several_hops = lost->in_a_row > 0 && (lost->has_several_hops || is_other_hop);
     const setback loss = {*r, followups_request(s->followups, r->cause), fault};
     if (!is_repetition(&loss, &lost->last, known == 0)) {
         lost->original = loss;
@@ -163,8 +184,7 @@ static void on_lost(setbacks *s, const record *r)
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
     }
-    lost->in_a_row = r->reason == REASON_LOSS ? lost->in_a_row + 1 : 0;
-    lost->row_since = lost->in_a_row == 1 ? r->at : lost->row_since;
+    add_to_row(s, r);
     followups_add(s->followups, r);
 }
 
@@ -252,13 +272,32 @@ static NOINLINE void on_receive_after_loss(setbacks *s, const record *r)
     } else if (lost && r->cause >= lost->first.record.cause) {
         *lost = (losses){.first = lost->last, .last = lost->last, .original = lost->last};
     }
+    const loss_row *row = map_find(&s->rows, key_of_way(r, r->peer, r->node));
+    if (row && r->cause >= row->first.cause) {
+        map_take(&s->rows, key_of_way(r, r->peer, r->node), NULL);
+    }
+    followups_add(s->followups, r);
+}
+
+static NOINLINE void on_send_after_loss(setbacks *s, const record *r)
+{
+    loss_row *row = map_find(&s->rows, key_of_way(r, r->node, r->peer));
+    if (row) {
+        row->sent++;
+        row->last_send = r->number;
+    }
     followups_add(s->followups, r);
 }
 
 static HOT void on_send(void *self, const world *w, const record *r)
 {
     (void)w;
-    followups_add(((setbacks *)self)->followups, r);
+    setbacks *s = self;
+    if (LIKELY(map_count(&s->rows) == 0)) {
+        followups_add(s->followups, r);
+    } else {
+        on_send_after_loss(s, r);
+    }
 }
 
 static HOT void on_receive(void *self, const world *w, const record *r)
@@ -276,6 +315,8 @@ void setbacks_record(setbacks *s, const record *r)
 {
     if (r->kind == RECORD_REQUEST) {
         followups_add_request(s->followups, r);
+    } else if (r->kind == RECORD_SEND) {
+        on_send(s, NULL, r);
     } else if (r->kind == RECORD_RECEIVE) {
         on_receive(s, NULL, r);
     } else if (RECORDS(r->kind) & FOLLOWUP_RECORDS) {

@@ -17,11 +17,17 @@ typedef struct setback {
 /* Of the messages on one way after which none arrived. */
 typedef struct losses {
     setback first, last;
-    setback original;  /* the first one of those that `last` repeats, or `last` itself */
-    uint64_t in_a_row; /* the last ones that the `loss` of the link has hit */
-    int64_t row_since;
-    bool has_several_hops; /* these were lost on different links of their route */
+    setback original; /* the first one of those that `last` repeats, or `last` itself */
 } losses;
+
+/* A message that the `loss` of a link has hit, and those that were sent on its way after that. A
+ * message that gets through can wait for ever without a record, so the row counts the SENDs. */
+typedef struct loss_row {
+    record first, last;    /* of kind LOST */
+    uint64_t sent, lost;   /* counts */
+    uint64_t last_send;    /* record */
+    bool has_several_hops; /* they were lost on different links of their route */
+} loss_row;
 
 struct setbacks {
     uint32_t components; /* bits */
@@ -32,6 +38,7 @@ struct setbacks {
     map first_losses;    /* fault -> setback, even if later messages have arrived */
     map hit_requests;    /* of first losses to a node that is down: record -> 1 if it was served */
     map lost;            /* way of a message -> losses */
+    map rows;            /* key_of_way() -> loss_row */
     map cuts;            /* link, whose ends can be NOBODY -> the fault that cuts it now */
     map faults;          /* fault -> record, the first ones of the run; crashes are in `stops` */
     map lossy_pairs;     /* key_of_pair() -> 1: a message between these nodes was lost */
@@ -57,13 +64,18 @@ static inline uint64_t key_of_pair(uint32_t a, uint32_t b)
     return (uint64_t)MIN(a, b) << 32 | MAX(a, b);
 }
 
+static inline uint64_t key_of_way(const record *r, uint32_t from, uint32_t to)
+{
+    uint64_t nodes = (uint64_t)(from & 0xFFFFFF) << 24 | (to & 0xFFFFFF);
+    return nodes << 15 | (uint64_t)(r->component & 31) << 10 | (r->type & 1023);
+}
+
 /* With more than 2^24 nodes, or if requests are separate, two ways can have the same key; then the
  * answer is less exact. */
 static inline uint64_t way_of(const setbacks *s, const record *r, uint32_t from, uint32_t to)
 {
     static const uint64_t spread = UINT64_C(0x9E3779B97F4A7C15);
-    uint64_t nodes = (uint64_t)(from & 0xFFFFFF) << 24 | (to & 0xFFFFFF);
-    uint64_t way = nodes << 15 | (uint64_t)(r->component & 31) << 10 | (r->type & 1023);
+    uint64_t way = key_of_way(r, from, to);
     return s->is_separate ? way ^ followups_request(s->followups, r->cause).record * spread : way;
 }
 

@@ -179,8 +179,8 @@ typedef struct row_search {
     const setbacks *of;
     const world *world;
     uint64_t since;
-    const losses *longest; /* NULL: none yet */
-    bool has_routes;       /* a lost message was on a route of several links */
+    const loss_row *longest; /* NULL: none yet */
+    bool has_routes;         /* a lost message was on a route of several links */
 } row_search;
 
 static void consider_row(void *context, uint64_t way, int64_t unused)
@@ -188,25 +188,24 @@ static void consider_row(void *context, uint64_t way, int64_t unused)
     (void)unused;
     enum { IN_A_ROW_MIN = 3 };
     row_search *s = context;
-    const losses *each = map_find(&s->of->lost, way), *best = s->longest;
-    s->has_routes |= record_has_hop(&each->last.record);
-    bool is_longer =
-        best == NULL || each->in_a_row > best->in_a_row ||
-        (each->in_a_row == best->in_a_row && each->last.record.number < best->last.record.number);
-    if (each->in_a_row >= IN_A_ROW_MIN && each->last.record.number > s->since && is_longer &&
-        !setbacks_crash_of_receiver(s->of, s->world, &each->last.record)) {
+    const loss_row *each = map_find(&s->of->rows, way), *best = s->longest;
+    s->has_routes |= record_has_hop(&each->last);
+    bool is_longer = best == NULL || each->lost > best->lost ||
+                     (each->lost == best->lost && each->last.number < best->last.number);
+    if (each->lost >= IN_A_ROW_MIN && each->lost == each->sent && each->last.number > s->since &&
+        is_longer && !setbacks_crash_of_receiver(s->of, s->world, &each->last)) {
         s->longest = each;
     }
 }
 
 /* Records do not contain the `loss` of a link, and a verdict must be the same from a trace. So a
- * loss of 100 % shows only in that no repetition of a message arrives. */
+ * loss of 100 % shows only in that every repetition of a message is lost. */
 static void append_lossy_link(const setbacks *s, const world *w, uint64_t since, GString *text)
 {
     row_search found = {s, w, since, NULL, false};
-    map_each(&s->lost, consider_row, &found);
+    map_each(&s->rows, consider_row, &found);
     if (found.longest) {
-        const record *r = &found.longest->last.record;
+        const record *r = &found.longest->last;
         bool is_one_hop = record_has_hop(r) && !found.longest->has_several_hops;
         g_string_append_printf(text,
                                ", the %s from node %" PRIu32 " to node %" PRIu32
@@ -218,8 +217,8 @@ static void append_lossy_link(const setbacks *s, const world *w, uint64_t since,
             g_string_append_printf(text, " of node %" PRIu32 " for node %" PRIu32, r->node,
                                    r->peer);
         }
-        g_string_append_printf(text, " since %s (", duration_format(found.longest->row_since).text);
-        append_grouped(text, found.longest->in_a_row);
+        g_string_append_printf(text, " since %s (", duration_format(found.longest->first.at).text);
+        append_grouped(text, found.longest->lost);
         g_string_append(text, " in a row)");
     }
 }

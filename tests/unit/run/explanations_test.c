@@ -58,6 +58,20 @@ Test (explanations, a_link_that_loses_everything_is_named) {
                  "from node 1 to node 0 has lost every REQUEST of node 1 for node 0 since", true);
 }
 
+#define LOSSY(faults)                                                                              \
+    "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '10ms' }, "          \
+    "links = { latency = '1ms', loss = '10%' }, settle = '2s', workload = lock_clients { "         \
+    "clients = { 1, 2 }, think = '3ms', hold = '8ms', entries = 3 }, faults = { " faults " } }"
+
+Test (explanations, a_message_that_is_not_delivered_yet_ends_a_row_of_losses) {
+    expect_words(LOSSY("at('20ms', pause(0))"), "has lost every", false);
+    expect_words(LOSSY("at('20ms', pause(0)), at('1s', set_links({ loss = '100%' }))"),
+                 "has lost every REQUEST since 993 ms (201 in a row)", true);
+    expect_words(LOSSY("at('20ms', pause(0)), at('1s', set_links({ loss = '100%' })), "
+                       "at('2s', set_links({ loss = '0%' }))"),
+                 "has lost every", false);
+}
+
 Test (explanations, a_delayed_message_that_is_still_in_flight_is_named) {
     expect_words(LOCK("coordinator {}", "delay('GRANT', nth(1), '100000h')"),
                  "the GRANT from node 0 to node 1 was sent at 55.0 ms and is not delivered yet; ",
