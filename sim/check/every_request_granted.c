@@ -128,7 +128,8 @@ static void on_step(granting *self, const record *r)
             setbacks_served(self->setbacks, served.record);
             self->erased[r->node] = 0;
             self->has_served = true;
-        } else if (self->unasked.record == 0) {
+        } else if (self->unasked.record == 0 && !wait_graph_holds(self->graph, r->node, resource)) {
+            /* A second grant to a holder does not count: its release ends both. */
             self->unasked = (request){r->node, resource, r->number, r->at};
             self->unasked_crash = self->erased[r->node];
         }
@@ -292,6 +293,15 @@ static void name_unasked(const granting *self, const world *w, const request *ol
     }
 }
 
+/* Do the edges from the request lead into a cycle that was closed before this record? */
+static bool has_cycle_before(const granting *self, const request *from, uint64_t number)
+{
+    wait_reason reason;
+    bool has_reason = wait_graph_reason(self->graph, from->node, from->resource, &reason);
+    g_free(reason.text);
+    return has_reason && reason.holder == NOBODY && reason.since.record < number;
+}
+
 /* Finds since when the oldest request is without hope, and puts the reason before the text. */
 static void find_beginning(const granting *self, const world *w, request *oldest,
                            reason_notes *notes, GString *text)
@@ -299,7 +309,8 @@ static void find_beginning(const granting *self, const world *w, request *oldest
     wait_reason reason;
     const request *unasked = &self->unasked, first = *oldest;
     GString *why = g_string_new(NULL);
-    bool was_unasked = unasked->record > 0 && unasked->resource == oldest->resource;
+    bool was_unasked = unasked->record > 0 && unasked->resource == oldest->resource &&
+                       !has_cycle_before(self, oldest, unasked->record);
     if (!was_unasked && wait_graph_reason(self->graph, oldest->node, oldest->resource, &reason)) {
         take_later(&reason.since, (moment_of_run){oldest->record, oldest->since});
         append_reason(self, &reason, why);

@@ -396,6 +396,17 @@ bool wait_graph_wants(const wait_graph *self, uint32_t node, uint32_t resource)
     return false;
 }
 
+bool wait_graph_holds(const wait_graph *self, uint32_t node, uint32_t resource)
+{
+    const set *holders = &self->holders[resource];
+    for (uint32_t i = 0; i < holders->count; i++) {
+        if (client_at(self, holders->members[i].id)->node == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
 lock_end wait_graph_last_end(const wait_graph *self, uint32_t resource)
 {
     return resource < self->resources ? self->ends[resource] : (lock_end){0};

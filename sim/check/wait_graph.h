@@ -65,6 +65,8 @@ uint32_t wait_graph_end(const wait_graph *g, uint32_t client);
 uint32_t wait_graph_process(const wait_graph *g, uint32_t node, uint32_t process);
 /* True if a client of the node waits for the resource. */
 bool wait_graph_wants(const wait_graph *g, uint32_t node, uint32_t resource);
+/* True if a client of the node holds the resource. */
+bool wait_graph_holds(const wait_graph *g, uint32_t node, uint32_t resource);
 
 /* When the last client that held a resource lost it, and what happened before. */
 typedef struct lock_end {

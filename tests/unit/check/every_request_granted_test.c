@@ -52,6 +52,16 @@ Test (every_request_granted, is_violated_since_no_holder_releases_the_resource) 
          "clients have waited for each other in a cycle since 9 ns; node 2 has waited for resource "
          "0 since 5 ns, node 0 has waited for resource 1 since 6 ns, node 1 has waited for "
          "resource 0 since 9 ns"},
+        {"a cycle, then a grant without a request", "1A0.0 2G0.0 3A1.1 4G1.1 5A0.1 6A1.0 9G2.1",
+         VERDICT_VIOLATED, 6, 6,
+         "clients have waited for each other in a cycle since 6 ns; node 0 has waited for resource "
+         "1 since 5 ns, node 1 has waited for resource 0 since 6 ns"},
+        {"a second grant to a holder, then a cycle", "1A0.0 2G0.0 3A1.1 4G1.1 4G1.1 5A0.1 9A1.0",
+         VERDICT_VIOLATED, 7, 9,
+         "clients have waited for each other in a cycle since 9 ns; node 0 has waited for resource "
+         "1 since 5 ns, node 1 has waited for resource 0 since 9 ns"},
+        {"a second grant to a holder that never releases", "1A1 2G1 3A0 9G1", VERDICT_VIOLATED, 3,
+         3, "node 1 has held resource 0 since 2 ns; node 0 has waited for resource 0 since 3 ns"},
         {"a holder that waits for a resource that is free", "1B3 1A0.0 2G0.0 3A1.0 4A0.1 4S0>3 5X3",
          VERDICT_VIOLATED, 7, 5,
          "node 3 crashed at 5 ns; node 1 has waited for resource 0 since 3 ns, node 0 has waited "

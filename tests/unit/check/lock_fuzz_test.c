@@ -241,7 +241,7 @@ static uint32_t since_holders(const play *p, const situation *s, uint32_t node, 
 }
 
 /* The first grant without a request that its client still has, if it is one of this resource; not
- * before `request`. 0: there is none. */
+ * before `request`. A second grant to a holder does not count. 0: there is none. */
 static uint32_t since_unasked(const play *p, uint32_t request, uint32_t resource)
 {
     uint32_t grant = 0;
@@ -252,11 +252,29 @@ static uint32_t since_unasked(const play *p, uint32_t request, uint32_t resource
         if (is_holder && (returns || e->kind == CRASH)) {
             grant = 0;
         } else if (grant == 0 && e->kind == GRANTED &&
-                   situation_before(p, i).requested[e->node][e->resource] == 0) {
+                   situation_before(p, i).requested[e->node][e->resource] == 0 &&
+                   situation_before(p, i).held[e->node][e->resource] == 0) {
             grant = i + 1;
         }
     }
     return grant > 0 && p->events[grant - 1].resource == resource ? MAX(grant, request) : 0;
+}
+
+/* When the cycle was closed into which the way from a request leads; 0: it leads into none. */
+static uint32_t since_cycle(const situation *s, uint32_t node, uint32_t resource)
+{
+    uint32_t since = 0;
+    for (uint32_t i = 0; i <= NODES; i++) {
+        uint32_t holder = blocker_of(s, node, resource);
+        uint32_t next = holder < NODES ? blocked_request(s, holder) : RESOURCES;
+        if (next == RESOURCES) {
+            return 0;
+        }
+        since = MAX(since, MAX(s->held[holder][resource], s->requested[holder][next]));
+        node = holder;
+        resource = next;
+    }
+    return since;
 }
 
 static uint32_t naive_granted(const play *p)
@@ -267,7 +285,10 @@ static uint32_t naive_granted(const play *p)
         for (uint32_t r = 0; r < RESOURCES; r++) {
             if (s.requested[n][r] > 0 && (first == 0 || s.requested[n][r] < first)) {
                 first = s.requested[n][r];
-                since = since_unasked(p, first, r) ?: since_holders(p, &s, n, r);
+                uint32_t cycle = since_cycle(&s, n, r);
+                bool is_cycle_first = cycle > 0 && cycle < since_unasked(p, 0, r);
+                since = is_cycle_first ? 0 : since_unasked(p, first, r);
+                since = since ?: since_holders(p, &s, n, r);
             }
         }
     }
