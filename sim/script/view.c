@@ -283,10 +283,29 @@ static int row_count(lua_State *L)
     return 1;
 }
 
+/* me.votes:add(m.from). An array in a message of a module in C is a row, too. */
+G_GNUC_NORETURN static void refuse_method_of_row(lua_State *L, const view *v)
+{
+    char found[128];
+    const shape *row = v->shape;
+    if (row->count != v->current->nodes) {
+        fail_at(L, line_of_caller(L), "%s has the entries 0 to %u, and no method or field %s",
+                shape_words(row), row->count - 1, describe(L, 2, found));
+    }
+    fail_at(L, line_of_caller(L),
+            "%s is a per_node, which has no method or field %s; use a node as the index, as in "
+            "me.%s[m.from] = %s, or use count() or pairs()",
+            shape_words(row), describe(L, 2, found), row->name ? row->name : "votes",
+            row->parts->kind == SHAPE_SWITCH ? "true" : "...");
+}
+
 static int row_get(lua_State *L)
 {
     const view *v = lua_touserdata(L, 1);
-    if (lua_type(L, 2) == LUA_TSTRING && strcmp(string_at(L, 2), "count") == 0) {
+    if (lua_type(L, 2) == LUA_TSTRING) {
+        if (strcmp(string_at(L, 2), "count") != 0) {
+            refuse_method_of_row(L, v);
+        }
         lua_pushcfunction(L, row_count);
         return 1;
     }

@@ -234,7 +234,14 @@ static int get_missing_from_zero(lua_State *L)
     }
     sandbox_open_constant(L, 1);
     lua_Integer last = (lua_Integer)lua_rawlen(L, 1);
-    if (is_name || (lua_isinteger(L, 2) && lua_tointeger(L, 2) == last + 1)) {
+    if (is_name) {
+        char found[128];
+        fail_at(L, line_of_caller(L),
+                "a per_node, or a field with a value for each resource, has no method or field %s; "
+                "this field has the indices 0 to %d, so use one of them, count() or pairs()",
+                describe(L, 2, found), (int)last);
+    }
+    if (lua_isinteger(L, 2) && lua_tointeger(L, 2) == last + 1) {
         fail_at(L, line_of_caller(L),
                 "this field has the indices 0 to %d, because nodes and resources are numbered from "
                 "0; use pairs(), or count from 0 to #field - 1",

@@ -248,6 +248,13 @@ Test (lua_algorithm, mistakes_have_their_line) {
          "role is \"bussy\", but must be one of \"idle\", \"busy\"; did you mean 'busy'?"},
         {"me.votes[4] = true", "votes[4]: the nodes are 0 to 3"},
         {"me.votes[nobody] = true", "votes[nobody]: the nodes are 0 to 3"},
+#define NO_METHOD(name)                                                                            \
+    "votes is a per_node, which has no method or field \"" name "\"; use a node as the index, "    \
+    "as in me.votes[m.from] = true, or use count() or pairs()"
+        {"me.votes:add(1)", NO_METHOD("add")},
+        {"me.votes:remove(1)", NO_METHOD("remove")},
+        {"me.votes:find(1)", NO_METHOD("find")},
+        {"me.votes:sub(1)", NO_METHOD("sub")},
         {"me.log:add { trem = 1 }",
          "the entry has no field \"trem\"; it has term, value; did you mean 'term'?"},
         {"for i = 1, 4 do me.queue:add(i - 1) end", "queue is full: it has room for 3 entries"},
