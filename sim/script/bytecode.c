@@ -13,6 +13,7 @@ enum { HEADER_SIZE = 4 + 1 + 1 + 6 + 3 + 8 + 8 };
 enum {
     TYPE_NIL = 0x00,
     TYPE_BOOLEAN = 0x01, /* the lower four bits */
+    TYPE_TRUE = 0x11,
     TYPE_INTEGER = 0x03,
     TYPE_FLOAT = 0x13,
     TYPE_SHORT_STRING = 0x04,
@@ -53,8 +54,9 @@ static text *take_constants(input *in, size_t *count)
     text *constants = lua_newuserdatauv(in->L, (*count + 1) * sizeof *constants, 0);
     for (size_t i = 0; i < *count; i++) {
         unsigned char type = *take(in, 1);
-        constants[i] =
-            (text){.is_nil = type == TYPE_NIL, .is_boolean = (type & 0xF) == TYPE_BOOLEAN};
+        constants[i] = (text){.is_nil = type == TYPE_NIL,
+                              .is_boolean = (type & 0xF) == TYPE_BOOLEAN,
+                              .is_true = type == TYPE_TRUE};
         if (type == TYPE_SHORT_STRING || type == TYPE_LONG_STRING) {
             constants[i] = take_string(in);
         } else if (type == TYPE_INTEGER || type == TYPE_FLOAT) {

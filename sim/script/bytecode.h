@@ -80,10 +80,10 @@ typedef struct fact {
     const char *name, *text; /* valid during the call */
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
     test_purpose purpose;
-    bool is_up;        /* the test matters only if `up` is true in the table that has the field */
-    bool is_unused;    /* the value is an entry, and the code that depends on the test reads none */
-    bool is_value;     /* FACT_COMPARES_LENGTH: the result is stored or passed on */
-    bool follows_test; /* with `is_up`: directly before, the code has tested the same field */
+    bool is_up;     /* the test matters only if `up` is true in the table that has the field */
+    bool is_unused; /* the value is an entry, and the code that depends on the test reads none */
+    bool is_value;  /* FACT_COMPARES_LENGTH: the result is stored or passed on */
+    bool needs_nil; /* with `is_up`: a branch runs only if the field is nil, and it is no guard */
     bool is_last_result;    /* FACT_SETS_GLOBAL: the variable is the `b` of `a, b = f()` */
     const value_path *path; /* FACT_COMPARES */
     const value_path *outer_path;

@@ -95,8 +95,8 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     if (f.kind == FACT_COMPARES && is_test &&
         (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
         f.purpose = flow_purpose(b, n);
-        f.is_up = flow_needs_up(b, n, from);
-        f.follows_test = f.is_up && flow_follows_test(b, n, from);
+        f.needs_nil = with == COMPARED_NIL && flow_needs_nil(b, n, from);
+        f.is_up = f.needs_nil || flow_needs_up(b, n, from);
         f.is_unused = flow_ignores_entry(b, n);
     }
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});

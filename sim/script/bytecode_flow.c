@@ -295,7 +295,16 @@ static bool is_next_operand(const body *b, size_t n, size_t up)
            jump_target(b, n + 1) == jump_target(b, up + 1);
 }
 
-bool flow_needs_up(const body *b, size_t n, origin read)
+/* Does the test jump if its value is false, as in `x and ...` and `x == true and ...`? */
+static bool jumps_if_false(const body *b, decoded test, bool can_compare)
+{
+    if (can_compare && test.operation == OP_EQK) {
+        return b->constants[test.b].is_boolean && b->constants[test.b].is_true != test.k;
+    }
+    return test.operation == OP_TEST && !test.k;
+}
+
+static bool needs_up(const body *b, size_t n, origin read, bool can_compare)
 {
     if (read.in != b || origin_instruction(read).operation != OP_GETFIELD) {
         return false;
@@ -306,7 +315,7 @@ bool flow_needs_up(const body *b, size_t n, origin read)
     for (size_t at = 0; table.in && at < end; at++) {
         const decoded get = decode(b, at), test = decode(b, at + 1);
         if (get.operation != OP_GETFIELD || !text_is(b->constants[get.c], "up") ||
-            test.operation != OP_TEST || test.a != get.a || test.k) {
+            test.a != get.a || !jumps_if_false(b, test, can_compare)) {
             continue;
         }
         bool is_joined = at + 2 < n ? jump_target(b, at + 2) > n && !jumps_into(b, at, at + 1, n)
@@ -318,15 +327,46 @@ bool flow_needs_up(const body *b, size_t n, origin read)
     return false;
 }
 
-bool flow_follows_test(const body *b, size_t n, origin read)
+bool flow_needs_up(const body *b, size_t n, origin read)
 {
-    size_t at = n;
-    while (at > 0 && decode(b, at - 1).operation >= OP_GETTABLE &&
-           decode(b, at - 1).operation <= OP_GETFIELD) {
-        at--;
+    return needs_up(b, n, read, false);
+}
+
+/* Is the test the only way to instruction `branch`, to which one of its results leads? */
+static bool is_only_way(const body *b, size_t test, size_t branch)
+{
+    charge(b, b->count);
+    for (size_t n = 0; n < b->count; n++) {
+        if (n != test + 1 && jump_target(b, n) == branch) {
+            return false;
+        }
     }
-    return at >= 2 && is_test(decode(b, at - 2)) &&
-           flow_is_same_value(flow_origin(b, at - 2, decode(b, at - 2).a), read);
+    const bool is_else =
+        decode(b, branch - 1).operation == OP_JMP && !is_test(decode(b, branch - 2));
+    return branch == test + 2 || is_else;
+}
+
+bool flow_needs_nil(const body *b, size_t n, origin read)
+{
+    if (!needs_up(b, n, read, true)) {
+        return false;
+    }
+    const decoded test = decode(b, n);
+    const size_t target = jump_target(b, n + 1), next = after_jump(b, n + 2);
+    const size_t absent = test.k ? target : next, present = test.k ? next : target;
+    const decoded first = decode(b, absent);
+    const bool is_assertion = /* assert(a.x ~= nil), if a.x == nil then error("...") end */
+        first.operation == OP_LFALSESKIP ||
+        (first.operation == OP_GETTABUP && text_is(b->constants[first.c], "error"));
+    if (is_assertion || flow_local(b, test.a, n) || !is_only_way(b, n, absent)) {
+        return false; /* for a variable, a later use is assumed */
+    }
+    for (size_t at = MAX(present, n + 2); at < b->count; at++) { /* is_only_way() has charged */
+        if (flow_is_same_value((origin){b, at}, read)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* ------------------------------------------------------------------------------------ purposes */

@@ -21,7 +21,7 @@ typedef struct input {
 typedef struct text {
     const char *bytes; /* not terminated */
     size_t size;
-    bool is_nil, is_number, is_boolean; /* of a constant */
+    bool is_nil, is_number, is_boolean, is_true; /* of a constant */
 } text;
 
 /* A local variable, while the instructions from `first` to `end` - 1 run. */
@@ -92,8 +92,9 @@ bool flow_chooses_value(const body *b, size_t test);
 /* Instruction n tests a field, which `read` has read. Does its absence matter only if `up` of the
  * same table is true? */
 bool flow_needs_up(const body *b, size_t n, origin read);
-/* Does that test directly follow another one of the same field, as in `a.x == 0 or a.x == nil`? */
-bool flow_follows_test(const body *b, size_t n, origin read);
+/* Instruction n compares that field with nil. Does a branch run only if the field is nil and `up`
+ * is true, also as `up == true`? An assertion or a guard for a later use does not count. */
+bool flow_needs_nil(const body *b, size_t n, origin read);
 /* Is the value always the result of an operator such as + or #, or a counter that begins with a
  * constant? */
 bool flow_is_computed(const body *b, size_t n, uint32_t value);

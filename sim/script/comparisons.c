@@ -75,10 +75,10 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
         return j->is_nobody ? value->kind == SHAPE_NODE : j->is_copy || shape_is_leaf(value);
     case COMPARED_PARAMETER: /* in a handler, this is `me` itself */
         return j->is_copy && !j->is_whole_node;
-    default: /* a test for nil is a harmless guard, unless it is meant as one for nobody, or is
-              * the only test of a field of a node that is up */
+    default: /* a test for nil is a harmless guard, unless it is meant as one for nobody, or a
+              * branch needs nil in a field of a node that is up */
         can_be_nil |= j->is_copy && j->fact->with == COMPARED_NIL && value->kind != SHAPE_NODE &&
-                      (!j->fact->is_up || j->fact->follows_test);
+                      !j->fact->needs_nil;
         return (j->is_copy && !j->exists) || can_be_nil || can_test_presence(j, value->kind);
     }
 }

@@ -361,10 +361,8 @@ Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil)
     check("", EACH("if node.up and node.who == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up and node.n == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up and node.ok == nil then return 'no' end"), "ok == false");
-    check("", EACH("if node.up and (node.n == 0 or node.ok == nil) then return 'no' end"),
-          "never nil");
     check("", EACH("if node.up and node.phase == nil then return 'no' end"), "never nil");
-    check("", EACH("if node.up and node.since ~= nil then return 'no' end"), "never nil");
+    check("", EACH("if node.up and node.since == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up and node.log == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up then if not node.n then return 'no' end end"), "counts as true");
     check("", "for _, e in ipairs(run.DONE) do if not e.value then return 'no' end end",
@@ -391,6 +389,46 @@ Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil)
     for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
         check("", bodies[i], NULL);
     }
+}
+
+Test (comparisons, a_test_for_nil_is_refused_only_if_it_alone_decides) {
+    static const char *const refused[] = {
+        EACH("if node.ok == nil and node.up then return 'no' end"),
+        EACH("if node.up and node.ok == nil and node.n > 0 then return 'no' end"),
+        EACH("if node.up then if node.ok ~= nil then print(1) else return 'no' end end"),
+        EACH("if node.up and node.n == nil then return 'no' end") " " EACH("print(node.n)"),
+        "local n = 0 " EACH("if node.up and node.ok == nil then n = n + 1 end"),
+    };
+    static const char *const accepted[] = {
+        EACH("if not node.up or node.n == nil then return 'down' end"),
+        EACH("if node.up == false or node.n == nil then return 'down' end"),
+        EACH("if not (node.up and node.n ~= nil) then return 'down' end"),
+        EACH("if node.up and node.n ~= nil then print(1) else return 'down' end"),
+        EACH("local down = not node.up or node.n == nil if down then return 'down' end"),
+        EACH("if node.up and node.since ~= nil then return 'still up' end"),
+        EACH("if node.up and (node.n == 0 or node.ok == nil) then return 'no' end"),
+        EACH("if node.up then assert(node.n ~= nil) end"),
+        EACH("assert(not node.up or node.n ~= nil)"),
+        EACH("if node.up and node.n == nil then error('impossible') end"),
+        EACH("if node.up then if node.n == nil then return 'no' end print(node.n + 1) end"),
+        EACH("local n = node.n if node.up then if n == nil then return 'no' end print(n) end"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(refused); i++) {
+        check("", refused[i], "never nil");
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(accepted); i++) {
+        check("", accepted[i], NULL);
+    }
+}
+
+Test (comparisons, up_can_be_compared_with_true_or_false) {
+    check("", EACH("if node.up == true and node.ok == nil then return 'no' end"), "never nil");
+    check("", EACH("if node.up ~= false and node.ok == nil then return 'no' end"), "never nil");
+    check("", EACH("if node.who == nil and node.up == true then return 'no' end"), "never nil");
+    check("", EACH("if node.up == false and node.who == nil then return 'no' end"), NULL);
+    check("", EACH("if node.up ~= true and node.who == nil then return 'no' end"), NULL);
+    check("", EACH("if node.up == false or not node.n then return 'down' end"), NULL);
+    check("", EACH("if node.up ~= nil and node.who == nil then return 'no' end"), NULL);
 }
 
 Test (comparisons, fields_of_records_and_arguments_of_find_have_a_type) {
