@@ -67,9 +67,7 @@ typedef struct metrics {
 
     /* The election that clients use, or else the uppermost, if any. */
     bool has_election;
-    leadership *election; /* NULL: none */
-    int64_t disagreed_at; /* -1: all live nodes name the same live node, or none is up */
-    uint64_t leaders;     /* how often a node declared itself leader */
+    uint64_t leaders; /* how often a node declared itself leader */
     histogram
         *agreeing; /* how long live nodes disagreed about the leader, or named a crashed one */
 
@@ -107,12 +105,14 @@ typedef struct metrics {
     bool is_of_timer;         /* the messages that are sent now follow from a timer or a recovery */
     uint64_t completions;     /* of entries and accesses */
     int64_t duration;         /* of the scenario */
+    leadership *election;     /* NULL: none */
     bool follows_idle;        /* the election is idle, and needs every record */
     GArray *slow_messages;    /* each long delay, and each that is longer than all before it */
     int64_t slowest;          /* the longest of these delays */
     uint32_t long_delays;     /* their count; see metrics_long_delays() */
     int64_t long_delay_min;   /* INT64_MAX: none is kept */
     delay_range warm_up_delays; /* min > max: no message of the warm-up has arrived */
+    int64_t disagreed_at;       /* -1: all live nodes name the same live node, or none is up */
     int64_t agreed_at;          /* an agreement that is not counted yet; INT64_MAX: none */
     uint32_t lock;              /* component; everything below is about it */
     uint32_t nodes, resources;
