@@ -294,7 +294,9 @@ static void start_term(dasim_node *self, uint32_t term, enum role role, uint32_t
     kept->term = term;
     kept->voted = voted;
     my->role = (uint8_t)role;
-    my->leader = DASIM_NO_NODE;
+    if (my->leader != DASIM_NO_NODE) {
+        name_leader(self, DASIM_NO_NODE);
+    }
     memset(my->peers, 0, self->nodes * sizeof(peer));
     memset(reads_of(self), 0, my->reads * sizeof(pending_read));
     my->inherited = my->round = my->reads = 0;

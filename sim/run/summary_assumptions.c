@@ -167,7 +167,7 @@ static bool is_short_while_slow(const run_result *r)
 
 /* A component such as a log needs a leader, but no property checks that it finds one. Has it been
  * without one for many timeouts at the end of the run, although a majority could vote all that
- * time? Only its state shows that: Raft indicates nothing when a node gives up its leader. */
+ * time? Its state shows that, even if it indicates nothing when a node gives up its leader. */
 static bool fails_to_elect(const run_result *r, uint32_t component)
 {
     enum { TIMEOUTS_MIN = 10 };

@@ -277,8 +277,8 @@ static void on_barrier(struct raft_barrier *b, int status)
     free(b);
 }
 
-/* Names each new leader. A new leader of dqlite first waits until all earlier entries are applied.
- * */
+/* Names each new leader, and nobody if the node has given up its leader. A new leader of dqlite
+ * first waits until all earlier entries are applied. */
 static void look_for_leader(state *my)
 {
     raft_id server;
@@ -290,10 +290,7 @@ static void look_for_leader(state *my)
     }
     my->leader = leader;
     my->leading_term = my->term;
-    if (leader != DASIM_NO_NODE) {
-        dasim_indicate(self, DASIM_LEADER, &(dasim_leader){leader, 0, my->term},
-                       sizeof(dasim_leader));
-    }
+    dasim_indicate(self, DASIM_LEADER, &(dasim_leader){leader, 0, my->term}, sizeof(dasim_leader));
     if (leader == self->id && self->params[BARRIER]) {
         struct raft_barrier *b = malloc(sizeof *b);
         if (raft_barrier(&raft, b, on_barrier) != 0) {

@@ -10,10 +10,10 @@ return scenario {
   nodes = 3, duration = "10s", settle = 0,
   run = log.libraft { repeat_every = 0, barrier = barrier },
   links = { latency = "1ms" },
-  faults = {
+  faults = { -- in the second LEADER, the first leader steps down and names nobody
     when({ indication = "LEADER" }, nth(1), cut(self(), any(), { both = true }),
       request(self(), "APPEND", { value = 100 })),
-    when({ indication = "LEADER" }, nth(2), heal(), cut(self(), any(), { both = true }),
+    when({ indication = "LEADER" }, nth(3), heal(), cut(self(), any(), { both = true }),
       request(self(), "APPEND", { value = 200 })),
     when({ indication = "APPENDED" }, nth(1), heal(), cut(self(), any(), { both = true })),
   },

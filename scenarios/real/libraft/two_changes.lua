@@ -12,8 +12,8 @@ return scenario {
   faults = {
     at("0ms", request(0, "CAMPAIGN")),
     at("100ms", partition({ 0 }, { 1, 2, 3 }), request(0, "REMOVE", { node = 3 })),
-    at("500ms", request(2, "CAMPAIGN")),
-    when({ indication = "LEADER" }, nth(5), partition({ 0, 1 }, { 2, 3 }),
+    at("500ms", request(2, "CAMPAIGN")), -- node 2 has named node 0, then nobody, and now itself
+    when({ indication = "LEADER", node = 2 }, nth(3), partition({ 0, 1 }, { 2, 3 }),
       request(self(), "REMOVE", { node = 0 })),
     at("3s", request(0, "APPEND", { value = 100 }), request(2, "APPEND", { value = 200 }),
       request(2, "APPEND", { value = 300 })),

@@ -145,3 +145,15 @@ Test (raft, an_acknowledgement_of_an_earlier_term_confirms_no_read) {
                           "at('40ms', request(0, 'CONFIRM'))"),
                  0, 0, 2, 0, 0, "");
 }
+
+/* Otherwise the nodes would seem to agree on node 0 during the whole partition. */
+Test (raft, a_node_that_begins_a_new_term_names_nobody) {
+    outcome o = perform("return scenario { nodes = 3, links = { latency = '1ms' }, "
+                        "run = log.raft { timeout = 0, heartbeat = 0, repeat_every = 0 }, "
+                        "faults = { at(0, request(0, 'CAMPAIGN')), "
+                        "at('10ms', partition({ 0, 1 }, { 2 }), request(2, 'CAMPAIGN')) }, "
+                        "duration = '1s' }",
+                        1, &(run_options){0});
+    cr_expect_eq(o.result->metrics->disagreed_at, 10 * ms);
+    outcome_clear(&o);
+}
