@@ -76,6 +76,45 @@ static const char *hint_for_foreign_name(const char *name)
     return NULL;
 }
 
+enum { OWN_NAMES_MAX = 1000 };
+
+/* A local variable that is used before its declaration, or after the end of its block. */
+static const char *hint_for_hidden_local(lua_State *L, const char *name, char hint[96])
+{
+    const source *text = &script_of(L)->text;
+    source_name *own = g_new(source_name, OWN_NAMES_MAX);
+    size_t count = source_names(text, own, OWN_NAMES_MAX);
+    hint[0] = '\0';
+    for (size_t i = 0; i < count && hint[0] == '\0'; i++) {
+        if (own[i].is_local && strcmp(own[i].text, name) == 0) {
+            g_snprintf(hint, 96, "; the `local` in line %d is visible only below it, in its block",
+                       source_line(text, own[i].at));
+        }
+    }
+    g_free(own);
+    return hint;
+}
+
+/* The most similar name of the scenario or of dasim. Short names such as `i` resemble too many. */
+static void did_you_mean_name(lua_State *L, const char *name, char hint[96])
+{
+    const script *s = script_of(L);
+    source_name *own = g_new(source_name, OWN_NAMES_MAX);
+    size_t count = source_names(&s->text, own, OWN_NAMES_MAX);
+    GPtrArray *names = g_ptr_array_new();
+    for (size_t i = 0; i < count; i++) {
+        if (strlen(own[i].text) > 2 && strcmp(own[i].text, name) != 0) {
+            g_ptr_array_add(names, own[i].text);
+        }
+    }
+    for (guint i = 0; i < s->names->len; i++) { /* with the NULL at their end */
+        g_ptr_array_add(names, s->names->pdata[i]);
+    }
+    did_you_mean(name, (const char *const *)names->pdata, hint);
+    g_ptr_array_free(names, TRUE);
+    g_free(own);
+}
+
 /* Also if it is refused, or not built yet. */
 static bool is_module(const script *s, const char *name)
 {
@@ -128,9 +167,10 @@ static int find_global(lua_State *L)
         source_ends_with_division(&script_of(L)->text, line_of_caller(L), name)) {
         g_strlcpy(hint, "; // divides, and a comment begins with --", sizeof hint);
     }
-    if (hint[0] == '\0' && did_you_mean_method(name, hint)[0] == '\0' &&
+    if (hint[0] == '\0' && hint_for_hidden_local(L, name, hint)[0] == '\0' &&
+        did_you_mean_method(name, hint)[0] == '\0' &&
         did_you_mean_algorithm(L, name, hint)[0] == '\0') {
-        did_you_mean(name, (const char *const *)script_of(L)->names->pdata, hint);
+        did_you_mean_name(L, name, hint);
     }
     /* The module says more than a similar name: why it is refused, or which service it provides. */
     bool is_called = source_calls_member(&script_of(L)->text, line_of_caller(L), name, function);

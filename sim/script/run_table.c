@@ -189,6 +189,9 @@ static int run_get(lua_State *L, const script *s)
         part_push(L, PART_LIST, HISTORY_ALL);
     } else if (strcmp(name, "nodes") == 0) {
         part_push(L, PART_NODES, 0);
+    } else if (lua_type(L, 2) == LUA_TNUMBER) {
+        fail_at(L, line_of_caller(L),
+                "`run` is no list; write run.history for the operations, or run.nodes");
     } else {
         const char *names[NAMES_MAX + 1] = {"history", "nodes"};
         add_names(names, history_names(s->history));

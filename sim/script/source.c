@@ -460,13 +460,19 @@ static void find_maker(const source *s, const token *variable, char maker[64])
     }
 }
 
+/* Does the statement `name = ...` begin at `t`? */
+static bool begins_assignment(const source *s, const token *t, const token *last)
+{
+    return is_assigned(s, t) && !precedes_entry(s, last) && !selects(s, last) &&
+           !is(s, last, "for");
+}
+
 bool source_next_variable(const source *s, size_t *at, source_variable *found)
 {
     token t, last = {0};
     for (; !is_spent(s) && next(s, *at, &t); last = t) {
         *at = t.at + t.size;
-        if (is(s, &last, "local") || (is_assigned(s, &t) && !precedes_entry(s, &last) &&
-                                      !selects(s, &last) && !is(s, &last, "for"))) {
+        if (is(s, &last, "local") || begins_assignment(s, &t, &last)) {
             found->at = t.at;
             copy_name(s, &t, found->name);
             find_maker(s, &t, found->maker);
@@ -524,25 +530,56 @@ bool source_defines(const source *s, const char *name)
     return is_spent(s);
 }
 
+/* The kind of list in which a search is. */
+typedef struct declaring {
+    bool in_names; /* after `local` */
+    bool in_head;  /* between `function` and the end of its parameters */
+} declaring;
+
+/* Is `t` the name of a new local variable or of a parameter? Call it for each token, in order. */
+static bool declares(const source *s, declaring *d, const token *t, const token *last)
+{
+    bool is_listed = is(s, last, ",") || is(s, last, "(") || is(s, last, "local");
+    d->in_names &= t->is_name ? is_listed || is(s, last, "<") || is(s, last, "function")
+                              : strchr(",<>", s->text[t->at]) != NULL;
+    bool is_new = t->is_name && !is(s, t, "function") && !is(s, last, "<") &&
+                  (d->in_names || (d->in_head && is_listed));
+    d->in_names |= is(s, t, "local");
+    d->in_head = is(s, t, "function") || (d->in_head && !is(s, t, ")"));
+    return is_new;
+}
+
 bool source_has_local(const source *s, size_t offset, const char *name)
 {
     token t, last = {0};
+    declaring d = {0};
     int depth = 0, visible = -1; /* the depth of the block that has the variable; -1: none has */
-    bool in_names = false;       /* after `local` */
-    bool in_head = false;        /* between `function` and the end of its parameters */
     for (size_t at = 0; next(s, at, &t) && t.at < offset; at = t.at + t.size, last = t) {
-        bool is_listed = is(s, &last, ",") || is(s, &last, "(") || is(s, &last, "local");
-        in_names &= t.is_name ? is_listed || is(s, &last, "<") || is(s, &last, "function")
-                              : strchr(",<>", s->text[t.at]) != NULL;
-        if (visible < 0 && is(s, &t, name) && (in_names || (in_head && is_listed))) {
-            visible = depth - in_head;
+        if (declares(s, &d, &t, &last) && visible < 0 && is(s, &t, name)) {
+            visible = depth - d.in_head;
         }
-        in_names |= is(s, &t, "local");
-        in_head = is(s, &t, "function") || (in_head && !is(s, &t, ")"));
         depth += depth_change(s, &t);
         visible = depth < visible ? -1 : visible;
     }
     return visible >= 0;
+}
+
+size_t source_names(const source *s, source_name *found, size_t count_max)
+{
+    token t, last = {0};
+    declaring d = {0};
+    size_t count = 0;
+    for (size_t at = 0; count < count_max && !is_spent(s) && next(s, at, &t);
+         at = t.at + t.size, last = t) {
+        bool is_local = declares(s, &d, &t, &last);
+        if (is_local || begins_assignment(s, &t, &last) ||
+            (t.is_name && is(s, &last, "function"))) {
+            bool is_parameter = d.in_head && !is(s, &last, "function");
+            found[count] = (source_name){.at = t.at, .is_local = is_local && !is_parameter};
+            copy_name(s, &t, found[count++].text);
+        }
+    }
+    return count;
 }
 
 /* `open` is a token after the name of a function. Is `name` alone one of the entries after it? */

@@ -97,6 +97,17 @@ bool source_next_choice(const source *s, size_t *at, const char *name, char key[
 bool source_defines(const source *s, const char *name);
 /* Returns true if a local variable or a parameter of this name is visible at `offset`. */
 bool source_has_local(const source *s, size_t offset, const char *name);
+
+typedef struct source_name {
+    char text[64]; /* "": it is longer */
+    size_t at;
+    bool is_local; /* it stands in a statement that begins with `local` */
+} source_name;
+
+/* Finds the variables, functions and parameters that the source declares or assigns, in their
+ * order, also several times. Returns their count. */
+size_t source_names(const source *s, source_name *found, size_t count_max);
+
 /* Finds the last functions up to `line` that have a parameter `name`. Returns true if the source
  * calls one of them without the variable of this name as an argument. */
 bool source_passes_other(const source *s, int line, const char *name);
