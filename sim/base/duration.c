@@ -2,8 +2,10 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
-duration_text duration_format(int64_t ns)
+/* With up to `more` additional digits. */
+static duration_text format(int64_t ns, int more)
 {
     static const char *const units[] = {"ns", "us", "ms", "s"};
     const char *sign = ns < 0 ? "-" : "";
@@ -23,15 +25,35 @@ duration_text duration_format(int64_t ns)
         return result;
     }
     uint64_t scale = 100; /* 10 to the power of the number of decimals */
+    int decimals = 2;
     while (scale > 1 && (size + unit / scale / 2) / (unit / scale) >= 1000) {
         scale /= 10;
+        decimals--;
+    }
+    for (; more > 0 && scale < unit; more--) {
+        scale *= 10;
+        decimals++;
     }
     uint64_t shown = (size + unit / scale / 2) / (unit / scale);
     if (scale > 1) {
-        snprintf(result.text, sizeof result.text, "%s%u.%0*u %s", sign, (uint8_t)(shown / scale),
-                 scale == 100 ? 2 : 1, (uint8_t)(shown % scale), units[index]);
+        snprintf(result.text, sizeof result.text, "%s%" PRIu64 ".%0*u %s", sign, shown / scale,
+                 decimals, (unsigned)(shown % scale), units[index]);
     } else {
         snprintf(result.text, sizeof result.text, "%s%" PRIu64 " %s", sign, shown, units[index]);
     }
     return result;
+}
+
+duration_text duration_format(int64_t ns)
+{
+    return format(ns, 0);
+}
+
+duration_text duration_format_beside(int64_t ns, int64_t other)
+{
+    int more = 0; /* with 9 more digits, each ns is visible */
+    while (ns != other && strcmp(format(ns, more).text, format(other, more).text) == 0) {
+        more++;
+    }
+    return format(ns, more);
 }

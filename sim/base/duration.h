@@ -5,12 +5,16 @@
 #include <stdint.h>
 
 typedef struct duration_text {
-    char text[24];
+    char text[32];
 } duration_text;
 
 /* Three significant digits and a unit; from 1,000 s on whole seconds. The decimal separator is '.'
  * in every locale. Use it in the arguments of a printf: duration_format(ns).text */
 duration_text duration_format(int64_t ns);
+
+/* The same for a duration that the reader compares with `other`. If they differ but would look
+ * equal, it has as many more digits as are needed. Print `other` with this function, too. */
+duration_text duration_format_beside(int64_t ns, int64_t other);
 
 /* The time that is `after` >= 0 ns later than `at`; INT64_MAX, which means never, if it cannot be
  * represented. */

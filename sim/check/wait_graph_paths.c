@@ -223,9 +223,9 @@ ended_cycle wait_graph_ended_cycle(const wait_graph *self, const record *r)
 void ended_cycle_append(const ended_cycle *cycle, GString *text)
 {
     g_string_append_printf(text, "node %" PRIu32 " was in a deadlock from %s until %s at %s",
-                           cycle->node, duration_format(cycle->since.at).text,
+                           cycle->node, duration_format_beside(cycle->since.at, cycle->end.at).text,
                            cycle->is_crash ? "its crash" : "its client stopped waiting",
-                           duration_format(cycle->end.at).text);
+                           duration_format_beside(cycle->end.at, cycle->since.at).text);
 }
 
 static char *holder_sentence(const wait_graph *self, const member *holder, uint32_t resource)

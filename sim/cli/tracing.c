@@ -50,13 +50,9 @@ bool cli_window_fits(const window *x, const world_config *config)
 bool cli_window_fits_end(const window *x, int64_t ended_at)
 {
     if (x->from > ended_at) {
-        if (strcmp(duration_format(x->from).text, duration_format(ended_at).text) == 0) {
-            complain("--from %" PRId64 " ns: the run had ended at %" PRId64 " ns", x->from,
-                     ended_at);
-        } else {
-            complain("--from %s: the run had ended at %s", duration_format(x->from).text,
-                     duration_format(ended_at).text);
-        }
+        complain("--from %s: the run had ended at %s",
+                 duration_format_beside(x->from, ended_at).text,
+                 duration_format_beside(ended_at, x->from).text);
     }
     return x->from <= ended_at;
 }

@@ -654,9 +654,10 @@ static char *words_if_late(const exploration *x)
         if (time_of(x, i) > end) {
             return g_strdup_printf(
                 "this run has a %s at %s, but %s at %s%s; try a longer `duration`",
-                requests ? "request" : "step", duration_format(time_of(x, i)).text,
+                requests ? "request" : "step", duration_format_beside(time_of(x, i), end).text,
                 requests ? "the clients stop" : "the runs of the scenario end",
-                duration_format(end).text, end > duration ? " at the latest" : "");
+                duration_format_beside(end, time_of(x, i)).text,
+                end > duration ? " at the latest" : "");
         }
     }
     return NULL;

@@ -218,7 +218,7 @@ void world_disk(world *w, uint32_t node, const disk_config *config)
     ALWAYS(node < w->node_count);
     disks_need(w);
     disk_of(w, node)->config = *config;
-    char text[128], slow[48] = "", fails[48] = "";
+    char text[128], slow[56] = "", fails[48] = "";
     if (config->slow > 0) {
         snprintf(slow, sizeof slow, ": each sync takes %s", duration_format(config->slow).text);
     }

@@ -17,12 +17,6 @@ enum { COPIED_MAX = 1 << 20 };
 /* The same for timeouts; then the last one that is kept stands for the whole run. */
 enum { TIMEOUTS_MAX = 1 << 10 };
 
-typedef struct timeout {
-    moment_of_run
-        begin; /* of the wait: only its record or only its time is known, the other is 0 */
-    moment_of_run end;
-} timeout;
-
 /* Of messages to a node that is down, which were lost for another reason. */
 typedef struct early_losses {
     uint64_t count;
@@ -36,7 +30,7 @@ typedef struct component_breaches {
     map early;                     /* node that is down -> early_losses */
     series_log *series;            /* see breaches_loss_series() */
     record loss, crash, overtaken; /* number 0: there is none */
-    GArray *timeouts;              /* timeout, in the order of their ends */
+    GArray *timeouts;              /* expired_timeout, in the order of their ends */
     uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
     uint64_t indicated;            /* a bit for each indication below DASIM_OWN that has occurred */
     bool needs_order, is_detector, is_channel, has_request;
@@ -59,10 +53,10 @@ struct breaches {
     uint32_t count, nodes;
     GArray *timing;    /* timing_fault */
     map lasting;       /* kind and node -> index in `timing` of the fault that has not ended */
-    map drifts;        /* node and direction -> size of the largest drift */
     map lost_copies;   /* SEND of a duplicated message -> lost_copies */
     uint32_t election; /* the component of breaches_led_at(); STACK_MAX: none */
     map led_at;        /* node -> time */
+    clock_history *clocks;
     disturbances others;
 };
 
@@ -74,16 +68,6 @@ static bool add_timing(breaches *b, timing_fault fault)
         g_array_append_val(b->timing, fault);
     }
     return has_room;
-}
-
-static void add_drift(breaches *b, const world *w, uint32_t node, moment_of_run since)
-{
-    int64_t drift = world_clock_drift(w, node), largest = 0;
-    uint64_t key = (uint64_t)node << 1 | (drift < 0);
-    map_get(&b->drifts, key, &largest);
-    if (ABS(drift) > largest && add_timing(b, (timing_fault){TIMING_DRIFT, node, since, drift})) {
-        map_put(&b->drifts, key, ABS(drift));
-    }
 }
 
 breaches *breaches_new(const world *w)
@@ -100,10 +84,10 @@ breaches *breaches_new(const world *w)
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
     map_init(&b->lasting, sizeof(int64_t));
     map_init(&b->led_at, sizeof(int64_t));
-    map_init(&b->drifts, sizeof(int64_t));
+    b->clocks = clock_history_new(b->nodes);
     map_init(&b->lost_copies, sizeof(lost_copies));
     for (uint32_t node = 0; node < b->nodes; node++) {
-        add_drift(b, w, node, (moment_of_run){0});
+        clock_history_add(b->clocks, node, 0, world_clock_drift(w, node));
     }
     for (uint32_t i = 0; i < b->count; i++) {
         b->algorithms[i] = config->stack[i].algorithm;
@@ -116,7 +100,7 @@ breaches *breaches_new(const world *w)
             b->algorithms[i]->timers && b->algorithms[i]->timers[0];
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
-        b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(timeout));
+        b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(expired_timeout));
         const uint32_t assumes = component_assumes(&config->stack[i]);
         if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) && (assumes & DASIM_TIMELY)) {
             b->components[i].series = series_log_new();
@@ -146,7 +130,7 @@ void breaches_free(breaches *b)
     if (b) {
         g_array_free(b->timing, TRUE);
         map_clear(&b->lasting);
-        map_clear(&b->drifts);
+        clock_history_free(b->clocks);
         map_clear(&b->led_at);
         map_clear(&b->lost_copies);
     }
@@ -363,7 +347,12 @@ static void on_clock(breaches *b, const world *w, const record *r, int64_t step)
         add_timing(b, (timing_fault){TIMING_STEP, r->node, now, MAX(step, -INT64_MAX),
                                      !world_is_involved(w, r->node)});
     }
-    add_drift(b, w, r->node, now);
+    clock_history_add(b->clocks, r->node, r->at, world_clock_drift(w, r->node));
+}
+
+const clock_history *breaches_clocks(const breaches *b)
+{
+    return b->clocks;
 }
 
 const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count)
@@ -406,9 +395,9 @@ const disturbances *breaches_disturbances(const breaches *b)
 static void add_timeout(component_breaches *c, moment_of_run begin, const record *r)
 {
     if (c->timeouts->len < TIMEOUTS_MAX) {
-        const timeout next = c->timeouts->len + 1 < TIMEOUTS_MAX
-                                 ? (timeout){begin, {r->number, r->at}}
-                                 : (timeout){.end = {r->number, INT64_MAX}};
+        const expired_timeout next = c->timeouts->len + 1 < TIMEOUTS_MAX
+                                         ? (expired_timeout){begin, {r->number, r->at}, r->node}
+                                         : (expired_timeout){.end = {r->number, INT64_MAX}};
         g_array_append_val(c->timeouts, next);
     }
 }
@@ -506,12 +495,17 @@ int64_t breaches_led_at(const breaches *b, uint32_t node)
     return at;
 }
 
+const GArray *breaches_timeouts(const breaches *b, uint32_t component)
+{
+    return b->components[component].has_timeouts ? b->components[component].timeouts : NULL;
+}
+
 bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,
                                moment_of_run to, uint64_t until)
 {
     const component_breaches *c = &b->components[component];
     for (guint i = 0; i < c->timeouts->len; i++) {
-        const timeout *t = &g_array_index(c->timeouts, timeout, i);
+        const expired_timeout *t = &g_array_index(c->timeouts, expired_timeout, i);
         if (t->end.record <= until && from <= t->end.at && to.record >= t->begin.record &&
             to.at >= t->begin.at) {
             return true;

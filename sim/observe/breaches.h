@@ -6,9 +6,11 @@
 #define DASIM_OBSERVE_BREACHES_H
 
 #include "kernel/world.h"
+#include "observe/clock_history.h"
 #include "observe/loss_series.h"
 #include "observe/moment.h"
 
+#include <glib.h>
 #include <stdbool.h>
 
 typedef struct breaches breaches;
@@ -50,6 +52,17 @@ uint32_t breaches_broken(const breaches *b, const world *w);
 bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,
                                moment_of_run to, uint64_t until);
 
+typedef struct expired_timeout {
+    moment_of_run
+        begin; /* of the wait: only its record or only its time is known, the other is 0 */
+    moment_of_run end;
+    uint32_t node;
+} expired_timeout;
+
+/* These timeouts, in the order of their ends. If there are too many, the last one stands for all
+ * later ones and ends at INT64_MAX. NULL: the component has no timers. */
+const GArray *breaches_timeouts(const breaches *b, uint32_t component);
+
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
 /* Returns true if it has made this indication, which is below DASIM_OWN, on any node. */
@@ -64,8 +77,7 @@ typedef enum timing_kind {
     TIMING_PAUSE,
     TIMING_SLOW_NODE,
     TIMING_SLOW_DISK,
-    TIMING_STEP,
-    TIMING_DRIFT
+    TIMING_STEP
 } timing_kind;
 
 /* A fault that can make a timeout wrong. */
@@ -73,17 +85,17 @@ typedef struct timing_fault {
     timing_kind kind;
     uint32_t node;
     moment_of_run since;
-    int64_t
-        amount; /* of a drift in ppb, else its size or length in ns. INT64_MAX: it has not ended */
-    bool was_idle; /* no event waited for the end of the pause; a step: see world_is_involved() */
+    int64_t amount; /* its size or length in ns. INT64_MAX: it has not ended */
+    bool was_idle;  /* no event waited for the end of the pause; a step: see world_is_involved() */
     moment_of_run end; /* of a pause or a slow period; record 0: it has not ended */
 } timing_fault;
 
 enum { TIMING_FAULTS_MAX = 1 << 16 }; /* later ones are not kept */
 
-/* In the order of their beginning. A drift counts only if it is the largest so far of its node in
- * its direction. */
+/* In the order of their beginning. */
 const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count);
+
+const clock_history *breaches_clocks(const breaches *b);
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {

@@ -348,7 +348,8 @@ static void correct_words_about_loops(execution *x)
             g_strdup_printf("processes were stopped at %s after millions of events without "
                             "progress, but a pending request was still completed at %s: call "
                             "p:sleep() in a loop that waits, or set `duration`",
-                            duration_format(x->unseen.from).text, duration_format(progress).text));
+                            duration_format_beside(x->unseen.from, progress).text,
+                            duration_format_beside(progress, x->unseen.from).text));
     }
 }
 

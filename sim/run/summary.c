@@ -431,10 +431,10 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
         GString *details = g_string_new(f->is_repair         ? ": at "
                                         : r->stopped_at >= 0 ? ": it ended at "
                                                              : ": the run ended at ");
-        append_duration(details, at);
+        g_string_append(details, duration_format_beside(at, f->is_repair ? f->planned : at).text);
         if (f->is_repair) {
-            g_string_append(details, " instead of ");
-            append_duration(details, f->planned);
+            g_string_append_printf(details, " instead of %s",
+                                   duration_format_beside(f->planned, at).text);
         } else {
             g_string_append(details, ", before `lasts` had passed");
         }
@@ -450,15 +450,18 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
     g_array_free(all, TRUE);
 }
 
-/* A module without timers, unlike an algorithm of the scenario, has no use for a clock. */
+/* Is it certain that no step has moved a timeout? A built-in module without timers has no use for a
+ * clock. `sync` corrects a step by another rate, which a monotonic clock follows. */
 static bool ignores_steps(const scenario *s)
 {
-    bool has_monotonic = false, has_other = s->world.clocks.lacks_monotonic;
+    const clock_config *clocks = &s->world.clocks;
+    bool has_monotonic = false;
+    bool has_other = clocks->lacks_monotonic || clocks->sync_every > 0 || s->has_read_clock;
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
         bool is_monotonic = a->assumes & DASIM_MONOTONIC_CLOCK;
         has_monotonic |= is_monotonic && !algorithm_provides(a, DASIM_CHANNEL);
-        has_other |= a->foreign || (!is_monotonic && (a->timers || s->stack[i].file[0] == '\0'));
+        has_other |= a->foreign || (!is_monotonic && (a->timers || s->stack[i].is_of_user));
     }
     return has_monotonic && !has_other;
 }

@@ -1,9 +1,9 @@
 /*
- * What can have made a timeout wrong? One run cannot prove it. So each pause, step and drift before
- * the violation is a possible cause if it is large enough and its node was not idle. The latest
- * ones are named, and then the slowest message, unless a pause explains its delay. A drift that
- * fits a wrong suspicion comes first. A message, or a pause that has ended, counts only if it
- * overlaps the wait for a timeout.
+ * What can have made a timeout wrong? One run cannot prove it. So each pause and step before the
+ * violation is a possible cause if it is large enough and its node was not idle. The latest ones
+ * are named, then the clocks that changed the length of a timeout most, and then the slowest
+ * message, unless a pause explains its delay. A clock that fits a wrong suspicion comes first. A
+ * message, or a pause that has ended, counts only if it overlaps the wait for a timeout.
  */
 #include "run/summary.h"
 #include "run/summary_internal.h"
@@ -100,22 +100,119 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     return t;
 }
 
-/* The simulated time that the timeout takes on a clock with this drift. */
-static int64_t drifted(int64_t timeout, int64_t ppb)
+/* How well a clock explains the violation. */
+typedef enum clock_rank { RANK_NO_TIMEOUT, RANK_TIMEOUT, RANK_SUSPICION } clock_rank;
+
+/* The clock of a node as a possible cause. */
+typedef struct wrong_clock {
+    uint32_t node;
+    clock_rank rank;
+    int64_t length; /* of one timeout, in simulated time */
+    int64_t error;  /* by which the timeout was too short or too long */
+} wrong_clock;
+
+static bool is_large(const timing *t, int64_t error)
 {
-    __int128 billion = 1000000000, actual = timeout * billion / (billion + ppb);
-    return (int64_t)MIN(actual, INT64_MAX);
+    return error > 1 && error + 1 >= t->clock_slack; /* 1 ns comes from rounding */
 }
 
-/* The error that a drift adds to a timeout until this time. It can have begun just before. */
-static int64_t drift_error(const timing *t, const timing_fault *f, int64_t until)
+/* Has the clock shortened a timeout that expires at the time `at`? */
+static bool was_fast(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
 {
-    const int64_t whole = drifted(t->timeout, f->amount) - t->timeout;
-    const __int128 so_far = (__int128)(until - f->since.at) * ABS(f->amount) / 1000000000;
-    return (int64_t)MIN(ABS(whole), so_far + 1); /* rounded up */
+    const int64_t start = clock_history_start(h, c->node, at, t->timeout);
+    c->length = clock_history_length(h, c->node, start, t->timeout);
+    c->error = MIN(t->timeout - c->length, clock_history_gain(h, c->node, start, at));
+    return is_large(t, c->error);
 }
 
-static bool is_possible(const timing *t, const timing_fault *f, int64_t until)
+/* Has the clock lengthened a timeout that should have expired by the time `at`, but has not? Its
+ * start is not known, so the earliest and the latest possible start are tried. */
+static bool was_slow(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
+{
+    const int64_t latest = MAX(at - t->timeout, 0);
+    const int64_t earliest = MIN(clock_history_start(h, c->node, at, t->timeout), latest);
+    c->length = MAX(clock_history_length(h, c->node, earliest, t->timeout),
+                    clock_history_length(h, c->node, latest, t->timeout));
+    c->error = MIN(c->length - t->timeout, -clock_history_gain(h, c->node, earliest, at));
+    return is_large(t, c->error);
+}
+
+/* Finds the last timeout that the clock of c->node has made wrong. A timeout expires too early if
+ * the clock of its own node is fast, or that of another node is slow. */
+static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run until,
+                               wrong_clock *c)
+{
+    const clock_history *h = breaches_clocks(b);
+    const disturbances *d = breaches_disturbances(b);
+    c->rank = RANK_SUSPICION;
+    if (d->suspicion.number > 0 && d->suspicion.at <= until.at &&
+        ((c->node == d->suspicion.node && was_fast(t, h, d->suspicion.at, c)) ||
+         (c->node == d->suspected && was_slow(t, h, d->suspicion.at, c)))) {
+        return true;
+    }
+    c->rank = RANK_TIMEOUT;
+    if (was_slow(t, h, until.at, c)) {
+        return true;
+    }
+    const GArray *all = breaches_timeouts(b, t->component);
+    int64_t known_until = all ? INT64_MAX : 0;
+    guint count = all ? all->len : 0;
+    if (count > 1 && g_array_index(all, expired_timeout, count - 1).end.at == INT64_MAX) {
+        count--;
+        known_until = g_array_index(all, expired_timeout, count - 1).end.at;
+    }
+    /* After that, a timeout can have expired at any time. */
+    for (int64_t at = until.at; at > known_until;
+         at = clock_history_change_before(h, c->node, at)) {
+        if (was_fast(t, h, at, c) || was_slow(t, h, at, c)) {
+            return true;
+        }
+    }
+    while (count-- > 0) {
+        const expired_timeout *e = &g_array_index(all, expired_timeout, count);
+        if (e->end.record <= until.record && e->end.at <= until.at &&
+            (e->node == c->node ? was_fast : was_slow)(t, h, e->end.at, c)) {
+            return true;
+        }
+    }
+    c->rank = RANK_NO_TIMEOUT; /* but a handler can have read the clock */
+    return was_fast(t, h, until.at, c);
+}
+
+/* Is the clock wrong enough at any time? This saves the search for most clocks of a large run. */
+static bool can_be_wrong(const timing *t, const clock_history *h, uint32_t node)
+{
+    const __int128 billion = 1000000000, ppb = clock_history_largest(h, node);
+    return t->timeout * ppb / (billion - ppb) + 4 >= t->clock_slack;
+}
+
+static int compare_clocks(const void *left, const void *right)
+{
+    const wrong_clock *a = left, *b = right;
+    return a->rank != b->rank     ? (a->rank > b->rank ? -1 : 1)
+           : a->error != b->error ? (a->error > b->error ? -1 : 1)
+                                  : (a->node > b->node) - (a->node < b->node);
+}
+
+/* At most one wrong_clock for each node, the best explanation first. To be freed. */
+static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run until)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(wrong_clock));
+    const clock_history *h = breaches_clocks(r->breaches);
+    uint32_t count;
+    const uint32_t *nodes = clock_history_nodes(h, &count);
+    until.at = MIN(until.at, world_now(r->world));
+    for (uint32_t i = 0; t->timeout > 0 && !t->was_right && i < count; i++) {
+        wrong_clock c = {.node = nodes[i]};
+        if (can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c)) {
+            g_array_append_val(all, c);
+        }
+    }
+    g_array_sort(all, compare_clocks);
+    return all;
+}
+
+static bool is_possible(const timing *t, const timing_fault *f)
 {
     if (f->kind == TIMING_PAUSE) {
         return !f->was_idle && f->amount >= t->slack;
@@ -123,64 +220,81 @@ static bool is_possible(const timing *t, const timing_fault *f, int64_t until)
     if (f->kind == TIMING_SLOW_NODE || f->kind == TIMING_SLOW_DISK) { /* see append_slow() */
         return false;
     }
-    if (t->was_right && f->kind == TIMING_DRIFT) {
-        return false;
-    }
-    if (f->kind == TIMING_STEP && (!t->sees_steps || (f->was_idle && t->is_monotonic))) {
-        return false;
-    }
-    int64_t error = f->kind == TIMING_STEP ? f->amount : drift_error(t, f, until);
-    return t->timeout > 0 && ABS(error) >= t->clock_slack;
+    return t->sees_steps && !(f->was_idle && t->is_monotonic) && t->timeout > 0 &&
+           ABS(f->amount) >= t->clock_slack;
 }
 
-static void append_timeout(GString *text, const timing *t)
+/* `other`: the duration that the reader compares with the timeout; 0: none. */
+static void append_timeout(GString *text, const timing *t, int64_t other)
 {
     if (t->timeout > 0) {
-        g_string_append_printf(text, ", and a timeout is %s", duration_format(t->timeout).text);
+        g_string_append_printf(text, ", and a timeout is %s",
+                               duration_format_beside(t->timeout, other).text);
     }
     if (t->timeout > 0 && t->interval > 0) {
         g_string_append_printf(text, " with an interval of %s", duration_format(t->interval).text);
     }
 }
 
-static void append_fault(GString *text, const timing *t, const timing_fault *f)
+static void append_clock(GString *text, const timing *t, const wrong_clock *c)
 {
-    if (f->kind == TIMING_DRIFT && f->amount < 0 && t->interval > 0) {
+    const bool is_fast = c->length < t->timeout;
+    if (!is_fast && t->interval > 0) {
+        const __int128 scaled = (__int128)t->interval * c->length / t->timeout;
+        const int64_t interval = (int64_t)MIN(scaled, INT64_MAX);
         g_string_append_printf(text,
                                "the slow clock of node %" PRIu32 " lengthens its interval to %s",
-                               f->node, duration_format(drifted(t->interval, f->amount)).text);
-        append_timeout(text, t);
-    } else if (f->kind == TIMING_DRIFT) {
-        bool is_fast = f->amount > 0;
-        if (t->interval > 0) {
-            g_string_append_printf(text, "the interval is %s, ", duration_format(t->interval).text);
-        }
-        if (is_fast) {
-            g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
-                                   duration_format(t->slowest).text);
-        }
-        g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s a timeout of %s to %s",
-                               is_fast ? "fast" : "slow", f->node,
-                               is_fast ? "shortens" : "lengthens", duration_format(t->timeout).text,
-                               duration_format(drifted(t->timeout, f->amount)).text);
-    } else if (f->kind == TIMING_STEP) {
+                               c->node, duration_format_beside(interval, t->timeout).text);
+        append_timeout(text, t, interval);
+        return;
+    }
+    if (t->interval > 0) {
+        g_string_append_printf(text, "the interval is %s, ", duration_format(t->interval).text);
+    }
+    if (is_fast) {
+        g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
+                               duration_format(t->slowest).text);
+    }
+    g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s a timeout of %s to %s",
+                           is_fast ? "fast" : "slow", c->node, is_fast ? "shortens" : "lengthens",
+                           duration_format_beside(t->timeout, c->length).text,
+                           duration_format_beside(c->length, t->timeout).text);
+}
+
+static void append_fault(GString *text, const timing_fault *f)
+{
+    if (f->kind == TIMING_STEP) {
         g_string_append_printf(text, "the clock of node %" PRIu32 " jumped %sby %s at %s", f->node,
                                f->amount < 0 ? "back " : "", duration_format(ABS(f->amount)).text,
                                duration_format(f->since.at).text);
-    } else {
-        g_string_append_printf(text, "node %" PRIu32 " was paused from %s", f->node,
-                               duration_format(f->since.at).text);
-        if (f->amount < INT64_MAX) {
-            g_string_append_printf(text, " to %s", duration_format(f->since.at + f->amount).text);
-        }
+        return;
+    }
+    const int64_t end = duration_after(f->since.at, f->amount);
+    g_string_append_printf(text, "node %" PRIu32 " was paused from %s", f->node,
+                           duration_format_beside(f->since.at, end).text);
+    if (f->amount < INT64_MAX) {
+        g_string_append_printf(text, " to %s", duration_format_beside(end, f->since.at).text);
     }
 }
 
-/* A node suspects too early if its own clock is fast, or that of the other node is slow. */
-static bool fits_suspicion(const timing_fault *f, const disturbances *d)
+/* Counts one more cause, and begins its words. Returns false if too many are named already. */
+static bool begin_cause(GString *text, uint32_t *found)
 {
-    return f->kind == TIMING_DRIFT && f->since.record < d->suspicion.number &&
-           f->node == (f->amount > 0 ? d->suspicion.node : d->suspected);
+    if (++*found <= FAULTS_NAMED_MAX) {
+        g_string_append(text, *found == 1 ? POSSIBLE_CAUSE : "; " ALSO_POSSIBLE);
+    }
+    return *found <= FAULTS_NAMED_MAX;
+}
+
+static void append_clocks(GString *text, const timing *t, const GArray *all, bool fit_suspicion,
+                          uint32_t *found)
+{
+    for (guint i = 0; i < all->len; i++) {
+        const wrong_clock *c = &g_array_index(all, wrong_clock, i);
+        if ((c->rank == RANK_SUSPICION) == fit_suspicion && begin_cause(text, found)) {
+            append_clock(text, t, c);
+        }
+    }
 }
 
 static bool is_harmless_pause(const timing *t, const timing_fault *f, const breaches *b,
@@ -191,28 +305,32 @@ static bool is_harmless_pause(const timing *t, const timing_fault *f, const brea
 }
 
 /* Returns the length of the longest pause that is a possible cause and has ended. */
-static int64_t append_faults(GString *text, const timing *t, const breaches *b, moment_of_run until)
+static int64_t append_faults(GString *text, const timing *t, const run_result *r,
+                             moment_of_run until)
 {
     uint32_t count, found = 0;
     int64_t longest = 0;
-    const timing_fault *all = breaches_timing_faults(b, &count);
-    for (uint32_t i = 2 * count; i-- > 0;) { /* two passes: first the faults that fit */
-        const timing_fault *f = &all[i % count];
-        if (fits_suspicion(f, breaches_disturbances(b)) != (i >= count) || f->since.at > until.at ||
-            !is_possible(t, f, until.at) || is_harmless_pause(t, f, b, until)) {
+    const timing_fault *all = breaches_timing_faults(r->breaches, &count);
+    GArray *clocks = wrong_clocks(t, r, until);
+    append_clocks(text, t, clocks, true, &found);
+    for (uint32_t i = count; i-- > 0;) {
+        const timing_fault *f = &all[i];
+        if (f->since.at > until.at || !is_possible(t, f) ||
+            is_harmless_pause(t, f, r->breaches, until)) {
             continue;
         }
         if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {
             longest = MAX(longest, f->amount);
         }
-        if (++found <= FAULTS_NAMED_MAX) {
-            g_string_append(text, found == 1 ? POSSIBLE_CAUSE : "; " ALSO_POSSIBLE);
-            append_fault(text, t, f);
+        if (begin_cause(text, &found)) {
+            append_fault(text, f);
         }
-        if (found == 1 && f->kind != TIMING_DRIFT) {
-            append_timeout(text, t);
+        if (found == 1) {
+            append_timeout(text, t, 0);
         }
     }
+    append_clocks(text, t, clocks, false, &found);
+    g_array_free(clocks, TRUE);
     g_string_append(text, found > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
     return longest;
 }
@@ -268,8 +386,9 @@ static void append_jitter(GString *text, const timing *t)
     if (text->len == 0 && !t->was_right && 0 < t->interval && t->interval < t->timeout &&
         t->slowest < t->timeout / 2 && t->slowest - t->fastest >= t->timeout - t->interval) {
         g_string_append_printf(text, POSSIBLE_CAUSE "%smessages took from %s to %s", t->period,
-                               duration_format(t->fastest).text, duration_format(t->slowest).text);
-        append_timeout(text, t);
+                               duration_format_beside(t->fastest, t->slowest).text,
+                               duration_format_beside(t->slowest, t->fastest).text);
+        append_timeout(text, t, 0);
     }
 }
 
@@ -278,7 +397,7 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     const timing t = timing_of(component, r, until.at);
     const slow_message slowest = slowest_suspect(&t, r, until);
     GString *text = g_string_new(NULL);
-    int64_t delay = slowest.delay - append_faults(text, &t, r->breaches, until);
+    int64_t delay = slowest.delay - append_faults(text, &t, r, until);
     bool was_in_time = t.was_right || (t.timeout > 0 && delay < t.timeout / 2);
     if (delay > 0 && !was_in_time) {
         bool is_alone = text->len == 0;
@@ -288,9 +407,9 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
                                : can_be_in_time ? POSSIBLE_CAUSE
                                                 : "",
                                period_of(r->metrics, slowest, until.at),
-                               duration_format(slowest.delay).text);
+                               duration_format_beside(slowest.delay, t.timeout).text);
         if (is_alone) {
-            append_timeout(text, &t);
+            append_timeout(text, &t, slowest.delay);
         }
         if (!append_slow(text, r, slowest, until.at) && is_alone && t.timeout > 0) {
             g_string_append(text, ": choose a longer one, or shorter delays");

@@ -460,6 +460,7 @@ static int ask_clock(lua_State *L)
     method_check_count(L, 0, 0, "p:clock()");
     process_note_surprise(L, s->running);
     s->running->has_asked_time = true;
+    s->out->has_read_clock = true;
     quantity_push(L, (quantity){DIMENSION_DURATION, world_local_time(s->world, s->running->node)});
     return 1;
 }

@@ -79,6 +79,7 @@ typedef struct scenario {
     int remembering_line;    /* such a function changes something outside of it; 0: none does */
     const char *unused_name; /* a variable for scenario { ... } that nothing reads; NULL: none */
     int unused_line;         /* of this variable */
+    bool has_read_clock;     /* a process has called p:clock(), which shows steps */
     replaced_link replaced_link;
     GPtrArray *cases;      /* const scenario_case *: the key `reach`, sorted by name */
     GPtrArray *properties; /* const property *: those of dasim and of property(), sorted by name;

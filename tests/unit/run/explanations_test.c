@@ -1,4 +1,6 @@
 /* What the summary and the JSON object say about the faults of a run. */
+#include "base/duration.h"
+#include "observe/clock_history.h"
 #include "test_run.h"
 
 #include <criterion/criterion.h>
@@ -281,6 +283,56 @@ Test (explanations, a_clock_that_changes_the_length_of_a_lease_is_named) {
                  "the clock of node 1 jumped back by 30.0 ms", true);
 }
 
+#define LATE_LEASE(rest)                                                                           \
+    "return scenario { nodes = 3, duration = '11s', settle = '1ms', "                              \
+    "run = mutex.coordinator { lease = '200ms', request_timeout = '20ms' }, "                      \
+    "workload = lock_clients { clients = { 1, 2 }, hold = '1s', start = '10s' }, "                 \
+    "faults = { at('10003ms', cut(1, 0, { lasts = '300ms' })), " rest " }"
+
+Test (explanations, a_drift_that_has_ended_before_the_timeouts_does_not_count) {
+    expect_words(LATE_LEASE("at(0, set_drift(1, '-50%')), at('1s', set_drift(1, '-20%')) }"),
+                 "cause: the slow clock of node 1 lengthens a timeout of 200 ms to 250 ms", true);
+    static const char other[] =
+        LATE_LEASE("at(0, set_drift(1, '-50%')), "
+                   "at('1s', set_drift(1, 0)), at('9s', set_drift(0, '30%')) }");
+    expect_words(other, "the fast clock of node 0 shortens a timeout of 200 ms to 154 ms", true);
+    expect_words(other, "clock of node 1", false);
+}
+
+Test (explanations, a_clock_that_wanders_is_one_cause) {
+    static const char text[] = LATE_LEASE("at(0, set_drift(1, '-30%'), set_drift(2, '-20%')) }, "
+                                          "clocks = { wander = { every = '1s', by = '-1ppm' } }");
+    expect_words(text,
+                 "node 1 lengthens a timeout of 200 ms to 286 ms; also possible: the slow "
+                 "clock of node 2 lengthens a timeout of 200 ms to 250 ms",
+                 true);
+    expect_words(text, "250 ms; ", false);
+}
+
+/* With so many nodes, each keeps only a few periods of its clock. */
+Test (explanations, the_recent_rate_of_a_clock_is_kept_after_many_changes) {
+    clock_history *h = clock_history_new(1 << 20);
+    for (int64_t i = 0; i < 1000; i++) {
+        clock_history_add(h, 7, i * 1000000, i % 2 ? -500000000 : 0);
+    }
+    cr_expect_eq(clock_history_length(h, 7, 997000000, 1500000), 2000000);
+    cr_expect_eq(clock_history_start(h, 7, 999000000, 1500000), 997000000);
+    cr_expect_eq(clock_history_gain(h, 7, 0, 1000000000), -250000000);
+    clock_history_free(h);
+}
+
+Test (explanations, durations_that_are_compared_look_different) {
+    expect_words("return scenario { nodes = 3, duration = '61s', settle = '1ms', "
+                 "run = mutex.coordinator { lease = '60s', request_timeout = '5ms' }, "
+                 "workload = lock_clients { clients = { 1, 2 }, hold = '99s' }, faults = { "
+                 "at(0, set_drift(1, '-0.08%')), at('3ms', cut(1, 0)) } }",
+                 "lengthens a timeout of 60.00 s to 60.05 s", true);
+    cr_expect_str_eq(duration_format_beside(999600, 1000000).text, "0.9996 ms");
+    cr_expect_str_eq(duration_format_beside(1000, 1000).text, "1.00 us");
+    cr_expect_str_eq(duration_format_beside(INT64_MAX, INT64_MAX - 1).text,
+                     "9223372036.854775807 s");
+}
+
 Test (explanations, a_step_of_the_clock_does_not_affect_a_monotonic_clock) {
     expect_words(STEPPED("{}"), "violated", false);
     expect_words(LOCK(REPEATING, "drop('REQUEST', nth(1)), at('9ms', step_clock(all(), '-9s'))"),
@@ -294,6 +346,16 @@ Test (explanations, a_step_of_the_clock_that_moves_no_timeout_is_named) {
     expect_words("return scenario { nodes = 2, run = algorithm { name = 'own' } {}, "
                  "duration = '1s', faults = { at('1ms', step_clock(0, '1s')) } }",
                  "moved no timeout", false);
+}
+
+#define STEP_WITH_PROCESS(body)                                                                    \
+    "return scenario { nodes = 2, run = mutex.coordinator {}, processes = { process(1, "           \
+    "function(p) p:sleep('2ms') " body " end) }, faults = { at('1ms', step_clock(1, '-1s')) } }"
+
+Test (explanations, a_step_is_not_called_harmless_if_it_can_have_moved_a_timeout) {
+    expect_words(STEPPED("{ sync = { every = '100ms' } }"), "moved no timeout", false);
+    expect_words(STEP_WITH_PROCESS("p:clock()"), "moved no timeout", false);
+    expect_words(STEP_WITH_PROCESS("p:now()"), "moved no timeout", true);
 }
 
 /* The timeout comes just before the answers of the same time. */

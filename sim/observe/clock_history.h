@@ -1,0 +1,33 @@
+/*
+ * How fast the clock of each node has run. Steps do not count. If a clock changes very often, only
+ * its mean rate is kept for older periods.
+ */
+#ifndef DASIM_OBSERVE_CLOCK_HISTORY_H
+#define DASIM_OBSERVE_CLOCK_HISTORY_H
+
+#include <stdint.h>
+
+typedef struct clock_history clock_history;
+
+clock_history *clock_history_new(uint32_t nodes);
+void clock_history_free(clock_history *h);
+/* From the time `at` on, the clock is too fast by `ppb`. The times must not decrease. */
+void clock_history_add(clock_history *h, uint32_t node, int64_t at, int64_t ppb);
+
+/* The nodes whose clocks have had a drift, but at most 65,536. */
+const uint32_t *clock_history_nodes(const clock_history *h, uint32_t *count);
+
+/* The other functions are only for these nodes. All times are simulated and not negative. */
+
+/* Its largest drift in either direction, in ppb. */
+int64_t clock_history_largest(const clock_history *h, uint32_t node);
+/* The ns that the clock gains between two times; negative if it is slow. */
+int64_t clock_history_gain(const clock_history *h, uint32_t node, int64_t from, int64_t to);
+/* The time that a timeout takes if it starts at `from`. */
+int64_t clock_history_length(const clock_history *h, uint32_t node, int64_t from, int64_t timeout);
+/* The start of a timeout that expires at `end`; 0 if that would be before the run. */
+int64_t clock_history_start(const clock_history *h, uint32_t node, int64_t end, int64_t timeout);
+/* The last change of the rate before the time `at`; -1: there is none. */
+int64_t clock_history_change_before(const clock_history *h, uint32_t node, int64_t at);
+
+#endif
