@@ -44,7 +44,7 @@ bool metric_option_is_known(const char *const *names)
     return true;
 }
 
-bool metric_option(const arguments *a, const char ***names)
+const char **metric_option(const arguments *a)
 {
     guint count = 0;
     const char **found = g_new0(const char *, a->names->len + 1);
@@ -56,6 +56,5 @@ bool metric_option(const arguments *a, const char ***names)
     if (count == 0) {
         g_clear_pointer(&found, g_free);
     }
-    *names = found;
-    return g_file_test(a->words->pdata[0], G_FILE_TEST_EXISTS) || metric_option_is_known(found);
+    return found;
 }

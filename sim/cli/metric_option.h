@@ -11,11 +11,10 @@
             "ones)"                                                                                \
     }
 
-/* Stores the names, NULL-terminated, or NULL if the option was not given; free them with g_free().
- * Returns false if a name is unknown and there is no file that can define it, and prints a line on
- * standard error. */
-bool metric_option(const arguments *a, const char ***names);
-/* The same when the metrics of the scenario are known, too. NULL is allowed. */
+/* The names, NULL-terminated, or NULL if the option was not given; free them with g_free(). */
+const char **metric_option(const arguments *a);
+/* Returns false if a name is unknown, and prints a line on standard error. Call it only after the
+ * scenario or the database was read, because they can define metrics. NULL is allowed. */
 bool metric_option_is_known(const char *const *names);
 
 #endif

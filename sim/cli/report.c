@@ -119,7 +119,8 @@ static int run(int count, char **words)
     if (arguments_parse(&command_report, count, words, 1, 1, &a)) {
         if (a.help) {
             status = EXIT_AS_EXPECTED;
-        } else if (metric_option(&a, &names)) {
+        } else {
+            names = metric_option(&a);
             status = report_all(&a, names);
         }
     }

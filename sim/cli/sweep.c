@@ -317,7 +317,8 @@ static int run(int count, char **words)
     display d = {0};
     const char **names = NULL;
     if (arguments_parse(&command_sweep, count, words, 1, 1, &a) && !a.help &&
-        take_options(&a, g, &o) && metric_option(&a, &names)) {
+        take_options(&a, g, &o)) {
+        names = metric_option(&a);
         path = arguments_path(&a);
         o.path = (const char *const *)path;
         cli_catch_signals();
