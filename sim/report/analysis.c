@@ -67,6 +67,8 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->parameters = g_ptr_array_new_with_free_func(g_free);
     c->seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
+    c->violated = g_ptr_array_new_with_free_func(g_free);
+    c->checked = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_add(a->cells, c);
 }
 
@@ -102,14 +104,15 @@ static void take_seed(void *into, guint cell, sqlite3_stmt *row)
 
 /* The rows of a run follow each other; violations come before inconclusive verdicts. */
 typedef struct violations {
-    uint64_t stalled, undecided; /* as in analysis_cell */
-    uint64_t last_seed;          /* of the last of these runs */
-    GPtrArray *others;           /* char *: the names of other violated properties */
+    analysis_cell *cell;
+    uint64_t last_seed;      /* of the last run that is stalled or undecided */
+    uint64_t last_violating; /* seed of the last run that violates another property */
 } violations;
 
 static void take_violation(void *into, guint cell, sqlite3_stmt *row)
 {
     violations *found = into;
+    analysis_cell *c = found->cell;
     (void)cell;
     const char *name = (const char *)sqlite3_column_text(row, 0);
     bool is_replaced = sqlite3_column_int(row, 3) > 0;
@@ -118,15 +121,24 @@ static void take_violation(void *into, guint cell, sqlite3_stmt *row)
     bool is_liveness = sqlite3_column_int(row, 2) > 0 ||
                        (violated && violated->liveness && !violated->checks_answers);
     bool is_violated = sqlite3_column_int(row, 4) == VERDICT_VIOLATED;
-    if (is_liveness && (found->stalled + found->undecided == 0 || seed != found->last_seed)) {
-        found->stalled += is_violated;
-        found->undecided += !is_violated;
+    if (is_liveness && (c->stalled + c->undecided == 0 || seed != found->last_seed)) {
+        c->stalled += is_violated;
+        c->undecided += !is_violated;
         found->last_seed = seed;
     }
-    if (is_violated && !is_liveness &&
-        !g_ptr_array_find_with_equal_func(found->others, name, g_str_equal, NULL)) {
-        g_ptr_array_add(found->others, g_strdup(name));
+    if (is_violated && !is_liveness) {
+        c->violating += c->violating == 0 || seed != found->last_violating;
+        found->last_violating = seed;
+        if (!analysis_has_name(c->violated, name)) {
+            g_ptr_array_add(c->violated, g_strdup(name));
+        }
     }
+}
+
+static void take_name(void *into, guint cell, sqlite3_stmt *row)
+{
+    (void)cell;
+    g_ptr_array_add(into, text_of(row, 0));
 }
 
 static int ascending(const void *first, const void *second)
@@ -273,6 +285,9 @@ static const char select_violations[] =
     "  SELECT 1 FROM measurements m JOIN metrics k ON k.id = m.metric WHERE m.cell = v.cell "
     "  AND m.seed = v.seed AND k.name = 'not_agreed' AND m.numerator = 0 AND m.denominator > 0)) "
     "ORDER BY v.seed, v.verdict, p.name";
+static const char select_checked[] =
+    "SELECT name FROM properties WHERE id IN "
+    "(SELECT property FROM verdicts WHERE cell = ?1 AND verdict <> 2) ORDER BY name";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
@@ -288,7 +303,8 @@ static void cell_free(void *data)
     g_array_free(c->seeds, TRUE);
     g_array_free(c->failed_seeds, TRUE);
     g_free(c->algorithm);
-    g_free(c->violated);
+    g_ptr_array_free(c->violated, TRUE);
+    g_ptr_array_free(c->checked, TRUE);
     g_free(c->label);
     g_free(c->settings);
     g_free(c);
@@ -325,6 +341,18 @@ const char *analysis_parameter(const analysis_cell *c, const char *name)
     return NULL;
 }
 
+bool analysis_has_name(GPtrArray *names, const char *name)
+{
+    return g_ptr_array_find_with_equal_func(names, name, g_str_equal, NULL);
+}
+
+void analysis_append_names(GString *out, const char *before, const GPtrArray *names)
+{
+    for (guint i = 0; i < names->len; i++) {
+        g_string_append_printf(out, "%s%s", i > 0 ? ", " : before, (const char *)names->pdata[i]);
+    }
+}
+
 GArray *analysis_all_seeds(const analysis_cell *c)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(uint64_t));
@@ -344,19 +372,13 @@ static bool read_cells(store *s, analysis *a, GError **error)
     }
     for (guint i = 0; fine && i < a->cells->len; i++) {
         analysis_cell *c = a->cells->pdata[i];
-        violations found = {.others = g_ptr_array_new_with_free_func(g_free)};
+        violations found = {.cell = c};
         fine = each_row(s, &r, i, select_parameters, c->id, take_parameter, error) &&
                each_row(s, c->seeds, i, select_seeds, c->id, take_seed, error) &&
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
-               each_row(s, &found, i, select_violations, c->id, take_violation, error);
+               each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
+               each_row(s, c->checked, i, select_checked, c->id, take_name, error);
         g_array_sort(c->seeds, ascending);
-        c->stalled = found.stalled;
-        c->undecided = found.undecided;
-        if (found.others->len > 0) {
-            g_ptr_array_add(found.others, NULL);
-            c->violated = g_strjoinv(", ", (char **)found.others->pdata);
-        }
-        g_ptr_array_free(found.others, TRUE);
     }
     g_hash_table_destroy(r.set);
     return fine;

@@ -44,10 +44,10 @@ typedef struct analysis_cell {
     /* Other runs that ended, without a limit, before a liveness property was decided: for example,
      * a client still waits. Their means have the same gap. */
     uint64_t undecided;
-    /* The other properties that a run violates, expected or not, with commas between them.
-     * NULL: none. */
-    char *violated;
-    uint64_t limited;                   /* runs that a limit has ended, for example `events` */
+    GPtrArray *violated; /* char *: the other properties that a run violates, expected or not */
+    uint64_t violating;  /* runs that violate one of these */
+    GPtrArray *checked;  /* char *: the properties that hold or are violated in at least one run */
+    uint64_t limited;    /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
     uint64_t gaps[ANALYSIS_GAPS];       /* runs in which the metric of each gap is not 0 */
@@ -102,6 +102,11 @@ GArray *analysis_all_seeds(const analysis_cell *c);
 /* The random faults of --chaos, for example "crash,loss"; NULL: none. */
 const char *analysis_chaos(const analysis_cell *c);
 
+/* For lists of properties: returns true if the list has this name. */
+bool analysis_has_name(GPtrArray *names, const char *name);
+/* Appends `before` and "a, b, c", unless the list is empty. */
+void analysis_append_names(GString *out, const char *before, const GPtrArray *names);
+
 /* Part of the reading: sets `varied` and the labels. */
 void analysis_find_differences(analysis *a);
 /* "nodes=4 loss=1%": all parameters that differ between cells, except `omitted`, which can be
@@ -146,6 +151,11 @@ void analysis_comparison_free(analysis_comparison *c); /* NULL is allowed */
 
 /* Returns true if the cell with this index has values and is not excluded; false for G_MAXUINT. */
 bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell);
+
+/* The properties that another cell of the group keeps, but for which `cell` was not checked;
+ * char *, borrowed. `cells` are the indexes of the `count` cells of the group. */
+GPtrArray *analysis_unchecked(const analysis *a, const analysis_metric *m, const guint *cells,
+                              guint count, guint cell);
 
 /* One effect for each group; free it with g_free(). Fills `is_first`, which has the indexes of
  * c->cells: no value of the group is better. */

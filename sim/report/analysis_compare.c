@@ -1,6 +1,8 @@
 /* Groups of cells that differ in one parameter, and the best value in each group. */
 #include "report/analysis.h"
 
+#include "check/property.h"
+
 #include <string.h>
 
 /* Index of `text` in the list; appends it if it is not there. `indexes`: text -> index. */
@@ -136,6 +138,34 @@ bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell
 {
     return cell != G_MAXUINT && analysis_has_values(&m->cells[cell]) &&
            !analysis_excluded(a->cells->pdata[cell], m);
+}
+
+/* A property that reads the state of the nodes, such as single_token, is about the method of an
+ * algorithm. Its clients lose nothing if another algorithm has no such state. */
+static bool is_about_method(const char *name)
+{
+    const property *p = property_find(name);
+    return p && p->reads_state;
+}
+
+GPtrArray *analysis_unchecked(const analysis *a, const analysis_metric *m, const guint *cells,
+                              guint count, guint cell)
+{
+    const analysis_cell *own = a->cells->pdata[cell];
+    GPtrArray *names = g_ptr_array_new();
+    for (guint i = 0; i < count; i++) {
+        const analysis_cell *other =
+            analysis_takes_part(a, m, cells[i]) ? a->cells->pdata[cells[i]] : NULL;
+        for (guint k = 0; other && k < other->checked->len; k++) {
+            char *name = other->checked->pdata[k];
+            if (!analysis_has_name(own->checked, name) &&
+                !analysis_has_name(other->violated, name) && !analysis_has_name(names, name) &&
+                !is_about_method(name)) {
+                g_ptr_array_add(names, name);
+            }
+        }
+    }
+    return names;
 }
 
 /* The runs of each cell of a group, for the seeds with which all these cells have a value. `cells`:

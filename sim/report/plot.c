@@ -38,10 +38,11 @@ char *plot_title(const analysis_metric *m, number_unit unit)
                       : g_strdup(m->kind->title);
 }
 
+/* 15 digits keep the values of parameters apart, and hide the rounding errors of a double. */
 void plot_append(GString *text, double value)
 {
     char buffer[G_ASCII_DTOSTR_BUF_SIZE];
-    g_string_append(text, g_ascii_formatd(buffer, sizeof buffer, "%.7g", value));
+    g_string_append(text, g_ascii_formatd(buffer, sizeof buffer, "%.15g", value));
 }
 
 /* ------------------------------------------------------------------------------------ settings */
@@ -111,18 +112,19 @@ static void add_ticks(plot *p, const char *axis, double min, double max)
 }
 
 /* On a narrow range, labels with six digits can be equal. Longer ones need fewer ticks. */
-static void set_long_labels(plot *p, const char *axis, double span)
+static void set_long_labels(plot *p, const char *axis, double max, double span)
 {
     double power = pow(10, floor(log10(span)));
-    g_string_append_printf(p->settings, "set format %s '%%.9g'\nset %stics ", axis, axis);
+    int digits = (int)fmax(9, log10(fabs(max) / power) + 3);
+    g_string_append_printf(p->settings, "set format %s '%%.%dg'\nset %stics ", axis, digits, axis);
     plot_append(p->settings, power * (span < 2 * power ? 0.5 : span < 4 * power ? 1 : 2));
     g_string_append_c(p->settings, '\n');
 }
 
 void plot_set_range(plot *p, const char *axis, double min, double max, bool is_logarithmic)
 {
-    double margin = fabs(max) * 1e-5;
-    if (fabs(max - min) < margin) { /* both would have the same digits, which gnuplot refuses */
+    if (fabs(max - min) < fabs(max) * 1e-13) { /* gnuplot refuses ends with the same digits */
+        double margin = fabs(max) * 1e-5;
         min -= margin;
         max += margin;
     }
@@ -132,7 +134,7 @@ void plot_set_range(plot *p, const char *axis, double min, double max, bool is_l
     plot_append(p->settings, max);
     g_string_append(p->settings, "]\n");
     if (max - min < fabs(max) * 1e-3 && max > min) {
-        set_long_labels(p, axis, max - min);
+        set_long_labels(p, axis, max, max - min);
     }
     if (is_logarithmic) {
         g_string_append_printf(p->settings, "set logscale %s\n", axis);
@@ -149,12 +151,13 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
     }
 }
 
-/* The line below the title; "" if all runs of the chosen cells are as expected. */
+/* The line below the title; "" if there is nothing to report about the runs of the chosen cells. */
 static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool has_intervals)
 {
     analysis_cell sum = {0};
     uint64_t runs = 0, missing = 0, single = 0;
-    GString *text = g_string_new(NULL);
+    GString *text = g_string_new(NULL), *violate = g_string_new(NULL);
+    GPtrArray *violated = g_ptr_array_new();
     for (guint i = 0; i < f->cells->len; i++) {
         guint cell = g_array_index(f->cells, guint, i);
         const analysis_cell *c = f->analysis->cells->pdata[cell];
@@ -165,6 +168,12 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
         for (size_t k = 0; k < ANALYSIS_GAPS; k++) {
             sum.gaps[k] += c->gaps[k];
         }
+        for (guint k = 0; k < c->violated->len; k++) {
+            if (!analysis_has_name(violated, c->violated->pdata[k])) {
+                g_ptr_array_add(violated, c->violated->pdata[k]);
+            }
+        }
+        sum.violating += c->violating;
         sum.stalled += c->stalled;
         sum.undecided += c->undecided;
         sum.unexpected += c->unexpected;
@@ -180,6 +189,11 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
                  "ended undecided: what was still pending, such as a grant, is not in the values");
     append_share(text, sum.unexpected, runs,
                  plural_of(sum.unexpected, "has unexpected verdicts", "have unexpected verdicts"));
+    g_string_append(violate, plural_of(sum.violating, "violates", "violate"));
+    analysis_append_names(violate, violated->len > 1 ? " at least one of " : " ", violated);
+    append_share(text, sum.violating, runs, violate->str);
+    g_string_free(violate, TRUE);
+    g_ptr_array_free(violated, TRUE);
     append_share(text, sum.failed, runs,
                  plural_of(sum.failed, "failed and is not in the values",
                            "failed and are not in the values"));

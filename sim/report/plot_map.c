@@ -82,9 +82,9 @@ static void set_axis(plot *p, const char *name, const plot_axis *axis)
     append_gnuplot_text(p->settings, title);
     g_string_append_printf(p->settings, "\nset %stics (", name);
     for (guint i = 0; i < axis->values->len; i++) {
-        char value[G_ASCII_DTOSTR_BUF_SIZE];
-        g_ascii_formatd(value, sizeof value, "%.7g", plot_axis_value(axis, axis->values->pdata[i]));
-        g_string_append_printf(p->settings, "%s'%s' %u", i > 0 ? ", " : "", value, i);
+        g_string_append(p->settings, i > 0 ? ", '" : "'");
+        plot_append(p->settings, plot_axis_value(axis, axis->values->pdata[i]));
+        g_string_append_printf(p->settings, "' %u", i);
     }
     g_string_append(p->settings, ")\n");
     plot_set_range(p, name, -0.5, axis->values->len - 0.5, false);

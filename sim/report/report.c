@@ -127,20 +127,18 @@ static void append_comparisons(const analysis *a, const analysis_comparison *c,
                     "p < 0.05. Values marked `unexpected` or `stalled` take no part: a lock that\n"
                     "admits two clients at the same time can look fast.\n");
     report_explain_missing(a, out);
-    bool lacks_runs = false;
+    comparison_marks marks = {0};
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {
             char *title = report_title(a, m);
             g_string_append_printf(out, "\n### %s, %s is better\n\n", title,
                                    m->kind->less_is_better ? "less" : "more");
-            lacks_runs |= report_append_comparison(a, c, m, TEXT_TABLE_MARKDOWN, out);
+            report_append_comparison(a, c, m, TEXT_TABLE_MARKDOWN, &marks, out);
             g_free(title);
         }
     }
-    if (lacks_runs) {
-        report_explain_pairs(out);
-    }
+    report_explain_marks(marks, out);
 }
 
 static void append_metrics(const analysis *a, const char *const *names, GString *out)

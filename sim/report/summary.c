@@ -209,18 +209,16 @@ static void append_comparisons(const analysis *a, const sweep_options *o, GStrin
     if (c) {
         report_explain_missing(a, text);
     }
-    bool lacks_runs = false;
+    comparison_marks marks = {0};
     for (guint i = 0; c && i < chosen->len; i++) {
         const analysis_metric *m = chosen->pdata[i];
         char *title = report_title(a, m);
         g_string_append_printf(text, "\n%s, %s is better; * marks the best %s\n", title,
                                m->kind->less_is_better ? "less" : "more", o->compare);
-        lacks_runs |= report_append_comparison(a, c, m, TEXT_TABLE_PLAIN, text);
+        report_append_comparison(a, c, m, TEXT_TABLE_PLAIN, &marks, text);
         g_free(title);
     }
-    if (lacks_runs) {
-        report_explain_pairs(text);
-    }
+    report_explain_marks(marks, text);
     g_ptr_array_free(chosen, TRUE);
     analysis_comparison_free(c);
 }

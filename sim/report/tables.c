@@ -457,21 +457,29 @@ bool report_has_excluded(const analysis *a, const char *reason)
     return false;
 }
 
-void report_explain_pairs(GString *out)
+void report_explain_marks(comparison_marks marks, GString *out)
 {
-    g_string_append(
-        out,
-        "\nfrom N pairs: Some cells of a row have different seeds, or runs without a value. "
-        "Each mean is of all\nruns of its cell. The best value, the difference and p are only "
-        "of the N seeds with which all\ncompared cells have a value, so they can disagree with "
-        "the means.\n");
+    if (marks.is_unchecked) {
+        g_string_append(out, "\nnot checked for: another cell of the row keeps this property. The "
+                             "best one has no verdict, "
+                             "so it may\nbe the best just because it does not keep the property. "
+                             "To check it, name it in `expect`.\n");
+    }
+    if (marks.lacks_runs) {
+        g_string_append(
+            out,
+            "\nfrom N pairs: Some cells of a row have different seeds, or runs without a value. "
+            "Each mean is of all\nruns of its cell. The best value, the difference and p are only "
+            "of the N seeds with which all\ncompared cells have a value, so they can disagree with "
+            "the means.\n");
+    }
 }
 
 static void explain_violated(const analysis *a, GString *out)
 {
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *c = a->cells->pdata[i];
-        if (c->violated && !analysis_excluded(c, NULL)) {
+        if (c->violating > 0 && !analysis_excluded(c, NULL)) {
             g_string_append(out,
                             "\nviolates: the cell takes part, because the scenario allows this "
                             "violation. It may be the best\njust because it does not keep "
@@ -512,27 +520,30 @@ void report_explain_missing(const analysis *a, GString *out)
     }
 }
 
-/* `cell`: its index, or G_MAXUINT if there is none. */
+/* `cell`: its index, or G_MAXUINT if there is none. `unchecked`: of analysis_unchecked() for a best
+ * value, NULL for the others. */
 static void add_compared_value(text_table *t, const analysis *a, const analysis_metric *m,
-                               guint cell, estimate mean, bool is_best, number_unit unit)
+                               guint cell, estimate mean, const GPtrArray *unchecked,
+                               number_unit unit)
 {
     if (cell == G_MAXUINT || !analysis_has_values(&m->cells[cell])) {
         text_table_add(t, "-");
         return;
     }
     char *value = mean_text(a, m, cell, mean, unit);
+    GString *text = g_string_new(value);
     const analysis_cell *c = a->cells->pdata[cell];
     const char *excluded = analysis_excluded(c, m);
-    if (excluded == NULL && c->violated) {
-        char *marked = g_strconcat(value, " violates ", c->violated, NULL);
-        g_free(value);
-        value = marked;
+    if (excluded == NULL) {
+        analysis_append_names(text, " violates ", c->violated);
+    } else if (!g_str_has_suffix(value, excluded)) { /* "7.6, 19 % unanswered" */
+        g_string_append_printf(text, " %s", excluded);
     }
-    if (excluded && g_str_has_suffix(value, excluded)) { /* "7.6, 19 % unanswered" */
-        excluded = NULL;
+    if (unchecked) {
+        analysis_append_names(text, c->violating > 0 ? "; not checked for " : " not checked for ",
+                              unchecked);
     }
-    text_table_take_as(t, is_best ? TEXT_CELL_BEST : TEXT_CELL_PLAIN,
-                       g_strconcat(value, excluded ? " " : NULL, excluded, NULL));
+    text_table_take_as(t, unchecked ? TEXT_CELL_BEST : TEXT_CELL_PLAIN, g_string_free(text, FALSE));
     g_free(value);
 }
 
@@ -572,14 +583,21 @@ static void add_effect(text_table *t, const analysis_comparison *c, const effect
                                                     plural_s(lead.runs))
                                   : g_strdup(text));
     text_table_take(t, has_lead ? number_p(e->lead.p) : g_strdup("-"));
-    text_table_add(t, !has_lead ? "-" : e->significant ? "yes" : "no");
+    if (e->doubtful != SIZE_MAX) {
+        char *p = number_p(e->doubtful_p);
+        text_table_take(t, g_strdup_printf("no: p = %s against %s", p,
+                                           (const char *)c->values->pdata[e->doubtful]));
+        g_free(p);
+    } else {
+        text_table_add(t, !has_lead ? "-" : e->significant ? "yes" : "no");
+    }
     g_free(text);
 }
 
-/* Adds the row of a group. Returns true if its comparison leaves out runs. */
-static bool add_group(text_table *t, const analysis *a, const analysis_comparison *c,
+/* Adds the row of a group. */
+static void add_group(text_table *t, const analysis *a, const analysis_comparison *c,
                       const analysis_metric *m, guint group, const effect *e, const bool *is_first,
-                      number_unit unit)
+                      number_unit unit, comparison_marks *marks)
 {
     guint count = c->values->len, compared = 0, first = 0;
     const guint *cells = &g_array_index(c->cells, guint, group * count);
@@ -603,13 +621,19 @@ static bool add_group(text_table *t, const analysis *a, const analysis_compariso
     }
     text_table_add(t, report_cell_name(c->labels->pdata[group]));
     for (guint i = 0; i < count; i++) {
-        add_compared_value(t, a, m, cells[i], means[i], is_first[i] && !are_equal, unit);
+        GPtrArray *unchecked =
+            is_first[i] && !are_equal ? analysis_unchecked(a, m, cells, count, cells[i]) : NULL;
+        add_compared_value(t, a, m, cells[i], means[i], unchecked, unit);
+        marks->is_unchecked |= unchecked && unchecked->len > 0;
+        if (unchecked) {
+            g_ptr_array_free(unchecked, TRUE);
+        }
     }
     char *best = are_equal ? g_strdup("equal") : first_names(c, is_first);
     add_effect(t, c, e, best, lacks_runs, unit);
     g_free(best);
     g_free(means);
-    return lacks_runs;
+    marks->lacks_runs |= lacks_runs;
 }
 
 static text_table *comparison_table(const analysis_comparison *c)
@@ -630,21 +654,20 @@ static text_table *comparison_table(const analysis_comparison *c)
     return t;
 }
 
-bool report_append_comparison(const analysis *a, const analysis_comparison *c,
-                              const analysis_metric *m, text_table_style style, GString *out)
+void report_append_comparison(const analysis *a, const analysis_comparison *c,
+                              const analysis_metric *m, text_table_style style,
+                              comparison_marks *marks, GString *out)
 {
     number_unit unit = report_unit(a, m);
     bool *is_first = g_new(bool, c->cells->len);
     effect *effects = analysis_effects(a, c, m, is_first);
     text_table *t = comparison_table(c);
-    bool lacks_runs = false;
     for (guint group = 0; group < c->labels->len; group++) {
-        lacks_runs |=
-            add_group(t, a, c, m, group, &effects[group], is_first + group * c->values->len, unit);
+        add_group(t, a, c, m, group, &effects[group], is_first + group * c->values->len, unit,
+                  marks);
     }
     text_table_append(t, style, out);
     text_table_free(t);
     g_free(effects);
     g_free(is_first);
-    return lacks_runs;
 }

@@ -48,11 +48,18 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
 void report_append_metric(const analysis *a, const analysis_metric *m, text_table_style style,
                           GString *out);
 
+/* The marks that tables of comparisons contain. */
+typedef struct comparison_marks {
+    bool lacks_runs;   /* a row leaves out runs */
+    bool is_unchecked; /* a best value was not checked for a property */
+} comparison_marks;
+
 /* One row for each group of cells: the compared values, which is best, and whether the difference
- * is significant. Returns true if a row leaves out runs; report_explain_pairs() explains that. */
-bool report_append_comparison(const analysis *a, const analysis_comparison *c,
-                              const analysis_metric *m, text_table_style style, GString *out);
-void report_explain_pairs(GString *out);
+ * is significant. Adds to `marks`; report_explain_marks() explains them. */
+void report_append_comparison(const analysis *a, const analysis_comparison *c,
+                              const analysis_metric *m, text_table_style style,
+                              comparison_marks *marks, GString *out);
+void report_explain_marks(comparison_marks marks, GString *out);
 
 /* Returns true if analysis_excluded() gives this reason for a cell. */
 bool report_has_excluded(const analysis *a, const char *reason);

@@ -224,7 +224,7 @@ void effect_table(const contender *cells, size_t cell_count, size_t contenders, 
     for (size_t cell = 0; cell < cell_count; cell++) {
         const contender *all = cells + cell * contenders;
         effect *e = &effects[cell];
-        *e = (effect){0};
+        *e = (effect){.doubtful = SIZE_MAX};
         rank(all, contenders, less_is_better, e);
         if (e->second != SIZE_MAX) {
             e->lead = difference_of(&all[e->second], &all[e->winner]);
@@ -238,6 +238,14 @@ void effect_table(const contender *cells, size_t cell_count, size_t contenders, 
         if (t.pairs[i].a == e->winner) {
             e->significant &= t.p[i] < level;
             e->lead.p = t.pairs[i].b == e->second ? t.p[i] : e->lead.p;
+        }
+    }
+    for (size_t i = 0; i < t.count; i++) {
+        effect *e = &effects[t.pairs[i].cell];
+        if (t.pairs[i].a == e->winner && e->lead.p < level && t.p[i] >= level &&
+            t.p[i] > e->doubtful_p) {
+            e->doubtful = t.pairs[i].b;
+            e->doubtful_p = t.p[i];
         }
     }
     free(t.pairs);

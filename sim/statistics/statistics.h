@@ -146,6 +146,10 @@ typedef struct effect {
     size_t winner, second; /* indexes of contenders; SIZE_MAX: there is none */
     difference lead;       /* second minus winner; p is corrected */
     bool significant;      /* the winner differs from each other contender with p < 0.05 */
+    /* If the winner differs from the second, but not from each other contender: the one with the
+     * largest corrected p, and this p. Otherwise SIZE_MAX and 0. */
+    size_t doubtful;
+    double doubtful_p;
 } effect;
 
 /*
