@@ -4,7 +4,8 @@
  * digest each time. So these bytes must be 0 when a body is sent.
  *
  * Padding is a gap after a declared field that the alignment of the next field explains, or that of
- * the whole body at its end. A body may also have data that no field describes.
+ * the whole body at its end. A body may also have data that no field describes: a page, or a member
+ * that traces need not show.
  */
 #include "kernel/handler.h"
 
@@ -34,11 +35,29 @@ static unsigned char *describe_body(const dasim_message *m, uint32_t end, uint32
     return alignment;
 }
 
-/* Writes the offsets of all bytes of padding to `offsets`, which can be NULL. Returns their count.
- */
-static uint32_t find_padding(const unsigned char *alignment, uint32_t size, uint32_t *offsets)
+/* The alignment of the body if its last field is declared with too small a type; otherwise 1. Such
+ * a field begins an aligned integer of 4 or 8 bytes that ends the body. If it fills half of the
+ * integer, the rest is more probably a member without a field. */
+static uint32_t alignment_of_last(const dasim_message *m, uint32_t nodes, uint32_t resources)
 {
-    uint32_t count = 0, largest = 1;
+    const uint64_t extent = fields_extent(m->fields, nodes, resources);
+    for (uint32_t i = 0; m->fields && m->fields[i].name; i++) {
+        uint32_t size = field_type_size(m->fields[i].type);
+        uint32_t at = field_offset(m->fields, i, nodes, resources), width = m->size - at;
+        if (!field_is_list(&m->fields[i]) && at + size == extent && (width == 4 || width == 8) &&
+            at % width == 0 && 2 * size < width) {
+            return width;
+        }
+    }
+    return 1;
+}
+
+/* Writes the offsets of all bytes of padding to `offsets`, which can be NULL. Returns their count.
+ * The body has at least the alignment `largest`. */
+static uint32_t find_padding(const unsigned char *alignment, uint32_t size, uint32_t largest,
+                             uint32_t *offsets)
+{
+    uint32_t count = 0;
     for (uint32_t at = 0; at < size;) {
         uint32_t end = at;
         largest = alignment[at] > largest ? alignment[at] : largest;
@@ -64,10 +83,11 @@ static const uint32_t *padding_of(const dasim_message *m, uint32_t nodes, uint32
 {
     uint32_t size = size_with_fields(m, nodes, resources), *offsets = NULL;
     unsigned char *alignment = describe_body(m, size, nodes, resources);
-    uint32_t count = find_padding(alignment, size, NULL);
+    uint32_t largest = alignment_of_last(m, nodes, resources);
+    uint32_t count = find_padding(alignment, size, largest, NULL);
     if (count > 0) {
         offsets = kernel_allocate((count + 1) * sizeof *offsets);
-        find_padding(alignment, size, offsets);
+        find_padding(alignment, size, largest, offsets);
         offsets[count] = NO_PADDING;
     }
     free(alignment);
