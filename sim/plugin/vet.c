@@ -19,7 +19,8 @@ enum {
     TEXT_MAX = 4096,  /* bytes */
     BODY_MAX = 65536, /* bytes */
     VALUES_MAX = 1 << 24,
-    HEAP_MAX = 1 << 30, /* bytes */
+    HEAP_MAX = 1 << 30,    /* bytes */
+    ADDRESS_MIN = 1 << 20, /* no module is loaded below this address */
     FLAGS = 2 * DASIM_JOIN_IS_RECOVERY - 1
 };
 
@@ -53,6 +54,22 @@ static bool refuse_damage(const report *r)
 static bool vet_place(const report *r, const void *place, size_t alignment)
 {
     return (uintptr_t)place % alignment == 0 || refuse_damage(r);
+}
+
+/* Compilers may only warn if a pointer receives a number, as in .state_size = sizeof(state).
+ * `kind`: "a function". */
+static bool vet_pointer(const report *r, const char *member, const char *owner, uintptr_t address,
+                        const char *kind)
+{
+    return address == 0 || address >= ADDRESS_MIN ||
+           refuse(r, ".%s of %s is the number %u, but must be %s", member, owner, (unsigned)address,
+                  kind);
+}
+
+static bool vet_list(const report *r, const char *member, const char *owner, const void *list)
+{
+    return vet_pointer(r, member, owner, (uintptr_t)list, "a list") &&
+           vet_place(r, list, _Alignof(void *));
 }
 
 /* A bool with another byte than 0 or 1 can be true in one place and false in another. */
@@ -270,7 +287,7 @@ static bool vet_extent(const report *r, const char *owner, const dasim_field *f,
 /* The names of the values of a field. The values without a name are shown as numbers. */
 static bool vet_values(const report *r, const char *owner, const dasim_field *f)
 {
-    if (f->values == NULL || !vet_place(r, f->values, _Alignof(char *))) {
+    if (f->values == NULL || !vet_list(r, "values", f->name, f->values)) {
         return f->values == NULL;
     }
     char kind[LETTERS_MAX + 16];
@@ -323,9 +340,6 @@ static bool vet_fields(const report *r, const char *owner, const dasim_field *fi
     char kind[LETTERS_MAX + 16];
     g_snprintf(kind, sizeof kind, "%s field", owner);
     name_list list = {.kind = kind};
-    if (!vet_place(r, fields, _Alignof(dasim_field))) {
-        return false;
-    }
     const dasim_field *f = fields;
     for (; f && f->name; f++) {
         if (!add_name(r, &list, f->name)) {
@@ -379,9 +393,6 @@ static bool vet_stable_names(const report *r, const dasim_algorithm *a)
 static bool vet_messages(const report *r, const char *kind, const dasim_message *m)
 {
     name_list list = {.kind = kind, .upper = true};
-    if (!vet_place(r, m, _Alignof(dasim_message))) {
-        return false;
-    }
     for (; m && m->name; m++) {
         if (!add_name(r, &list, m->name) || !vet_flag(r, &m->token)) {
             return false;
@@ -390,7 +401,8 @@ static bool vet_messages(const report *r, const char *kind, const dasim_message 
             return refuse(r, "%s %s has %u bytes, but the maximum is %d", kind, m->name, m->size,
                           BODY_MAX);
         }
-        if (!vet_fields(r, m->name, m->fields, m->size) ||
+        if (!vet_list(r, "fields", m->name, m->fields) ||
+            !vet_fields(r, m->name, m->fields, m->size) ||
             !vet_text(r, "help", m->name, m->help, false) || !vet_braces(r, m)) {
             return false;
         }
@@ -414,7 +426,9 @@ static bool vet_uses(const report *r, const dasim_algorithm *a)
         if (services.count > USES_MAX) {
             return refuse(r, "the algorithm uses more than %d services", USES_MAX);
         }
-        if (!vet_messages(r, "request", use->requests) ||
+        if (!vet_list(r, "requests", use->service, use->requests) ||
+            !vet_list(r, "indications", use->service, use->indications) ||
+            !vet_messages(r, "request", use->requests) ||
             !vet_messages(r, "indication", use->indications)) {
             return false;
         }
@@ -596,24 +610,60 @@ static bool vet_heap(const report *r, const dasim_algorithm *a)
     return a->heap_size <= HEAP_MAX || refuse(r, ".heap_size is more than 1 GiB");
 }
 
-static bool vet_places(const report *r, const dasim_algorithm *a)
+static bool vet_pointers(const report *r, const dasim_algorithm *a)
 {
-    const void *const lists[] = {a->also_provides, a->uses,     a->promises,
-                                 a->costs,         a->messages, a->requests,
-                                 a->indications,   a->params,   a->timers};
-    bool good = true;
-    for (size_t i = 0; good && i < G_N_ELEMENTS(lists); i++) {
-        good = vet_place(r, lists[i], _Alignof(void *));
+    static const char text[] = "a string", list[] = "a list", function[] = "a function";
+#define MEMBER(name, kind)                                                                         \
+    {                                                                                              \
+#name, kind, (uintptr_t)a->name                                                            \
     }
-    return good;
+    const struct {
+        const char *name, *kind;
+        uintptr_t address;
+    } members[] = {
+        MEMBER(name, text),
+        MEMBER(title, text),
+        MEMBER(reference, text),
+        MEMBER(description, text),
+        MEMBER(provides, text),
+        MEMBER(also_provides, list),
+        MEMBER(uses, list),
+        MEMBER(promises, list),
+        MEMBER(costs, list),
+        MEMBER(messages, list),
+        MEMBER(requests, list),
+        MEMBER(indications, list),
+        MEMBER(state, list),
+        MEMBER(stable, list),
+        MEMBER(params, list),
+        MEMBER(timers, list),
+        MEMBER(state_size, function),
+        MEMBER(stable_size, function),
+        MEMBER(timer_count, function),
+        MEMBER(on_boot, function),
+        MEMBER(on_request, function),
+        MEMBER(on_indication, function),
+        MEMBER(on_message, function),
+        MEMBER(on_timer, function),
+        MEMBER(accepts, function),
+    };
+#undef MEMBER
+    for (size_t i = 0; i < G_N_ELEMENTS(members); i++) {
+        const uintptr_t address = members[i].address;
+        if (!vet_pointer(r, members[i].name, "the algorithm", address, members[i].kind) ||
+            (members[i].kind == list && !vet_place(r, (const void *)address, _Alignof(void *)))) {
+            return false;
+        }
+    }
+    return true;
 }
 
 bool vet_algorithm(const char *file, const dasim_algorithm *a, const char *name, GError **error)
 {
     const report r = {file, error};
-    return vet_place(&r, a, _Alignof(dasim_algorithm)) && vet_version(&r, a) && vet_places(&r, a) &&
-           vet_flag(&r, &a->foreign) && vet_identity(&r, a, name) && vet_uses(&r, a) &&
-           vet_operations(&r, a, true) && vet_operations(&r, a, false) &&
+    return vet_place(&r, a, _Alignof(dasim_algorithm)) && vet_version(&r, a) &&
+           vet_pointers(&r, a) && vet_flag(&r, &a->foreign) && vet_identity(&r, a, name) &&
+           vet_uses(&r, a) && vet_operations(&r, a, true) && vet_operations(&r, a, false) &&
            vet_names(&r, "promise", a->promises) && vet_costs(&r, a->costs) &&
            vet_messages(&r, "message", a->messages) &&
            vet_fields(&r, "state", a->state, UINT32_MAX) &&

@@ -207,7 +207,7 @@ static void expect_crash(const crafted *m, int signal_number)
 
 Test (plugin, a_description_that_leads_elsewhere_crashes_only_a_child) {
     crafted *m = crafted_new("crafted");
-    m->module.reference = (const char *)16;
+    m->module.reference = (const char *)(16 << 20); /* too large to be refused as a number */
     expect_crash(m, SIGSEGV);
     g_free(m);
 }
