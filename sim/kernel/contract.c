@@ -12,8 +12,6 @@
 /* A handler that calls functions of dasim may use this part of the stack. The rest is for them. */
 enum { STACK_BYTES = 4 << 20, PAGE_BYTES = 4096 };
 
-enum { ENTRIES_MAX = 1024 }; /* no list of a description is longer */
-
 COLD static _Noreturn void abandon_wrong_self(void)
 {
     module_abandon(MODULE_MISUSE, "it called a function of dasim.h with a wrong `self`");
@@ -50,26 +48,49 @@ __attribute__((format(printf, 2, 3), cold)) static bool misuse(dasim_node *self,
     return false;
 }
 
+static bool has_own_operation(const component_info *l, uint32_t op)
+{
+    for (uint32_t list = FORMS_OF_REQUESTS; list <= FORMS_OF_INDICATIONS; list++) {
+        for (uint32_t i = 0; l->forms[list][i].declared; i++) {
+            if (op == DASIM_OWN + i) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* `what`: "it used timer"; `list`: ".timers", which has `count` entries at `entries`. A list whose
- * first entry is empty has none: its enum does not begin with 0. */
+ * first entry is empty has none: its enum does not begin with 0. `exchanged`: two arguments that
+ * would be valid in the other order, or NULL. */
 __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *what, uint32_t number,
                                                 const char *list, const void *entries,
-                                                uint32_t count)
+                                                uint32_t count, const char *exchanged)
 {
+    enum { AFTER_GAP_MAX = 32 }; /* an enum rarely has more names after a forgotten entry */
     if (entries && count == 0) {
         return misuse(self, "%s %" PRIu32 ", but entry 0 of %s is empty, which ends the list", what,
                       number, list);
     }
-    if (count > 0 && number > count && number < ENTRIES_MAX) { /* the list can have a gap */
-        return misuse(self,
-                      "%s %" PRIu32 ", but %s has only %" PRIu32 "; is its entry %" PRIu32
-                      " missing? An empty entry ends the list",
-                      what, number, list, count, count);
+    const bool may_have_gap = count > 0 && number > count && number - count <= AFTER_GAP_MAX;
+    char hint[96] = "";
+    if (*pattern_reason(number)) {
+        snprintf(hint, sizeof hint, "%s", pattern_reason(number));
+    } else if (has_own_operation(handler_of(self)->info, number)) {
+        snprintf(hint, sizeof hint, "; this is the number of one of its requests or indications");
+    } else if (exchanged && may_have_gap) {
+        snprintf(hint, sizeof hint, "; are %s exchanged, or is entry %" PRIu32 " missing?",
+                 exchanged, count);
+    } else if (exchanged && number > count) {
+        snprintf(hint, sizeof hint, "; are %s exchanged?", exchanged);
+    } else if (may_have_gap) {
+        snprintf(hint, sizeof hint,
+                 "; is its entry %" PRIu32 " missing? An empty entry ends the list", count);
     }
-    return count > 0 ? misuse(self, "%s %" PRIu32 ", but %s has only %" PRIu32 "%s", what, number,
-                              list, count, pattern_reason(number))
-                     : misuse(self, "%s %" PRIu32 ", but there are no %s%s", what, number, list,
-                              pattern_reason(number));
+    return count > 0
+               ? misuse(self, "%s %" PRIu32 ", but %s has only %" PRIu32 "%s", what, number, list,
+                        count, hint)
+               : misuse(self, "%s %" PRIu32 ", but there are no %s%s", what, number, list, hint);
 }
 
 /* The handler may not call another function. */
@@ -174,7 +195,7 @@ void handler_needs_link(world *w, uint32_t to)
     }
 }
 
-/* Bytes that no field describes must be 0: see padding.c. */
+/* Short gaps between fields must be 0: see padding.c. */
 static bool has_no_padding(dasim_node *self, const body_form *form, const void *body, size_t size)
 {
     uint32_t at = padding_used(form, body, size);
@@ -282,12 +303,15 @@ static bool has_whole_values(dasim_node *self, body_form *form, size_t size)
     return true;
 }
 
-static bool can_send(dasim_node *self, uint32_t type, const void *body, size_t size)
+/* `to` is DASIM_NO_NODE in a broadcast. */
+static bool can_send(dasim_node *self, uint32_t to, uint32_t type, const void *body, size_t size)
 {
     const component_info *l = handler_of(self)->info;
     if (UNLIKELY(type >= l->message_count)) {
+        bool fits_exchanged = to < l->message_count && type < running->node_count;
         return misuse_number(self, "it sent message type", type, ".messages",
-                             l->algorithm->messages, l->message_count);
+                             l->algorithm->messages, l->message_count,
+                             fits_exchanged ? "`to` and `type`" : NULL);
     }
     body_form *form = &l->forms[FORMS_OF_MESSAGES][type];
     if (UNLIKELY(size > form->declared->size)) {
@@ -322,7 +346,7 @@ static NOINLINE void send_with_checks(dasim_node *self, uint32_t to, uint32_t ty
     if (UNLIKELY(to >= h->world->node_count)) {
         misuse(self, "it sent a message to %s, but the nodes are 0 to %" PRIu32 "%s",
                node_words(to).text, h->world->node_count - 1, pattern_reason(to));
-    } else if (LIKELY(can_send(self, type, body, size))) {
+    } else if (LIKELY(can_send(self, to, type, body, size))) {
         h->in_module = false;
         if (LIKELY(may_send(h))) {
             link_send(h->world, to, type, body, (uint32_t)size);
@@ -350,7 +374,7 @@ static HOT void api_send(dasim_node *self, uint32_t to, uint32_t type, const voi
 static void api_broadcast(dasim_node *self, uint32_t type, const void *body, size_t size)
 {
     handler *h = enter(self);
-    if (!can_send(self, type, body, size) || h->world->halted) {
+    if (!can_send(self, DASIM_NO_NODE, type, body, size) || h->world->halted) {
         return;
     }
     h->in_module = false;
@@ -399,11 +423,22 @@ static uint32_t api_ring_node(dasim_node *self, uint64_t position)
 
 /* --------------------------------------------------------------- timers, clock, randomness */
 
-static bool is_timer(dasim_node *self, uint32_t timer)
+/* `after` is negative if the call has no such argument. */
+COLD static bool refuse_timer(dasim_node *self, uint32_t timer, int64_t after)
 {
     const component_info *l = handler_of(self)->info;
-    return LIKELY(timer < l->timer_count) || misuse_number(self, "it used timer", timer, ".timers",
-                                                           l->algorithm->timers, l->timer_count);
+    if (l->algorithm->timer_count) {
+        return misuse(self, "it used timer %" PRIu32 ", but timer_count() returns %" PRIu32 "%s",
+                      timer, l->timer_count, pattern_reason(timer));
+    }
+    bool fits_exchanged = after >= 0 && after < l->timer_count;
+    return misuse_number(self, "it used timer", timer, ".timers", l->algorithm->timers,
+                         l->timer_count, fits_exchanged ? "`timer` and `after`" : NULL);
+}
+
+static bool is_timer(dasim_node *self, uint32_t timer, int64_t after)
+{
+    return LIKELY(timer < handler_of(self)->info->timer_count) || refuse_timer(self, timer, after);
 }
 
 static int64_t clock_of(const handler *h)
@@ -433,7 +468,7 @@ const short_timers *world_short_timers(const world *w)
 static void api_arm(dasim_node *self, uint32_t timer, int64_t after)
 {
     handler *h = enter(self);
-    if (is_timer(self, timer)) {
+    if (is_timer(self, timer, after)) {
         int64_t deadline = duration_after(clock_of(h), after > 0 ? after : 0);
         h->in_module = false;
         timer_arm(h->world, h->node, h->core, h->component, timer, deadline, h->world->cause);
@@ -447,7 +482,7 @@ static void api_arm(dasim_node *self, uint32_t timer, int64_t after)
 static void api_disarm(dasim_node *self, uint32_t timer)
 {
     handler *h = enter(self);
-    if (is_timer(self, timer)) {
+    if (is_timer(self, timer, -1)) {
         h->in_module = false;
         timer_disarm(h->world, h->core, h->component, timer);
         handler_continue(h);
@@ -551,7 +586,7 @@ static uint32_t use_count(const dasim_algorithm *a)
 }
 
 /* Why there is no component for service number `service`. */
-__attribute__((cold)) static void refuse_request(dasim_node *self, uint32_t service)
+__attribute__((cold)) static void refuse_request(dasim_node *self, uint32_t service, uint32_t op)
 {
     const handler *h = handler_of(self);
     const dasim_algorithm *a = h->world->stack[h->component].algorithm;
@@ -561,8 +596,9 @@ __attribute__((cold)) static void refuse_request(dasim_node *self, uint32_t serv
                "dasim_has() first",
                a->uses[service].service);
     } else {
-        misuse_number(self, "it sent a request to service", service, ".uses", a->uses,
-                      use_count(a));
+        bool fits_exchanged = op < use_count(a) && service < 2 * DASIM_OWN;
+        misuse_number(self, "it sent a request to service", service, ".uses", a->uses, use_count(a),
+                      fits_exchanged ? "`service` and `op`" : NULL);
     }
 }
 
@@ -586,7 +622,7 @@ static void api_request(dasim_node *self, uint32_t service, uint32_t op, const v
         return;
     }
     if (UNLIKELY(service >= USES_MAX || l->lower[service] == COMPONENT_NONE)) {
-        refuse_request(self, service);
+        refuse_request(self, service, op);
     } else if (UNLIKELY(h->world->stack[l->lower[service]].algorithm->on_request == NULL)) {
         misuse(self, "it sent a request to the service %s, which takes none",
                l->algorithm->uses[service].service);
