@@ -615,7 +615,7 @@ static bool vet_pointers(const report *r, const dasim_algorithm *a)
     static const char text[] = "a string", list[] = "a list", function[] = "a function";
 #define MEMBER(name, kind)                                                                         \
     {                                                                                              \
-#name, kind, (uintptr_t)a->name                                                            \
+        G_STRINGIFY(name), kind, (uintptr_t)a->name                                                \
     }
     const struct {
         const char *name, *kind;
