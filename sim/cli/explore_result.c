@@ -292,6 +292,7 @@ static void append_mistakes(const exploration *x, const scenario *s, GString *te
     bool all_end = x->result.end != SEARCH_RAISES &&
                    g_strcmp0(explore_violated(x), "every_process_ends") != 0 &&
                    !(x->result.omissions & OMITS_FURTHER_CLIENTS);
+    const gsize from = text->len;
     for (uint32_t i = 0; i < s->process_count + s->child_count; i++) {
         const char *words;
         for (uint32_t k = 0; (words = scenario_process_failure(s, i, all_end, k)); k++) {
@@ -302,6 +303,10 @@ static void append_mistakes(const exploration *x, const scenario *s, GString *te
     if (separate) {
         append_mistake(separate, text);
         g_free(separate);
+    }
+    if (x->result.steps && text->len > from) {
+        g_string_insert(text, (gssize)from,
+                        "\n  In some runs of the search, not necessarily in the run below:\n");
     }
 }
 
