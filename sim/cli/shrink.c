@@ -52,6 +52,9 @@ static char *size_words(const shrink_size *size)
     if (size->faults > 0 || size->requests == 0) {
         append_count(text, size->faults, "fault", "faults");
     }
+    if (size->late_messages > 0) {
+        append_count(text, size->late_messages, "late message", "late messages");
+    }
     if (size->requests > 0) {
         append_count(text, size->requests, "request", "requests");
     }

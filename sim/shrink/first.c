@@ -15,9 +15,10 @@ typedef struct first_run {
     scenario *scenario;
     run_result *result;
     witness *messages;
-    GArray *log;       /* fault: what the faults have done */
-    GArray *entries;   /* draft_entry: `faults` as the user has written them */
-    bool keeps_random; /* random entries stay as they are */
+    GArray *log;           /* fault: what the faults have done */
+    GArray *entries;       /* draft_entry: `faults` as the user has written them */
+    bool keeps_random;     /* random entries stay as they are */
+    uint64_t later_faults; /* that the last plan leaves out */
 } first_run;
 
 static bool is_random(const fault *f)
@@ -165,43 +166,58 @@ static planned plan_of(const first_run *run, const fault *f, GPtrArray *pool)
     return p;
 }
 
-static void add_happened(const first_run *run, bool with_messages, int64_t until, GPtrArray *pool,
-                         GArray *plan)
+static void add_happened(const first_run *run, bool with_messages, GPtrArray *pool, GArray *plan)
 {
     for (guint i = 0; i < run->log->len; i++) {
         const fault *f = &g_array_index(run->log, fault, i);
         bool is_replaced = with_messages && is_about_fate(f);
-        if (f->at <= until && line_is_random(run, f->line) && !is_replaced) {
+        if (line_is_random(run, f->line) && !is_replaced) {
             planned p = plan_of(run, f, pool);
             g_array_append_val(plan, p);
         }
     }
 }
 
-static void add_messages(const first_run *run, int64_t until, GArray *plan)
+static void add_messages(const first_run *run, GArray *plan)
 {
     GArray *rules = g_array_new(FALSE, FALSE, sizeof(witnessed_rule));
     witness_misfortunes(run->messages, rules);
     for (guint i = 0; i < rules->len; i++) {
         const witnessed_rule *r = &g_array_index(rules, witnessed_rule, i);
         planned p = {.kind = PLANNED_RULE, .at = r->at, .rule = r->rule};
-        if (r->at <= until) {
-            g_array_append_val(plan, p);
-        }
+        g_array_append_val(plan, p);
     }
     g_array_unref(rules);
 }
 
+/* Removes the entries after this time. Returns how many of them are faults. */
+static uint64_t remove_later(GArray *plan, int64_t until)
+{
+    uint64_t faults = 0;
+    guint kept = 0;
+    for (guint i = 0; i < plan->len; i++) {
+        const planned p = g_array_index(plan, planned, i);
+        if (p.at <= until) {
+            g_array_index(plan, planned, kept++) = p;
+        } else {
+            faults += !plan_is_request(&p);
+        }
+    }
+    g_array_set_size(plan, kept);
+    return faults;
+}
+
 /* Without messages, the links lose and duplicate them by chance as before. */
-static bool fails_with_plan(const first_run *run, bool with_messages, trial *t, GPtrArray *pool,
+static bool fails_with_plan(first_run *run, bool with_messages, trial *t, GPtrArray *pool,
                             candidate *c)
 {
     g_array_set_size(c->plan, 0);
     add_written(t, run, c->plan);
-    add_happened(run, with_messages, t->decided_at, pool, c->plan);
+    add_happened(run, with_messages, pool, c->plan);
     if (with_messages) {
-        add_messages(run, t->decided_at, c->plan);
+        add_messages(run, c->plan);
     }
+    run->later_faults = remove_later(c->plan, t->decided_at);
     plan_sort(c->plan);
     char *text = candidate_text(c);
     t->is_replay = true;
@@ -489,11 +505,12 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
 }
 
 bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candidate *out,
-                     GError **error)
+                     uint64_t *later_faults, GError **error)
 {
     char *text = with_marked_alternatives(t, text_with_settings(o, t, error));
     first_run run = {.text = text, .log = g_array_new(FALSE, FALSE, sizeof(fault))};
     bool found = text && find_candidate(o, t, text, &run, pool, out, error);
+    *later_faults = run.later_faults;
     if (run.entries) {
         g_array_unref(run.entries);
     }

@@ -8,6 +8,7 @@
 #include "shrink/comment.h"
 #include "shrink/draft.h"
 #include "shrink/first.h"
+#include "shrink/partners.h"
 #include "shrink/plan.h"
 #include "shrink/search_internal.h"
 
@@ -306,6 +307,81 @@ static bool reduce_clients(search *s)
     return s->best.clients && minimise(s, offsetof(candidate, clients), 1);
 }
 
+/* The scenario with only the first parts; NULL: it is invalid. */
+static scenario *load_parts(search *s, guint count)
+{
+    candidate c = candidate_copy(&s->best);
+    g_array_set_size(c.parts, count);
+    char *text = candidate_text(&c);
+    s->trial.seed = c.seed;
+    scenario *of = text ? trial_load(&s->trial, text, NULL) : NULL;
+    g_free(text);
+    candidate_clear(&c);
+    return of;
+}
+
+/* Returns the first process of each part, for g_free(). One part can be several processes, which
+ * become partners. `count`: of all processes. */
+static uint32_t *first_processes(search *s, uint32_t count, partners *p)
+{
+    const guint parts = s->best.parts->len;
+    uint32_t *first = g_new(uint32_t, parts), next = 0;
+    for (guint i = 0; i < parts; i++) {
+        scenario *of = count != parts ? load_parts(s, i + 1) : NULL;
+        const uint32_t end = MIN(count, of ? of->process_count : next + 1);
+        for (first[i] = MIN(next, count - 1); next < end; next++) {
+            partners_join(p, first[i], next);
+        }
+        scenario_free(of);
+    }
+    return first;
+}
+
+/* For a hang or an assertion that happens in every order of the steps. No run shows whether the
+ * other processes can work without a certain one, so partners are removed only together. Returns
+ * false if the failure does not need this rule. */
+static bool reduce_partners(search *s)
+{
+    const guint parts = s->best.parts->len;
+    const bool hangs = g_strcmp0(s->trial.property, "every_process_ends") == 0;
+    scenario *of = hangs || s->trial.is_of_process ? load_parts(s, parts) : NULL;
+    if (of == NULL) {
+        return false;
+    }
+    partners *p = partners_new(of);
+    const run_observer watches = partners_observer(p);
+    candidate whole = candidate_copy(&s->best);
+    char *text = candidate_text(&whole);
+    bool is_known =
+        trial_fails(&s->trial, text, &(run_options){.observers = &watches, .observer_count = 1});
+    bool applies = !hangs || !partners_wait_only_for_holders(p);
+    uint32_t *first = first_processes(s, of->process_count, p);
+    bool *is_gone = g_new0(bool, parts);
+    s->trial.same_words = true;
+    for (guint i = parts; is_known && applies && i-- > 0;) {
+        candidate c = candidate_copy(&s->best);
+        g_array_set_size(c.parts, 0);
+        for (guint k = 0; k < parts; k++) {
+            if (!is_gone[k] && !partners_are_together(p, first[i], first[k])) {
+                g_array_append_val(c.parts, g_array_index(whole.parts, const char *, k));
+            }
+        }
+        bool is_removed = !is_gone[i] && c.parts->len > 0 && search_try(s, candidate_copy(&c));
+        for (guint k = 0; is_removed && k < parts; k++) {
+            is_gone[k] |= partners_are_together(p, first[i], first[k]);
+        }
+        candidate_clear(&c);
+    }
+    s->trial.same_words = false;
+    g_free(is_gone);
+    g_free(first);
+    g_free(text);
+    candidate_clear(&whole);
+    partners_free(p);
+    scenario_free(of);
+    return applies;
+}
+
 /* Removes processes, or programs of nodes. A process can need others: a server without clients
  * waits forever, but that is another failure. If the failure needs no fault, keeps_cause() cannot
  * notice this, so the reason must stay the same. If it needs a certain order of steps, it must
@@ -315,7 +391,9 @@ static bool reduce_parts(search *s)
     guint before = s->best.parts ? s->best.parts->len : 0;
     bool needs_no_fault = before > 1 && !works_without_faults(s, &s->best);
     bool needs_order = needs_no_fault && works_in_some_order(s, &s->best);
-    for (guint i = before; i-- > 0 && s->best.parts->len > 1;) {
+    bool is_done = needs_no_fault && !needs_order && g_str_equal(s->best.parts_path, "processes") &&
+                   reduce_partners(s);
+    for (guint i = before; !is_done && i-- > 0 && s->best.parts->len > 1;) {
         candidate c = candidate_copy(&s->best);
         g_array_remove_index(c.parts, i);
         bool is_other = needs_order && !works_in_some_order(s, &c);
@@ -625,6 +703,11 @@ static shrink_size size_of(search *s)
         size.requests += kind == ACTION_REQUEST;
         size.faults += kind != ACTION_REQUEST && kind != ACTION_CALL; /* its act() counts */
     }
+    for (guint i = 0; i < c->plan->len; i++) { /* they stand for random delays, see delays.c */
+        const planned *p = &g_array_index(c->plan, planned, i);
+        size.late_messages += p->kind == PLANNED_RULE && p->rule.what.delay > 0;
+    }
+    size.faults -= size.late_messages;
     candidate_clear(&loaded);
     scenario_free(of);
     g_free(text);
@@ -642,10 +725,12 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
                           .runs_max = o->runs_max - MIN(FINAL_RUNS, o->runs_max)},
                 .pool = g_ptr_array_new_with_free_func(g_free)};
     trial_begin(&s.trial);
-    bool found = first_candidate(o, &s.trial, s.pool, &s.best, error);
+    uint64_t later_faults = 0;
+    bool found = first_candidate(o, &s.trial, s.pool, &s.best, &later_faults, error);
     if (found) {
         s.best.acts = s.trial.acts;
         result->before = size_of(&s);
+        result->before.faults += later_faults;
         s.permanent = g_steal_pointer(&s.trial.permanent);
         s.nodes = s.trial.nodes;
         s.requests = s.trial.requests;

@@ -36,6 +36,7 @@ typedef struct shrink_options {
 
 typedef struct shrink_size {
     uint64_t faults, requests, nodes; /* faults and requests: in `faults`, or of act() */
+    uint64_t late_messages;           /* delay() that replaces a random delay: no fault */
     uint64_t processes, programs;     /* in the list of the scenario; 0: there is none */
     uint64_t entries;  /* or accesses, of all clients; 0: unlimited, or there are none */
     bool has_accesses; /* the clients use a shared memory */
