@@ -138,11 +138,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         pending_access first = g_array_index(self->pending, pending_access, 0);
         GString *reason = sentence(self->pending);
         setbacks_begin_reason(self->setbacks, end);
-        endless_wait wait = {first.node,
-                             NOBODY,
-                             {first.record, first.since},
-                             self->served,
-                             .is_access = true};
+        endless_wait wait = {first.node, NOBODY, {first.record, first.since}, self->served};
         moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
         *result = finding_at_end(end, since.record, since.at, reason);
     }

@@ -224,7 +224,9 @@ static void name_earlier_fault(const process_graph *g, const world *w, GString *
         const process *p = process_at(g, i);
         if (p->is_stuck && p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY) {
             uint32_t others = p->body.object < STACK_MAX ? ~(UINT32_C(1) << p->body.object) : 0;
-            endless_wait wait = {p->node, NOBODY, p->hopeless, UINT64_MAX, .ignored = others};
+            endless_wait wait = {p->node,           NOBODY,
+                                 p->hopeless,       UINT64_MAX,
+                                 .ignored = others, .is_unasked = true};
             closeness closest;
             setbacks_date(g->setbacks, w, &wait, &closest);
             if (closest != NO_FAULT) {

@@ -99,6 +99,7 @@ static void date_silence(const process_graph *g, const world *w, process *p)
     endless_wait wait =
         {p->node, resource, p->hopeless, served, end.crash, ignored, .unreleased = end.unreleased};
     bool has_request = p->body.awaits != AWAITS_ANSWER;
+    wait.is_unasked = !has_request;
     closeness closest;
     moment_of_run since = setbacks_date(g->setbacks, w, &wait, &closest);
     if (has_request && closest != NO_FAULT) {

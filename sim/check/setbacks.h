@@ -14,11 +14,13 @@
  * A message that chance or a rule loses while its receiver is down counts as lost to the crash,
  * unless the node starts again: no record shows when the message would have arrived.
  *
- * A crash or pause is late for a wait for a lock or a memory if no message is in flight to its
- * node, no timer can be pending there, and no request, message, timer or crash of a holder follows
- * it, except for new requests of that node and their messages. It can only have prevented a later
- * step of a client. So it stays a possible cause, but it follows the earlier faults, and it does
- * not date the wait.
+ * A crash or pause is late for a request to any service but an election if no message is in flight
+ * to its node, no timer can be pending there, and no request, message, timer or crash of a holder
+ * follows it, except for new requests of that node and their messages. It can only have prevented a
+ * later step of a client. So it stays a possible cause, but it follows the earlier faults, and it
+ * does not date the wait. If it is not late, but no message was sent to its node or by it
+ * afterwards, it is not a certain cause either, unless the node held the resource or a message
+ * waits for it.
  *
  * In an election, a crash after `since` is remote and follows the other faults, unless it has lost
  * a message of the election.
@@ -54,7 +56,7 @@ typedef struct endless_wait {
      * direct pause. */
     bool is_election;
     uint32_t leader; /* of an election: the one that the node should name */
-    bool is_access;  /* to shared memory */
+    bool is_unasked; /* it waits for a message or an indication, and has made no request */
     /* The record of the crash or pause of a holder that the wait leads to, if the lock has not
      * granted its resource since then; 0: none. */
     uint64_t unreleased;

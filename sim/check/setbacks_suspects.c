@@ -179,7 +179,7 @@ static bool is_late(const ranking *k, const world *w, const record *stop)
 {
     const endless_wait *wait = k->wait;
     record last = followups_last_except(k->of->followups, stop->node, stop->number);
-    return (wait->resource != NOBODY || wait->is_access) && stop->number != wait->unreleased &&
+    return !wait->is_election && !wait->is_unasked && stop->number != wait->unreleased &&
            stop->number > MAX(last.number, MAX(wait->since.record, wait->holder_crash)) &&
            stop->at - last.at > longest_timer(k->of, w) &&
            !followups_has_message_for(k->of->followups, stop->node);
@@ -234,12 +234,14 @@ static record trace_to_fault(const setbacks *s, const endless_wait *wait, suspec
                                                        : *fault;
 }
 
-/* All nodes take part in a common wait, so that says little. Nothing shows that a crash or a pause
- * has disturbed it if no message was sent to the node or by it afterwards. */
+/* Nothing shows that a crash or a pause has disturbed the wait if the node held nothing, no message
+ * waits for it, and none was sent to it or by it afterwards. */
 static bool is_unnoticed(const setbacks *s, const endless_wait *wait, const record *r)
 {
-    return wait->is_common && s->missed[r->node] < r->number &&
-           followups_last_message(s->followups, r->node) < r->number;
+    return r->number != wait->holder_crash && r->number != wait->unreleased &&
+           s->missed[r->node] < r->number &&
+           followups_last_message(s->followups, r->node) < r->number &&
+           !followups_has_message_for(s->followups, r->node);
 }
 
 /* Is it the cut of one link that works again, and between whose nodes no message was lost? */
@@ -336,6 +338,6 @@ moment_of_run setbacks_date(const setbacks *s, const world *w, const endless_wai
                             closeness *closest)
 {
     suspects found = setbacks_suspects(s, w, wait, &(record){0});
-    *closest = found.closest[0].closeness;
+    *closest = MAX(found.closest[0].closeness, found.count > 0 ? FAULT_REMOTE : NO_FAULT);
     return found.since;
 }

@@ -22,7 +22,7 @@ Test (every_request_granted, is_violated_by_a_client_that_waits_in_a_settled_wor
          "node 1 was granted resource 0 at 8 ns without a request, so its client does not release "
          "it; node 0 has waited for resource 0 since 7 ns"},
         {"the new life's request counts", "1A1 2X1 3B1 4A1", VERDICT_VIOLATED, 4, 4,
-         "node 1 crashed at 2 ns; node 1 has waited for resource 0 since 4 ns"},
+         "possible cause: node 1 crashed at 2 ns; node 1 has waited for resource 0 since 4 ns"},
         {"longest first, also where places were used before",
          "1A3 2A2 3G3 3R3 4A1 5A0 6G2 6R2 1500000000A2.1", VERDICT_VIOLATED, 5, 4,
          "node 1 has waited for resource 0 since 4 ns, node 0 has waited for resource 0 since 5 "
@@ -75,7 +75,7 @@ Test (every_request_granted, is_violated_since_no_holder_releases_the_resource) 
 Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
     static const judged_case cases[] = {
         {"a crash", "1B3 2A0 3S0>3 4T 5X3", VERDICT_VIOLATED, 5, 5,
-         "node 3 crashed at 5 ns; " WAITS},
+         "possible cause: node 3 crashed at 5 ns; " WAITS},
         {"a lost message", "1B3 2A0 3S0>3 4L 5X1", VERDICT_VIOLATED, 4, 4,
          "the ANSWER from node 0 to node 3 was lost at 4 ns; " WAITS},
         {"a lost message that was sent again, then a crash", "1B3 2A0 3S0>3 4L 5S0>3 6T 7X3",
@@ -181,7 +181,7 @@ Test (every_request_granted, knows_the_reason_of_a_long_wait) {
          "node 3 sent nothing when it received the ANSWER from node 0 at 3 ns; " WAITS},
         {"2A0 3M0>3", 50000, WAITS}, /* the message has been forgotten */
         {"2A0 3S0>3 4L", 50000, "the ANSWER from node 0 to node 3 was lost at 4 ns; " WAITS},
-        {"2A0 3M0>3 4X3", 50000, "node 3 crashed at 4 ns; " WAITS},
+        {"2A0 3M0>3 4X3", 50000, "possible cause: node 3 crashed at 4 ns; " WAITS},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         char *reason = reason_after(cases[i].begin, cases[i].messages);

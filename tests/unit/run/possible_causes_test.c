@@ -356,6 +356,24 @@ Test (possible_causes, end_with_faults_that_come_when_the_wait_is_at_a_standstil
                  500);
 }
 
+/* Node 0 never answers, with or without the crash. */
+#define STALLED(timers, client)                                                                    \
+    "nodes = 3, duration = '10s', faults = { at('5s', crash(1, { lasts = '1ms' })) }, " client     \
+    ", run = algorithm { name = 'a', provides = 'own', requests = { ECHO = { value = 0 } }, "      \
+    "indications = { ECHO_OK = { value = 0 } }, answers = { ECHO = 'ECHO_OK' }, messages = { M = " \
+    "'m' }, " timers "on_request = { ECHO = function(me) me:send(1, 'M') end }, "                  \
+    "on_message = { M = function() end } } {}"
+#define ONE_CLIENT "workload = request_clients { clients = { 0 }, requests = 1 }"
+#define ONE_PROCESS "processes = { process(0, function(p) p:ask('ECHO') end) }"
+
+Test (possible_causes, are_not_certain_if_an_own_service_had_stalled_before) {
+    const char *words = "possible cause: node 1 crashed at 5.00 s; ";
+    cr_expect_eq(expect_cause(STALLED("", ONE_CLIENT), "every_request_answered", words), 1);
+    cr_expect_eq(expect_cause(STALLED("", ONE_PROCESS), "every_process_ends", words), 1);
+    expect_cause(STALLED("on_timer = { t = function() end }, ", ONE_PROCESS), "every_process_ends",
+                 words);
+}
+
 /* Without the crash, node 2 fetches the token and passes it on to node 1. */
 Test (possible_causes, include_a_crash_that_has_prevented_a_later_request) {
     expect_cause("nodes = 3, run = mutex.suzuki_kasami {}, processes = { "
