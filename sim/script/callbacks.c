@@ -216,9 +216,9 @@ static void push_state(lua_State *L, const world *w, const void *block, const da
 
 G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const location *p)
 {
-    const char *names[NAMES_MAX + 1] = {NULL};
+    const char *names[NAMES_MAX + 1] = {"up"};
     const world_config *config = world_config_of(w);
-    size_t count = 0;
+    size_t count = 1;
     char hint[96];
     for (uint32_t c = config->stack_size; c-- > 0;) {
         const dasim_algorithm *a = config->stack[c].algorithm;
@@ -234,7 +234,7 @@ G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const locat
 }
 
 /* state(node, "holder"[, index]): a field of the state of an algorithm on this node; nil if
- * the node is down and the field is not in stable storage. */
+ * the node is down and the field is not in stable storage. state(node, "up") is true or false. */
 static int make_state(lua_State *L)
 {
     const world *w = running(L, "state")->world;
@@ -243,6 +243,13 @@ static int make_state(lua_State *L)
     lua_settop(L, 3);
     uint32_t who = (uint32_t)take_integer(L, 1, &node, 0, (int64_t)config->nodes - 1);
     state_field found = state_field_find(L, config, take_text(L, 2, &field));
+    if (found.fields == NULL && strcmp(string_at(L, 2), "up") == 0) {
+        if (script_of(L)->is_judging) {
+            run_reads_up(L, who);
+        }
+        lua_pushboolean(L, world_is_up(w, who));
+        return 1;
+    }
     if (found.fields == NULL) {
         fail_field(L, w, &field);
     }

@@ -294,6 +294,14 @@ void run_reads_field(lua_State *L, uint32_t node, state_field f)
     }
 }
 
+void run_reads_up(lua_State *L, uint32_t node)
+{
+    script *s = script_of(L);
+    case_reads_node(s, node);
+    s->reads_nodes = true;
+    searched_reads_nodes(s);
+}
+
 static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
 {
     run_reads_field(L, node, f);
@@ -332,9 +340,7 @@ static int node_get(lua_State *L, uint32_t node)
             refuse_field_up(L, a, a->state);
             refuse_field_up(L, a, a->stable);
         }
-        case_reads_node(s, node);
-        s->reads_nodes = true;
-        searched_reads_nodes(s);
+        run_reads_up(L, node);
         lua_pushboolean(L, world_is_up(s->world, node));
         return 1;
     }

@@ -96,6 +96,7 @@ Test (lua_fields, observers_see_the_defaults_before_on_boot_and_after_the_loss_o
         "property('kept', 'p', function(run) local n = run.nodes\n"
         "  if n[0].term ~= 0 or n[1].term ~= 1 or n[2].term ~= 1 then return 'wrong' end end)\n"
         "on('boot', function(e) assert(state(2, 'vote') == nobody) end)\n"
+        "on('boot', function(e) assert(state(e.node, 'up') and state(2, 'up') == false) end)\n"
         "return scenario { nodes = 3, late = { 2 }, duration = '1s', run = algorithm {\n"
         "  name = 'a', state = { money = 100 }, stable = { vote = nobody, term = 1 },\n"
         "  on_boot = function(me) me.term = 0 end } {}, faults = {\n"
