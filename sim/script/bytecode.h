@@ -29,7 +29,7 @@ typedef enum fact_kind {
     FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .., or of count() */
     FACT_ASSERTS_FUNCTION, /* that of assert() or me:check() is a local function */
     FACT_TESTS_NUMBER,     /* the result of #, or of count() of a field, is a whole condition */
-    FACT_COMPARES_LENGTH,  /* compares #`path` with `outer_path`, apart from constants */
+    FACT_COMPARES_LENGTH,  /* compares #`path` with `limit`, apart from constants */
     FACT_REMOVES_FOUND,    /* list:remove(list:find(x)), or the same with table.remove() */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
     FACT_READS_ZERO,       /* reads the entry [0], written in this way, of `path` */
@@ -60,6 +60,14 @@ typedef enum test_purpose {
     PURPOSE_GUARDS_OPERAND /* a.x or {}, a.x and a.x[1], not a.x or #a.x == 0 */
 } test_purpose;
 
+/* The other side of a FACT_COMPARES_LENGTH. */
+typedef enum length_limit {
+    LIMIT_PATH,   /* `outer_path` */
+    LIMIT_LENGTH, /* #`outer_path` */
+    LIMIT_ZERO,
+    LIMIT_NUMBER /* a small integer above 1, as it is written */
+} length_limit;
+
 enum { PATH_STEPS_MAX = 6, PATH_NAME_SIZE = 64 };
 
 /* The way to a value, also through local variables and loops: run.nodes[i].term has the root "run"
@@ -82,7 +90,9 @@ typedef struct fact {
     test_purpose purpose;
     bool is_up;     /* the test matters only if `up` is true in the table that has the field */
     bool is_unused; /* the value is an entry, and the code that depends on the test reads none */
-    bool is_value;  /* FACT_COMPARES_LENGTH: the result is stored or passed on */
+    length_limit limit; /* FACT_COMPARES_LENGTH, as are the next two */
+    bool is_value;      /* the result is stored or is an argument */
+    bool is_bound;      /* the other side can be an index: i < #x, i == #x - 1, i + 1 == #x */
     bool needs_nil; /* with `is_up`: a branch runs only if the field is nil, and it is no guard */
     bool is_last_result;    /* FACT_SETS_GLOBAL: the variable is the `b` of `a, b = f()` */
     const value_path *path; /* FACT_COMPARES */

@@ -160,22 +160,64 @@ static origin without_constants(origin value)
     return value;
 }
 
-/* Instruction n compares two registers in any way. It counts if `value` is a length. */
-static void read_length(const input *in, const body *b, size_t n, uint32_t value, uint32_t other)
+/* Instruction n compares the register `value` in any way. It counts if that is a length. */
+static void report_length(const input *in, const body *b, size_t n, uint32_t value, fact f)
 {
-    const origin length = without_constants(flow_origin(b, n, value));
+    const origin whole = flow_origin(b, n, value), length = without_constants(whole);
     if (origin_instruction(length).operation != OP_LEN) {
         return;
     }
-    const origin limit = without_constants(flow_origin(b, n, other));
-    value_path path, outer;
+    value_path path;
     flow_path(flow_origin(length.in, length.at, origin_instruction(length).b), &path);
+    f.kind = FACT_COMPARES_LENGTH;
+    f.line = b->lines[n];
+    f.path = &path;
+    f.is_value = flow_keeps_result(b, n);
+    f.is_bound |= origin_instruction(whole).operation == OP_ADDI &&
+                  origin_instruction(whole).c < SIGNED_OPERAND_OFFSET;
+    in->report(in->context, &f);
+}
+
+/* Instruction n compares a register with a small integer. A test for 1 can be meant for a system
+ * with a single node. */
+static void read_length_and_number(const input *in, const body *b, size_t n)
+{
+    const decoded i = decode(b, n);
+    const int number = (int)i.b - SIGNED_OPERAND_OFFSET;
+    const bool is_above = i.operation == OP_GTI || i.operation == OP_LEI;
+    const bool is_zero = number == (i.operation == OP_EQI || is_above ? 0 : 1);
+    if (is_zero || number > 1) {
+        report_length(in, b, n, i.a,
+                      (fact){.limit = is_zero ? LIMIT_ZERO : LIMIT_NUMBER,
+                             .is_bound = is_above && !is_zero,
+                             .outer_path = &(value_path){.count = 0}});
+    }
+}
+
+/* Instruction n compares two registers. `is_above`: it tests whether value > other, or the
+ * opposite. */
+static void read_length(const input *in, const body *b, size_t n, uint32_t value, uint32_t other,
+                        bool is_above)
+{
+    if (origin_instruction(without_constants(flow_origin(b, n, value))).operation != OP_LEN) {
+        return;
+    }
+    const origin whole = flow_origin(b, n, other);
+    origin limit = without_constants(whole);
+    const decoded last = origin_instruction(whole), made = origin_instruction(limit);
+    const decoded inner = last.operation == OP_ADDI
+                              ? origin_instruction(flow_origin(whole.in, whole.at, last.b))
+                              : last;
+    const bool is_share = inner.operation == OP_DIVK || inner.operation == OP_IDIVK;
+    value_path outer;
+    fact f = {.is_bound = !is_share && (is_above || last.operation == OP_ADDI),
+              .outer_path = &outer};
+    if (made.operation == OP_LEN) {
+        f.limit = LIMIT_LENGTH;
+        limit = flow_origin(limit.in, limit.at, made.b);
+    }
     flow_path(limit, &outer);
-    in->report(in->context, &(fact){.kind = FACT_COMPARES_LENGTH,
-                                    .line = b->lines[n],
-                                    .is_value = decode(b, n + 2).operation == OP_LFALSESKIP,
-                                    .path = &path,
-                                    .outer_path = &outer});
+    report_length(in, b, n, value, f);
 }
 
 /* Instruction n is a call whose last arguments are all results of the call before it. */
@@ -431,10 +473,17 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             /* fall through */
         case OP_LT:
         case OP_LE:
-            read_length(in, code, n, a, b);
-            read_length(in, code, n, b, a);
+            read_length(in, code, n, a, b, (i & 0x7F) == OP_LE);
+            read_length(in, code, n, b, a, (i & 0x7F) == OP_LT);
+            break;
+        case OP_LTI:
+        case OP_LEI:
+        case OP_GTI:
+        case OP_GEI:
+            read_length_and_number(in, code, n);
             break;
         case OP_EQI:
+            read_length_and_number(in, code, n);
             read_comparison(in, code, n, a, COMPARED_NUMBER, none);
             if (b < SIGNED_OPERAND_OFFSET) {
                 read_comparison(in, code, n, a, COMPARED_NEGATIVE, none);

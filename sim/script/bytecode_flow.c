@@ -59,6 +59,17 @@ static size_t after_jump(const body *b, size_t n)
     return decode(b, n).operation == OP_JMP ? jump_target(b, n) : n;
 }
 
+/* The jump after the test leads to one of two instructions, which load false and true. */
+bool flow_keeps_result(const body *b, size_t test)
+{
+    const size_t target = jump_target(b, test + 1);
+    const size_t load = decode(b, target).operation == OP_LFALSESKIP ? target : target - 1;
+    const uint32_t next = decode(b, load + 2).operation;
+    const bool is_returned =
+        (next == OP_RETURN || next == OP_RETURN1) && decode(b, load + 2).a == decode(b, load).a;
+    return decode(b, load).operation == OP_LFALSESKIP && !is_returned;
+}
+
 /* ------------------------------------------------------------------------------------- origins */
 
 static bool fills_table(decoded i)

@@ -103,6 +103,8 @@ bool flow_is_same_value(origin first, origin second);
 /* Instruction `test` is OP_TEST. Is its value neither a guard for another operand nor the `x` of
  * `condition and x or y`? */
 bool flow_decides_alone(const body *b, size_t test);
+/* Instruction `test` is a comparison. Is its result stored, or is it an argument of a call? */
+bool flow_keeps_result(const body *b, size_t test);
 /* Is it `if t[i] then ... end`, with a block that cannot need this entry? */
 bool flow_ignores_entry(const body *b, size_t test);
 /* Instruction `test` uses a value as a condition, or compares it with nil. */

@@ -248,7 +248,8 @@ static bool is_mistake(const judgement *j)
     return j->wrong && !j->can_be_right;
 }
 
-/* The field can belong to any table, so only a text that resembles a right one counts. */
+/* The field can belong to any table, so only a text that resembles a right one counts, and only if
+ * the scenario cannot make this text. */
 static void check_spelling(const judgement *j, const lua_component *c)
 {
     lua_State *L = j->L;
@@ -261,7 +262,8 @@ static void check_spelling(const judgement *j, const lua_component *c)
     sandbox_charge(L, c->state.count + c->stable.count);
     if (field && field->kind == SHAPE_CHOICE && !g_strv_contains(field->values, f->text) &&
         !source_makes_text(&script_of(L)->text, f->text) &&
-        did_you_mean(f->text, field->values, hint)[0]) {
+        did_you_mean(f->text, field->values, hint)[0] &&
+        !source_computes_field(&script_of(L)->text, f->name)) {
         refuse(j, field);
     }
 }
@@ -389,9 +391,12 @@ static bool can_be_of_variant(const judgement *j)
 {
     const source *text = &script_of(j->L)->text;
     const fact *f = j->fact;
-    if (j->wrong->kind != SHAPE_CHOICE || f->with != COMPARED_TEXT ||
-        !source_can_declare_text(text, f->text)) {
+    if (j->wrong->kind != SHAPE_CHOICE || f->with != COMPARED_TEXT) {
         return false;
+    }
+    const bool is_stored = j->is_copy && source_assigns_field(text, NULL, f->name);
+    if (!source_can_declare_text(text, f->text)) {
+        return is_stored && source_computes_field(text, f->name);
     }
     char key[64];
     for (size_t at = 0; source_next_choice(text, &at, f->text, key);) {
@@ -399,7 +404,7 @@ static bool can_be_of_variant(const judgement *j)
             return true;
         }
     }
-    return j->is_copy && source_assigns_field(text, NULL, f->name);
+    return is_stored;
 }
 
 /* Is it the name of a message, or in a one_of() of this algorithm? */
@@ -477,18 +482,57 @@ static void check_neighbours(lua_State *L, const lua_component *c, const fact *f
     }
 }
 
-/* An assertion can state that the length is me.nodes. */
-void comparison_check_length(lua_State *L, const lua_component *c, const fact *f)
+/* QUORUM, config.quorum. A callback can change a variable that a property reads. */
+static bool is_outer_constant(const data_search *s, const value_path *path)
+{
+    if (path->upvalue == 0 || path->count > 1 || !is_outer(s, path, LUA_TNUMBER)) {
+        return false;
+    }
+    const char *variable = lua_getupvalue(s->L, s->object, path->upvalue);
+    lua_pop(s->L, 1);
+    const char *name = path->count > 0 ? path->steps[0] : path->global[0] ? path->global : variable;
+    return name[0] && !source_assigns_again(&script_of(s->L)->text, name);
+}
+
+/* Is the length of a per_node compared with something that is meant for a count? An assertion can
+ * state the number of nodes. */
+static bool expects_count(const data_search *s, const fact *f)
+{
+    const value_path *other = f->outer_path;
+    luaL_checkstack(s->L, 4, "functions of the scenario");
+    if (f->limit == LIMIT_PATH && is_field_of_me(other, "majority")) {
+        return true;
+    }
+    if (f->limit == LIMIT_PATH && is_field_of_me(other, "nodes")) {
+        return !f->is_value;
+    }
+    if (f->is_value || f->is_bound) {
+        return false;
+    }
+    if (f->limit == LIMIT_LENGTH) {
+        return is_field_of_me(other, "neighbours") ||
+               (strcmp(other->root, f->path->root) == 0 && other->count == 1 &&
+                strcmp(other->steps[0], "nodes") == 0);
+    }
+    return f->limit != LIMIT_PATH || is_outer_constant(s, other);
+}
+
+static void check_length(const data_search *s, const fact *f)
+{
+    if (expects_count(s, f)) {
+        const char *name = push_path(s->L, f->path);
+        fail_at(s->L, f->line,
+                "#%s is always the number of nodes, so this test always has the same result; to "
+                "count, write %s:count(); if you mean the number of nodes, write %s",
+                name, name, f->path->count == 1 ? "me.nodes" : "#run.nodes");
+    }
+}
+
+void comparison_check_length(const data_search *s, const lua_component *c, const fact *f)
 {
     const shape *field = own_field(c, f->path);
-    if (field && field->kind == SHAPE_ROW &&
-        (is_field_of_me(f->outer_path, "majority") ||
-         (is_field_of_me(f->outer_path, "nodes") && !f->is_value)) &&
-        variable_is_me(L, f->path->root, f->line)) {
-        fail_at(L, f->line,
-                "#me.%s is always the number of nodes, so this test always has the same result; to "
-                "count, write me.%s:count()",
-                field->name, field->name);
+    if (field && field->kind == SHAPE_ROW && variable_is_me(s->L, f->path->root, f->line)) {
+        check_length(s, f);
     }
 }
 
@@ -636,7 +680,8 @@ static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
         has_same_letters ||
         (similar && is_of_run && strncmp(similar, f->text, 2) == 0 && /* not GET and PUT */
          !source_mentions(&of->text, f->text) && !source_compares_text(&of->text, similar));
-    if (is_misspelt && !source_makes_text(&of->text, f->text)) {
+    if (is_misspelt && !source_makes_text(&of->text, f->text) &&
+        (is_of_run || !source_computes_field(&of->text, "name"))) {
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
                 similar);
     }
@@ -740,6 +785,31 @@ static bool compares_with_node(const fact *f)
            other->count == 2 && strcmp(other->steps[0], "nodes") == 0 && other->steps[1][0] == '\0';
 }
 
+static bool starts_at_run(const data_search *s, int watcher, const value_path *path)
+{
+    return strcmp(path->root, "run") == 0 || (path->argument == 1 && is_current(s, watcher));
+}
+
+void comparison_check_length_in_watcher(const data_search *s, int watcher, const fact *f)
+{
+    const script *of = script_of(s->L);
+    const value_path *path = f->path;
+    luaL_checkstack(s->L, 4, "functions of the scenario");
+    if (path->count != 3 || strcmp(path->steps[0], "nodes") != 0 ||
+        !starts_at_run(s, watcher, path)) {
+        return;
+    }
+    for (guint i = 0; i < of->components->len; i++) {
+        const lua_component *c = of->components->pdata[i];
+        const shape *field = field_of_node(c, path->steps[2]);
+        sandbox_charge(s->L, c->state.count + c->stable.count);
+        if (field && field->kind == SHAPE_ROW &&
+            !source_assigns_field(&of->text, NULL, field->name)) {
+            check_length(s, f);
+        }
+    }
+}
+
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f)
 {
     lua_State *L = s->L;
@@ -749,7 +819,7 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
                    .is_whole_node = compares_with_node(f)};
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
-    bool is_run = strcmp(path->root, "run") == 0 || (path->argument == 1 && is_current(s, watcher));
+    bool is_run = starts_at_run(s, watcher, path);
     if (is_run && path->count == 1 && is_operation(L, f->name)) {
         check_list(L, f);
     } else if (is_run && path->count == 2) {

@@ -22,11 +22,13 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
 /* The same for a FACT_COMPARES_GLOBAL: `leader` instead of me.leader is a function of dasim. */
 void comparison_check_global(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_COMPARES_LENGTH: #me.votes >= me.majority. */
-void comparison_check_length(lua_State *L, const lua_component *c, const fact *f);
+void comparison_check_length(const data_search *s, const lua_component *c, const fact *f);
 /* A FACT_COMPARES or FACT_FINDS of a function for property(), measure() or reach, whose reference
  * is `watcher`. */
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
-/* The part of it that needs no algorithm in Lua: a FACT_COMPARES of a name in run.history. */
+/* The same for a FACT_COMPARES_LENGTH: #run.nodes[i].votes < QUORUM. */
+void comparison_check_length_in_watcher(const data_search *s, int watcher, const fact *f);
+/* A check that needs no algorithm in Lua: a FACT_COMPARES of a name in run.history. */
 void comparison_check_name(lua_State *L, const fact *f);
 /* A FACT_READS_ZERO of such a function. */
 void comparison_check_zero(lua_State *L, const fact *f);

@@ -105,12 +105,14 @@ static void on_fact(data_search *data, const fact *f)
                 f->name, s->global, s->global);
     } else if (s->watcher > 0 && (f->kind == FACT_COMPARES || f->kind == FACT_FINDS)) {
         comparison_check_in_watcher(data, s->watcher, f);
+    } else if (s->watcher > 0 && f->kind == FACT_COMPARES_LENGTH) {
+        comparison_check_length_in_watcher(data, s->watcher, f);
     } else if (s->reader == NULL) {
         return;
     } else if (f->kind == FACT_COMPARES) {
         comparison_check_in_handler(data, s->component, f);
     } else if (f->kind == FACT_COMPARES_LENGTH) {
-        comparison_check_length(L, s->component, f);
+        comparison_check_length(data, s->component, f);
     } else if (f->kind == FACT_COMPARES_GLOBAL) {
         comparison_check_global(data, s->component, f);
     } else if (f->kind == FACT_CALLS_METHOD && field_of_node(s->component, f->name) &&

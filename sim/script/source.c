@@ -331,6 +331,55 @@ bool source_assigns_field(const source *s, const char *table, const char *field)
     return is_spent(s);
 }
 
+bool source_assigns_again(const source *s, const char *name)
+{
+    token t;
+    int count = 0;
+    for (size_t at = 0; count < 2 && !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
+        count += is(s, &t, name) && is_assigned_in_list(s, t);
+    }
+    return count > 1 || is_spent(s);
+}
+
+/* Is the value after `t` a one_of(), a string, or a copy such as `node.field`? */
+static bool is_plain_value(const source *s, token t, const char *field)
+{
+    token before = t, after;
+    if (!next(s, t.at + t.size, &t) || is(s, &t, "one_of")) {
+        return true;
+    }
+    while (next(s, t.at + t.size, &after)) {
+        if (!is(s, &after, ".")) {
+            const bool goes_on = is(s, &after, ":") || is(s, &after, "(") || is(s, &after, "[") ||
+                                 is(s, &after, "and") || is(s, &after, "or");
+            return !goes_on && (t.is_string || (is(s, &before, ".") && is(s, &t, field)));
+        }
+        before = after;
+        if (!next(s, after.at + after.size, &t) || is(s, &t, ".")) {
+            break;
+        }
+    }
+    return false;
+}
+
+bool source_computes_field(const source *s, const char *field)
+{
+    token t, equals, after, last = {0}, table = {0};
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t); at = t.at + t.size) {
+        if (is(s, &t, field) &&
+            (is(s, &last, "{") || is(s, &last, ",") || is(s, &last, ";") ||
+             (is(s, &last, ".") && !is(s, &table, "me"))) &&
+            next(s, t.at + t.size, &equals) && is(s, &equals, "=") &&
+            next(s, equals.at + equals.size, &after) && !is(s, &after, "=") &&
+            !is_plain_value(s, equals, field)) {
+            return true;
+        }
+        table = last;
+        last = t;
+    }
+    return is_spent(s);
+}
+
 bool source_assigns_quantity(const source *s, const char *name)
 {
     token t, equals, value;

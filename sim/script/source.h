@@ -66,9 +66,14 @@ bool source_repeated_key(const source *s, repeated_key *found);
 bool source_assigns(const source *s, const char *name);
 /* The same if the value is a string that begins with a digit: name = "5ms". */
 bool source_assigns_quantity(const source *s, const char *name);
+/* Returns true if it assigns this name at more than one place, also in a list. */
+bool source_assigns_again(const source *s, const char *name);
 /* Returns true if it assigns `table.field`, also in a list: `table.field, other.x = ...`.
  * If `table` is NULL, any table except `me` counts. */
 bool source_assigns_field(const source *s, const char *table, const char *field);
+/* Returns true if it can give this field of a table other than `me` a text that is not written in
+ * the source: { field = f(x) }, t.field = a .. b. */
+bool source_computes_field(const source *s, const char *field);
 /* Returns true if the source compares a value with this number, or a loop ends at it. */
 bool source_counts_to(const source *s, unsigned number);
 /* Returns true if this string is in the source at another place than after ==, ~= or find. */

@@ -519,6 +519,58 @@ Test (comparisons, the_length_of_a_per_node_counts_nothing) {
           "", NULL);
 }
 
+Test (comparisons, the_length_of_a_per_node_is_no_quorum) {
+    static const char *const in_handlers[] = {
+        "if #me.votes >= THREE and me.ok then me.n = 1 end",
+        "if #me.votes >= 3 then return end",
+        "if #me.votes + 1 == THREE then return end",
+        "if #me.votes > THREE // 2 then return end",
+        "if #me.votes >= #me.neighbours then return end",
+        "if #me.votes > 0 then return end",
+        "return #me.votes >= THREE",
+    };
+    static const char *const in_properties[] = {
+        "for _, n in pairs(run.nodes) do if n.up and #n.votes < THREE then return 'no' end end",
+        "if #run.nodes[0].votes == 0 then return 'no' end",
+        "if #run.nodes[0].votes <= #run.nodes // 2 then return 'no' end",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(in_handlers); i++) {
+        check(in_handlers[i], "", "write me.votes:count()");
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(in_properties); i++) {
+        check("", in_properties[i], "write run.nodes[...].votes:count()");
+    }
+}
+
+Test (comparisons, the_length_of_a_per_node_can_be_the_number_of_nodes) {
+    check("for i = 0, #me.votes - 1 do print(i) end "
+          "local i = 0 while i < #me.votes do i = i + 1 end if i == #me.votes then return end "
+          "if m.from >= #me.votes or THREE >= #me.votes or 3 < #me.votes then return end "
+          "if THREE <= #me.votes - 1 or THREE + 1 == #me.votes then return end "
+          "if #me.votes == 1 or #me.votes > 1 or #me.log >= THREE then return end "
+          "if #me.neighbours == #me.votes - 1 or #me.neighbours + 1 == #me.votes then return end "
+          "me:check(#me.votes >= 3 and #me.votes == THREE and me.ok)",
+          "local n = run.nodes[0] assert(#n.votes == #run.nodes and #n.votes == 3) "
+          "if n.votes:count() == #n.votes or #run.DONE == #n.votes or #n.log == 0 then return end",
+          NULL);
+    check("", "THREE = THREE + 1 if #run.nodes[0].votes == THREE then return end", NULL);
+    check("", "local n = run.nodes[0] n.votes = {} if #n.votes == 0 then return end", NULL);
+}
+
+Test (comparisons, a_field_of_an_own_table_can_have_a_computed_text) {
+    static const char *const right[] = {
+        "local t = { phase = run.nodes[0].phase:sub(1, 3) } print(t.phase == 'bus')",
+        "local t = {} t.phase = 'b' .. 'us' print(t.phase == 'bus')",
+        "local n = run.nodes[0] n.phase = n.phase:sub(1, 3) print(n.phase == 'bus')",
+        "local t = { name = run.history[1].name:lower() } print(t.name == 'done')",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(right); i++) {
+        check("", right[i], NULL);
+    }
+    check("", "local n = run.nodes[0] local t = { phase = n.phase } print(t.phase == 'bus')",
+          "did you mean 'busy'?");
+}
+
 Test (comparisons, a_list_is_never_equal_to_a_count) {
     check("print(me.votes:count() == me.neighbours)", "", "write #me.neighbours");
     check("print(me.neighbours ~= me.n)", "", "write #me.neighbours");
