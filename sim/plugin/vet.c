@@ -613,39 +613,37 @@ static bool vet_heap(const report *r, const dasim_algorithm *a)
 static bool vet_pointers(const report *r, const dasim_algorithm *a)
 {
     static const char text[] = "a string", list[] = "a list", function[] = "a function";
-#define MEMBER(name, kind)                                                                         \
-    {                                                                                              \
-        G_STRINGIFY(name), kind, (uintptr_t)a->name                                                \
-    }
+#define MEMBER(name) #name, (uintptr_t)a->name
     const struct {
-        const char *name, *kind;
+        const char *name;
         uintptr_t address;
+        const char *kind;
     } members[] = {
-        MEMBER(name, text),
-        MEMBER(title, text),
-        MEMBER(reference, text),
-        MEMBER(description, text),
-        MEMBER(provides, text),
-        MEMBER(also_provides, list),
-        MEMBER(uses, list),
-        MEMBER(promises, list),
-        MEMBER(costs, list),
-        MEMBER(messages, list),
-        MEMBER(requests, list),
-        MEMBER(indications, list),
-        MEMBER(state, list),
-        MEMBER(stable, list),
-        MEMBER(params, list),
-        MEMBER(timers, list),
-        MEMBER(state_size, function),
-        MEMBER(stable_size, function),
-        MEMBER(timer_count, function),
-        MEMBER(on_boot, function),
-        MEMBER(on_request, function),
-        MEMBER(on_indication, function),
-        MEMBER(on_message, function),
-        MEMBER(on_timer, function),
-        MEMBER(accepts, function),
+        {MEMBER(name), text},
+        {MEMBER(title), text},
+        {MEMBER(reference), text},
+        {MEMBER(description), text},
+        {MEMBER(provides), text},
+        {MEMBER(also_provides), list},
+        {MEMBER(uses), list},
+        {MEMBER(promises), list},
+        {MEMBER(costs), list},
+        {MEMBER(messages), list},
+        {MEMBER(requests), list},
+        {MEMBER(indications), list},
+        {MEMBER(state), list},
+        {MEMBER(stable), list},
+        {MEMBER(params), list},
+        {MEMBER(timers), list},
+        {MEMBER(state_size), function},
+        {MEMBER(stable_size), function},
+        {MEMBER(timer_count), function},
+        {MEMBER(on_boot), function},
+        {MEMBER(on_request), function},
+        {MEMBER(on_indication), function},
+        {MEMBER(on_message), function},
+        {MEMBER(on_timer), function},
+        {MEMBER(accepts), function},
     };
 #undef MEMBER
     for (size_t i = 0; i < G_N_ELEMENTS(members); i++) {

@@ -193,18 +193,18 @@ static void add_messages(const first_run *run, GArray *plan)
 /* Removes the entries after this time. Returns how many of them are faults. */
 static uint64_t remove_later(GArray *plan, int64_t until)
 {
-    uint64_t faults = 0;
+    uint64_t count = 0;
     guint kept = 0;
     for (guint i = 0; i < plan->len; i++) {
         const planned p = g_array_index(plan, planned, i);
         if (p.at <= until) {
             g_array_index(plan, planned, kept++) = p;
         } else {
-            faults += !plan_is_request(&p);
+            count += !plan_is_request(&p);
         }
     }
     g_array_set_size(plan, kept);
-    return faults;
+    return count;
 }
 
 /* Without messages, the links lose and duplicate them by chance as before. */
