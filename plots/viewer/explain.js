@@ -237,6 +237,11 @@ function endlessWaitsInWords(run, spans) {
     return `${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} ${areMany ? 'them' : 'it'}`;
 }
 
+/* Was a property() false at the end of the run, without naming a record? It then has the last one, which has no part in it. */
+function hasNoRecord(run, { reason, record, at }) {
+    return /^".*?" is false at the end of the run/.test(reason ?? '') && record === run.about.records && at === run.about.ended;
+}
+
 /* { text, nodes, anchors, because, textAtEnd, leaders }: anchors are the events from which the nodes concluded that they may act.
  * textAtEnd also names the clients that begin to wait in vain later. */
 function whatHappened(run, violation) {
@@ -273,13 +278,17 @@ function whatHappened(run, violation) {
     }
     const text = reasonInWords(run, violation), reason = ownReason(violation).replace(/^".*?" is false/, '');
     const nodes = reason.startsWith('no node') ? [...Array(run.nodes).keys()] : nodesNamed(run, reason);
+    if (hasNoRecord(run, violation)) {
+        return { text, nodes, anchors: [] };
+    }
     return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index] };
 }
 
-/* { what, because, fact, before, isLater, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
+/* { what, because, fact, before, isLater, isGuess, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
  * consists of, such as the waits of a deadlock, or ''. fact: a grant without a request, which need not be the cause, or ''.
  * before: the most unusual event before the violation, or ''. isLater: that event came only
- * after an endless wait had begun. others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
+ * after an endless wait had begun. isGuess: no record leads from the violation to that event.
+ * others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
  * reasons: all of these events, the most unusual first. `index`: the record at which the page shows the explanation. */
 function explain(run, violation, index = violation.index) {
     run.explanations ??= new Map();
@@ -291,7 +300,7 @@ function explain(run, violation, index = violation.index) {
 }
 
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
- * For an alternative, see withLongerFirst() and withRecovery(). */
+ * For an alternative, see withLongerFirst(), withLossFirst() and withRecovery(). */
 function otherCauses(reasons, best) {
     const alternative = best === reasons[0] ? reasons.filter(({ isAlternative }) => isAlternative) : [];
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
@@ -306,14 +315,15 @@ function missingCause(run, { blamed, cause }, best) {
 
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
-    const reasons = isDeadlock ? [] : reasonsOf(run, violation, happened);
+    const near = isDeadlock ? [] : reasonsOf(run, violation, happened), isGuess = hasNoRecord(run, violation);
+    const reasons = isGuess && near.length === 0 ? reasonsOf(run, violation, { nodes: [...Array(run.nodes).keys()], anchors: [] }) : near;
     const found = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
     const missing = isDeadlock ? undefined : missingCause(run, violation, found), best = missing ?? found;
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
     const others = best && violation.blamed && violation.others ? violation.others.split(/(?:^|; )also possible: /).filter(Boolean) : otherCauses(reasons, best);
     const isLater = !isSafety(violation) && best !== undefined &&
         (missing ? missing.number > run.number[violation.index] : timeOfReason(run, best) > run.at[violation.index]);
-    return { violation, isLater, what: happened.text, whatAtEnd: happened.textAtEnd,
+    return { violation, isLater, isGuess, what: happened.text, whatAtEnd: happened.textAtEnd,
         because: happened.because ?? '', fact: violation.unrequested?.replace(/^node/, 'Node') ?? '',
         before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };
 }

@@ -10,6 +10,8 @@
  *   node that was overtaken, is the only such origin of a message that is missing.
  * - A message that has only queued behind another reason on its link comes after that one.
  * - A slow message comes after a reason that has cost far more time, such as a long pause, unless that ended long ago.
+ * - A property() that is false at the end and names no record is about the nodes that it names; if that gives no reason, about all.
+ *   A slow message that has arrived then comes after one that never has.
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
@@ -38,7 +40,7 @@ const FAR_LONGER = 8; /* a time is far longer than another one if it is at least
 /* What the rule needs to know of a violation:
  * index       the last record that can be a reason. If a request is never served and the property names no crash, pause or
  *             lost message, it can be any record until the end of the run
- * named       the record that the property names, see namedRecord()
+ * named       the record that the property names, see namedRecord(); -1: none
  * anchors     the events from which the nodes concluded that they may act; pasts: how far the past of each of them reaches
  * reach       [node]: the last event of the node in the causal past of the violation
  * operations  the records of the requests that the property is about
@@ -55,9 +57,10 @@ function sceneOf(run, violation, { nodes, anchors }) {
     const named = namedRecord(run, violation), isLasting = !isSafety(violation), isDated = DATED.includes(violation.property) || violation.unrequested;
     const isOpen = isLasting && !isDated && !STOPS.includes(run.kind[named]);
     const index = isOpen ? run.count - 1 : Math.max(violation.index, named);
-    const lastEvents = nodes.filter((node) => run.eventStart[node + 1] > run.eventStart[node]).map((node) => run.events[run.eventStart[node + 1] - 1]);
+    const lastEvents = Int32Array.from({ length: run.nodes }, (_, node) => (run.eventStart[node + 1] > run.eventStart[node] ? run.events[run.eventStart[node + 1] - 1] : -1));
     const reachOf = (event) => pastOf(run, event).reach, pasts = anchors.map(reachOf);
-    const reach = [...pasts, ...(isOpen ? lastEvents : [violation.index]).map(reachOf)].reduce((a, b) => a.map((last, node) => Math.max(last, b[node])));
+    const others = !isOpen ? [reachOf(violation.index)] : nodes.length === run.nodes ? [lastEvents] : nodes.map((node) => lastEvents[node]).filter((event) => event >= 0).map(reachOf);
+    const reach = [...pasts, ...others].reduce((a, b) => a.map((last, node) => Math.max(last, b[node])), new Int32Array(run.nodes).fill(-1));
     const isTimer = (i) => run.kind[i] === KIND.TIMER, losses = [];
     for (let i = 0; i <= index; i++) {
         if (run.kind[i] === KIND.LOST && run.firstMessage[i] >= 0) {
@@ -109,11 +112,13 @@ function isMissing(run, scene, m) {
     });
 }
 
+const isNamedMessage = (run, { named }, m) => named >= 0 && run.messageEnd[m] === named;
+
 /* Is the message about the nodes of the violation? A node that waits for an answer also needs the messages that it sends. */
 function concerns(run, scene, m) {
     const sent = run.messageSend[m], end = run.messageEnd[m], { nodes, reach, anchors } = scene, from = run.node[sent], to = run.peer[sent];
     const isKnown = end >= 0 && run.kind[end] === KIND.RECEIVE && end <= reach[to];
-    if (nodes.includes(to) || isKnown || end === scene.named || isMissing(run, scene, m)) {
+    if (nodes.includes(to) || isKnown || isNamedMessage(run, scene, m) || isMissing(run, scene, m)) {
         return true;
     }
     const hasWaited = scene.isLasting || (scene.hasTimedOut && anchors.some((anchor) => run.node[anchor] === from && run.at[sent] < run.at[anchor]));
@@ -121,7 +126,7 @@ function concerns(run, scene, m) {
 }
 
 function hasOtherSubject(run, scene, m) {
-    return run.messageEnd[m] !== scene.named && scene.subjects.some(([field, values]) => {
+    return !isNamedMessage(run, scene, m) && scene.subjects.some(([field, values]) => {
         const value = fieldOf(run, run.messageSend[m], field);
         return value !== undefined && !values.includes(value);
     });
@@ -516,6 +521,15 @@ function withLongerFirst(run, scene, reasons) {
     return [...long, { ...best, isAlternative: !isHolderTimedOut(run, scene, long[0]) }, ...short, ...reasons.slice(place + 1)];
 }
 
+/* At the end of the run, a slow message has had its effect, but a lost one has not. The order of arrival can still have decided, so
+ * the slow message gets `isAlternative`. A loss that the run has made up for weighs less than any fault. */
+function withLossFirst(run, scene, reasons) {
+    const hasArrived = ({ kind, m }) => kind === 'late' && run.messageEnd[m] >= 0;
+    const isLoss = ({ kind, fault, weight }) => (fault ? keepsAway(run, scene, fault) : kind === 'dropped' && weight >= WEIGHTS.crash);
+    const loss = scene.named < 0 && reasons.length > 0 && hasArrived(reasons[0]) && reasons.find(isLoss);
+    return loss ? [loss, { ...reasons[0], isAlternative: true }, ...reasons.slice(1).filter((reason) => reason !== loss)] : reasons;
+}
+
 /* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message, unless the property
  * names it, or it was lost after the recovery. Correct algorithms survive slow messages, so the recovery comes
  * before one that had arrived before the crash. The second of the two gets `isAlternative`. */
@@ -534,7 +548,7 @@ function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    return withRecovery(run, scene, withLongerFirst(run, scene, sorted)).slice(0, 8 * REASONS_MAX)
+    return withRecovery(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted))).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i).slice(0, REASONS_MAX);
 }
@@ -657,8 +671,8 @@ function groupsInWords(run, groups) {
 }
 
 /* The record of the crash, pause or lost message that the property names first; or else that of the violation itself,
- * which can be one, too. */
-function namedRecord(run, { index, blamed }) {
-    const found = blamed > 0 ? indexOfRecord(run, blamed) : -1;
-    return found >= 0 ? found : index;
+ * which can be one, too. -1: there is neither. */
+function namedRecord(run, violation) {
+    const found = violation.blamed > 0 ? indexOfRecord(run, violation.blamed) : -1;
+    return found >= 0 || hasNoRecord(run, violation) ? found : violation.index;
 }

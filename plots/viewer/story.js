@@ -117,9 +117,9 @@ function storyEntryAt(run, index) {
 }
 
 /* Only the time of the first reason is compared with that of the violation, so the others have sentences of their own. */
-function explanationInWords({ what, because, fact, before, isLater, others, lasting }) {
+function explanationInWords({ what, because, fact, before, isLater, isGuess, others, lasting }) {
     return [`${what}${because ? `, because ${because}` : ''}`, fact,
-        before && `${isLater ? 'During the wait' : 'Before that'}, ${before}`,
+        before && `${isGuess ? 'A possible cause:' : isLater ? 'During the wait,' : 'Before that,'} ${before}`,
         others.length > 0 && `${others.length > 1 ? 'Other possible causes' : 'Another possible cause'}: ${others.join('; ')}`,
         lasting && `At the end of the run, ${lasting}`].filter(Boolean).map((sentence) => `${sentence}.`).join(' ');
 }

@@ -40,7 +40,7 @@ const EXPLANATIONS = {
     'faults/token_ring_duplicate': /at the same time\. Before that, TOKEN .* from node 0 reached node 1 twice, the second time at 21\.0 ms\.$/,
     'faults/bully_reorder': /^Node 0 names node 1, but the highest live node is 2; .* Before that, COORDINATOR .* from node 1 was delayed by 50\.0 ms on its way to node 0\. Another possible cause: node 2, the leader, crashed at 10\.0 ms and recovered at 50\.0 ms without its volatile state\.$/,
     'faults/chang_roberts_loss': /^No node names a leader, but the highest live node is 4\. Before that, ELECTION .* from node 2 to node 3 was lost at 13\.0 ms\.$/,
-    'textbook/blocked_commit': /uncertain for ever\. Before that, node 0 crashed at 1\.50 s\.$/,
+    'textbook/blocked_commit': /uncertain for ever\. A possible cause: node 0 crashed at 1\.50 s\.$/,
     'textbook/causal_order': /^Node 2 delivers 2 before 1\. Before that, DATA .* from node 0 was delayed by 9\.00 s on its way to node 2\.$/,
     'textbook/read_without_write_back': /^Node 2 reads 0 after 7\. Before that, UPDATE .* from node 0 needed 20\.0 s to reach node 2\.$/,
     'textbook/redlock': /^Clients 5 and 6 both hold the lock .* Before that, the clock of node 2 jumped forward by 90\.0 s at 5\.00 s\.$/,
@@ -58,7 +58,7 @@ const CAUSES = {
     copy_and_delay: /at the same time\. Before that, REPLY .* from node 2 reached node 1 twice, the second time at 10\.0 ms\.$/,
     copy_and_loss: /^Node 2 waits for the resource and never gets it\. Node 1 was granted .* without a request, .* Before that, REQUEST .* from node 2 .* was lost at 20\.0 ms\.$/,
     cut_off: /^All nodes wait for the resource and never get it\. Before that, all links from node 1 were cut at 6\.00 ms\.$/,
-    forgetful_sender: /^Node 0 has 0\. Before that, node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
+    forgetful_sender: /^Node 0 has 0\. A possible cause: node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     forgotten_value: /^Node 1 reads 0\. Before that, node 1 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     loss_after_crash: /^Node 1 reads 0\. Before that, COPY .* from node 0 to node 1 was lost at 15\.0 ms\.$/,
     lost_broadcast: /^Node 2 has never delivered 2, which node 0 broadcast\. Before that, DATA .* from node 0 to node 2 was lost at 20\.0 ms\. Another possible cause: node 3 crashed at 6\.00 ms\.$/,
@@ -83,6 +83,27 @@ function violationsAreExplained() {
         const text = viewer.explanationInWords(viewer.explain(run, viewer.mainViolation(run)));
         claim(expected.test(text), `${scenario}: one sentence says what happened, and why`, text);
     }
+}
+
+/* The last record of the run has no part in a property() that is false at the end. */
+function lastRecordsAreNotBlamed() {
+    const told = (faults, reason = 'node 3 has not heard it', more = '') => {
+        const run = runOfText('last', `local news = algorithm { name = "news", provides = "news", requests = { TELL = {} }, messages = { NEWS = {} },
+                on_request = { TELL = function(me) me:broadcast("NEWS", {}) end }, on_message = { NEWS = function() end } }
+            property("all", "all nodes hear the news", function() return "${reason}" end)
+            return scenario { nodes = 5, run = news {}, links = { latency = "5ms" }, duration = "1s", ${more}
+                faults = { at("1ms", request(0, "TELL", {})), ${faults} } }`);
+        return viewer.explanationInWords(viewer.explain(run, run.violations[0])).replace(/^.*?\. /, '');
+    };
+    const drop = 'drop("NEWS", nth(1), { to = 3 })', delay = 'delay("NEWS", nth(1), "50ms", { to = 1 })';
+    const lost = 'A possible cause: NEWS from node 0 to node 3 was lost at 1.00 ms.';
+    const slow = 'Another possible cause: NEWS from node 0 was delayed by 50.0 ms on its way to node 1.';
+    equal(told(`${drop}, at("20ms", crash(2))`), lost, 'a crash is no cause because it is the last record');
+    equal(told(`${drop}, ${delay}`), lost, 'neither is a slow message to another node');
+    equal(told(`${drop}, ${delay}`, 'only three have heard it'), `${lost} ${slow}`, 'a loss comes before a slow message that has arrived');
+    equal(told(`${delay}, at("9ms", join(3))`, 'only three have heard it', 'late = { 3 },'),
+        `A possible cause: node 3 was down until it started at 9.00 ms. ${slow}`, 'so does a fault that has kept a message away');
+    equal(told(drop, 'node 2 has no answer'), lost, 'if nothing has happened to the node that the property names, all nodes count');
 }
 
 /* Many messages are slow in this run, but the second token appears with the recovery. */
@@ -445,7 +466,7 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+module.exports = { lastRecordsAreNotBlamed, recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
