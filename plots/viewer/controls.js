@@ -140,15 +140,14 @@ function wordsToChoose(help) {
     return help.split(/,| or /).map((part) => part.trim().split(' ')).filter(([first]) => /^\w+$/.test(first)).map(([first]) => first);
 }
 
-/* Where the text writes the default of this parameter: [{text, literal}]. literal: its token, or null if
- * the default is computed. */
+/* Where the text writes the default of this parameter: [{text, from, to, tokens}]. */
 function paramPlaces(text, name) {
     const found = [];
     const visit = (group) => group.entries.forEach((entry) => entry.groups.forEach((nested) => {
         const [first, value] = nested.head === 'param' ? nested.entries : [];
         if (value?.tokens.length > 0 && textOfLua(first.tokens[0]) === name) {
-            const [token] = value.tokens, isLiteral = value.tokens.length === 1 && token.kind !== 'name';
-            found.push({ text: text.slice(token.from, endOfValue(value)), literal: isLiteral ? token : null });
+            const { tokens } = value, { from } = tokens[0], to = endOfValue(value);
+            found.push({ text: text.slice(from, to), from, to, tokens });
         }
         visit(nested);
     }));

@@ -93,6 +93,17 @@ function splitColumns(about, bytes) {
     return columns;
 }
 
+/* Shows the characters that change the writing direction, in the same way as sim/text/escape.c. */
+const visibleText = (text) => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, (c) => `\\u${c.charCodeAt(0).toString(16)}`);
+
+/* Files and settings stay as they are, because the simulator gets them. */
+function withVisibleTexts(value) {
+    if (typeof value === 'object' && value !== null) {
+        Object.keys(value).filter((key) => key !== 'files' && key !== 'settings').forEach((key) => { value[key] = withVisibleTexts(value[key]); });
+    }
+    return typeof value === 'string' ? visibleText(value) : value;
+}
+
 /* The text of a record as `dasim run --trace` prints it. */
 function nameWhat(about) {
     return about.what.map((w) => ({
@@ -235,7 +246,7 @@ function listFields(about) {
 function readRun(aboutText, bytes) {
     let about;
     try {
-        about = JSON.parse(aboutText);
+        about = withVisibleTexts(JSON.parse(aboutText));
     } catch {
         throw new Damaged('its description cannot be read');
     }

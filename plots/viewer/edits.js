@@ -9,15 +9,41 @@ function replaceRange(text, from, to, by) {
     return text.slice(0, from) + by + text.slice(to);
 }
 
-/* The group of `scenario { ... }`: the last one, because a text can call the function that returns it. */
-function findScenario(root) {
-    let found = null;
-    const visit = (group) => {
-        found = group.head === 'scenario' && group.kind === '{' ? group : found;
-        group.entries.forEach((entry) => entry.groups.forEach(visit));
-    };
-    visit(root);
-    return found;
+/* The groups from the whole text down to the table of `scenario { ... }`. null: the text has no such table, or several
+ * calls of `scenario`, and does not show which one runs. */
+function pathToScenario(root) {
+    const find = (group) => (group.head === 'scenario' ? [[group]]
+        : group.entries.flatMap((entry) => entry.groups.flatMap(find)).map((path) => [group, ...path]));
+    const [path, other] = find(root), call = path?.at(-1), [argument] = call?.entries ?? [];
+    if (!path || other || call.to < 0) {
+        return null;
+    }
+    return call.kind === '{' ? path : argument && isPlainTable(argument) ? [...path, argument.groups[0]] : null;
+}
+
+/* The names of the variables, functions and arguments that the text declares in the blocks around its scenario. */
+function localNames(path) {
+    const names = new Set(), { from } = path.at(-1);
+    for (const { tokens, groups } of path.filter(({ kind }) => kind === 'block').flatMap(({ entries }) => entries)) {
+        let isInList = false;
+        for (const [i, token] of tokens.filter((candidate) => candidate.from < from).entries()) {
+            const before = tokens[i - 1]?.text;
+            isInList = before === 'local' || (isInList && (before === ',' || token.text === ','));
+            if (isInList) {
+                names.add((token.text === 'function' ? groups.find((group) => group.from === token.from).entries[0].tokens[0] : token).text);
+            }
+        }
+    }
+    const functions = path.filter((group, i) => i > 0 && path[i - 1].entries.some(({ tokens }) => tokens.some((token) => token.from === group.from && token.text === 'function')));
+    functions.forEach(({ entries }) => entries[0].groups[0].entries.forEach(({ tokens }) => names.add(tokens[0]?.text)));
+    return names;
+}
+
+/* `local drop = ...` hides the function drop(), but _ENV.drop is still that function. */
+function withoutHiddenNames(text, code) {
+    const path = pathToScenario(outlineOf(text)), hidden = path ? localNames(path) : new Set();
+    const isHidden = ({ kind, from, to }) => kind === 'name' && hidden.has(code.slice(from, to)) && /[(.]/.test(code[to] ?? '');
+    return readTokens(code).filter(isHidden).reduceRight((result, { from }) => replaceRange(result, from, from, '_ENV.'), code);
 }
 
 function indentAt(text, at) {
@@ -58,28 +84,32 @@ function isPlainTable(entry) {
 }
 
 /* Writes `item` into the table `key = { ... }` of the scenario. If the value is no table that one can read,
- * such as a variable, the item and the entries of that value make a new one. null: there is no scenario. */
-function addToScenario(text, key, item) {
-    const group = findScenario(outlineOf(text));
-    if (!group || group.to < 0) {
+ * such as a variable, the item and the entries of that value make a new one. null: see pathToScenario(). */
+function addToScenario(text, key, code) {
+    const path = pathToScenario(outlineOf(text));
+    if (!path) {
         return null;
     }
+    const group = path.at(-1), item = withoutHiddenNames(text, code);
     const entry = group.entries.find((candidate) => candidate.key === key);
     if (!entry) {
         const expect = group.entries.findIndex((candidate) => candidate.key === 'expect');
         return addItem(text, group, `${key} = { ${item} }`, expect > 0 ? expect - 1 : undefined);
     }
     if (isPlainTable(entry)) {
-        return addItem(text, entry.groups[0], item);
+        const last = entry.groups[0].entries.at(-1), head = last?.groups[0]?.head ?? '';
+        const canBeMany = last?.key === '' && (head.endsWith('table.unpack') || last.tokens[0]?.text === '...' || localNames(path).has(head));
+        /* Only the last entry of a table keeps all its values. */
+        return canBeMany ? replaceRange(text, last.from, last.from, `${item}, `) : addItem(text, entry.groups[0], item);
     }
     const from = entry.tokens[0].from, to = endOfValue(entry);
-    return replaceRange(text, from, to, `{ ${item}, table.unpack(${text.slice(from, to)}) }`);
+    return replaceRange(text, from, to, `{ ${item}, ${withoutHiddenNames(text, 'table.unpack')}(${text.slice(from, to)} or {}) }`);
 }
 
 /* Not if the scenario has the key already, for example with a variable as its value. Nor if the links are
  * computed: table.unpack() would drop their keys, such as the latency. */
 function canAddLoss(text) {
-    const links = findScenario(outlineOf(text))?.entries.find(({ key }) => key === 'links');
+    const links = pathToScenario(outlineOf(text))?.at(-1).entries.find(({ key }) => key === 'links');
     const hasRoom = !links || (isPlainTable(links) && !links.groups[0].entries.some(({ key }) => key === 'loss'));
     return hasRoom && addToScenario(text, 'links', 'loss = "1%"') !== null;
 }

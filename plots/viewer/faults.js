@@ -120,10 +120,10 @@ function showEffectOfFault(version, run) {
 }
 
 function causeFault(line) {
-    const text = addToScenario(versions.now.files[0].text, 'faults', line);
+    const text = addToScenario(versions.now.files[0].text, 'faults', line), written = withoutHiddenNames(versions.now.files[0].text, line);
     closeMenu();
     if (text === null) {
-        say('The text has no scenario { ... } to which a fault can be added.');
+        say(`The page can add a fault only if the text has exactly one scenario { ... }. Write this into its faults yourself: ${line}`);
         return;
     }
     sliders.active = '';
@@ -134,8 +134,8 @@ function causeFault(line) {
         rerun.whenShown = () => resume();
     }
     showFile(0);
-    const from = text.lastIndexOf(line);
-    editor.places = [{ from, to: from + line.length }];
+    const from = text.lastIndexOf(written);
+    editor.places = [{ from, to: from + written.length }];
     paintText();
     scrollToLine(text.slice(0, from).split('\n').length);
 }

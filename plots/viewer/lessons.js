@@ -19,7 +19,7 @@ async function startLessons() {
     }
     lessons.all = JSON.parse(new TextDecoder().decode(await unpackColumns(data.textContent.trim())));
     data.remove();
-    byId('lesson').replaceChildren(...lessons.all.map(({ files, question }, i) => h('option', { value: i }, `${nameOfLesson(files)}: ${question}`)));
+    byId('lesson').replaceChildren(...lessons.all.map(({ files, question }, i) => h('option', { value: i }, visibleText(`${nameOfLesson(files)}: ${question}`))));
     byId('lesson-tools').hidden = false;
     byId('lesson').addEventListener('change', () => openLesson(Number(byId('lesson').value)));
     byId('lesson-back').addEventListener('click', () => stepLesson(-1));

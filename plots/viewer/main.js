@@ -103,8 +103,18 @@ function followLink() {
     return index;
 }
 
+/* Shows a message until the next key or click. A screen reader gets it from #live. */
 function say(text) {
     byId('live').textContent = text;
+    byId('said').textContent = text;
+    byId('said').hidden = text === '';
+}
+
+/* The reader can select and copy the message. */
+function hideMessage({ target, ctrlKey, metaKey }) {
+    if (target !== byId('said') && !ctrlKey && !metaKey) {
+        byId('said').hidden = true;
+    }
 }
 
 function showTab(name) {
@@ -137,7 +147,7 @@ function repaint() {
 /* The opening comment of a scenario is its question and, after an empty line, the answer: paragraphs. */
 function answerOf(about) {
     const [comment] = /^(\s*--.*\n?)*/.exec(about.files?.[0]?.text ?? '');
-    const lines = comment.split('\n').map((line) => line.replace(/^\s*-- ?/, '').trimEnd());
+    const lines = visibleText(comment).split('\n').map((line) => line.replace(/^\s*-- ?/, '').trimEnd());
     return lines.join('\n').split(/\n\n+/).slice(1).map((text) => text.replaceAll('\n', ' ').trim()).filter(Boolean);
 }
 
@@ -316,6 +326,8 @@ function listen() {
             menu.open = menu.open && menu.contains(event.target);
         }
     });
+    document.addEventListener('pointerdown', hideMessage, true);
+    document.addEventListener('keydown', hideMessage, true);
     const resized = new ResizeObserver(() => {
         if (app.charts[0]?.drawn) {
             draw();

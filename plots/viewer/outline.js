@@ -58,9 +58,9 @@ function entryOfToken(group, token) {
     return entry;
 }
 
-/* `name =` or `[3] =`: what came before is the key and no part of the value. */
+/* `name =`, `["name"] =` or `[3] =`: what came before is the key and no part of the value. */
 function takeKey(entry, before) {
-    entry.key = before.text === ']' ? entry.groups[0]?.entries[0]?.tokens[0]?.text ?? '' : before.text;
+    entry.key = before.text === ']' ? entry.groups[0]?.entries[0]?.tokens[0]?.text.replace(/^(["'])(.+)\1$/, '$2') ?? '' : before.text;
     entry.tokens = [];
     entry.groups = [];
 }

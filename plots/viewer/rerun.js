@@ -123,6 +123,24 @@ function readSettings(words) {
     }));
 }
 
+/* The value of a setting in the form of this default, such as "7ms" or 7 * ms. null: the default is computed, or the
+ * value has no such form. */
+function writeSetting({ text, tokens }, value) {
+    if (!/^[\w.%/ ]*$/.test(value)) {
+        return null;
+    }
+    if (tokens.length === 1 && tokens[0].kind !== 'name') {
+        const literal = tokens[0].kind === 'string' ? `"${value}"` : value;
+        return readTokens(literal).length === 1 ? literal : null;
+    }
+    const own = quantityOf(tokens), set = quantityOf([{ kind: 'string', text: `"${value}"` }]);
+    if (!set || set.dimension !== own?.dimension) {
+        return null;
+    }
+    const amount = Math.round(set.amount);
+    return amount === Math.round(own.amount) ? text : `${amount / DIMENSIONS[own.dimension].units[own.unit]} * ${own.unit}`;
+}
+
 /* The version that made this run. Its settings (--set) are written into the text as the defaults of their
  * parameters, so that the text says what the run does; `settings` keeps those for which that is impossible,
  * and --chaos. */
@@ -130,9 +148,9 @@ function versionOf(about) {
     const settings = readSettings(about.settings), files = about.files.map(({ name, text }) => ({ name, text }));
     for (const [name, value] of Object.entries(settings)) {
         const places = paramPlaces(files[0].text, name);
-        const literals = places.map(({ literal }) => (literal?.kind === 'string' ? `"${value}"` : value));
-        if (places.length > 0 && places.every(({ literal }) => literal) && /^[\w.%/ ]*$/.test(value) && literals.every((text) => readTokens(text).length === 1)) {
-            files[0].text = places.reduceRight((text, { literal }, i) => replaceRange(text, literal.from, literal.to, literals[i]), files[0].text);
+        const written = places.map((place) => writeSetting(place, value));
+        if (places.length > 0 && !written.includes(null)) {
+            files[0].text = places.reduceRight((text, { from, to }, i) => replaceRange(text, from, to, written[i]), files[0].text);
             delete settings[name];
         }
     }

@@ -90,12 +90,14 @@ function renderRow(control) {
             row.input.replaceChildren(...options.map(({ words }, i) => h('option', { value: i }, words)));
         }
     }
-    row.name.textContent = label;
-    row.element.title = help || label;
+    const set = Object.entries(settingsOf(versions.now)).find(([name]) => id === `param ${name}`); /* it replaces the value in the text */
+    const words = set ? `${set[1]} (--set)` : options[chosen].words;
+    row.name.textContent = visibleText(label);
+    row.element.title = visibleText(help || label);
     row.input.value = chosen;
     row.input.setAttribute('aria-label', label);
-    row.input.setAttribute('aria-valuetext', options[chosen].words);
-    row.output.textContent = kind === 'choice' ? '' : options[chosen].words;
+    row.input.setAttribute('aria-valuetext', words);
+    row.output.textContent = kind === 'choice' && !set ? '' : words;
     return row.element;
 }
 

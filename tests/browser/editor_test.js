@@ -210,12 +210,26 @@ async function computedDefaultsFollow(browser, name) {
     await page.close();
 }
 
+async function refusalsAreVisible(browser, name) {
+    const file = path.join(work, `refused-${browser.name}.lua`);
+    fs.writeFileSync(file, `-- Is \u202e this safe?
+        local base = { nodes = 3, run = mutex.coordinator {}, workload = lock_clients { entries = 1 } } return scenario(base)`);
+    const page = await openLive(browser, writePage(file, `${file}.html`));
+    equal(await page.text('#question'), 'Is \\u202e this safe?', `${name}: the question cannot change the writing direction`);
+    await page.mouse.click(...await pointWith(page, 'hit.node === 2'));
+    await page.press('Enter');
+    claim(await page.isVisible('#said') && (await page.text('#said')).endsWith('crash(2))'), `${name}: the page shows a fault that it cannot add`, await page.text('#said'));
+    await page.press('Escape');
+    claim(!await page.isVisible('#said'), `${name}: the next key removes the message`);
+    await page.close();
+}
+
 async function deadSlidersClaimNothing(browser, name) {
     const file = path.join(work, `dead-${browser.name}.lua`);
-    fs.writeFileSync(file, `local LOSS = "2%" local UNUSED = 5 local BOUND = 3
+    fs.writeFileSync(file, `local LOSS = "2%" local UNUSED = 5 local BOUND = 3 local tick = ms
         property("few", "there are few entries", function() if BOUND < 3 then return "too many" end end)
         return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { loss = param("loss", LOSS) }, expect = { few = "holds" },
-            workload = lock_clients { hold = param("hold", 10 * ms), entries = 2 } }`);
+            workload = lock_clients { hold = param("hold", 10 * tick), entries = 2 } }`);
     const page = await openLive(browser, writePage(file, `${file}.html`, '--set', 'loss=0%', '--set', 'hold=7ms'));
     await until(() => page.evaluate('[...document.querySelectorAll("#sliders i")].every((part) => part.className && !part.matches(".old"))'));
     const words = (label) => page.of(`input[aria-label="${label}"]`, 'element.nextSibling.title');
@@ -223,7 +237,8 @@ async function deadSlidersClaimNothing(browser, name) {
         claim(/^no effect[^;]*$/.test(await words(label)), `${name}: ${label} does not reach the run, so its strip names no verdict`, await words(label));
     }
     claim(/^as expected: 3 to .*; not as expected: 1 to 2$/.test(await words('BOUND')), `${name}: a value that changes only a verdict has an effect`, await words('BOUND'));
-    claim(/^as expected: .*; replaced by --set: 10ms$/.test(await words('hold')), `${name}: a default that --set replaces has no verdict`, await words('hold'));
+    claim(/^as expected: .*; replaced by --set: 10 \* tick$/.test(await words('hold')), `${name}: a default that --set replaces has no verdict`, await words('hold'));
+    equal(await page.of('input[aria-label="hold"]', 'element.parentNode.nextSibling.textContent'), '7ms (--set)', `${name}: its slider shows the value of the run`);
     const heights = await page.evaluate('[...document.querySelectorAll("#sliders .strip i")].map((part) => part.getBoundingClientRect().height)');
     claim(heights.length > 0 && heights.every((height) => height >= 5), `${name}: the parts of a strip are visible`, heights);
     claim((await page.text('#strip-legend')).includes('no effect'), `${name}: the legend explains such a strip`);
@@ -255,6 +270,6 @@ async function commandRepeatsRun(browser, name) {
 }
 
 module.exports = {
-    computedDefaultsFollow, deadSlidersClaimNothing, commandRepeatsRun,
+    refusalsAreVisible, computedDefaultsFollow, deadSlidersClaimNothing, commandRepeatsRun,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };

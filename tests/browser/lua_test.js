@@ -99,7 +99,12 @@ function faultsAreAdded() {
         'a table in one line': ['scenario { faults = { at("1s", heal()) } }', 'scenario { faults = { at("1s", heal()), NEW } }'],
         'a line for each': ['scenario {\n  faults = {\n    one, -- why\n  },\n}', 'scenario {\n  faults = {\n    one, -- why\n    NEW,\n  },\n}'],
         'no faults': ['scenario {\n  nodes = 2,\n  expect = {},\n}', 'scenario {\n  nodes = 2,\n  faults = { NEW },\n  expect = {},\n}'],
-        'a variable': ['scenario { faults = list }', 'scenario { faults = { NEW, table.unpack(list) } }'],
+        'a variable': ['scenario { faults = list }', 'scenario { faults = { NEW, table.unpack(list or {}) } }'],
+        'a table that ends in a list': ['scenario { faults = { one, table.unpack(list) } }', 'scenario { faults = { one, NEW, table.unpack(list) } }'],
+        'a table in brackets': ['scenario({ faults = {} })', 'scenario({ faults = { NEW } })'],
+        'a key in brackets': ['scenario { ["faults"] = {} }', 'scenario { ["faults"] = { NEW } }'],
+        'none of two scenarios': ['if a then return scenario {} else return scenario {} end', null],
+        'no scenario of a variable': ['scenario(base)', null],
         'an empty table': ['scenario { faults = {} }', 'scenario { faults = { NEW } }'],
         'no comma at the end': ['scenario {\n  nodes = 2 -- two\n}', 'scenario {\n  nodes = 2, -- two\n  faults = { NEW },\n}'],
     };
@@ -113,6 +118,18 @@ function faultsAreAdded() {
     equal(refused.map(({ name }) => name), [], 'dasim reads every lesson to which a fault was added');
 }
 
+function hiddenNamesAreAvoided() {
+    const file = path.join(work, 'hidden.lua'), body = 'return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { entries = 1 }, faults = none }';
+    const texts = [[`local none, drop = nil, 1 ${body}`, 1], [`local none local function nth() end local table = 1 ${body}`, 2],
+        [`local function make(none, drop) ${body} end return make()`, 1], [`local none local function other() local drop end ${body}`, 0]];
+    for (const [text, count] of texts) {
+        const added = viewer.addToScenario(text, 'faults', 'drop("GRANT", nth(1), { to = 0 })');
+        fs.writeFileSync(file, added);
+        const { stderr } = run(file, '--quiet');
+        claim(!stderr.includes('hidden.lua:1') && added.split('_ENV.').length === count + 1, `a fault works after '${text.split(' return')[0]}'`, `${added} ${stderr}`);
+    }
+}
+
 function timesAreRound() {
     equal([31500000, 1000, 0, 1234567890, 60000000000].map(viewer.exactTime), ['31.5ms', '1us', '0s', '1.23456789s', '60s'], 'times are written exactly, in the shortest way');
     equal([[31e6, 32e6, 31.4e6], [31e6, 40e6, 35.73e6], [5, 6, 5.5], [1e9, Infinity, 2.2e9]].map((args) => viewer.roundTimeBetween(...args)),
@@ -124,8 +141,12 @@ function settingsAreRead() {
     const text = 'local a, b = param("a", 5), param("b", "1%", "loss")\nreturn scenario {}', files = [{ name: 'x.lua', text }];
     equal(viewer.versionOf({ files, seed: '1', settings: 'a=7 b=2% c=x' }), { files: [{ name: 'x.lua', text: text.replace('5', '7').replace('1%', '2%') }], seed: '1', settings: { c: 'x' } },
         'settings of the run become defaults in the text');
+    const written = (code, settings) => viewer.versionOf({ files: [{ name: 'x.lua', text: code }], settings }).files[0].text;
+    equal(['a=70ms', 'a=1.1s', 'a=250us', 'a=2ms'].map((settings) => written('param("a", 2*ms)', settings)),
+        ['70 * ms', '1100 * ms', '0.25 * ms', '2*ms'].map((value) => `param("a", ${value})`), 'a product keeps its unit');
+    equal(viewer.findControls('scenario { links = { ["loss"] = "5%" } }').map(({ section }) => section), ['loss'], 'a key in brackets is that key');
 }
 
 module.exports = {
-    luaIsRead, slidersWriteExactly, faultsHitTheirMessage, faultsAreAdded, timesAreRound, settingsAreRead,
+    luaIsRead, slidersWriteExactly, faultsHitTheirMessage, faultsAreAdded, hiddenNamesAreAvoided, timesAreRound, settingsAreRead,
 };
