@@ -550,9 +550,10 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 {
     const state *my = self->state;
     (void)size;
-    /* A candidate tries again after a random time. If it did so for each ELECT, clients with equal
-     * timeouts could split the votes for ever. */
-    bool tries_again = my->role == CANDIDATE && self->params[TIMEOUT] > 0;
+    /* A node that knows no leader of its term starts an election after a random time. If it did so
+     * for each ELECT, clients with equal timeouts could end each term before its leader works. */
+    bool tries_again = my->leader == DASIM_NO_NODE && ((const stable *)self->stable)->term > 0 &&
+                       self->params[TIMEOUT] > 0;
     if (op == REQUEST_APPEND || op == REQUEST_CONFIRM) {
         accept(self, op == REQUEST_CONFIRM, arg);
     } else if (op == REQUEST_CAMPAIGN || (op == DASIM_ELECT && !tries_again)) {

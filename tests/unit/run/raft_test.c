@@ -157,3 +157,16 @@ Test (raft, a_node_that_begins_a_new_term_names_nobody) {
     cr_expect_eq(o.result->metrics->disagreed_at, 10 * ms);
     outcome_clear(&o);
 }
+
+/* The clients of this lock call ELECT every 60 ms while they wait. */
+Test (raft, clients_with_equal_timeouts_do_not_end_each_term) {
+    for (uint64_t seed = 1; seed <= 5; seed++) {
+        outcome o = perform("return scenario { nodes = 5, links = { latency = '5ms' }, "
+                            "run = mutex.coordinator { request_timeout = '20ms', epochs = true, "
+                            "election = log.raft {} }, workload = lock_clients { entries = 10, "
+                            "think = exponential('30ms'), hold = '5ms' } }",
+                            seed, &(run_options){0});
+        cr_expect_eq(o.result->exit_status, 0, "seed %" PRIu64, seed);
+        outcome_clear(&o);
+    }
+}
