@@ -10,6 +10,9 @@
 #define ASSIGNMENT "Lua has no += or ++; write x = x + 1"
 #define COMMENT "a comment begins with --"
 #define ENTRY "write an entry of a table as key = value, without quotation marks around the key"
+#define IF_BRACES "write if ... then ... end, without braces"
+#define JOIN "is .. missing before it? It joins two texts"
+#define LOOP_BRACES "write a loop with do ... end, without braces"
 #define MISSING_END                                                                                \
     "is an `end` missing? Each if, for and function needs one, and `else if` needs two"
 #define UNIT "write a value with a unit in quotation marks, such as \"5ms\" or \"10%\""
@@ -28,7 +31,6 @@ static const struct {
     {"near '-'", "-=", "Lua has no -=; write x = x - 1"},
     {"near '//'", "//", COMMENT},
     {"near '/'", "/*", COMMENT},
-    {"near '#'", "#", COMMENT},
     {"'then' expected near '='", "=", "write == to compare"},
     {"'do' expected near '='", "=", "write == to compare"},
     {"<name> expected near '('", "for(", "write a loop as for i = 1, 3 do ... end"},
@@ -40,11 +42,13 @@ static const struct {
     {"<eof> expected near 'end'", "", "there is one `end` too many"},
     {"symbol near ','", "end,", MISSING_END},
     {"symbol near '}'", "end}", MISSING_END},
-    {"'then' expected near '{'", "", "write if ... then ... end, without braces"},
-    {"'do' expected near '{'", "", "write a loop with do ... end, without braces"},
+    {"'then' expected near '{'", "", IF_BRACES},
+    {"'do' expected near '{'", "", LOOP_BRACES},
     {"syntax error near 'end'", "thencontinueend",
      "Lua has no continue; put the rest of the loop into an `if`"},
     {"syntax error", "elif", "write elseif instead of elif"},
+    {"near '#'", "\"#", JOIN},
+    {"near '#'", "'#", JOIN},
 };
 
 static bool is_unit(const char *token)
@@ -119,47 +123,159 @@ static const char *syntax_hint(const char *message, const char *text, size_t siz
     return hint || near == NULL ? hint : hint_for_token(words, near + strlen(" near '"));
 }
 
-/* Does the line end with `//` and words that cannot be code? */
-static bool has_foreign_comment(const char *line)
+#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
+
+/* Offset after the short or long string, or the comment, that begins at `at`; else `at`. */
+static size_t end_of_words(const char *text, size_t at)
 {
-    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
-    static const char *const code[] = {"and", "or", "break", "goto", "repeat", NULL};
-    char quote = 0;
-    for (; *line && (quote || strncmp(line, "//", 2) != 0); line++) {
-        if (!quote && strncmp(line, "--", 2) == 0)
-            return false;
-        quote = *line == quote ? 0 : !quote && strchr("\"'", *line) ? *line : quote;
+    const bool is_comment = strncmp(text + at, "--", 2) == 0;
+    const char *open = text + at + (is_comment ? 2 : 0), *c = open;
+    const size_t level = *open == '[' ? strspn(open + 1, "=") : 0;
+    if (*open == '[' && open[level + 1] == '[') {
+        while (*c && !(*c == ']' && strspn(c + 1, "=") == level && c[level + 1] == ']'))
+            c++;
+        c += *c ? level + 2 : 0;
+    } else if (is_comment || (at == 0 && *c == '#')) { /* Lua skips such a first line */
+        c += strcspn(c, "\n");
+    } else if (*open == '"' || *open == '\'') {
+        for (c++; *c && *c != *open && *c != '\n';)
+            c += *c == '\\' && c[1] ? 2 : 1;
+        c += *c == *open;
     }
-    if (*line == '\0' || strpbrk(line, "=({\""))
-        return false;
-    const char *first = line + 2 + strspn(line + 2, " \t"), *end = first + strspn(first, letters);
-    const char *second = end + strspn(end, " \t");
-    char *word = g_strndup(second, strspn(second, letters)), *token = g_strconcat(word, "'", NULL);
-    bool has = end > first && *word && !is_keyword(token) && !g_strv_contains(code, word);
-    g_free(word);
-    g_free(token);
-    return has;
+    return (size_t)(c - text);
 }
 
-/* Lua reads such a comment as a division, and often stops only in the next line that is not empty.
- * Returns the line of the comment; 0: there is none. */
-static long line_of_foreign_comment(const char *text, size_t size, long stop)
+/* The source with blanks instead of comments, and quotation marks instead of strings, which can
+ * contain programs in other languages. For g_free(). */
+static char *only_code(const char *text, size_t size)
 {
-    long found = 0;
-    size_t at = 0;
-    for (long number = 1; at < size && number <= stop; number++) {
-        const char *end = memchr(text + at, '\n', size - at);
-        size_t length = end ? (size_t)(end - text) - at : size - at;
-        char *line = g_strndup(text + at, length);
-        const char *start = line + strspn(line, " \t\r");
-        if (has_foreign_comment(start))
-            found = number;
-        else if (number < stop && *start && strncmp(start, "--", 2) != 0)
-            found = 0;
-        g_free(line);
-        at += length + 1;
+    char *code = g_strndup(text, size);
+    for (size_t at = 0; code[at];) {
+        const size_t end = end_of_words(code, at);
+        const char filler = strchr("-#", code[at]) ? ' ' : '"';
+        for (size_t i = at; i < end; i++)
+            code[i] = code[i] == '\n' ? '\n' : filler;
+        at = MAX(end, at + 1);
     }
-    return found;
+    return code;
+}
+
+static bool begins_with_word(const char *code, const char *word)
+{
+    return g_str_has_prefix(code, word) && strspn(code, LETTERS) == strlen(word);
+}
+
+static bool has_word(const char *code, const char *word)
+{
+    while (*code && !begins_with_word(code, word))
+        code += MAX(strspn(code, LETTERS), 1);
+    return *code != '\0';
+}
+
+/* The last character before `at` that is no blank; '\n': there is none. */
+static char char_before(const char *code, const char *at)
+{
+    while (at > code && g_ascii_isspace(at[-1]))
+        at--;
+    return at > code ? at[-1] : '\n';
+}
+
+/* Are these words that cannot be code? */
+static bool is_prose(const char *rest)
+{
+    static const char *const code[] = {"and", "or", "break", "goto", "repeat", NULL};
+    if (strpbrk(rest, "=({\""))
+        return false;
+    const char *first = rest + strspn(rest, " \t"), *end = first + strspn(first, LETTERS);
+    const char *second = end + strspn(end, " \t");
+    char *word = g_strndup(second, strspn(second, LETTERS)), *token = g_strconcat(word, "'", NULL);
+    bool is = end > first && *word && !is_keyword(token) && !g_strv_contains(code, word);
+    g_free(word);
+    g_free(token);
+    return is;
+}
+
+/* `#list` is a length. `is_refused`: Lua has stopped at a # in this line. */
+static bool has_hash_comment(const char *code, bool is_refused)
+{
+    for (const char *at = strchr(code, '#'); at; at = strchr(at + 1, '#')) {
+        const char before = char_before(code, at);
+        const bool stands_alone = at[1] == '\0' || strchr(" \t#", at[1]);
+        if (stands_alone && (is_refused || before == '\n'))
+            return true;
+        if (is_refused && before == '\n' && !g_str_has_suffix(code, ","))
+            return true;
+        if (strchr(at + 1, '#') == NULL) /* the last one */
+            return is_prose(at + 1) || (stands_alone && strchr(",{", before) && !strpbrk(at, ")}"));
+    }
+    return false;
+}
+
+/* Lua reads a comment of another language as an operator. `stop`: the message, if Lua has stopped
+ * in this line; otherwise "". */
+static const char *foreign_comment(const char *code, const char *stop)
+{
+    const char *slashes = strstr(code, "//");
+    if (slashes && is_prose(slashes + 2) && !strstr(stop, "near '//'"))
+        return "// divides, and " COMMENT;
+    return !slashes && has_hash_comment(code, strstr(stop, "near '#'") != NULL)
+               ? "# is the length of a list, and " COMMENT
+               : NULL;
+}
+
+/* Lua reads `if a > b {` as a call of b with a table. `for _, x in ipairs {` really is one. */
+static const char *foreign_block(const char *code)
+{
+    const bool is_if = begins_with_word(code, "if") || begins_with_word(code, "elseif");
+    const bool is_for = begins_with_word(code, "for");
+    const char *brace = strchr(code, '{');
+    if (!brace || !(is_if || is_for || begins_with_word(code, "while")))
+        return NULL;
+    const char *callable = is_for && has_word(code, "in") ? ")]" : ")]" LETTERS;
+    return !strchr(callable, char_before(code, brace)) ? NULL : is_if ? IF_BRACES : LOOP_BRACES;
+}
+
+/* Lua reads `nodes: 5` as the beginning of a method call. */
+static bool has_key_with_colon(const char *code, const char *stop)
+{
+    const char *colon = strstr(code, ": "), *key = colon;
+    if (!colon || !(strstr(stop, "<name> expected") || strstr(stop, "function arguments expected")))
+        return false;
+    while (key > code && strchr(LETTERS, key[-1]))
+        key--;
+    return key < colon && strchr("\n{,", char_before(code, key));
+}
+
+/* A mistake that Lua reads as something else, so that it often stops only in a later line: after a
+ * comment in the next line with code, after a brace anywhere in the block. NULL: there is none. */
+static char *misread_line(const char *words, long stop, const char *text, size_t size)
+{
+    const char *hint = NULL, *block = NULL;
+    long hint_line = 0, block_line = 0;
+    char *all = only_code(text, size), *rest = all;
+    for (long number = 1; *rest && number <= stop; number++) {
+        const size_t length = strcspn(rest, "\n");
+        char *code = g_strstrip(g_strndup(rest, length));
+        rest += length + (rest[length] == '\n');
+        const char *message = number == stop ? words : "", *found = foreign_comment(code, message);
+        if (found == NULL && has_key_with_colon(code, message))
+            found = "write an entry of a table as key = value, without a colon";
+        if (found || (number < stop && *code)) {
+            hint = found;
+            hint_line = number;
+        }
+        if (has_word(code, "then") || has_word(code, "do")) {
+            block = number < stop || *code == '}' ? NULL : block;
+        } else if (block == NULL) {
+            block = foreign_block(code);
+            block_line = number;
+        }
+        g_free(code);
+    }
+    g_free(all);
+    if (block && !strstr(words, "expected near '{'"))
+        return g_strdup_printf("%ld: %s", block_line, block);
+    return hint ? g_strdup_printf("%ld: %s", hint_line, hint) : NULL;
 }
 
 char *syntax_error(const char *message, const char *text, size_t size)
@@ -175,11 +291,9 @@ char *syntax_error(const char *message, const char *text, size_t size)
     if (place)
         return g_strdup_printf("%ld%.*s for <goto>", strtol(place + strlen(jump), NULL, 10),
                                (int)(place - words), words);
-    long comment = strstr(words, " near ") && !strstr(words, "near '//'")
-                       ? line_of_foreign_comment(text, size, line)
-                       : 0;
-    if (comment > 0)
-        return g_strdup_printf("%ld: // divides, and " COMMENT, comment);
+    char *misread = strstr(words, " near ") ? misread_line(words, line, text, size) : NULL;
+    if (misread)
+        return misread;
     const char *hint = syntax_hint(message, text, size);
     return g_strconcat(message, hint ? "; " : "", hint ? hint : "", NULL);
 }
@@ -190,6 +304,8 @@ const char *run_time_hint(const char *message)
         return "; write a loop over numbers as for i = 1, 3 do ... end";
     if (g_str_has_suffix(message, "call a table value (for iterator 'for iterator')"))
         return "; write a loop over a list as for _, x in ipairs(list) do ... end";
+    if (g_str_has_suffix(message, "call a userdata value (for iterator 'for iterator')"))
+        return "; write a loop over entries as for _, x in pairs(...) do ... end";
     if (g_str_has_suffix(message, "index a function value (global 'self')"))
         return "; a handler has its node in its first parameter: write me.NAME instead of "
                "self.NAME";

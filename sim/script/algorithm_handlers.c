@@ -1,5 +1,6 @@
 /* From an event to a function of the scenario, and from its effects back to the world. */
 #include "script/algorithm.h"
+#include "script/comparisons.h"
 
 #include "base/duration.h"
 #include "kernel/steps.h"
@@ -156,6 +157,23 @@ static void carry_out(const call *what, dasim_node *self)
     }
 }
 
+/* A field without `me.` is no unknown name if a function has the same name, such as call. */
+static void suggest_field(const lua_component *c, GError *error)
+{
+    const char *words = strstr(error->message, " a function value (");
+    const char *quoted = words ? strchr(words, '\'') : NULL;
+    if (quoted == NULL || strstr(words, "(field ") || !g_str_has_suffix(quoted + 1, "')")) {
+        return;
+    }
+    char *name = g_strndup(quoted + 1, strlen(quoted + 1) - 2);
+    if (field_of_node(c, name)) {
+        char *message = g_strdup_printf("%s; did you mean me.%s?", error->message, name);
+        g_free(error->message);
+        error->message = message;
+    }
+    g_free(name);
+}
+
 /* A failed assert() is the same as a failed me:check(). Any other error is a mistake of the
  * scenario. For a search through all runs, it is a failure without a line, whose steps it shows. */
 static void fail(const call *what, dasim_node *self, world *w, const GError *error)
@@ -222,6 +240,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     memset(c->current.of, 0, sizeof c->current.of);
     carry_out(&what, self); /* also the effects before an error: they help to find its cause */
     if (!fine) {
+        suggest_field(c, error);
         fail(&what, self, context.world, error);
         g_error_free(error);
     }

@@ -49,16 +49,34 @@ typedef struct search {
     const char *global; /* the first global variable of the scenario that a handler reads */
 } search;
 
+/* A global variable that the file has not set is usually one whose `local` is missing. */
+G_GNUC_NORETURN static void refuse_in_handler(const search *s, const fact *f, const char *name)
+{
+#define SHARED "%s changes the variable %s, which all nodes would share; "
+#define AS_FIELD "declare %s in state = { ... } and write me.%s"
+    lua_State *L = s->data.L;
+    if (field_of_node(s->component, name)) {
+        fail_at(L, f->line, SHARED "did you mean me.%s?", s->reader, name, name);
+    }
+    global_push(L, name);
+    if (f->kind != FACT_SETS_GLOBAL || !lua_isnil(L, -1)) {
+        fail_at(L, f->line, SHARED AS_FIELD, s->reader, name, name, name);
+    }
+    if (source_defines(&script_of(L)->text, name)) {
+        fail_at(L, f->line, SHARED "declare it with `local`", s->reader, name);
+    }
+    fail_at(L, f->line,
+            SHARED "declare it with `local`. If the node must keep the value, " AS_FIELD, s->reader,
+            name, name, name);
+}
+
 static void check_assignment(const search *s, const fact *f)
 {
     lua_State *L = s->data.L;
     bool is_global = f->kind == FACT_SETS_GLOBAL;
     const char *name = is_global ? f->name : lua_getupvalue(L, s->data.object, f->upvalue);
     if (s->reader) {
-        fail_at(L, f->line,
-                "%s changes the variable %s, which all nodes would share; declare %s in "
-                "state = { ... } and write me.%s",
-                s->reader, name, name, name);
+        refuse_in_handler(s, f, name);
     }
     if (is_global) {
         lua_getfield(L, s->read, name);

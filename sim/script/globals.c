@@ -27,7 +27,17 @@ static void collect_names(script *s)
     g_ptr_array_add(s->names, NULL);
 }
 
-/* A field without `me.`, or a message or a name of a one_of() without quotation marks. */
+static bool has_text(lua_State *L, const shape *records, uint32_t count, const char *name)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < count && !has; i++) {
+        has = strcmp(records[i].name, name) == 0 || shape_has_choice(L, &records[i], name);
+    }
+    return has;
+}
+
+/* A field without `me.`, or a message, an operation or a name of a one_of() without quotation
+ * marks. */
 static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96])
 {
     const script *s = script_of(L);
@@ -35,12 +45,10 @@ static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96
     for (guint i = 0; i < s->algorithms->len; i++) {
         const algorithm_declaration *d = s->algorithms->pdata[i];
         const shape *const parts[] = {&d->state, &d->stable};
-        bool is_text = shape_has_choice(L, parts[0], name) || shape_has_choice(L, parts[1], name);
-        for (uint32_t k = 0; k < d->message_count; k++) {
-            is_text |= strcmp(d->messages[k].name, name) == 0 ||
-                       shape_has_choice(L, &d->messages[k], name);
-        }
-        if (is_text) {
+        if (shape_has_choice(L, parts[0], name) || shape_has_choice(L, parts[1], name) ||
+            has_text(L, d->messages, d->message_count, name) ||
+            has_text(L, d->requests, d->request_count, name) ||
+            has_text(L, d->indications, d->indication_count, name)) {
             g_snprintf(hint, 96, "; write \"%.60s\", with quotation marks", name);
         }
         for (uint32_t k = 0; k < 2 * MAX(parts[0]->count, parts[1]->count); k++) {
@@ -95,6 +103,12 @@ static const char *hint_for_hidden_local(lua_State *L, const char *name, char hi
     return hint;
 }
 
+/* Messages and operations have such names, and no function of dasim has one. */
+static bool is_in_capitals(const char *name)
+{
+    return strlen(name) > 2 && name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_")] == '\0';
+}
+
 /* The most similar name of the scenario or of dasim. Short names such as `i` resemble too many. */
 static void did_you_mean_name(lua_State *L, const char *name, char hint[96])
 {
@@ -107,9 +121,10 @@ static void did_you_mean_name(lua_State *L, const char *name, char hint[96])
             g_ptr_array_add(names, own[i].text);
         }
     }
-    for (guint i = 0; i < s->names->len; i++) { /* with the NULL at their end */
+    for (guint i = 0; s->names->pdata[i] && !is_in_capitals(name); i++) {
         g_ptr_array_add(names, s->names->pdata[i]);
     }
+    g_ptr_array_add(names, NULL);
     did_you_mean(name, (const char *const *)names->pdata, hint);
     g_ptr_array_free(names, TRUE);
     g_free(own);
@@ -160,6 +175,11 @@ static int find_global(lua_State *L)
                 "unknown name \"m\"; a message or request is the second parameter of its handler: "
                 "write function(me, m)");
     }
+    if (source_has_key_with_colon(&script_of(L)->text, line_of_caller(L), name)) {
+        fail_at(L, line_of_caller(L),
+                "unknown name %s; write an entry of a table as %.60s = ..., without a colon",
+                quote(name, lua_rawlen(L, 2), found), name);
+    }
     if (did_you_mean_own(L, name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
         g_snprintf(hint, sizeof hint, "; in Lua, write %s", hint_for_foreign_name(name));
     }
@@ -183,6 +203,10 @@ static int find_global(lua_State *L)
             fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
                     quote(name, lua_rawlen(L, 2), found), PLUGIN_PATH_HINT);
         }
+    } else if (hint[0] == '\0' && is_in_capitals(name)) {
+        g_strlcpy(hint,
+                  "; if it is a message, a timer or an operation, write it in quotation marks",
+                  sizeof hint);
     }
     fail_at(L, line_of_caller(L), "unknown name %s%s", quote(name, lua_rawlen(L, 2), found), hint);
 }

@@ -3,6 +3,7 @@
  * */
 #include "script/comparisons.h"
 #include "script/script.h"
+#include "script/hints.h"
 #include "script/shape.h"
 
 #include "kernel/steps.h"
@@ -226,8 +227,10 @@ static dimension operands(lua_State *L, quantity *a, quantity *b)
 static int push_checked(lua_State *L, quantity q, const time_terms *terms)
 {
     if (!quantity_fits(q)) {
-        fail_at(L, line_of_caller(L), "the result is too large for %s",
-                dimension_expected(q.dimension));
+        fail_at(L, line_of_caller(L), "the result is too large%s%s",
+                q.dimension == DIMENSION_DURATION ? "; " : " for ",
+                q.dimension == DIMENSION_DURATION ? DURATION_LIMIT
+                                                  : dimension_expected(q.dimension));
     }
     if (terms) {
         push_watched(L, q.value, *terms);

@@ -2,6 +2,8 @@
 #ifndef DASIM_SCRIPT_HINTS_H
 #define DASIM_SCRIPT_HINTS_H
 
+#define DURATION_LIMIT "a duration can be at most 100 years" /* see quantity_fits() */
+
 /* What to do after an error of Lua itself: "; " and the advice, or "". */
 const char *hint_for(const char *message);
 

@@ -53,14 +53,35 @@ const descriptor_handle *descriptor_at(lua_State *L, int index)
     return handle_at(L, index, HANDLE_DESCRIPTOR);
 }
 
+/* The global variable that has this value, the first in the alphabet; NULL: there is none. */
+static const char *global_with(lua_State *L, const descriptor_handle *d)
+{
+    const char *name = NULL;
+    lua_pushglobaltable(L);
+    for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
+        if (lua_type(L, -2) == LUA_TSTRING && descriptor_at(L, lua_gettop(L)) == d &&
+            (name == NULL || strcmp(string_at(L, -2), name) < 0)) {
+            name = string_at(L, -2);
+        }
+    }
+    lua_pop(L, 1);
+    return name;
+}
+
 void check_family(lua_State *L, const descriptor_handle *d, const char *method)
 {
     const script *s = script_of(L);
     char words[128];
     if (d->family != s->running->family) {
+        const char *global = global_with(L, d);
         fail_at(L, line_of_caller(L),
-                "%s() was given %s of process '%s'; each process must open its own", method,
-                descriptor_words(s, d, words), s->processes[d->family]->name);
+                "%s() was given %s of process '%s'; each process must open its own%s", method,
+                descriptor_words(s, d, words), s->processes[d->family]->name,
+                global ? lua_pushfstring(L,
+                                         ". All processes share the variable %s; write `local %s` "
+                                         "in the function of the process",
+                                         global, global)
+                       : "");
     }
 }
 

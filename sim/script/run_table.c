@@ -200,18 +200,28 @@ static int run_get(lua_State *L, const script *s)
     return 1;
 }
 
+/* list.size, list:count() and the like, as in other languages. */
+static bool asks_for_length(lua_State *L)
+{
+    static const char *const words[] = {"size", "length", "len", "count", "n", NULL};
+    return lua_type(L, 2) == LUA_TSTRING && g_strv_contains(words, string_at(L, 2));
+}
+
 static int list_get(lua_State *L, const script *s, uint32_t list)
 {
     int exact = 0;
     lua_Integer index = lua_type(L, 2) == LUA_TNUMBER ? lua_tointegerx(L, 2, &exact) : 0;
     if (!exact) {
         char found[128];
-        fail_at(
-            L, line_of_caller(L),
-            "a list of `run` has the entries 1, 2, ..., but no entry %s; for the first one, write "
-            "run.%s[1]",
-            describe(L, 2, found),
-            list == HISTORY_ALL ? "history" : history_names(s->history)[list - 1]);
+        const char *name = list == HISTORY_ALL ? "history" : history_names(s->history)[list - 1];
+        const bool is_length =
+            asks_for_length(L) &&
+            (list == HISTORY_ALL || !history_list_has_field(s->history, list, string_at(L, 2)));
+        fail_at(L, line_of_caller(L),
+                "a list of `run` has the entries 1, 2, ..., but no entry %s; %s%s%s",
+                describe(L, 2, found),
+                is_length ? "for its length, write #run." : "for the first one, write run.", name,
+                is_length ? "" : "[1]");
     }
     if (index >= 1 && index <= history_count(s->history, list)) {
         part_push(L, PART_RECORD, history_entry(s->history, list, (uint32_t)(index - 1)));
@@ -273,10 +283,10 @@ static int nodes_get(lua_State *L, const script *s)
     lua_Integer node = lua_type(L, 2) == LUA_TNUMBER ? lua_tointegerx(L, 2, &exact) : 0;
     if (!exact || node < 0 || node >= count) {
         char found[128];
-        fail_at(L, line_of_caller(L),
-                "run.nodes[%s]: the nodes are 0 to %u; for all of them, write for i, node in "
-                "pairs(run.nodes)",
-                describe(L, 2, found), count - 1);
+        fail_at(L, line_of_caller(L), "run.nodes[%s]: the nodes are 0 to %u; %s",
+                describe(L, 2, found), count - 1,
+                asks_for_length(L) ? "for their number, write #run.nodes"
+                                   : "for all of them, write for i, node in pairs(run.nodes)");
     }
     part_push(L, PART_NODE, (uint32_t)node);
     return 1;

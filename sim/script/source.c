@@ -496,6 +496,22 @@ static bool precedes_entry(const source *s, const token *t)
     return is(s, t, "{") || is(s, t, ",") || is(s, t, ";");
 }
 
+bool source_has_key_with_colon(const source *s, int line, const char *name)
+{
+    token t, last = {0}, colon, method, open;
+    const size_t begin = start_of_line(s, line), end = start_of_line(s, line + 1);
+    for (size_t at = 0; !is_spent(s) && next(s, at, &t) && t.at < end;
+         at = t.at + t.size, last = t) {
+        if (t.at >= begin && is(s, &t, name) && precedes_entry(s, &last) &&
+            next(s, t.at + t.size, &colon) && is(s, &colon, ":") &&
+            next(s, colon.at + 1, &method) && next(s, method.at + method.size, &open) &&
+            (method.at > colon.at + 1 || is(s, &open, "{"))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void find_maker(const source *s, const token *variable, char maker[64])
 {
     token t, open;

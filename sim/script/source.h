@@ -36,6 +36,8 @@ bool source_has_member(const source *s, int line, const char *name);
 bool source_calls_member(const source *s, int line, const char *name, char member[64]);
 /* Returns true if `line` ends with `// name`. */
 bool source_ends_with_division(const source *s, int line, const char *name);
+/* Returns true if an entry in `line` begins with `name: ` or `name:other {`. Lua reads a method. */
+bool source_has_key_with_colon(const source *s, int line, const char *name);
 /* Finds FUNCTION(name) in the line, and copies FUNCTION; false: the line does not contain that. */
 bool source_finds_call(const source *s, int line, const char *name, char function[64]);
 

@@ -53,6 +53,13 @@ static int make_plain(lua_State *L)
 {
     size_t i = (size_t)lua_tointeger(L, lua_upvalueindex(1));
     int max = plain[i].role ? 1 : 0;
+    if (plain[i].kind == TARGET_ANY && lua_gettop(L) > 0 &&
+        !lua_isnumber(L, 1)) { /* as in Python */
+        fail_at(L, line_of_caller(L),
+                "%s() selects nodes and has no arguments; to test several conditions, join them "
+                "with `%s`, or write a loop",
+                plain[i].name, strcmp(plain[i].name, "all") == 0 ? "and" : "or");
+    }
     if (lua_gettop(L) > max) {
         char example[64];
         g_snprintf(example, sizeof example, max ? "%s() or %s(0)" : "%s()", plain[i].name,

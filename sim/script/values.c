@@ -1,5 +1,6 @@
 /* One value of the scenario, checked for type, unit and range. */
 #include "script/script.h"
+#include "script/hints.h"
 
 #include <lauxlib.h>
 #include <stdio.h>
@@ -36,6 +37,17 @@ int64_t take_integer(lua_State *L, int index, const location *p, int64_t min, in
     return value;
 }
 
+/* A number before a unit cannot have an exponent, as 1e-05 has. */
+static const char *number_for_unit(double value, char buffer[96])
+{
+    bool is_small = value >= 1e-9 && value < 1e-4;
+    int size = snprintf(buffer, 96, is_small ? "%.9f" : "%.14g", value);
+    while (is_small && buffer[size - 1] == '0') {
+        buffer[--size] = '\0';
+    }
+    return buffer;
+}
+
 /* Reports why the value is no quantity of dimension `d`. `max`: the largest one that is allowed. */
 G_GNUC_NORETURN static void fail_quantity(lua_State *L, int index, const location *p, dimension d,
                                           int64_t max, units_error error, const char *unit)
@@ -52,14 +64,19 @@ G_GNUC_NORETURN static void fail_quantity(lua_State *L, int index, const locatio
         bool is_certain = value == 1 && max == 1000000000; /* a probability, unlike a drift */
         bool is_fraction = d == DIMENSION_RATIO && ((value > -1 && value < 1) || is_certain);
         bool is_in_bytes = d == DIMENSION_RATE && value >= 1000; /* the unit of the tables */
-        fail_at(L, line, "%s is %s, but %s needs a unit; did you mean \"%.14g%s\"?", words, found,
-                kinds[d], is_fraction ? value * 100 : value, is_in_bytes ? "B/s" : usual[d]);
+        bool is_in_seconds = d == DIMENSION_DURATION && value > -1 && value < 1;
+        fail_at(L, line, "%s is %s, but %s needs a unit; did you mean \"%s%s\"?", words, found,
+                kinds[d], number_for_unit(is_fraction ? value * 100 : value, hint),
+                is_in_bytes     ? "B/s"
+                : is_in_seconds ? "s"
+                                : usual[d]);
     }
     if (error == UNITS_TOO_FINE) {
         fail_at(L, line, "%s is %s, but the smallest step is %s", words, found, steps[d]);
     }
     if (error == UNITS_TOO_LARGE) {
-        fail_at(L, line, "%s is %s, which is too large", words, found);
+        fail_at(L, line, "%s is %s, which is too large%s", words, found,
+                d == DIMENSION_DURATION ? "; " DURATION_LIMIT : "");
     }
     if (error == UNITS_TOO_LONG) {
         fail_at(L, line, "%s is %s, which has more than %d characters", words, found,

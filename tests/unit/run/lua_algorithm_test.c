@@ -335,8 +335,9 @@ Test (lua_algorithm, and_or_choose_one_of_two_values) {
 
 Test (lua_algorithm, handlers_share_no_variables) {
     refuses("count = 1",
-            "4: x changes the variable count, which all nodes would share; declare count in "
-            "state = { ... } and write me.count");
+            "4: x changes the variable count, which all nodes would share; declare it with "
+            "`local`. If the node must keep the value, declare count in state = { ... } and write "
+            "me.count");
     refuses("limits = nil",
             "4: x changes the variable limits, which all nodes would share; declare "
             "limits in state = { ... } and write me.limits");

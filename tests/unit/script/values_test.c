@@ -134,13 +134,13 @@ static const struct {
      "case.lua:2: \"0.5ns\" is not a multiple of the smallest step; write for example 5 * ms"},
     {"5 * ms * ms",
      "case.lua:2: a value with a unit cannot be multiplied by 1ms, only by a number"},
-    {"1e300 * s", "case.lua:2: the result is too large for a duration such as \"250ms\""},
-    {"(0/0) * s", "case.lua:2: the result is too large for a duration such as \"250ms\""},
-    {"(1 << 40) * s", "case.lua:2: the result is too large for a duration such as \"250ms\""},
-    {"s / 0", "case.lua:2: the result is too large for a duration such as \"250ms\""},
+    {"1e300 * s", "case.lua:2: the result is too large; a duration can be at most 100 years"},
+    {"(0/0) * s", "case.lua:2: the result is too large; a duration can be at most 100 years"},
+    {"(1 << 40) * s", "case.lua:2: the result is too large; a duration can be at most 100 years"},
+    {"s / 0", "case.lua:2: the result is too large; a duration can be at most 100 years"},
     {"s / (0 * ms)", "case.lua:2: division by 0"},
     {"3000000000 * s + 3000000000 * s",
-     "case.lua:2: the result is too large for a duration such as \"250ms\""},
+     "case.lua:2: the result is too large; a duration can be at most 100 years"},
 };
 
 Test (values, wrong_arithmetic_is_an_error) {
