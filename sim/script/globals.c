@@ -54,7 +54,8 @@ static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96
         for (uint32_t k = 0; k < 2 * MAX(parts[0]->count, parts[1]->count); k++) {
             const shape *block = parts[k % 2];
             if (k / 2 < block->count && strcmp(block->parts[k / 2].name, name) == 0) {
-                g_snprintf(hint, 96, "; did you mean me.%.60s?", name);
+                g_snprintf(hint, 96, "; did you mean %s.%.60s?",
+                           s->is_judging ? "run.nodes[i]" : "me", name);
             }
         }
     }
@@ -86,17 +87,20 @@ static const char *hint_for_foreign_name(const char *name)
 
 enum { OWN_NAMES_MAX = 1000 };
 
-/* A local variable that is used before its declaration, or after the end of its block. */
+/* A local variable that is used after the end of its block, or else before its declaration. */
 static const char *hint_for_hidden_local(lua_State *L, const char *name, char hint[96])
 {
     const source *text = &script_of(L)->text;
     source_name *own = g_new(source_name, OWN_NAMES_MAX);
-    size_t count = source_names(text, own, OWN_NAMES_MAX);
+    const int use = line_of_caller(L);
+    size_t count = source_names(text, use, name, own, OWN_NAMES_MAX);
     hint[0] = '\0';
-    for (size_t i = 0; i < count && hint[0] == '\0'; i++) {
-        if (own[i].is_local && strcmp(own[i].text, name) == 0) {
+    for (size_t i = 0; i < count; i++) {
+        bool fits = own[i].is_near_local && strcmp(own[i].text, name) == 0;
+        const int line = fits ? source_line(text, own[i].at) : 0;
+        if (fits && (line <= use || hint[0] == '\0')) {
             g_snprintf(hint, 96, "; the `local` in line %d is visible only below it, in its block",
-                       source_line(text, own[i].at));
+                       line);
         }
     }
     g_free(own);
@@ -114,10 +118,10 @@ static void did_you_mean_name(lua_State *L, const char *name, char hint[96])
 {
     const script *s = script_of(L);
     source_name *own = g_new(source_name, OWN_NAMES_MAX);
-    size_t count = source_names(&s->text, own, OWN_NAMES_MAX);
+    size_t count = source_names(&s->text, line_of_caller(L), name, own, OWN_NAMES_MAX);
     GPtrArray *names = g_ptr_array_new();
     for (size_t i = 0; i < count; i++) {
-        if (strlen(own[i].text) > 2 && strcmp(own[i].text, name) != 0) {
+        if (own[i].is_visible && strlen(own[i].text) > 2 && strcmp(own[i].text, name) != 0) {
             g_ptr_array_add(names, own[i].text);
         }
     }
@@ -163,6 +167,10 @@ static int find_global(lua_State *L)
                 "unknown name \"p\"; dasim calls the function of a process: write process(0, %s), "
                 "without (p)",
                 function);
+    }
+    if (strcmp(name, "me") == 0 && script_of(L)->is_judging) {
+        fail_at(L, line_of_caller(L),
+                "unknown name \"me\"; this function sees all nodes: write run.nodes[i]");
     }
     if (strcmp(name, "me") == 0 || strcmp(name, "p") == 0) {
         fail_at(L, line_of_caller(L),

@@ -629,20 +629,65 @@ bool source_has_local(const source *s, size_t offset, const char *name)
     return visible >= 0;
 }
 
-size_t source_names(const source *s, source_name *found, size_t count_max)
+enum { NESTING_MAX = 256 }; /* Lua allows 200 levels */
+
+/* The brackets and blocks around a token. Level 0 is the file. */
+typedef struct nesting {
+    int depth;
+    size_t begins[NESTING_MAX];
+    int function[NESTING_MAX]; /* the level of the innermost function */
+} nesting;
+
+static void nest(const source *s, nesting *n, const token *t)
 {
+    const int outer = n->depth, change = depth_change(s, t);
+    n->depth = CLAMP(outer + change, 0, NESTING_MAX - 1);
+    if (n->depth > outer) {
+        n->begins[n->depth] = t->at;
+        n->function[n->depth] = is(s, t, "function") ? n->depth : n->function[outer];
+    }
+}
+
+/* Is this level of `n` also around `inner`? */
+static bool encloses(const nesting *n, int level, const nesting *inner)
+{
+    return level <= inner->depth && n->begins[level] == inner->begins[level];
+}
+
+size_t source_names(const source *s, int line, const char *used, source_name *found,
+                    size_t count_max)
+{
+    const size_t start = start_of_line(s, line), end = start_of_line(s, line + 1);
+    nesting use = {0}, n = {0};
     token t, last = {0};
+    size_t use_at = 0;
+    for (; !is_spent(s) && next(s, use_at, &t) && t.at < end && !(t.at >= start && is(s, &t, used));
+         use_at = t.at + t.size) {
+        nest(s, &use, &t);
+    }
     declaring d = {0};
+    bool in_loop_head = false;
     size_t count = 0;
     for (size_t at = 0; count < count_max && !is_spent(s) && next(s, at, &t);
          at = t.at + t.size, last = t) {
-        bool is_local = declares(s, &d, &t, &last);
-        if (is_local || begins_assignment(s, &t, &last) ||
-            (t.is_name && is(s, &last, "function"))) {
-            bool is_parameter = d.in_head && !is(s, &last, "function");
-            found[count] = (source_name){.at = t.at, .is_local = is_local && !is_parameter};
+        in_loop_head = is(s, &last, "for") || (in_loop_head && !is(s, &t, "=") && !is(s, &t, "in"));
+        bool is_local = declares(s, &d, &t, &last), is_function = is(s, &last, "function");
+        if (is_local || (in_loop_head && t.is_name)) {
+            const int level = MAX(n.depth - d.in_head, 0);
+            bool has_value = t.at < (d.in_head || in_loop_head ? use_at : start);
+            found[count] = (source_name){
+                .at = t.at,
+                .is_visible = has_value && encloses(&n, level, &use),
+                .is_near_local = is_local && (!d.in_head || is_function) &&
+                                 encloses(&n, n.function[level], &use),
+            };
+            copy_name(s, &t, found[count++].text);
+        } else if ((t.is_name && is_function) ||
+                   (n.function[n.depth] == 0 && t.at < start && begins_assignment(s, &t, &last))) {
+            found[count] = (source_name){.at = t.at, .is_visible = true};
             copy_name(s, &t, found[count++].text);
         }
+        nest(s, &n, &t);
     }
     return count;
 }

@@ -108,12 +108,14 @@ bool source_has_local(const source *s, size_t offset, const char *name);
 typedef struct source_name {
     char text[64]; /* "": it is longer */
     size_t at;
-    bool is_local; /* it stands in a statement that begins with `local` */
+    bool is_visible;    /* at the use */
+    bool is_near_local; /* declared with `local` in the file, or in a function around the use */
 } source_name;
 
-/* Finds the variables, functions and parameters that the source declares or assigns, in their
- * order, also several times. Returns their count. */
-size_t source_names(const source *s, source_name *found, size_t count_max);
+/* Finds the variables, functions and parameters that the source declares, in their order. The use
+ * is the first name `used` in `line`. Returns their count. */
+size_t source_names(const source *s, int line, const char *used, source_name *found,
+                    size_t count_max);
 
 /* Finds the last functions up to `line` that have a parameter `name`. Returns true if the source
  * calls one of them without the variable of this name as an argument. */
