@@ -21,6 +21,7 @@ enum opcode {
     OP_GETFIELD = 14,
     OP_SETTABUP = 15,
     OP_SETTABLE = 16,
+    OP_SETI = 17,
     OP_SETFIELD = 18,
     OP_NEWTABLE = 19,
     OP_SELF = 20,

@@ -21,7 +21,9 @@ typedef enum fact_kind {
  * table, or uses it as a condition */
     FACT_COMPARES_RESULT, /* the same for the result of `name`, a global function or a method that
                            * is called without arguments */
-    FACT_COMPARES_PARAM,  /* the same for a variable whose only value is that of param(`name`) */
+    FACT_COMPARES_CALL,   /* the same with any arguments, if the other side is a constant */
+    FACT_COMPARES_COUNT,  /* compares the result of # or count() with a text, true or false */
+    FACT_COMPARES_PARAM,  /* as FACT_COMPARES, for a variable whose only value is param(`name`) */
     FACT_COMPARES_NOT,    /* compares the result of `not` with a text or a number */
     /* Compares the global variable `name` itself, or uses it as a condition. `upvalue` is _ENV. */
     FACT_COMPARES_GLOBAL,
@@ -32,7 +34,7 @@ typedef enum fact_kind {
     FACT_COMPARES_LENGTH,  /* compares #`path` with `limit`, apart from constants */
     FACT_REMOVES_FOUND,    /* list:remove(list:find(x)), or the same with table.remove() */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
-    FACT_READS_ZERO,       /* reads the entry [0], written in this way, of `path` */
+    FACT_READS_BELOW_ONE,  /* reads the entry `index` of `path`, written as [0] or [-1] */
     FACT_CALLS_METHOD,     /* calls the method `name` of `object` */
     FACT_DISCARDS          /* calls the global function `name`, and does not use its result */
 } fact_kind;
@@ -84,7 +86,7 @@ typedef struct value_path {
 typedef struct fact {
     fact_kind kind;
     int line;
-    int upvalue;
+    int upvalue, index;
     const char *name, *text; /* valid during the call */
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
     test_purpose purpose;

@@ -64,50 +64,6 @@ static bool is_written_out(const body *b, size_t n, uint32_t value, origin from)
     return from.in == b && origin_instruction(from).a == value && !flow_local(b, value, n);
 }
 
-/* Instruction number n uses the register `value` as a condition or compares it. It counts if the
- * value is a field, an entry of a field, a global variable, or the result of a call. */
-static void report_comparison(const input *in, const body *b, size_t n, uint32_t value, fact f,
-                              text other)
-{
-    value_path path;
-    const compared with = f.with;
-    f.kind = FACT_COMPARES;
-    f.line = b->lines[n];
-    f.path = &path;
-    origin from = flow_origin(b, n, value);
-    flow_path(from, &path);
-    const char *name = NULL;
-    for (int i = 0; i < path.count; i++) {
-        name = path.steps[i][0] ? path.steps[i] : name;
-    }
-    if (path.count == 0 && path.global[0] && is_written_out(b, n, value, from)) {
-        f.kind = FACT_COMPARES_GLOBAL;
-        f.upvalue = path.upvalue;
-        name = path.global;
-    }
-    if (name == NULL && (with == COMPARED_NUMBER || with == COMPARED_TEXT)) {
-        read_compared_result(in, f, from, other);
-    }
-    const bool is_test = f.purpose != PURPOSE_ASSERTION;
-    if (name == NULL || (with == COMPARED_AS_CONDITION && is_test && flow_chooses_value(b, n))) {
-        return;
-    }
-    if (f.kind == FACT_COMPARES && is_test &&
-        (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
-        f.purpose = flow_purpose(b, n);
-        f.needs_nil = with == COMPARED_NIL && flow_needs_nil(b, n, from);
-        f.is_up = f.needs_nil || flow_needs_up(b, n, from);
-        f.is_unused = flow_ignores_entry(b, n);
-    }
-    report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
-}
-
-static void read_comparison(const input *in, const body *b, size_t n, uint32_t value, compared with,
-                            text other)
-{
-    report_comparison(in, b, n, value, (fact){.with = with}, other);
-}
-
 /* The instruction that has loaded the function of this call, if it is a method or a field with this
  * name. */
 static origin member_called(origin call, const char *name)
@@ -136,6 +92,68 @@ static bool is_count(origin value)
     flow_path(object_of_call(value, "count"), &object);
     return origin_instruction(value).operation == OP_LEN ||
            (object.count > 0 && strcmp(object.root, "me") == 0);
+}
+
+/* Instruction n compares the register `value`, which is no field, with a constant. */
+static void read_compared_type(const input *in, const body *b, size_t n, uint32_t value, fact f,
+                               origin from)
+{
+    const text none = {.size = 0};
+    if (f.with != COMPARED_NUMBER && is_count(from) && is_written_out(b, n, value, from)) {
+        f.kind = FACT_COMPARES_COUNT;
+        in->report(in->context, &f);
+    } else {
+        f.kind = FACT_COMPARES_CALL;
+        report_name(in, f, flow_callee(from), none, none);
+    }
+}
+
+/* Instruction number n uses the register `value` as a condition or compares it. It counts if the
+ * value is a field, an entry of a field, a global variable, or the result of a call. */
+static void report_comparison(const input *in, const body *b, size_t n, uint32_t value, fact f,
+                              text other)
+{
+    value_path path;
+    const compared with = f.with;
+    f.kind = FACT_COMPARES;
+    f.line = b->lines[n];
+    f.path = &path;
+    origin from = flow_origin(b, n, value);
+    flow_path(from, &path);
+    const char *name = NULL;
+    for (int i = 0; i < path.count; i++) {
+        name = path.steps[i][0] ? path.steps[i] : name;
+    }
+    if (path.count == 0 && path.global[0] && is_written_out(b, n, value, from)) {
+        f.kind = FACT_COMPARES_GLOBAL;
+        f.upvalue = path.upvalue;
+        name = path.global;
+    }
+    if (name == NULL && (with == COMPARED_NUMBER || with == COMPARED_TEXT)) {
+        read_compared_result(in, f, from, other);
+    }
+    if (name == NULL &&
+        (with == COMPARED_NUMBER || with == COMPARED_TEXT || with == COMPARED_BOOLEAN)) {
+        read_compared_type(in, b, n, value, f, from);
+    }
+    const bool is_test = f.purpose != PURPOSE_ASSERTION;
+    if (name == NULL || (with == COMPARED_AS_CONDITION && is_test && flow_chooses_value(b, n))) {
+        return;
+    }
+    if (f.kind == FACT_COMPARES && is_test &&
+        (with == COMPARED_NIL || with == COMPARED_AS_CONDITION)) {
+        f.purpose = flow_purpose(b, n);
+        f.needs_nil = with == COMPARED_NIL && flow_needs_nil(b, n, from);
+        f.is_up = f.needs_nil || flow_needs_up(b, n, from);
+        f.is_unused = flow_ignores_entry(b, n);
+    }
+    report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
+}
+
+static void read_comparison(const input *in, const body *b, size_t n, uint32_t value, compared with,
+                            text other)
+{
+    report_comparison(in, b, n, value, (fact){.with = with}, other);
 }
 
 /* Instruction n uses the register `value` as a condition. */
@@ -290,14 +308,52 @@ static void read_find(const input *in, const body *b, size_t n)
     }
 }
 
-/* Instruction n reads entry 0 of the value in this register. */
-static void read_zero(const input *in, const body *b, size_t n, uint32_t table)
+/* Instruction n reads or assigns an entry. Returns its index if that is written out as 0 or as a
+ * negative number; otherwise 1. */
+static int index_below_one(const body *b, size_t n)
 {
+    enum { OFFSET = (1 << 16) - 1 }; /* of the number in OP_LOADI */
+    const decoded i = decode(b, n);
+    const uint32_t key = i.operation < OP_SETTABLE ? i.c : i.b;
+    if (i.operation != OP_GETTABLE && i.operation != OP_SETTABLE) {
+        return key != 0;
+    }
+    const origin load = flow_local(b, key, n) ? (origin){NULL} : flow_origin(b, n, key);
+    return origin_instruction(load).operation == OP_LOADI && is_written_out(b, n, key, load)
+               ? MIN((int)(instruction(b, load.at) >> 15) - OFFSET, 1)
+               : 1;
+}
+
+/* A function can give its copy of a list an entry 0. */
+static bool assigns_index(const body *b, int index)
+{
+    sandbox_charge(b->L, 1 + b->count / 8);
+    for (size_t n = 0; n < b->count; n++) {
+        if (decode(b, n).operation == (index == 0 ? OP_SETI : OP_SETTABLE) &&
+            index_below_one(b, n) == index) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Instruction n reads an entry. A computed index can be 0 on purpose, as in log[#log]. */
+static void read_index(const input *in, const body *b, size_t n)
+{
+    const decoded i = decode(b, n);
+    if (i.operation == OP_GETTABLE && decode(b, n - 1).operation != OP_LOADI) {
+        return; /* most entries need no search */
+    }
     value_path path;
-    flow_path(flow_origin(b, n, table), &path);
-    if (path.root[0] && path.count > 0) {
-        in->report(in->context,
-                   &(fact){.kind = FACT_READS_ZERO, .line = b->lines[n], .path = &path});
+    fact f = {FACT_READS_BELOW_ONE, b->lines[n], .index = index_below_one(b, n),
+              .with = COMPARED_NUMBER, .path = &path};
+    if (f.index > 0) {
+        return;
+    }
+    flow_path(flow_origin(b, n, i.b), &path);
+    if (path.root[0] && path.count > 0 && !assigns_index(b, f.index)) {
+        f.name = path.steps[path.count - 1];
+        in->report(in->context, &f);
     }
 }
 
@@ -428,9 +484,8 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             read_use(in, code, n, &variables[b], none);
             break;
         case OP_GETI:
-            if (c == 0) {
-                read_zero(in, code, n, b);
-            }
+        case OP_GETTABLE:
+            read_index(in, code, n);
             break;
         case OP_CALL:
             if (c == 1) { /* 1 + the number of results */

@@ -54,8 +54,17 @@ static bool can_test_presence(const judgement *j, shape_kind kind)
     return f->purpose == PURPOSE_GUARDS_OPERAND || kind != SHAPE_NODE;
 }
 
+/* A <const> variable looks like a number that is written out, but it can be a setting. */
+static bool can_be_named(lua_State *L)
+{
+    return source_mentions(&script_of(L)->text, "const");
+}
+
 static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil)
 {
+    if (j->fact->kind == FACT_READS_BELOW_ONE) {
+        return value->kind != SHAPE_LIST || can_be_named(j->L);
+    }
     switch (j->fact->with) {
     case COMPARED_TEXT: /* find() takes "5ms" for a duration, and refuses other types itself */
         return value->kind == SHAPE_CHOICE ? g_strv_contains(value->values, j->fact->text)
@@ -94,8 +103,9 @@ static bool is_method(const shape *of, const char *name)
 }
 
 /* A copy has a field for each leaf: log_term for log = list(9, { term = 0 }). Returns the leaf in
- * `of` that has this name, or NULL. Sets `is_table` if the field has several values. */
-static const shape *flat_field(lua_State *L, const shape *of, const char *name, bool *is_table)
+ * `of` that has this name, or NULL. If the field has several values, it sets `table` to
+ * the outermost list or per_node. */
+static const shape *flat_field(lua_State *L, const shape *of, const char *name, const shape **table)
 {
     const shape *found = shape_is_leaf(of) && name[0] == '\0' ? of : NULL;
     sandbox_charge(L, 1 + shape_part_count(of));
@@ -103,10 +113,10 @@ static const shape *flat_field(lua_State *L, const shape *of, const char *name, 
         const char *part = of->kind == SHAPE_RECORD ? of->parts[i].name : "";
         const size_t size = strlen(part);
         if (strncmp(name, part, size) == 0 && (size == 0 || strchr("_", name[size]))) {
-            found = flat_field(L, &of->parts[i], name + size + (size > 0 && name[size]), is_table);
+            found = flat_field(L, &of->parts[i], name + size + (size > 0 && name[size]), table);
         }
     }
-    *is_table |= found && (of->kind == SHAPE_LIST || of->kind == SHAPE_ROW);
+    *table = found && (of->kind == SHAPE_LIST || of->kind == SHAPE_ROW) ? of : *table;
     return found;
 }
 
@@ -118,10 +128,14 @@ static void judge(judgement *j, const shape *value, int first)
     for (int i = first; value && i < path->count; i++) {
         can_be_nil = value->kind == SHAPE_LIST;
         if (j->is_copy && i == first && !shape_member(value, path->steps[i])) {
-            bool is_table = false;
-            value = path->steps[i][0] ? flat_field(j->L, value, path->steps[i], &is_table) : NULL;
-            i += is_table;
-            value = i == path->count - 1 && !(is_table && path->steps[i][0]) ? value : NULL;
+            const shape *table = NULL;
+            value = path->steps[i][0] ? flat_field(j->L, value, path->steps[i], &table) : NULL;
+            if (j->fact->kind == FACT_READS_BELOW_ONE) {
+                value = i == path->count - 1 ? table : NULL;
+                break;
+            }
+            i += table != NULL;
+            value = i == path->count - 1 && !(table && path->steps[i][0]) ? value : NULL;
         } else if (value->kind == SHAPE_RECORD) {
             sandbox_charge(j->L, 1 + value->count);
             value = shape_member(value, path->steps[i]);
@@ -189,6 +203,14 @@ static const char *push_path(lua_State *L, const value_path *path)
     return string_at(L, -1);
 }
 
+G_GNUC_NORETURN static void refuse_index(lua_State *L, const fact *f)
+{
+    const char *name = push_path(L, f->path);
+    fail_at(L, f->line, "%s[%d] is always nil; the %s entry is %s[%s%s]", name, f->index,
+            f->index == 0 ? "first" : "last", name, f->index == 0 ? "1" : "#",
+            f->index == 0 ? "" : name);
+}
+
 G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
 {
     lua_State *L = j->L;
@@ -212,6 +234,9 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
          [COMPARED_PARAMETER] = "so it is never equal to `me`; the ID of this node is me.id",
          [COMPARED_AS_CONDITION] = "so it always counts as true"};
     char hint[96];
+    if (f->kind == FACT_READS_BELOW_ONE) {
+        refuse_index(L, f);
+    }
     if (value->kind == SHAPE_CHOICE && f->with == COMPARED_TEXT) {
         fail_at(L, f->line, "%s is never \"%.60s\", which is not one of its values%s", f->name,
                 f->text, did_you_mean(f->text, value->values, hint));
@@ -467,7 +492,7 @@ static const shape *own_field(const lua_component *c, const value_path *path)
                                                              : NULL;
 }
 
-/* me.votes:count() == me.neighbours, me.replies == me.neighbours */
+/* me.votes:count() == me.neighbours, me.replies == me.neighbours, me.neighbours[0] */
 static void check_neighbours(lua_State *L, const lua_component *c, const fact *f)
 {
     bool is_number = f->with == COMPARED_NUMBER;
@@ -475,7 +500,11 @@ static void check_neighbours(lua_State *L, const lua_component *c, const fact *f
         const shape *other = own_field(c, f->outer_path);
         is_number = is_number_of_me(f->outer_path) || (other && other->kind == SHAPE_NUMBER);
     }
-    if (is_number && variable_is_me(L, f->path->root, f->line)) {
+    if (f->kind == FACT_READS_BELOW_ONE) {
+        if (variable_is_me(L, f->path->root, f->line) && !can_be_named(L)) {
+            refuse_index(L, f);
+        }
+    } else if (is_number && variable_is_me(L, f->path->root, f->line)) {
         fail_at(L, f->line,
                 "me.neighbours is a list, so it is never equal to a number; write #me.neighbours "
                 "for its length");
@@ -820,6 +849,10 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
     sandbox_charge(L, 2 * OPERATIONS_MAX * of->out->world.stack_size);
     bool is_run = starts_at_run(s, watcher, path);
+    if (f->kind == FACT_READS_BELOW_ONE &&
+        (path->count < 3 || source_assigns_field(&of->text, NULL, f->name))) {
+        return; /* see comparison_check_index(); a property can replace a list of its copy */
+    }
     if (is_run && path->count == 1 && is_operation(L, f->name)) {
         check_list(L, f);
     } else if (is_run && path->count == 2) {
@@ -850,11 +883,12 @@ void comparison_check_name(lua_State *L, const fact *f)
     }
 }
 
-void comparison_check_zero(lua_State *L, const fact *f)
+void comparison_check_index(lua_State *L, const fact *f)
 {
     const char *list = f->path->steps[0];
     if (f->path->count == 1 && strcmp(f->path->root, "run") == 0 &&
-        (strcmp(list, "history") == 0 || is_operation(L, list))) {
-        fail_at(L, f->line, "run.%s[0] is always nil; the first entry is run.%s[1]", list, list);
+        (strcmp(list, "history") == 0 || is_operation(L, list)) &&
+        (f->index == 0 || !can_be_named(L))) {
+        refuse_index(L, f);
     }
 }

@@ -17,21 +17,22 @@
     "the condition of this assertion is a function, which is always true; call it, as in "         \
     "has_quorum(me)"
 
-/* `f` is a FACT_COMPARES of a function that the search has reached from a handler of `c`. */
+/* `f` is a FACT_COMPARES or FACT_READS_BELOW_ONE of a function that the search has reached from a
+ * handler of `c`. */
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_COMPARES_GLOBAL: `leader` instead of me.leader is a function of dasim. */
 void comparison_check_global(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_COMPARES_LENGTH: #me.votes >= me.majority. */
 void comparison_check_length(const data_search *s, const lua_component *c, const fact *f);
-/* A FACT_COMPARES or FACT_FINDS of a function for property(), measure() or reach, whose reference
- * is `watcher`. */
+/* A FACT_COMPARES, FACT_FINDS or FACT_READS_BELOW_ONE of a function for property(), measure() or
+ * reach, whose reference is `watcher`. */
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
 /* The same for a FACT_COMPARES_LENGTH: #run.nodes[i].votes < QUORUM. */
 void comparison_check_length_in_watcher(const data_search *s, int watcher, const fact *f);
 /* A check that needs no algorithm in Lua: a FACT_COMPARES of a name in run.history. */
 void comparison_check_name(lua_State *L, const fact *f);
-/* A FACT_READS_ZERO of such a function. */
-void comparison_check_zero(lua_State *L, const fact *f);
+/* The same for a FACT_READS_BELOW_ONE of a list of operations. */
+void comparison_check_index(lua_State *L, const fact *f);
 
 /* A field of the state or of the stable storage; NULL: there is none. */
 const shape *field_of_node(const lua_component *c, const char *name);

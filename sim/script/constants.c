@@ -91,6 +91,7 @@ static void on_fact(data_search *data, const fact *f)
 {
     search *s = (search *)data;
     lua_State *L = data->L;
+    const bool uses_field = f->kind == FACT_COMPARES || f->kind == FACT_READS_BELOW_ONE;
     if (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_SETS_UPVALUE) {
         check_assignment(s, f);
     } else if (fact_uses_all_globals(f) && s->reader) {
@@ -103,13 +104,13 @@ static void on_fact(data_search *data, const fact *f)
                 "this function uses %s, through which it could change the variable %s, which an "
                 "algorithm reads; write `local %s`",
                 f->name, s->global, s->global);
-    } else if (s->watcher > 0 && (f->kind == FACT_COMPARES || f->kind == FACT_FINDS)) {
+    } else if (s->watcher > 0 && (uses_field || f->kind == FACT_FINDS)) {
         comparison_check_in_watcher(data, s->watcher, f);
     } else if (s->watcher > 0 && f->kind == FACT_COMPARES_LENGTH) {
         comparison_check_length_in_watcher(data, s->watcher, f);
     } else if (s->reader == NULL) {
         return;
-    } else if (f->kind == FACT_COMPARES) {
+    } else if (uses_field) {
         comparison_check_in_handler(data, s->component, f);
     } else if (f->kind == FACT_COMPARES_LENGTH) {
         comparison_check_length(data, s->component, f);

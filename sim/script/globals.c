@@ -4,6 +4,7 @@
 
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
+#include "script/data_search.h"
 #include "script/hints.h"
 #include "text/order.h"
 
@@ -215,6 +216,134 @@ static int add_global(lua_State *L)
     remember_global(L, script_of(L)->running);
     lua_rawset(L, 1);
     return 0;
+}
+
+/* ------------------------------------------------------------- variables that the file changes */
+
+/* Without `local`, the processes that a loop makes all read the values of its last round. Three
+ * tables in the registry show this. A moment is the number of calls of process() so far. */
+enum {
+    VALUES,  /* by name: the value at the last call of process() */
+    CHANGED, /* by name: the moment of the last change */
+    MADE,    /* by function: the moment of its first process(); entry 0 is the current moment */
+    NOTE_TABLES
+};
+/* The notes and the search are charged, so they end before they can refuse a large scenario. */
+enum { NOTED_PROCESSES_MAX = 16 };
+
+/* Pushes the three tables, and returns the index of the first one. */
+static int push_notes(lua_State *L)
+{
+    static char keys[NOTE_TABLES];
+    luaL_checkstack(L, NOTE_TABLES + 8, "global variables");
+    for (int i = 0; i < NOTE_TABLES; i++) {
+        if (lua_rawgetp(L, LUA_REGISTRYINDEX, &keys[i]) == LUA_TNIL) {
+            lua_pop(L, 1);
+            lua_newtable(L);
+            lua_pushvalue(L, -1);
+            lua_rawsetp(L, LUA_REGISTRYINDEX, &keys[i]);
+        }
+    }
+    return lua_gettop(L) - NOTE_TABLES + 1;
+}
+
+/* Pops a key, and returns its moment in the table; 0: it has none. */
+static lua_Integer pop_moment(lua_State *L, int table)
+{
+    lua_rawget(L, table);
+    const lua_Integer moment = lua_tointeger(L, -1);
+    lua_pop(L, 1);
+    return moment;
+}
+
+static void note_values(lua_State *L, int notes, lua_Integer moment)
+{
+    lua_pushglobaltable(L);
+    const int globals = lua_gettop(L), key = globals + 1, value = globals + 2;
+    for (lua_pushnil(L); lua_next(L, globals); lua_settop(L, key)) {
+        sandbox_charge(L, 4);
+        lua_pushvalue(L, key);
+        if (lua_rawget(L, notes + VALUES) != LUA_TNIL && !lua_rawequal(L, -1, value)) {
+            lua_pushvalue(L, key);
+            lua_pushinteger(L, moment);
+            lua_rawset(L, notes + CHANGED);
+        }
+        lua_pushvalue(L, key);
+        lua_pushvalue(L, value);
+        lua_rawset(L, notes + VALUES);
+    }
+    lua_pop(L, 1);
+}
+
+static lua_Integer current_moment(lua_State *L, int notes)
+{
+    lua_pushinteger(L, 0);
+    return pop_moment(L, notes + MADE);
+}
+
+void globals_note_process(lua_State *L, int function)
+{
+    const int notes = push_notes(L);
+    const lua_Integer moment = current_moment(L, notes);
+    if (moment < NOTED_PROCESSES_MAX) {
+        note_values(L, notes, moment);
+        lua_pushinteger(L, moment + 1);
+        lua_rawseti(L, notes + MADE, 0);
+        lua_pushvalue(L, function);
+        if (pop_moment(L, notes + MADE) == 0) {
+            lua_pushvalue(L, function);
+            lua_pushinteger(L, moment + 1);
+            lua_rawset(L, notes + MADE);
+        }
+    }
+    lua_settop(L, notes - 1);
+}
+
+typedef struct change_search {
+    data_search data;
+    process_handle *reader;
+    lua_Integer made; /* the moment of its process() */
+    int changed;      /* index of that table */
+} change_search;
+
+static void find_changed(data_search *data, const fact *f)
+{
+    const change_search *s = (change_search *)data;
+    if (f->kind != FACT_READS_GLOBAL || s->reader->global) {
+        return;
+    }
+    lua_pushstring(data->L, f->name);
+    if (pop_moment(data->L, s->changed) >= s->made) {
+        s->reader->global =
+            g_strdup_printf("%s (line %d): the file assigns the global variable %.60s again after "
+                            "process(), so all processes read its last value; if each needs its "
+                            "own value, write `local %.60s` in the loop",
+                            s->reader->name, f->line, f->name, f->name);
+    }
+}
+
+void globals_find_changed(lua_State *L)
+{
+    const script *of = script_of(L);
+    if (of->out->process_count < 2) {
+        return;
+    }
+    const int notes = push_notes(L);
+    note_values(L, notes, current_moment(L, notes));
+    lua_pushnil(L);
+    const bool has_changes = lua_next(L, notes + CHANGED);
+    change_search s = {{L, find_changed, .follows_fields = true}, .changed = notes + CHANGED};
+    data_search_begin(&s.data);
+    for (uint32_t i = 0; has_changes && i < of->out->process_count; i++) {
+        s.reader = of->processes[i];
+        lua_rawgeti(L, LUA_REGISTRYINDEX, s.reader->function);
+        s.made = pop_moment(L, notes + MADE);
+        data_search_visit(&s.data, s.made > 0 ? s.reader->function : LUA_NOREF);
+        if (s.reader->global) {
+            break;
+        }
+    }
+    lua_settop(L, notes - 1);
 }
 
 /* ----------------------------------------------------------------------------- the language */

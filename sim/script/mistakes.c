@@ -9,6 +9,8 @@
  *   assert("text", ok)      a text or a number is always true
  *   me:check(has_quorum)    so is a function that is not called
  *   if #queue then          so is a length
+ *   if a == 1 or 2 then     so is the 2
+ *   if #queue == "2" then   a length is never a text; the result of test_and_set() is never true
  *   q:remove(q:find(x))     find() has two results, and remove() takes them as a range
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
@@ -141,6 +143,21 @@ static bool can_have_own_method(const source *text, const char *name)
     return source_defines(text, name) || source_assigns(text, name);
 }
 
+/* The first result of compare_and_swap() is true or false, and that of the others is a number. */
+static void check_atomic_result(lua_State *L, const fact *f)
+{
+    static const char *const names[] = {"compare_and_swap", "test_and_set", "fetch_and_add", NULL};
+    const bool swaps = strcmp(f->name, names[0]) == 0;
+    if (g_strv_contains(names, f->name) &&
+        f->with != (swaps ? COMPARED_BOOLEAN : COMPARED_NUMBER) &&
+        !can_have_own_method(&script_of(L)->text, f->name)) {
+        fail_at(L, f->line, "%s() returns %s, so this test always has the same result; %s", f->name,
+                swaps ? "true or false" : "the old value of the word",
+                swaps ? "the old value of the word is its second result"
+                      : "compare it with a number, such as 0 or 1");
+    }
+}
+
 /* What the file does with the global variables that have the names of scenario_keys. */
 typedef struct key_variables {
     lua_State *L;
@@ -229,6 +246,15 @@ static void on_fact(void *context, const fact *f)
                 "the result of # or count() is a number, which is always true, even 0; compare it, "
                 "for example #me.queue > 0");
     }
+    if (f->kind == FACT_COMPARES_COUNT && !source_mentions(&script_of(L)->text, "__len")) {
+        fail_at(L, f->line,
+                "the result of # or count() is a number, so it is never %s; compare it with a "
+                "number, for example #me.queue == 2",
+                f->with == COMPARED_TEXT ? "a text" : "equal to true or false");
+    }
+    if (f->kind == FACT_COMPARES_CALL) {
+        check_atomic_result(L, f);
+    }
     if (f->kind == FACT_REMOVES_FOUND && !can_have_own_method(&script_of(L)->text, "find") &&
         !can_have_own_method(&script_of(L)->text, "remove")) {
         fail_at(L, f->line,
@@ -268,6 +294,17 @@ static void refuse_repeated_key(lua_State *L)
             text->text + key.at, source_line(text, key.other));
 }
 
+static void refuse_or_constant(lua_State *L)
+{
+    const source text = {script_of(L)->text.text, script_of(L)->text.size}; /* it is read once */
+    const size_t at = source_or_constant(&text);
+    if (at != SOURCE_NOWHERE) {
+        fail_at(L, source_line(&text, at),
+                "a text or a number after `or` is always true, even 0; repeat the comparison, as "
+                "in role == \"a\" or role == \"b\", or write a default in brackets: (n or 0) > 1");
+    }
+}
+
 static void refuse_late_change(lua_State *L)
 {
     const script *s = script_of(L);
@@ -287,10 +324,12 @@ int find_mistakes(lua_State *L)
     data_check_closed(L);
     refuse_late_change(L);
     refuse_repeated_key(L);
+    refuse_or_constant(L);
     size_t size = g_strv_length((char **)(uintptr_t)scenario_keys) * sizeof(struct key_use);
     key_variables variables = {L, script_allocate(L, size)};
     bytecode_read(L, on_fact, &variables);
     refuse_key_outside(&variables);
     find_unused_variable(script_of(L));
+    globals_find_changed(L);
     return 0;
 }

@@ -54,6 +54,7 @@ static int make_process(lua_State *L)
         read_switch(&r, "on_recover", &h->on_recover);
         process_take_name(&r, h);
     }
+    globals_note_process(L, given);
     lua_pushvalue(L, given);
     h->function = luaL_ref(L, LUA_REGISTRYINDEX);
     return 1;

@@ -62,8 +62,8 @@ static void on_fact(data_search *data, const fact *f)
     } else if (fact_uses_all_globals(f) && s->global) {
         lua_pushstring(L, s->global);
         check_use(s, s->global);
-    } else if (s->user == NULL && f->kind == FACT_READS_ZERO) {
-        comparison_check_zero(L, f);
+    } else if (s->user == NULL && f->kind == FACT_READS_BELOW_ONE) {
+        comparison_check_index(L, f);
     } else if (s->user == NULL && f->kind == FACT_COMPARES) {
         comparison_check_name(L, f);
     } else if (f->kind == FACT_READS_GLOBAL) {

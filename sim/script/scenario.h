@@ -251,7 +251,7 @@ bool scenario_process_needs_lock_or_room(const scenario *s, uint32_t process);
 const char *scenario_process_failure(const scenario *s, uint32_t process, bool only_mistakes,
                                      uint32_t index);
 /* "bob (line 5): all processes share `answer`; write `local answer`": a global variable that the
- * process has created, probably by mistake. NULL: none. */
+ * process has created, or that it reads after the file has changed it. NULL: none. */
 const char *scenario_process_global(const scenario *s, uint32_t process);
 /* How often the process has used the time, a random number or an answer of a component. */
 uint64_t scenario_process_surprises(const scenario *s, uint32_t process);

@@ -196,7 +196,7 @@ typedef struct process_handle {
     int child;            /* during p:fork(): reference of the handle of the child */
     char name[NAME_SIZE];
     GArray *failures; /* process_failure, also of earlier children with its index; NULL: none */
-    char *global;     /* the first global variable that it has created; NULL: none */
+    char *global;     /* the remark about a global variable that it uses; NULL: none */
 } process_handle;
 
 /* ------------------------------------------------------------------------------- the script */
@@ -345,6 +345,11 @@ typedef struct language_function {
 
 /* Adds functions to the table on top of the Lua stack. The last one is empty. */
 void functions_open(lua_State *L, const language_function *functions);
+/* For process(): notes the values that the global variables have now. Argument `function` is the
+ * function of the process. */
+void globals_note_process(lua_State *L, int function);
+/* After the file has run: finds a process that reads a global variable that has changed since. */
+void globals_find_changed(lua_State *L);
 /* Makes all global names of the language, in a new sandbox. */
 void language_open(script *s);
 

@@ -331,6 +331,65 @@ bool source_assigns_field(const source *s, const char *table, const char *field)
     return is_spent(s);
 }
 
+/* What the value before a closing bracket or a comma is for. */
+typedef enum bracket_use { USE_VALUE, USE_OPERAND, USE_ASSERTION } bracket_use;
+
+/* `before`: the three tokens before an opening bracket, the nearest first. */
+static bracket_use use_of_bracket(const source *s, const token *bracket, const token before[3])
+{
+    static const char *const words[] = {"if", "elseif", "while", "not", "and", "or", NULL};
+    const bool is_member = is(s, &before[1], ".") || is(s, &before[1], ":");
+    const bool asserts = is_member ? is(s, &before[0], "check") && is(s, &before[2], "me")
+                                   : is(s, &before[0], "assert");
+    if (!is(s, bracket, "(")) {
+        return USE_VALUE;
+    }
+    return asserts ? USE_ASSERTION : is_any(s, &before[0], words) ? USE_OPERAND : USE_VALUE;
+}
+
+static bool is_constant(const token *t)
+{
+    return t->is_string || t->is_number;
+}
+
+/* Lua makes no instruction for such a constant, so the bytecode does not show it. */
+size_t source_or_constant(const source *s)
+{
+    enum { DEPTH_MAX = 256 }; /* Lua allows 200 levels */
+    static const char *const opening[] = {"(", "[", "{", NULL};
+    static const char *const closing[] = {")", "]", "}", NULL};
+    bracket_use uses[DEPTH_MAX] = {USE_VALUE};
+    token t, after, before[3] = {{0}};
+    size_t depth = 0;
+    bool in_while = false; /* `for i = 1, n or 3 do` is correct */
+    for (size_t at = source_start(s); depth + 1 < DEPTH_MAX && next(s, at, &t);
+         at = t.at + t.size) {
+        if (is_constant(&before[0]) && is(s, &before[1], "or")) {
+            after = t;
+            const bool is_closed = is(s, &t, ")");
+            const bool is_operand =
+                is_closed && uses[depth] == USE_OPERAND && next(s, t.at + t.size, &after);
+            if (is(s, &after, "then") || (in_while && is(s, &after, "do")) ||
+                (is_operand && is(s, &after, "and")) ||
+                (uses[depth] == USE_ASSERTION && is_constant(&before[2]) &&
+                 (is_closed || is(s, &t, ",")))) {
+                return before[0].at;
+            }
+        }
+        if (is_any(s, &t, opening)) {
+            uses[++depth] = use_of_bracket(s, &t, before);
+        } else if (is_any(s, &t, closing)) {
+            depth -= depth > 0;
+        } else if (is(s, &t, ",") || is(s, &t, "function")) {
+            uses[depth] = USE_VALUE;
+        }
+        in_while = is(s, &t, "while") || (in_while && !is(s, &t, "do") && !is(s, &t, "for"));
+        memmove(before + 1, before, 2 * sizeof *before);
+        before[0] = t;
+    }
+    return SOURCE_NOWHERE;
+}
+
 bool source_assigns_again(const source *s, const char *name)
 {
     token t;

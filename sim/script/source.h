@@ -62,6 +62,9 @@ typedef struct repeated_key {
 
 /* Finds the first key that a table constructor has twice, as in { a = 1, a = 2 }. */
 bool source_repeated_key(const source *s, repeated_key *found);
+/* Offset of the first string or number that ends a condition after `or`, as in
+ * `if role == "a" or "b" then`; SOURCE_NOWHERE if there is none. */
+size_t source_or_constant(const source *s);
 /* Returns true if the source contains `name =`: as a key, a field or a variable. */
 bool source_assigns(const source *s, const char *name);
 /* The same if the value is a string that begins with a digit: name = "5ms". */

@@ -1005,6 +1005,33 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
     }
 }
 
+Test (summary, names_a_global_variable_that_the_file_changes_after_process) {
+    static const struct {
+        const char *before, *in_loop;
+        bool has_remark;
+    } cases[] = {
+        {"", "x = i", true},
+        {"", "x = { i }", true},
+        {"", "local x = i", false},
+        {"", "x = 5 unread = i", false},
+        {"x = 1 x = 2", "", false},
+        {"x = {}", "x[i] = i", false},
+        {"x = 1 all[3] = process(0, function(p) end) x = 2", "", false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *file = g_strdup_printf(
+            "local all = {} %s for i = 1, 2 do %s\n"
+            "all[i] = process(0, function(p) p:note(type(x)) end) end\n"
+            "return scenario { nodes = 1, run = channel.mailbox {}, processes = all }",
+            cases[i].before, cases[i].in_loop);
+        char *text = summary_of(file);
+        const bool has = strstr(text, "p1 (line 2): the file assigns the global variable x again");
+        cr_expect_eq(has, cases[i].has_remark, "case %zu:\n%s", i, text);
+        g_free(text);
+        g_free(file);
+    }
+}
+
 #define WITH_CHILD(first, second)                                                                  \
     PROCESSES("1", "channel.mailbox {}", "local child = p:fork(function(c) end) " first, second)
 

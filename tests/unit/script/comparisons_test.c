@@ -591,3 +591,50 @@ Test (comparisons, a_node_or_an_operation_is_never_equal_to_a_constant) {
           "print(run.DONE[1] == nil, (run.DONE[1] or false) == false, run.DONE[1] == run.DONE[2])",
           NULL);
 }
+
+Test (comparisons, a_list_has_no_entry_below_one) {
+    check("print(me.queue[0])", "", "me.queue[0] is always nil; the first entry is me.queue[1]");
+    check("print(me.log[-1])", "", "me.log[-1] is always nil; the last entry is me.log[#me.log]");
+    check("print(me.logs[m.from][0])", "", "me.logs[...][0] is always nil");
+    check("print(me.neighbours[0])", "", "me.neighbours[0] is always nil");
+    check("", "local a = run.nodes[0].log return a[-2]", "run.nodes[...].log[-2] is always nil");
+    check("", "return run.nodes[0].marks_kind[0]", "marks_kind[0] is always nil");
+    check("", "return run.DONE[-1]", "the last entry is run.DONE[#run.DONE]");
+    check("print(me.votes[0], me.logs[0][1], me.log[#me.log], me.log[m.n - 1], me.log[300]) "
+          "local prev = 0 print(me.log[prev]) for i = 0, 2 do print(me.log[i]) end "
+          "print(me.log[m.ok and 1 or -1], me.log[m.ok and 1 or 0], OUTER.list[0])",
+          "print(run.nodes[0].votes[0], run.nodes[0].counts[0], run.DONE[#run.DONE])", NULL);
+    check("local FIRST <const> = 0 print(me.log[FIRST], me.neighbours[FIRST])", "", NULL);
+    check("", "local a = run.nodes[0].log a[0] = 0 a[-1] = 0 return a[0] + a[-1]", NULL);
+    check("", "local n = run.nodes[0] n.log = n.votes return n.log[0]", NULL);
+}
+
+Test (comparisons, a_condition_cannot_end_with_or_and_a_constant) {
+    static const char *const wrong[] = {
+        "if me.phase == 'idle' or 'busy' then end",
+        "if not (me.phase == 'idle' or 'busy') then end",
+        "if (me.n == 1 or 2 or 3) and me.ok then end",
+        "while me.n == 1 or 2 do end",
+        "me:check(me.n == 1 or 2, 'text')",
+        "assert(me.n == 1 or 2)",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(wrong); i++) {
+        check(wrong[i], "", "after `or` is always true");
+    }
+    check("local x = THREE while x do break end for i = 1, x or 3 do end "
+          "for i = 1, x and (x or 3) do end if (x or 0) > 1 or 1 == x then end "
+          "if tonumber(x or 0) then end if not (x or 'a'):find('b') then end "
+          "x = x and (x or 1) or 2 assert(x, x or 'text') assert(OUTER.list[x or 1])",
+          "return #run.DONE == 0 or 'text'", NULL);
+}
+
+Test (comparisons, a_count_and_the_result_of_an_atomic_call_have_a_type) {
+    check("", "if #run.DONE == '2' then return 'no' end", "a number, so it is never a text");
+    check("print(me.votes:count() == true)", "", "never equal to true or false");
+    check("print(m:test_and_set(1, 0) == true)", "", "test_and_set() returns the old value");
+    check("print(m:compare_and_swap(1, 0, 0, 1) == 0)", "", "returns true or false");
+    check("local ok, old = m:compare_and_swap(1, 0, 0, 1) print(ok == false, old == 0) "
+          "print(m:test_and_set(1, 0) == 1, m:test_and_set(1, 0) == nil, #me.log .. '' == '2')",
+          "", NULL);
+    check("local own = { test_and_set = next } print(own:test_and_set(1) == true)", "", NULL);
+}
