@@ -386,8 +386,9 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     }
     guint unfinished = list_other_processes(g, text, false);
     list_other_processes(g, text, true);
+    const bool awaits_message = first && first->body.awaits == AWAITS_ANSWER;
     if (stuck > 0 && !name_fault(g, w, text) &&
-        !setbacks_name_crash(g->setbacks, w, since.record, text)) {
+        !setbacks_name_crash(g->setbacks, w, since.record, awaits_message, text)) {
         name_earlier_fault(g, w, text);
         if (could_serve(g)) {
             g_string_append(text,

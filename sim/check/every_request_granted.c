@@ -278,7 +278,7 @@ static void name_unasked(const granting *self, const world *w, const request *ol
     closeness closest;
     setbacks_date(self->setbacks, w, &wait, &closest);
     if (closest < FAULT_NEAR) {
-        setbacks_name_crash(self->setbacks, w, self->unasked_crash, text);
+        setbacks_name_crash(self->setbacks, w, self->unasked_crash, false, text);
     }
     GString *grant = g_string_new(NULL);
     g_string_printf(grant,

@@ -97,6 +97,9 @@ typedef struct suspects {
     moment_of_run since; /* the wait has been without hope */
 } suspects;
 
+/* No message waits for the node of this crash or pause, and none was sent to it or by it later. */
+bool setbacks_is_unnoticed(const setbacks *s, const record *r);
+
 /* `overdue`: a result of followups_overdue(). */
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue);

@@ -146,10 +146,12 @@ static void blame(const setbacks *s, const record *r)
 }
 
 /* The only fault that the reason names. */
-static void prepend_cause(const setbacks *s, const world *w, const record *r, GString *text)
+static void prepend_cause(const setbacks *s, const world *w, const record *r, bool is_uncertain,
+                          GString *text)
 {
     size_t before = text->len;
     prepend(s, w, r, text);
+    g_string_prepend(text, is_uncertain ? POSSIBLE_CAUSE : "");
     reason_notes_add(s->notes, PART_CAUSE, text, text->len - before);
     blame(s, r);
 }
@@ -353,7 +355,7 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
                      .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &result);
     if (result.found.number > 0) {
-        prepend_cause(s, w, &result.found, text);
+        prepend_cause(s, w, &result.found, false, text);
     }
     return result.found.number > 0;
 }
@@ -369,11 +371,12 @@ const record *setbacks_crash(const setbacks *s, uint64_t number)
     return NULL;
 }
 
-bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, GString *text)
+bool setbacks_name_crash(const setbacks *s, const world *w, uint64_t number, bool awaits_message,
+                         GString *text)
 {
     const record *crash = setbacks_crash(s, number);
     if (crash) {
-        prepend_cause(s, w, crash, text);
+        prepend_cause(s, w, crash, awaits_message && setbacks_is_unnoticed(s, crash), text);
     }
     return crash != NULL;
 }

@@ -234,14 +234,18 @@ static record trace_to_fault(const setbacks *s, const endless_wait *wait, suspec
                                                        : *fault;
 }
 
-/* Nothing shows that a crash or a pause has disturbed the wait if the node held nothing, no message
- * waits for it, and none was sent to it or by it afterwards. */
+bool setbacks_is_unnoticed(const setbacks *s, const record *r)
+{
+    return s->missed[r->node] < r->number &&
+           followups_last_message(s->followups, r->node) < r->number &&
+           !followups_has_message_for(s->followups, r->node);
+}
+
+/* Nothing shows that such a crash or pause has disturbed the wait if the node held nothing. */
 static bool is_unnoticed(const setbacks *s, const endless_wait *wait, const record *r)
 {
     return r->number != wait->holder_crash && r->number != wait->unreleased &&
-           s->missed[r->node] < r->number &&
-           followups_last_message(s->followups, r->node) < r->number &&
-           !followups_has_message_for(s->followups, r->node);
+           setbacks_is_unnoticed(s, r);
 }
 
 /* Is it the cut of one link that works again, and between whose nodes no message was lost? */

@@ -386,8 +386,8 @@ static const struct ending {
      "continue"},
     {"the sender's node crashes", MAIL ", faults = { at('9ms', crash(1)) }",
      A("p:receive()") B_ON_1("p:sleep('1s') p:send(0, 'x')"), VERDICT_VIOLATED,
-     "node 1 crashed at 9.00 ms; a (line 2) waits in p:receive(); from 9.00 ms on, it cannot "
-     "continue"},
+     "possible cause: node 1 crashed at 9.00 ms; a (line 2) waits in p:receive(); "
+     "from 9.00 ms on, it cannot continue"},
     {"the release of a resource is lost",
      "nodes = 2, run = mutex.coordinator {}, faults = { drop('RELEASE', nth(1)) }",
      A("p:sleep('2ms') p:lock(0)") B_ON_1("p:lock(0) p:sleep('10ms') p:unlock(0)"),
@@ -615,8 +615,8 @@ static const struct ending {
     {"a process that its node does not start again",
      MAIL ", duration = '5ms', faults = { at('1ms', crash(1, { lasts = '10ms' })) }",
      A("p:receive()") B_ON_1("p:sleep('5ms') p:send(0, 'x')"), VERDICT_VIOLATED,
-     "node 1 crashed at 1.00 ms; a (line 2) waits in p:receive(); from 1.00 ms on, it cannot "
-     "continue"},
+     "possible cause: node 1 crashed at 1.00 ms; a (line 2) waits in p:receive(); "
+     "from 1.00 ms on, it cannot continue"},
     {"a node that joins late",
      MAIL ", duration = '5ms', late = { 1 }, faults = { at('9ms', "
           "join(1)) }",

@@ -178,6 +178,14 @@ Test (possible_causes, leave_out_a_loss_on_the_way_to_a_node_that_stays_down) {
                  "possible cause: the REQUEST from node 1 to node 2 was lost at 10.0 ms; ");
 }
 
+/* The server never answers, but it could have done so later. */
+Test (possible_causes, include_the_crash_of_an_idle_process_that_could_have_sent) {
+    expect_cause("nodes = 2, run = channel.mailbox {}, faults = { at('100ms', crash(0)) }, "
+                 "processes = { process(0, function(p) p:serve() p:receive() p:receive() end), "
+                 "process(1, function(p) p:send(0, 'x') p:receive() end) }",
+                 "every_process_ends", "possible cause: node 0 crashed at 100 ms; ");
+}
+
 /* The sender forgets to deliver its own message. */
 Test (possible_causes, are_not_certain_if_no_message_follows_a_crash) {
     expect_cause(
