@@ -49,6 +49,12 @@ void safety_violate(void *self, const finding *violation)
     ((safety_check *)self)->violation = *violation;
 }
 
+int64_t safety_violated_at(const void *check)
+{
+    const finding *found = &((const safety_check *)check)->violation;
+    return found->verdict == VERDICT_VIOLATED ? found->at : -1;
+}
+
 void safety_record(void *check, const world *w, const record *r)
 {
     safety_check *self = check;

@@ -49,6 +49,8 @@ void safety_destroy(void *self);
  * returns true, it calls safety_violate() with the finding, and no further step. */
 void *safety_state(void *self);
 void safety_violate(void *self, const finding *violation);
+/* The time of the violation that the check has found so far; -1: there is none. */
+int64_t safety_violated_at(const void *self);
 
 /* The property that the state belongs to. */
 const property *safety_property(const void *state);

@@ -57,6 +57,8 @@ struct breaches {
     uint32_t election; /* the component of breaches_led_at(); STACK_MAX: none */
     map led_at;        /* node -> time */
     clock_history *clocks;
+    uint64_t *involved; /* for each node its first record of this kind; NULL: no clock drifts */
+    bool sees_messages;
     disturbances others;
 };
 
@@ -68,6 +70,22 @@ static bool add_timing(breaches *b, timing_fault fault)
         g_array_append_val(b->timing, fault);
     }
     return has_room;
+}
+
+static void add_drift(breaches *b, const world *w, uint32_t node, int64_t at)
+{
+    const int64_t drift = world_clock_drift(w, node);
+    clock_history_add(b->clocks, node, at, drift);
+    if (drift != 0 && b->involved == NULL) {
+        b->involved = g_new0(uint64_t, b->nodes);
+    }
+}
+
+static void involve(breaches *b, uint32_t node, const record *r)
+{
+    if (node < b->nodes && b->involved[node] == 0) {
+        b->involved[node] = r->number;
+    }
 }
 
 breaches *breaches_new(const world *w)
@@ -87,7 +105,7 @@ breaches *breaches_new(const world *w)
     b->clocks = clock_history_new(b->nodes);
     map_init(&b->lost_copies, sizeof(lost_copies));
     for (uint32_t node = 0; node < b->nodes; node++) {
-        clock_history_add(b->clocks, node, 0, world_clock_drift(w, node));
+        add_drift(b, w, node, 0);
     }
     for (uint32_t i = 0; i < b->count; i++) {
         b->algorithms[i] = config->stack[i].algorithm;
@@ -105,6 +123,7 @@ breaches *breaches_new(const world *w)
         if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) && (assumes & DASIM_TIMELY)) {
             b->components[i].series = series_log_new();
         }
+        b->sees_messages |= b->components[i].needs_order || b->components[i].series;
         map_init(&b->components[i].early, sizeof(early_losses));
         map_init(&b->components[i].links, sizeof(uint64_t));
         map_init(&b->components[i].calls, sizeof(uint64_t));
@@ -131,6 +150,7 @@ void breaches_free(breaches *b)
         g_array_free(b->timing, TRUE);
         map_clear(&b->lasting);
         clock_history_free(b->clocks);
+        g_free(b->involved);
         map_clear(&b->led_at);
         map_clear(&b->lost_copies);
     }
@@ -347,10 +367,28 @@ static void on_clock(breaches *b, const world *w, const record *r, int64_t step)
         add_timing(b, (timing_fault){TIMING_STEP, r->node, now, MAX(step, -INT64_MAX),
                                      !world_is_involved(w, r->node)});
     }
-    clock_history_add(b->clocks, r->node, r->at, world_clock_drift(w, r->node));
+    add_drift(b, w, r->node, r->at);
+    if (b->involved && b->involved[r->node] == 0 && world_is_involved(w, r->node)) {
+        involve(b, r->node, r);
+    }
 }
 
-const clock_history *breaches_clocks(const breaches *b)
+static void find_involved(breaches *b, const record *r)
+{
+    const uint32_t kinds = MESSAGE_RECORDS | RECORDS(RECORD_TIMER) | RECORDS(RECORD_REQUEST);
+    if (RECORDS(r->kind) & kinds) {
+        involve(b, r->node, r);
+        involve(b, r->kind == RECORD_RECEIVE ? r->peer : NOBODY, r);
+    }
+}
+
+bool breaches_was_involved(const breaches *b, const world *w, uint32_t node, uint64_t until)
+{
+    return (b->involved[node] > 0 && b->involved[node] <= until) ||
+           (!b->sees_messages && world_is_involved(w, node));
+}
+
+clock_history *breaches_clocks(const breaches *b)
 {
     return b->clocks;
 }
@@ -396,7 +434,7 @@ static void add_timeout(component_breaches *c, moment_of_run begin, const record
 {
     if (c->timeouts->len < TIMEOUTS_MAX) {
         const expired_timeout next = c->timeouts->len + 1 < TIMEOUTS_MAX
-                                         ? (expired_timeout){begin, {r->number, r->at}, r->node}
+                                         ? (expired_timeout){begin, {r->number, r->at}}
                                          : (expired_timeout){.end = {r->number, INT64_MAX}};
         g_array_append_val(c->timeouts, next);
     }
@@ -433,6 +471,9 @@ static bool is_fault_or_repair(const record *r)
 static void on_record(void *self, const world *w, const record *r)
 {
     breaches *b = self;
+    if (b->involved) {
+        find_involved(b, r);
+    }
     if (r->kind == RECORD_TIMER || (r->kind == RECORD_INDICATION && r->type == DASIM_LEADER)) {
         note_leader(b, w, r);
     } else if (is_fault_or_repair(r)) {
@@ -470,9 +511,8 @@ observer breaches_observer(breaches *b)
                        RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK) |
                        RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE) | RECORDS(RECORD_BOOT) |
                        RECORDS(RECORD_INDICATION) | RECORDS(RECORD_LINKS);
+    records |= b->sees_messages ? RECORDS(RECORD_RECEIVE) : 0;
     for (uint32_t i = 0; i < b->count; i++) {
-        records |=
-            b->components[i].needs_order || b->components[i].series ? RECORDS(RECORD_RECEIVE) : 0;
         records |= b->components[i].has_timeouts ? RECORDS(RECORD_TIMER) : 0;
     }
     return (observer){b, on_record, records};

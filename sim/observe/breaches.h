@@ -56,7 +56,6 @@ typedef struct expired_timeout {
     moment_of_run
         begin; /* of the wait: only its record or only its time is known, the other is 0 */
     moment_of_run end;
-    uint32_t node;
 } expired_timeout;
 
 /* These timeouts, in the order of their ends. If there are too many, the last one stands for all
@@ -95,7 +94,10 @@ enum { TIMING_FAULTS_MAX = 1 << 16 }; /* later ones are not kept */
 /* In the order of their beginning. */
 const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count);
 
-const clock_history *breaches_clocks(const breaches *b);
+clock_history *breaches_clocks(const breaches *b);
+/* Has the node had a timer, a request or a message up to the record `until`? Only for the nodes of
+ * breaches_clocks(). If this observer does not follow messages, later ones count, too. */
+bool breaches_was_involved(const breaches *b, const world *w, uint32_t node, uint64_t until);
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {

@@ -20,6 +20,8 @@ struct clock_history {
     GArray *nodes; /* uint32_t */
     map periods;   /* node -> GArray of period; the first one begins at 0 */
     uint32_t periods_max;
+    int64_t (*kept_until)(const void *context); /* can be NULL */
+    const void *context;
 };
 
 clock_history *clock_history_new(uint32_t nodes)
@@ -62,17 +64,29 @@ static int64_t gain_until(const period *p, int64_t at)
     return p->gain + (int64_t)((__int128)(at - p->at) * p->ppb / billion);
 }
 
-/* Joins the periods of the older half in pairs. */
-static void thin_out(GArray *all)
+void clock_history_keep(clock_history *h, int64_t (*until)(const void *), const void *context)
 {
-    const guint pairs = all->len / 4;
-    for (guint i = 0; i < pairs; i++) {
-        period p = g_array_index(all, period, 2 * i);
-        const period *next = &g_array_index(all, period, 2 * i + 2);
-        p.ppb = (int64_t)((__int128)(next->gain - p.gain) * billion / (next->at - p.at));
-        g_array_index(all, period, i) = p;
+    h->kept_until = until;
+    h->context = context;
+}
+
+/* If too many periods follow those that are kept, joins the older half of them in pairs. */
+static void thin_out(const clock_history *h, GArray *all)
+{
+    const int64_t until = h->kept_until ? h->kept_until(h->context) : -1;
+    period *first = &g_array_index(all, period, 0);
+    const guint kept = until < 0 ? 0 : (guint)(period_at(all, until) - first) + 1;
+    if (all->len - kept <= h->periods_max) {
+        return;
     }
-    g_array_remove_range(all, pairs, pairs);
+    const guint pairs = (all->len - kept) / 4;
+    for (guint i = 0; i < pairs; i++) {
+        period p = first[kept + 2 * i];
+        const period *next = &first[kept + 2 * i + 2];
+        p.ppb = (int64_t)((__int128)(next->gain - p.gain) * billion / (next->at - p.at));
+        first[kept + i] = p;
+    }
+    g_array_remove_range(all, kept + pairs, pairs);
 }
 
 void clock_history_add(clock_history *h, uint32_t node, int64_t at, int64_t ppb)
@@ -96,7 +110,7 @@ void clock_history_add(clock_history *h, uint32_t node, int64_t at, int64_t ppb)
         g_array_append_val(all, next);
     }
     if (all->len > h->periods_max) {
-        thin_out(all);
+        thin_out(h, all);
     }
 }
 
@@ -134,12 +148,6 @@ static __int128 time_after(const GArray *all, int64_t at, int64_t by)
     }
     const period *p = &g_array_index(all, period, low);
     return p->at + (local - p->at - p->gain) * billion / (billion + p->ppb);
-}
-
-int64_t clock_history_length(const clock_history *h, uint32_t node, int64_t from, int64_t timeout)
-{
-    const __int128 length = time_after(periods_of(h, node), from, timeout) - from;
-    return (int64_t)CLAMP(length, 0, INT64_MAX);
 }
 
 int64_t clock_history_start(const clock_history *h, uint32_t node, int64_t end, int64_t timeout)

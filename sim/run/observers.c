@@ -82,6 +82,8 @@ void observers_make(execution *x)
         x->result->lock_requests = lock_requests_new(x->session->world);
         x->result->reach = reach_new(x->scenario);
         make_checker(x);
+        clock_history_keep(breaches_clocks(x->result->breaches), checker_last_violation,
+                           x->checker);
         x->measures = checker_new(x->session->world, measures_of(x->scenario), NULL, 0);
     }
 }

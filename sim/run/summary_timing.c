@@ -2,8 +2,9 @@
  * What can have made a timeout wrong? One run cannot prove it. So each pause and step before the
  * violation is a possible cause if it is large enough and its node was not idle. The latest ones
  * are named, then the clocks that changed the length of a timeout most, and then the slowest
- * message, unless a pause explains its delay. A clock that fits a wrong suspicion comes first. A
- * message, or a pause that has ended, counts only if it overlaps the wait for a timeout.
+ * message, unless a pause explains its delay. A clock that fits a wrong suspicion comes first. The
+ * clock of a node that had no part in the run does not count, nor does a rate after the violation.
+ * A message, or a pause that has ended, counts only if it overlaps the wait for a timeout.
  */
 #include "run/summary.h"
 #include "run/summary_internal.h"
@@ -100,58 +101,43 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     return t;
 }
 
-/* How well a clock explains the violation. */
-typedef enum clock_rank { RANK_NO_TIMEOUT, RANK_TIMEOUT, RANK_SUSPICION } clock_rank;
-
 /* The clock of a node as a possible cause. */
 typedef struct wrong_clock {
     uint32_t node;
-    clock_rank rank;
+    bool fits_suspicion;
     int64_t length; /* of one timeout, in simulated time */
     int64_t error;  /* by which the timeout was too short or too long */
 } wrong_clock;
 
-static bool is_large(const timing *t, int64_t error)
+/* Has the clock made a timeout wrong that ends at the time `at`, or should end then? Only its mean
+ * rate from the start of this timeout until `at` counts. */
+static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
 {
-    return error > 1 && error + 1 >= t->clock_slack; /* 1 ns comes from rounding */
+    const int64_t start = MAX(clock_history_start(h, c->node, at, t->timeout), at - t->timeout);
+    const int64_t gain = clock_history_gain(h, c->node, start, at);
+    const __int128 passed = at - start, length = t->timeout * passed / MAX(passed + gain, 1);
+    c->length = (int64_t)MIN(length, INT64_MAX);
+    /* A slow clock needs longer to make up what it has lost. */
+    c->error = (int64_t)MIN(ABS(gain) * MAX(length, t->timeout) / t->timeout, INT64_MAX);
+    return c->error > 1 && c->error >= t->clock_slack - 1; /* 1 ns comes from rounding */
 }
 
-/* Has the clock shortened a timeout that expires at the time `at`? */
-static bool was_fast(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
+/* A node suspects too early if its own clock is fast, or that of the other node is slow. */
+static bool fits_suspicion(const timing *t, const breaches *b, moment_of_run until, wrong_clock *c)
 {
-    const int64_t start = clock_history_start(h, c->node, at, t->timeout);
-    c->length = clock_history_length(h, c->node, start, t->timeout);
-    c->error = MIN(t->timeout - c->length, clock_history_gain(h, c->node, start, at));
-    return is_large(t, c->error);
+    const disturbances *d = breaches_disturbances(b);
+    return d->suspicion.number > 0 && d->suspicion.at <= until.at &&
+           was_wrong(t, breaches_clocks(b), d->suspicion.at, c) &&
+           c->node == (c->length < t->timeout ? d->suspicion.node : d->suspected);
 }
 
-/* Has the clock lengthened a timeout that should have expired by the time `at`, but has not? Its
- * start is not known, so the earliest and the latest possible start are tried. */
-static bool was_slow(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
-{
-    const int64_t latest = MAX(at - t->timeout, 0);
-    const int64_t earliest = MIN(clock_history_start(h, c->node, at, t->timeout), latest);
-    c->length = MAX(clock_history_length(h, c->node, earliest, t->timeout),
-                    clock_history_length(h, c->node, latest, t->timeout));
-    c->error = MIN(c->length - t->timeout, -clock_history_gain(h, c->node, earliest, at));
-    return is_large(t, c->error);
-}
-
-/* Finds the last timeout that the clock of c->node has made wrong. A timeout expires too early if
- * the clock of its own node is fast, or that of another node is slow. */
+/* Finds the last time at which the clock of c->node was wrong and that mattered: at the violation,
+ * or when a timeout of any node expired. */
 static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run until,
                                wrong_clock *c)
 {
     const clock_history *h = breaches_clocks(b);
-    const disturbances *d = breaches_disturbances(b);
-    c->rank = RANK_SUSPICION;
-    if (d->suspicion.number > 0 && d->suspicion.at <= until.at &&
-        ((c->node == d->suspicion.node && was_fast(t, h, d->suspicion.at, c)) ||
-         (c->node == d->suspected && was_slow(t, h, d->suspicion.at, c)))) {
-        return true;
-    }
-    c->rank = RANK_TIMEOUT;
-    if (was_slow(t, h, until.at, c)) {
+    if (was_wrong(t, h, until.at, c)) {
         return true;
     }
     const GArray *all = breaches_timeouts(b, t->component);
@@ -164,19 +150,17 @@ static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run
     /* After that, a timeout can have expired at any time. */
     for (int64_t at = until.at; at > known_until;
          at = clock_history_change_before(h, c->node, at)) {
-        if (was_fast(t, h, at, c) || was_slow(t, h, at, c)) {
+        if (was_wrong(t, h, at, c)) {
             return true;
         }
     }
     while (count-- > 0) {
-        const expired_timeout *e = &g_array_index(all, expired_timeout, count);
-        if (e->end.record <= until.record && e->end.at <= until.at &&
-            (e->node == c->node ? was_fast : was_slow)(t, h, e->end.at, c)) {
+        const moment_of_run end = g_array_index(all, expired_timeout, count).end;
+        if (end.record <= until.record && end.at <= until.at && was_wrong(t, h, end.at, c)) {
             return true;
         }
     }
-    c->rank = RANK_NO_TIMEOUT; /* but a handler can have read the clock */
-    return was_fast(t, h, until.at, c);
+    return false;
 }
 
 /* Is the clock wrong enough at any time? This saves the search for most clocks of a large run. */
@@ -189,12 +173,11 @@ static bool can_be_wrong(const timing *t, const clock_history *h, uint32_t node)
 static int compare_clocks(const void *left, const void *right)
 {
     const wrong_clock *a = left, *b = right;
-    return a->rank != b->rank     ? (a->rank > b->rank ? -1 : 1)
-           : a->error != b->error ? (a->error > b->error ? -1 : 1)
-                                  : (a->node > b->node) - (a->node < b->node);
+    return a->error != b->error ? (a->error > b->error ? -1 : 1)
+                                : (a->node > b->node) - (a->node < b->node);
 }
 
-/* At most one wrong_clock for each node, the best explanation first. To be freed. */
+/* At most one wrong_clock for each node, the largest error first. To be freed. */
 static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run until)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(wrong_clock));
@@ -204,7 +187,10 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
     until.at = MIN(until.at, world_now(r->world));
     for (uint32_t i = 0; t->timeout > 0 && !t->was_right && i < count; i++) {
         wrong_clock c = {.node = nodes[i]};
-        if (can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c)) {
+        c.fits_suspicion = fits_suspicion(t, r->breaches, until, &c);
+        if (c.fits_suspicion ||
+            (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
+             can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c))) {
             g_array_append_val(all, c);
         }
     }
@@ -291,7 +277,7 @@ static void append_clocks(GString *text, const timing *t, const GArray *all, boo
 {
     for (guint i = 0; i < all->len; i++) {
         const wrong_clock *c = &g_array_index(all, wrong_clock, i);
-        if ((c->rank == RANK_SUSPICION) == fit_suspicion && begin_cause(text, found)) {
+        if (c->fits_suspicion == fit_suspicion && begin_cause(text, found)) {
             append_clock(text, t, c);
         }
     }

@@ -370,6 +370,19 @@ void checker_observe(checker *c, world *w)
     }
 }
 
+int64_t checker_last_violation(const void *c)
+{
+    const GArray *checks = ((const checker *)c)->checks;
+    int64_t last = -1;
+    for (guint i = 0; i < checks->len; i++) {
+        const check *each = &g_array_index(checks, check, i);
+        if (each->property->rule) {
+            last = MAX(last, safety_violated_at(each->self));
+        }
+    }
+    return last;
+}
+
 static expected_verdict expected_of(const checker *c, const world *w, const property *p)
 {
     const expectation *e = find_expectation(c, p->name);

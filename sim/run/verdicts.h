@@ -56,6 +56,8 @@ void checker_free(checker *c); /* may be NULL */
 /* Before the world starts. A checker keeps no pointer to the world: it can continue with another
  * one that was restored. */
 void checker_observe(checker *c, world *w);
+/* During the run: the time of the last violation that is known already; -1: there is none. */
+int64_t checker_last_violation(const void *c);
 /* Judges the properties of dasim now; only those of the scenario go on. Before the next record,
  * remove the observers of the world and call checker_observe() again. */
 void checker_begin_epilogue(checker *c, const world *w, unrecorded_faults unrecorded);

@@ -309,13 +309,48 @@ Test (explanations, a_clock_that_wanders_is_one_cause) {
     expect_words(text, "250 ms; ", false);
 }
 
+/* Nodes 1 and 2 both hold the lock before 100 ms have passed. Later nodes have no part. */
+#define SHORT_LEASE(more, faults)                                                                  \
+    "return scenario { settle = '1ms', " more ", "                                                 \
+    "run = mutex.coordinator { lease = '100ms', request_timeout = '2ms' }, "                       \
+    "processes = { process(1, function(p) p:lock(0) p:sleep('1s') end), "                          \
+    "process(2, function(p) p:sleep('3ms') p:lock(0) end), "                                       \
+    "process(3, function(p) p:sleep('150ms') p:lock(0) end) }, "                                   \
+    "faults = { at('3ms', cut(1, 0)), at(0, set_drift(0, '25%')), " faults " } }"
+#define FAST_FIRST                                                                                 \
+    "cause: the slowest message took 1.00 ms, and the fast clock of node 0 shortens a timeout of " \
+    "100 ms to 80.0 ms"
+
+Test (explanations, the_clock_of_a_node_without_a_part_before_the_violation_is_no_cause) {
+    static const char text[] = SHORT_LEASE("nodes = 5, duration = '200ms'",
+                                           "at(0, set_drift(3, '-40%'), set_drift(4, '-40%'))");
+    expect_words(text, FAST_FIRST, true);
+    expect_words(text, "slow clock", false);
+}
+
+Test (explanations, the_clock_with_the_largest_error_is_named_first) {
+    expect_words(SHORT_LEASE("nodes = 4, duration = '200ms'", "at(0, set_drift(1, '-5%'))"),
+                 FAST_FIRST "; also possible: the slow clock of node 1", true);
+}
+
+Test (explanations, the_rate_of_a_clock_after_the_violation_does_not_count) {
+    expect_words(SHORT_LEASE("nodes = 4, duration = '200ms'",
+                             "at(0, set_drift(1, '-20%')), at('90ms', set_drift(1, '-50%'))"),
+                 "node 1 lengthens a timeout of 100 ms to 125 ms", true);
+    /* With so many nodes, the history of a clock is soon full. */
+    expect_words(SHORT_LEASE("nodes = 16384, duration = '3s'",
+                             "every('10ms', set_drift(0, '-40%'), { from = '100ms' }), "
+                             "every('10ms', set_drift(0, '-30%'), { from = '105ms' })"),
+                 FAST_FIRST, true);
+}
+
 /* With so many nodes, each keeps only a few periods of its clock. */
 Test (explanations, the_recent_rate_of_a_clock_is_kept_after_many_changes) {
     clock_history *h = clock_history_new(1 << 20);
     for (int64_t i = 0; i < 1000; i++) {
         clock_history_add(h, 7, i * 1000000, i % 2 ? -500000000 : 0);
     }
-    cr_expect_eq(clock_history_length(h, 7, 997000000, 1500000), 2000000);
+    cr_expect_eq(clock_history_gain(h, 7, 997000000, 999000000), -500000);
     cr_expect_eq(clock_history_start(h, 7, 999000000, 1500000), 997000000);
     cr_expect_eq(clock_history_gain(h, 7, 0, 1000000000), -250000000);
     clock_history_free(h);
