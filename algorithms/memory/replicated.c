@@ -29,16 +29,30 @@ typedef struct result {
     uint32_t index, term;
 } result;
 
+/* A log in Lua takes these fields. */
+static const dasim_field command_fields[] = {
+    {"value", DASIM_I64, offsetof(command, value)},
+    {"object", DASIM_U32, offsetof(command, object)},
+    {"tag", DASIM_U32, offsetof(command, tag)},
+    {0},
+};
+
+static const dasim_field result_fields[] = {
+    {"index", DASIM_U32, offsetof(result, index)}, {"term", DASIM_U32, offsetof(result, term)},
+    {"value", DASIM_I64, offsetof(result, value)}, {"object", DASIM_U32, offsetof(result, object)},
+    {"tag", DASIM_U32, offsetof(result, tag)},     {0},
+};
+
 enum service { LOG };
 
 static const dasim_use uses[] = {
     [LOG] = {"log",
-             .requests = (const dasim_message[]){{"APPEND", sizeof(command)},
-                                                 {"CONFIRM", sizeof(command)},
+             .requests = (const dasim_message[]){{"APPEND", sizeof(command), command_fields},
+                                                 {"CONFIRM", sizeof(command), command_fields},
                                                  {0}},
-             .indications = (const dasim_message[]){{"APPLIED", sizeof(result)},
-                                                    {"APPENDED", sizeof(result)},
-                                                    {"CONFIRMED", sizeof(result)},
+             .indications = (const dasim_message[]){{"APPLIED", sizeof(result), result_fields},
+                                                    {"APPENDED", sizeof(result), result_fields},
+                                                    {"CONFIRMED", sizeof(result), result_fields},
                                                     {0}}},
     {0},
 };
@@ -65,6 +79,9 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
                           size_t size)
 {
     (void)from, (void)size;
+    if (op != APPLIED && op != APPENDED && op != CONFIRMED) { /* a log can have more */
+        return;
+    }
     uint64_t *values = self->state;
     const result *r = arg;
     if (r->object >= self->resources) { /* the log does not know the number of objects */

@@ -84,9 +84,11 @@ typedef struct lua_component {
 
 /* The declaration, if the algorithm is in Lua; else NULL. */
 const algorithm_declaration *declaration_of(const script *s, const dasim_algorithm *a);
-/* Makes an algorithm for the stack. `lower`: the algorithms that provide the services of `uses`. */
+/* Makes an algorithm for the stack. `lower`: the algorithms that provide the services of `uses`.
+ * `expected`: the operations as a module above declares them; NULL: no module does. */
 const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *d,
-                                     const dasim_algorithm *const lower[USES_MAX]);
+                                     const dasim_algorithm *const lower[USES_MAX],
+                                     const dasim_use *expected);
 void component_free(lua_component *c);
 /* NULL: this algorithm of the stack is not in Lua. */
 const lua_component *component_in_lua(const script *s, const dasim_algorithm *a);

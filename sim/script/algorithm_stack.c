@@ -25,8 +25,8 @@ static uint32_t finish_shape(const builder *b, const shape *from, shape *to)
     return size;
 }
 
-static const dasim_message *finish_messages(const builder *b, const dasim_message *declared,
-                                            const shape *from, uint32_t count, shape **shapes)
+static dasim_message *finish_messages(const builder *b, const dasim_message *declared,
+                                      const shape *from, uint32_t count, shape **shapes)
 {
     dasim_message *messages = script_allocate(b->L, (count + 1) * sizeof *messages);
     *shapes = script_allocate(b->L, (count + 1) * sizeof **shapes);
@@ -40,6 +40,66 @@ static const dasim_message *finish_messages(const builder *b, const dasim_messag
         }
     }
     return messages;
+}
+
+/* Gives an operation the fields of a module in C. The algorithm may have declared only some. */
+static void take_fields(const builder *b, const char *key, const dasim_message *expected,
+                        dasim_message *own, shape *of_own)
+{
+    shape taken;
+    shape_of_fields(b->L, expected, b->nodes, b->resources, &taken);
+    for (uint32_t i = 0; i < of_own->count; i++) {
+        const shape *field = &of_own->parts[i], *same = shape_member(&taken, field->name);
+        if (same && same->kind == field->kind && same->initial == field->initial) {
+            continue;
+        }
+        int line = algorithm_line(b->L, b->d, key, own->name);
+        if (same) {
+            fail_at(b->L, line,
+                    "%s.%s: %s.%s has another type or default value in the module above; a number "
+                    "is declared as %s = 0",
+                    b->d->algorithm.name, key, own->name, field->name, field->name);
+        }
+        name_set known = {0};
+        char words[200];
+        for (uint32_t k = 0; k < taken.count; k++) {
+            name_set_add(&known, taken.parts[k].name);
+        }
+        fail_at(b->L, line, "%s.%s: in the module above, %s has no field %s; it has %s",
+                b->d->algorithm.name, key, own->name, field->name, name_set_words(&known, words));
+    }
+    *of_own = taken;
+    of_own->name = own->name;
+    view_prepare(b->L, of_own, &b->c->current);
+    own->size = expected->size;
+    own->fields = expected->fields;
+}
+
+/* A module in C knows operations by their numbers, and fields by their offsets. So the operations
+ * that it expects come first, in its order and with its fields. `key`: "requests". */
+static void fit_operations(const builder *b, const char *key, const dasim_message *expected,
+                           dasim_message *own, shape *shapes)
+{
+    for (uint32_t i = 0; expected && expected[i].name; i++) {
+        uint32_t found = i;
+        while (own[found].name && strcmp(own[found].name, expected[i].name) != 0) {
+            found++;
+        }
+        if (own[found].name == NULL) {
+            fail_at(b->L, algorithm_line(b->L, b->d, key, NULL),
+                    "%s has no %s, but the module above needs it; write %s = { %s = { ... } }",
+                    b->d->algorithm.name, expected[i].name, key, expected[i].name);
+        }
+        const dasim_message message = own[found];
+        const shape argument = shapes[found];
+        memmove(&own[i + 1], &own[i], (found - i) * sizeof *own);
+        memmove(&shapes[i + 1], &shapes[i], (found - i) * sizeof *shapes);
+        own[i] = message;
+        shapes[i] = argument;
+        if (expected[i].fields) {
+            take_fields(b, key, &expected[i], &own[i], &shapes[i]);
+        }
+    }
 }
 
 /* The argument of an operation that the algorithm declares, or of one that a module in C does. */
@@ -314,7 +374,8 @@ static int numbers_of(lua_State *L, const char *const *list, size_t stride)
 }
 
 const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *d,
-                                     const dasim_algorithm *const lower[USES_MAX])
+                                     const dasim_algorithm *const lower[USES_MAX],
+                                     const dasim_use *expected)
 {
     script *s = script_of(L);
     lua_component *c = script_allocate(L, sizeof *c);
@@ -333,9 +394,16 @@ const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *
     c->bytes = g_byte_array_sized_new(64); /* `data` is never NULL */
     g_ptr_array_add(s->components, c);
     a->messages = finish_messages(&b, a->messages, d->messages, d->message_count, &c->messages);
-    a->requests = finish_messages(&b, a->requests, d->requests, d->request_count, &c->own_requests);
-    a->indications = finish_messages(&b, a->indications, d->indications, d->indication_count,
-                                     &c->own_indications);
+    dasim_message *requests =
+        finish_messages(&b, a->requests, d->requests, d->request_count, &c->own_requests);
+    dasim_message *indications = finish_messages(&b, a->indications, d->indications,
+                                                 d->indication_count, &c->own_indications);
+    if (expected) {
+        fit_operations(&b, "requests", expected->requests, requests, c->own_requests);
+        fit_operations(&b, "indications", expected->indications, indications, c->own_indications);
+    }
+    a->requests = requests;
+    a->indications = indications;
     finish_shape(&b, &d->state, &c->state);
     c->stable_size = finish_shape(&b, &d->stable, &c->stable);
     a->state = shape_fields(L, &c->state);

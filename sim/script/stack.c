@@ -19,6 +19,7 @@ struct component {
     int64_t *params;
     component *lower[USES_MAX]; /* by the index in `uses` */
     uint32_t given;             /* a bit for each optional one that the scenario provides */
+    const dasim_use *expected;  /* of the first user that declares operations; NULL: none does */
     int line, depth;
     uint32_t layer; /* index in the stack + 1; 0: not in the stack yet */
 };
@@ -152,6 +153,9 @@ static void read_lower(const reader *r, component *c)
             component *lower = take_component(r->L, &p, use->service);
             lua_pop(r->L, 1);
             c->lower[i] = lower;
+            if (lower->expected == NULL && (use->requests || use->indications)) {
+                lower->expected = use;
+            }
             c->depth = lower->depth >= c->depth ? lower->depth + 1 : c->depth;
             c->given |= (uint32_t)use->optional << i;
         } else if (!use->optional) {
@@ -485,7 +489,7 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     const algorithm_declaration *in_lua = declaration_of(script_of(L), c->algorithm);
     if (in_lua) {
         check_promises(L, in_lua->line, &in_lua->algorithm);
-        c->algorithm = component_new(L, in_lua, lower);
+        c->algorithm = component_new(L, in_lua, lower, c->expected);
     }
     for (uint32_t use = 0; use < use_count(c->algorithm); use++) {
         const dasim_use *expected = &c->algorithm->uses[use];
