@@ -68,7 +68,9 @@ static void put_verdict(page *p, const run_verdict *v, size_t width)
     style how = !v->as_expected             ? (found == VERDICT_INCONCLUSIVE ? YELLOW : RED)
                 : v->expected == EXPECT_ANY ? PLAIN
                                             : GREEN;
+    gsize line = p->text->len;
     g_string_append(p->text, "  ");
+    mark_label(p, line, scenario_owns(v->property));
     put_padded(p, PLAIN, v->property->name, width);
     put_padded(p, how, verdict_name(found), 14);
     put(p, v->as_expected ? DIM : how, expectation_words(found, v->expected));
@@ -118,29 +120,34 @@ static void put_explanation(page *p, const char *explanation, style how)
 }
 
 /* A failure that ended the run comes first: it is the reason why verdicts are inconclusive. */
-void summary_append_verdicts(const GArray *verdicts, run_status status, const char *explanation,
-                             bool colour, GString *text)
+static void put_verdict_table(page *p, const GArray *verdicts, run_status status,
+                              const char *explanation)
 {
-    page p = {.text = text, .colour = colour};
     size_t width = LABEL_WIDTH;
     bool is_failure = status == RUN_CHECK || status == RUN_CRASH || status == RUN_CALLBACK;
     if (explanation && is_failure) {
-        put_explanation(&p, explanation, RED);
-        g_string_append(text, verdicts->len > 0 ? "\n" : "");
+        put_explanation(p, explanation, RED);
+        g_string_append(p->text, verdicts->len > 0 ? "\n" : "");
     }
     for (guint i = 0; i < verdicts->len; i++) {
         const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
         width = MAX(width, strlen(v->property->name) + 1);
     }
     for (guint i = 0; i < verdicts->len; i++) {
-        put_verdict(&p, &g_array_index(verdicts, run_verdict, i), width);
+        put_verdict(p, &g_array_index(verdicts, run_verdict, i), width);
     }
     if (explanation && !is_failure) {
-        put_explanation(&p, explanation, YELLOW);
+        put_explanation(p, explanation, YELLOW);
     }
     if (verdicts->len > 0 || explanation) {
-        g_string_append_c(text, '\n');
+        g_string_append_c(p->text, '\n');
     }
+}
+
+void summary_append_verdicts(const GArray *verdicts, run_status status, const char *explanation,
+                             bool colour, GString *text)
+{
+    put_verdict_table(&(page){.text = text, .colour = colour}, verdicts, status, explanation);
 }
 
 static void put_verdicts(page *p, const scenario *s, const run_result *r)
@@ -149,7 +156,7 @@ static void put_verdicts(page *p, const scenario *s, const run_result *r)
     char *words = cause ? g_strdup_printf("%s%s Likely cause: %s.", r->explanation,
                                           g_str_has_suffix(r->explanation, "?") ? "" : ".", cause)
                         : g_strdup(r->explanation);
-    summary_append_verdicts(r->verdicts, r->status, words, p->colour, p->text);
+    put_verdict_table(p, r->verdicts, r->status, words);
     g_free(words);
     g_free(cause);
 }
@@ -164,7 +171,9 @@ static void put_cases(page *p, const run_result *r)
         width = MAX(width, (size_t)g_utf8_strlen(cases[i].of->name, -1) + 1);
     }
     for (uint32_t i = 0; i < count; i++) {
+        gsize line = p->text->len;
         g_string_append(p->text, "  ");
+        mark_label(p, line, true);
         gsize from = p->text->len;
         put(p, PLAIN, cases[i].of->name);
         mark_false_verdicts(p->text, from);
@@ -782,7 +791,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
 
 void summary_append(const scenario *s, const run_result *r, bool colour, GString *text)
 {
-    page p = {.text = text, .colour = colour};
+    page p = {.text = text, .colour = colour, .is_untrusted = r->is_untrusted};
     gsize from = text->len;
     put_scenario(&p, s, r);
     mark_false_verdicts(text, from);

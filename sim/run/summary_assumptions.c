@@ -269,18 +269,27 @@ char *summary_assumption(const component_config *c, const assumption *kind, cons
     return words;
 }
 
-static void put_assumption(page *p, const component_config *c, const assumption *kind,
+/* Frees the words. */
+static void put_broken(page *p, const scenario *s, uint32_t component, const char *verb,
+                       char *words)
+{
+    char *label = g_strdup_printf("%s %s", s->world.stack[component].algorithm->name, verb);
+    gsize line = p->text->len;
+    put_remark(p, "broken_assumption", label, words);
+    mark_label(p, line, s->stack[component].is_of_user);
+    g_free(label);
+}
+
+static void put_assumption(page *p, const scenario *s, uint32_t component, const assumption *kind,
                            const char *breach)
 {
     const char *verb;
-    char *assumed = summary_assumption(c, kind, &verb);
+    char *assumed = summary_assumption(&s->world.stack[component], kind, &verb);
     char *words = g_strdup_printf("%s; %s%s", assumed, breach,
                                   verb == can_fail
                                       ? "; that is the first such fault, and need not be the cause"
                                       : "");
-    char *label = g_strdup_printf("%s %s", c->algorithm->name, verb);
-    put_remark(p, "broken_assumption", label, words);
-    g_free(label);
+    put_broken(p, s, component, verb, words);
     g_free(assumed);
 }
 
@@ -323,9 +332,7 @@ static void put_loss_series(page *p, const scenario *s, const run_result *r, uin
         g_free(loss);
     }
     g_string_append(text, count > NAMED_MAX ? "; " MORE_POSSIBLE : "");
-    char *label = g_strdup_printf("%s %s", s->world.stack[component].algorithm->name, can_fail);
-    put_remark(p, "broken_assumption", label, g_string_free(text, FALSE));
-    g_free(label);
+    put_broken(p, s, component, can_fail, g_string_free(text, FALSE));
 }
 
 /* A timeout can have to be much longer than a message and its answer. Only its help says so:
@@ -857,7 +864,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
             if (breach) {
-                put_assumption(p, &s->world.stack[i], &assumptions[k], breach);
+                put_assumption(p, s, i, &assumptions[k], breach);
                 is_explained = true;
             }
             g_free(breach);

@@ -17,7 +17,8 @@ typedef enum style { PLAIN, BOLD, DIM, GREEN, RED, YELLOW } style;
 typedef struct page {
     GString *text;
     bool colour;
-    GArray *remarks; /* export_remark: receives each remark; may be NULL */
+    bool is_untrusted; /* see mark_label() */
+    GArray *remarks;   /* export_remark: receives each remark; may be NULL */
 } page;
 
 /* A remark is a line of the summary that helps to understand a verdict. Adds it to `remarks` of the
@@ -30,6 +31,9 @@ void put(page *p, style how, const char *words);
 /* Fills up with blanks to `width` columns; there is at least one blank after the words. */
 void put_padded(page *p, style how, const char *words, size_t width);
 void put_label(page *p, const char *label);
+/* For the line that begins at byte `line`. A scenario can choose a label that looks like one of
+ * dasim. So with --untrusted, such a line has ">" in place of its first blank. */
+void mark_label(page *p, gsize line, bool is_of_scenario);
 #define GLUE "\u00a0" /* a blank at which put_wrapped() does not break the line */
 /* Breaks lines at blanks; every further line is indented by `indent`. */
 void put_wrapped(page *p, const char *words, int indent);

@@ -425,6 +425,13 @@ static void put_traffic(page *p, const metrics *m)
 
 /* ------------------------------------------------------------------------------ other metrics */
 
+static void put_title(page *p, const metric_kind *kind)
+{
+    gsize line = p->text->len;
+    put_label(p, kind->title);
+    mark_label(p, line, metric_is_own(kind));
+}
+
 static void put_single_lines(page *p, const metrics *m)
 {
     for (const metric_kind *kind = metric_all(); kind->name; kind++) {
@@ -433,7 +440,7 @@ static void put_single_lines(page *p, const metrics *m)
             !kind->has_histogram && value.denominator > 0 &&
             (kind->line == LINE_ALWAYS || (kind->line == LINE_IF_NOT_ZERO && value.numerator != 0));
         if (is_shown) {
-            put_label(p, kind->title);
+            put_title(p, kind);
             metric_append_value(p->text, kind, value);
             g_string_append_c(p->text, '\n');
         }
@@ -445,7 +452,7 @@ void put_missing_measures(page *p, const scenario *s, const run_result *r)
     for (guint i = 0; r->measure_remark == NULL && s->measures->pdata[i]; i++) {
         const metric_kind *kind = metric_find(((const property *)s->measures->pdata[i])->name);
         if (kind && metric_read(kind, r->metrics).denominator == 0) {
-            put_label(p, kind->title);
+            put_title(p, kind);
             g_string_append(p->text, "no value\n");
             keep_remark(p, "missing_measure", kind->name, "measure() has returned no value");
         }
@@ -457,7 +464,7 @@ void put_missing_measures(page *p, const scenario *s, const run_result *r)
 static void put_durations(page *p, const metric_kind *kind, const histogram *times)
 {
     GString *cell = g_string_new(NULL);
-    put_label(p, kind->title);
+    put_title(p, kind);
     g_string_truncate(p->text, p->text->len - 2); /* cells are aligned on the right */
     for (size_t column = 0; column < DISTRIBUTION_COLUMNS; column++) {
         int64_t ns;

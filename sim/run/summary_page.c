@@ -38,6 +38,13 @@ void put_label(page *p, const char *label)
     put_padded(p, PLAIN, label, LABEL_WIDTH);
 }
 
+void mark_label(page *p, gsize line, bool is_of_scenario)
+{
+    if (p->is_untrusted && is_of_scenario) {
+        p->text->str[line] = '>';
+    }
+}
+
 /* The columns that word i needs. A number and its unit stay together: "12.0 ms,". */
 static int columns_of(char **words, int i)
 {
@@ -103,7 +110,11 @@ void put_remark(page *p, const char *kind, const char *label, char *words)
 {
     keep_remark(p, kind, label, words);
     put_label(p, label);
+    gsize from = p->text->len;
     put_wrapped_as(p, YELLOW, words, LABEL_WIDTH + 2);
+    if (p->is_untrusted) { /* the words can contain names */
+        mark_false_verdicts(p->text, from);
+    }
     g_string_append_c(p->text, '\n');
     g_free(words);
 }
