@@ -465,7 +465,9 @@ static void put_durations(page *p, const metric_kind *kind, const histogram *tim
 {
     GString *cell = g_string_new(NULL);
     put_title(p, kind);
-    g_string_truncate(p->text, p->text->len - 2); /* cells are aligned on the right */
+    for (int i = 0; i < 2 && p->text->str[p->text->len - 1] == ' '; i++) {
+        g_string_truncate(p->text, p->text->len - 1); /* cells are aligned on the right */
+    }
     for (size_t column = 0; column < DISTRIBUTION_COLUMNS; column++) {
         int64_t ns;
         g_string_truncate(cell, 0);

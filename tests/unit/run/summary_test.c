@@ -734,6 +734,11 @@ Test (summary, a_small_value_of_a_metric_of_the_scenario_keeps_its_digits) {
     summary_has("measure('often', 'a share', function() return 0.25 end) " LOCK(""), " 0.250\n");
 }
 
+Test (summary, the_table_of_times_cuts_no_letter_from_a_long_name) {
+    summary_has("measure('time_until_all_are_told', 'x', function() return 5 * ms end) " LOCK(""),
+                "time until all are told ");
+}
+
 Test (summary, a_violation_that_nobody_expects_is_explained) {
     summary_has(
         "local a = algorithm { name = 'a', provides = 'mutex', on_request = {\n"
