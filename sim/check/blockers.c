@@ -10,37 +10,246 @@ static void take_leaving(moment_of_run *since, const map *left, uint64_t key)
     take_later(since, moment ? *moment : *since);
 }
 
-static void add_process(blocked_call *out, uint32_t index)
+/* ---------------------------------------------------------------------------------------- sets */
+
+/* Lists by a key, all in one array. Positions count from 1, and 0 ends a list. */
+typedef struct lists {
+    map first;
+    GArray *entries; /* entry */
+} lists;
+
+typedef struct entry {
+    const caller *caller;
+    uint32_t side; /* of a pipe that it has open */
+    guint lock;    /* instead of a caller: a position in `locks` */
+    guint next;
+} entry;
+
+struct blocker_sets {
+    const descriptors *d;
+    GHashTable *known; /* what the processes of the set have in common, as text -> blocker_set */
+    lists on_node, of_object, of_opening; /* callers, in the order of `d->callers` */
+    lists locks_of_object;
+    GArray *locks; /* held_lock: a copy, so that the positions stay valid */
+    map listed;    /* index of a process -> 1 + ID of the last set to which it was added */
+    uint64_t effort;
+};
+
+static void lists_init(lists *l)
 {
-    for (guint i = 0; i < out->processes->len; i++) {
-        if (g_array_index(out->processes, uint32_t, i) == index) {
-            return;
-        }
-    }
-    g_array_append_val(out->processes, index);
+    map_init(&l->first, sizeof(uint64_t));
+    l->entries = g_array_new(FALSE, FALSE, sizeof(entry));
 }
 
-/* Adds the processes that have the object open: on one of these sides of a pipe (0: it is none), or
- * with this lock of a file (0: any). */
-static void add_users(const descriptors *d, const caller *c, uint64_t object, uint32_t sides,
-                      uint64_t opened, blocked_call *out)
+static void lists_clear(lists *l)
 {
-    for (guint i = 0; i < d->callers->len; i++) {
-        const caller *other = d->callers->pdata[i];
-        for (guint k = 0; other->node == c->node && k < other->ends->len; k++) {
-            const open_end *end = &g_array_index(other->ends, open_end, k);
-            if (end->object == object && (sides == 0 || end->side & sides) &&
-                (opened == 0 || end->opened == opened)) {
-                add_process(out, other->index);
+    map_clear(&l->first);
+    g_array_free(l->entries, TRUE);
+}
+
+static void prepend(lists *l, uint64_t key, entry new)
+{
+    uint64_t *first = map_at(&l->first, key);
+    new.next = (guint)*first;
+    g_array_append_val(l->entries, new);
+    *first = l->entries->len;
+}
+
+static const entry *first_entry(const lists *l, uint64_t key)
+{
+    const uint64_t *first = map_find(&l->first, key);
+    return first ? &g_array_index(l->entries, entry, *first - 1) : NULL;
+}
+
+static const entry *next_entry(const lists *l, const entry *e)
+{
+    return e->next > 0 ? &g_array_index(l->entries, entry, e->next - 1) : NULL;
+}
+
+static void free_set(void *data)
+{
+    g_array_free(((blocker_set *)data)->indexes, TRUE);
+    g_free(data);
+}
+
+static void need_lists(blocker_sets *sets)
+{
+    const descriptors *d = sets->d;
+    if (sets->known) {
+        return;
+    }
+    sets->known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_set);
+    map_init(&sets->listed, sizeof(uint64_t));
+    lists_init(&sets->on_node);
+    lists_init(&sets->of_object);
+    lists_init(&sets->of_opening);
+    lists_init(&sets->locks_of_object);
+    for (guint i = d->callers->len; i-- > 0;) {
+        const caller *c = d->callers->pdata[i];
+        prepend(&sets->on_node, c->node, (entry){.caller = c});
+        for (guint k = 0; k < c->ends->len; k++) {
+            const open_end *end = &g_array_index(c->ends, open_end, k);
+            prepend(&sets->of_object, end->object, (entry){.caller = c, .side = end->side});
+            if (end->kind == DASIM_ATTACH_FILE) {
+                prepend(&sets->of_opening, end->opened, (entry){.caller = c});
             }
         }
     }
+    sets->locks = g_array_new(FALSE, FALSE, sizeof(held_lock));
+    g_array_append_vals(sets->locks, d->locks->data, d->locks->len);
+    for (guint i = d->locks->len; i-- > 0;) {
+        prepend(&sets->locks_of_object, g_array_index(d->locks, held_lock, i).object,
+                (entry){.lock = i});
+    }
 }
 
-static void add_owner(const held_lock *held, blocked_call *out)
+blocker_sets *blocker_sets_new(const descriptors *d)
 {
-    if (held->owner) {
-        add_process(out, held->owner->index);
+    blocker_sets *sets = g_new0(blocker_sets, 1);
+    sets->d = d;
+    return sets;
+}
+
+void blocker_sets_clear(blocker_sets *sets)
+{
+    if (sets->known) {
+        g_hash_table_destroy(sets->known);
+        map_clear(&sets->listed);
+        lists_clear(&sets->on_node);
+        lists_clear(&sets->of_object);
+        lists_clear(&sets->of_opening);
+        lists_clear(&sets->locks_of_object);
+        g_array_free(sets->locks, TRUE);
+    }
+    *sets = (blocker_sets){.d = sets->d};
+}
+
+void blocker_sets_free(blocker_sets *sets)
+{
+    blocker_sets_clear(sets);
+    g_free(sets);
+}
+
+guint blocker_sets_count(const blocker_sets *sets)
+{
+    return sets->known ? g_hash_table_size(sets->known) : 0;
+}
+
+uint64_t blocker_sets_take_effort(blocker_sets *sets)
+{
+    uint64_t effort = sets->effort;
+    sets->effort = 0;
+    return effort;
+}
+
+/* Sets *found to the set with this key, which it takes. Returns the set if it is new and must be
+ * filled, otherwise NULL. */
+static blocker_set *find_set(blocker_sets *sets, uint32_t node, char *key,
+                             const blocker_set **found)
+{
+    need_lists(sets);
+    *found = g_hash_table_lookup(sets->known, key);
+    if (*found) {
+        g_free(key);
+        return NULL;
+    }
+    blocker_set *new = g_new(blocker_set, 1);
+    *new = (blocker_set){.node = node,
+                         .id = blocker_sets_count(sets),
+                         .indexes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
+    g_hash_table_insert(sets->known, key, new);
+    *found = new;
+    return new;
+}
+
+static void add_process(blocker_sets *sets, blocker_set *set, const caller *c)
+{
+    uint64_t *last = map_at(&sets->listed, c->index);
+    sets->effort++;
+    if (c->node == set->node && *last != set->id + 1u) {
+        *last = set->id + 1u;
+        g_array_append_val(set->indexes, c->index);
+    }
+}
+
+/* The processes that have the object of this descriptor open. */
+static const blocker_set *users_of(blocker_sets *sets, const caller *c, const open_end *end)
+{
+    const blocker_set *set;
+    char *key = g_strdup_printf("users %" PRIu32 " %" PRIu64, c->node, end->object);
+    blocker_set *new = find_set(sets, c->node, key, &set);
+    const lists *l = &sets->of_object;
+    for (const entry *e = new ? first_entry(l, end->object) : NULL; e; e = next_entry(l, e)) {
+        add_process(sets, new, e->caller);
+        if (end->kind == DASIM_ATTACH_SEMAPHORE) {
+            const object_use use = use_of(e->caller, end->object);
+            new->has_used |= use.posts + use.takes > 0;
+            new->has_posted |= use.posts > 0;
+        }
+    }
+    return set;
+}
+
+/* The processes that have the other side of one of these pipes open. `ends`: open_end */
+static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GArray *ends)
+{
+    const blocker_set *set;
+    GString *key = g_string_new("peers");
+    for (guint i = 0; i < ends->len; i++) {
+        const open_end *end = &g_array_index(ends, open_end, i);
+        g_string_append_printf(key, " %" PRIu64 " %" PRIu32, end->object, end->side);
+    }
+    blocker_set *new = find_set(sets, c->node, g_string_free(key, FALSE), &set);
+    const lists *l = &sets->of_object;
+    for (guint i = 0; new &&i < ends->len; i++) {
+        const open_end *end = &g_array_index(ends, open_end, i);
+        for (const entry *e = first_entry(l, end->object); e; e = next_entry(l, e)) {
+            if (e->side != end->side) {
+                add_process(sets, new, e->caller);
+            }
+        }
+    }
+    return set;
+}
+
+/* The processes that have ever opened the named pipe which the call opens. */
+static const blocker_set *openers_of(blocker_sets *sets, const caller *c)
+{
+    const blocker_set *set;
+    char *key =
+        g_strdup_printf("openers %" PRIu32 " %" PRIu32 " %s", c->node, c->component, c->text);
+    blocker_set *new = find_set(sets, c->node, key, &set);
+    const uint64_t pipe = descriptors_pipe(sets->d, c);
+    const uint64_t *all = new ? map_find(&sets->d->openings, pipe) : NULL;
+    if (all) {
+        const lists *l = &sets->on_node;
+        uint64_t of_living = 0;
+        for (const entry *e = first_entry(l, c->node); e; e = next_entry(l, e)) {
+            uint64_t count = use_of(e->caller, pipe).takes;
+            of_living += count;
+            sets->effort++;
+            if (count > 0) {
+                add_process(sets, new, e->caller);
+            }
+        }
+        new->had_client = *all > of_living;
+    }
+    return set;
+}
+
+/* ---------------------------------------------------------------------------------------- calls */
+
+/* The owner of a mutex, or of a semaphore or a word that is used as a lock. */
+static void set_owner(blocker_sets *sets, const held_lock *held, blocked_call *out)
+{
+    const caller *owner = held->owner;
+    out->taken_at = held->taken_at;
+    if (owner) {
+        char *key = g_strdup_printf("process %" PRIu32 " %" PRIu32, owner->node, owner->index);
+        blocker_set *new = find_set(sets, owner->node, key, &out->processes);
+        if (new) {
+            add_process(sets, new, owner);
+        }
     } else {
         out->is_abandoned = true;
         out->owner = held->index;
@@ -49,36 +258,39 @@ static void add_owner(const held_lock *held, blocked_call *out)
     }
 }
 
-static void add_owners(const descriptors *d, const caller *c, const open_end *end,
-                       blocked_call *out)
+static const entry *first_lock(blocker_sets *sets, uint64_t object)
 {
-    for (guint i = 0; i < d->locks->len; i++) {
-        const held_lock *held = &g_array_index(d->locks, held_lock, i);
-        if (held->object != end->object) {
-            continue;
-        }
-        out->taken_at = MAX(out->taken_at, held->taken_at);
-        if (held->opened) {
-            add_users(d, c, held->object, 0, held->opened, out);
-        } else {
-            add_owner(held, out);
-        }
-    }
+    need_lists(sets);
+    return first_entry(&sets->locks_of_object, object);
 }
 
-static bool is_locked(const descriptors *d, uint64_t object)
+/* A mutex has at most one lock. A file can have several, and each can have several owners. */
+static void set_owners(blocker_sets *sets, const caller *c, const open_end *end, blocked_call *out)
 {
-    bool is = false;
-    for (guint i = 0; i < d->locks->len && !is; i++) {
-        is = g_array_index(d->locks, held_lock, i).object == object;
+    const entry *lock = first_lock(sets, end->object);
+    if (lock && end->kind == DASIM_ATTACH_MUTEX) {
+        set_owner(sets, &g_array_index(sets->locks, held_lock, lock->lock), out);
+        return;
     }
-    return is;
+    char *key = g_strdup_printf("owners %" PRIu32 " %" PRIu64, c->node, end->object);
+    blocker_set *new = find_set(sets, c->node, key, &out->processes);
+    const lists *l = &sets->of_opening;
+    for (; new &&lock; lock = next_entry(&sets->locks_of_object, lock)) {
+        const held_lock *held = &g_array_index(sets->locks, held_lock, lock->lock);
+        new->taken_at = MAX(new->taken_at, held->taken_at);
+        for (const entry *e = first_entry(l, held->opened); e; e = next_entry(l, e)) {
+            add_process(sets, new, e->caller);
+        }
+    }
+    out->taken_at = out->processes->taken_at;
 }
 
-/* What the descriptor contributes: SELECT waits for several. */
-static void add_blockers(const descriptors *d, const caller *c, int32_t descriptor,
+/* What the descriptor contributes: SELECT waits for several. Adds its end to `pipes` if only heirs
+ * can use it. */
+static void add_blockers(blocker_sets *sets, const caller *c, int32_t descriptor, GArray *pipes,
                          blocked_call *out)
 {
+    const descriptors *d = sets->d;
     const open_end *end = end_at(c, descriptor);
     blocker_scope scope = BLOCKED_BY_ANY;
     if (out->streams && end && end->kind == KIND_STREAM && end->side > SIDE_BOUND) {
@@ -88,19 +300,19 @@ static void add_blockers(const descriptors *d, const caller *c, int32_t descript
     }
     if (end && end->users == USERS_HEIRS) {
         scope = BLOCKED_BY_ENDS;
-        add_users(d, c, end->object, READS + WRITES - end->side, 0, out);
+        g_array_append_val(pipes, *end);
         take_leaving(&out->since, &d->left, end->object);
     } else if (end && c->op == DASIM_WAIT) {
-        bool for_condition = c->call.size > 0 && !(c->is_woken && is_locked(d, end->object));
+        bool for_condition = c->call.size > 0 && !(c->is_woken && first_lock(sets, end->object));
         bool has_owner = !for_condition && end->kind != DASIM_ATTACH_SEMAPHORE;
         scope = has_owner ? BLOCKED_BY_OWNERS : BLOCKED_BY_NODE;
         out->has_object = true;
         out->released = use_of(c, end->object).last_release;
         out->condition = for_condition ? g_strdup(c->text) : NULL;
         if (has_owner) {
-            add_owners(d, c, end, out);
+            set_owners(sets, c, end, out);
         } else {
-            add_users(d, c, end->object, 0, 0, out);
+            out->processes = users_of(sets, c, end);
         }
         const held_lock *taken = has_owner ? NULL : taken_as_lock(d, end->object, 0);
         if (taken) {
@@ -166,25 +378,23 @@ static bool tries_only_locks(const descriptors *d, const caller *c)
     return only;
 }
 
-char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint nth,
+char *blockers_of_try(blocker_sets *sets, uint32_t node, uint32_t index, guint nth,
                       blocked_call *out)
 {
+    const descriptors *d = sets->d;
     for (uint32_t component = 0; component < STACK_MAX; component++) {
         const caller *c = find_caller(d, node, component, index);
         if (c && nth < c->failed->len && tries_only_locks(d, c)) {
             const call_target *target = &g_array_index(c->failed, call_target, nth);
             const open_end *end = end_at(c, target->descriptor);
-            *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
-            out->failures = c->failures;
+            *out = (blocked_call){.failures = c->failures};
             out->since = c->first_failure;
             out->tried_at = c->since.at;
             out->released = use_of(c, end->object).last_release;
             if (is_real_lock(c, end)) {
-                add_owners(d, c, end, out);
+                set_owners(sets, c, end, out);
             } else {
-                const held_lock *taken = taken_as_lock(d, end->object, target->word);
-                add_owner(taken, out);
-                out->taken_at = taken->taken_at;
+                set_owner(sets, taken_as_lock(d, end->object, target->word), out);
                 out->can_be_request = !dasim_is_update(c->failed_op);
             }
             return call_words(d, c, end);
@@ -193,9 +403,10 @@ char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint
     return NULL;
 }
 
-char *blockers_of_polling(const descriptors *d, uint32_t node, uint32_t index, blocked_call *out)
+char *blockers_of_polling(blocker_sets *sets, uint32_t node, uint32_t index, blocked_call *out)
 {
     enum { LOOKS_MIN = 32 };
+    const descriptors *d = sets->d;
     const caller *c = NULL;
     uint64_t other_call = 0; /* the last one to another component */
     for (uint32_t component = 0; component < STACK_MAX; component++) {
@@ -209,56 +420,31 @@ char *blockers_of_polling(const descriptors *d, uint32_t node, uint32_t index, b
     const open_end *end = c && c->first_look > other_call ? end_at(c, c->last_descriptor) : NULL;
     char *name = end ? descriptors_name(d, end->object) : NULL;
     if (name) {
-        *out = (blocked_call){.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
-        add_users(d, c, end->object, 0, 0, out);
+        *out = (blocked_call){.processes = users_of(sets, c, end)};
     }
     return name;
 }
 
 void blocked_call_clear(blocked_call *call)
 {
-    if (call->processes) {
-        g_array_free(call->processes, TRUE);
-    }
     g_clear_pointer(&call->streams, g_array_unref);
     g_free(call->condition);
     g_free(call->pipe);
 }
 
-static void add_uses(const descriptors *d, const caller *c, const open_end *end, blocked_call *out)
+static void add_uses(const descriptors *d, const open_end *end, blocked_call *out)
 {
-    bool user_posts = false;
-    for (guint i = 0; end->kind == DASIM_ATTACH_SEMAPHORE && i < out->processes->len && !user_posts;
-         i++) {
-        uint32_t index = g_array_index(out->processes, uint32_t, i);
-        const object_use use = use_of(find_caller(d, c->node, c->component, index), end->object);
-        user_posts = use.posts > 0;
-        out->semaphore = use.posts + use.takes > 0 ? end->object : out->semaphore;
-    }
+    const blocker_set *set = out->processes;
+    out->semaphore = set && set->has_used ? end->object : 0;
     out->is_internal = !is_for_requests(map_find(&d->visited, end->object) != NULL,
-                                        out->processes->len > 1, user_posts);
+                                        blocker_count(set) > 1, set && set->has_posted);
 }
 
-/* Adds the processes that have ever opened the named pipe. One that has ended was a client. */
-static void add_openers(const descriptors *d, const caller *c, blocked_call *out)
+blocked_call blockers_of(blocker_sets *sets, uint32_t node, uint32_t component, uint32_t index)
 {
-    const uint64_t pipe = descriptors_pipe(d, c), *all = map_find(&d->openings, pipe);
-    uint64_t of_living = 0;
-    for (guint i = 0; all && i < d->callers->len; i++) {
-        const caller *other = d->callers->pdata[i];
-        uint64_t count = use_of(other, pipe).takes;
-        of_living += count;
-        if (count > 0) {
-            g_array_append_val(out->processes, other->index);
-        }
-    }
-    out->pipe = all && *all > of_living ? NULL : g_strdup(c->text);
-}
-
-blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component, uint32_t index)
-{
+    const descriptors *d = sets->d;
     const caller *c = find_caller(d, node, component, index);
-    blocked_call out = {.processes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
+    blocked_call out = {0};
     if (c == NULL || c->op == 0) {
         out.scope = BLOCKED_BY_ANY;
         return out;
@@ -275,22 +461,26 @@ blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component
     out.reads_socket =
         c->op == DASIM_INPUT && !out.is_of_server && (end == NULL || end->users == USERS_ANY);
     out.streams = c->op == DASIM_OPEN ? NULL : g_array_new(FALSE, FALSE, sizeof(open_end));
+    GArray *pipes = g_array_new(FALSE, FALSE, sizeof(open_end));
     if (c->op == DASIM_SELECT) {
         for (uint32_t at = 0; at + sizeof(dasim_poll) <= c->call.size; at += sizeof(dasim_poll)) {
-            dasim_poll entry;
-            memcpy(&entry, c->text + at, sizeof entry);
-            add_blockers(d, c, entry.descriptor, &out);
+            dasim_poll poll;
+            memcpy(&poll, c->text + at, sizeof poll);
+            add_blockers(sets, c, poll.descriptor, pipes, &out);
         }
     } else if (c->op == DASIM_OPEN) {
         out.scope = BLOCKED_BY_NODE;
-        add_openers(d, c, &out);
+        out.processes = openers_of(sets, c);
+        out.pipe = out.processes->had_client ? NULL : g_strdup(c->text);
     } else {
-        add_blockers(d, c, c->call.descriptor, &out);
+        add_blockers(sets, c, c->call.descriptor, pipes, &out);
     }
+    out.processes = pipes->len > 0 ? peers_of(sets, c, pipes) : out.processes;
+    g_array_free(pipes, TRUE);
     out.reads_socket |= out.streams && out.streams->len > 0 && !out.needs_room;
     out.is_internal = out.scope == BLOCKED_BY_ENDS || out.pipe != NULL;
     if (end && out.has_object) {
-        add_uses(d, c, end, &out);
+        add_uses(d, end, &out);
     }
     if (out.scope >= BLOCKED_BY_NODE) {
         take_leaving(&out.since, &d->left,

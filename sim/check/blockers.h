@@ -19,15 +19,43 @@ typedef enum blocker_scope {
     BLOCKED_BY_ANY     /* any process */
 } blocker_scope;
 
+/* Processes of one node that can end a wait. All calls that wait for the same thing share one set,
+ * so the work does not grow with the number of pairs of processes. */
+typedef struct blocker_set {
+    uint32_t node;
+    guint id;         /* from 0, see blocker_sets_count() */
+    GArray *indexes;  /* uint32_t: of the processes on the node, each only once */
+    int64_t taken_at; /* owners of a lock: all have held it since then */
+    bool has_used;    /* users of a semaphore: one of them has taken or posted it, ... */
+    bool has_posted;  /* ... or has posted it */
+    bool had_client;  /* openers of a named pipe: a process that has ended was one, too */
+} blocker_set;
+
+/* The sets for one moment of the run. Each is computed when it is first needed. */
+typedef struct blocker_sets blocker_sets;
+
+blocker_sets *blocker_sets_new(const descriptors *d);
+void blocker_sets_free(blocker_sets *sets);
+/* Frees all sets. Call it before the descriptors change. */
+void blocker_sets_clear(blocker_sets *sets);
+guint blocker_sets_count(const blocker_sets *sets);
+/* The effort since the last call, for world_allows_check(). It is large if many sets overlap. */
+uint64_t blocker_sets_take_effort(blocker_sets *sets);
+
+/* NULL is an empty set. */
+static inline guint blocker_count(const blocker_set *set)
+{
+    return set ? set->indexes->len : 0;
+}
+
 /* A system call that waits. */
 typedef struct blocked_call {
     bool only_takes_time; /* it waits for no process, for example a store into a segment */
     bool is_undecided;    /* it takes time, and the module has not looked at its object yet */
     blocker_scope scope;
-    GArray *processes; /* uint32_t: indexes on the node. NODE: those that have opened the object
-                          * already; empty if this is not known */
-    bool is_abandoned; /* OWNERS: an owner has ended without unlocking ... */
-    uint32_t owner;    /* ... which had this index on the node */
+    const blocker_set *processes; /* NODE: those that have opened the object; NULL: unknown */
+    bool is_abandoned;            /* OWNERS: an owner has ended without unlocking ... */
+    uint32_t owner;               /* ... which had this index on the node */
     int64_t ended_at;
     bool is_taken;       /* NODE: a semaphore that is used as a lock ... */
     uint32_t taker;      /* ... and the index of the process that has it; NOBODY: it has ended */
@@ -49,15 +77,15 @@ typedef struct blocked_call {
 } blocked_call;
 
 /* The call of the process with this index, to this component. */
-blocked_call blockers_of(const descriptors *d, uint32_t node, uint32_t component, uint32_t index);
+blocked_call blockers_of(blocker_sets *sets, uint32_t node, uint32_t component, uint32_t index);
 /* The last calls of the process have failed to take one lock, or several in turn. Returns the call
  * for lock number `nth`, "p:try_lock(mutex m)", for g_free(), and the owners of this lock. NULL:
  * there are no more. */
-char *blockers_of_try(const descriptors *d, uint32_t node, uint32_t index, guint nth,
+char *blockers_of_try(blocker_sets *sets, uint32_t node, uint32_t index, guint nth,
                       blocked_call *out);
 /* Many of the last calls of the process have only read words. Returns the object of the last one,
  * "segment flags", for g_free(), and the processes that have it open. NULL: it has done more. */
-char *blockers_of_polling(const descriptors *d, uint32_t node, uint32_t index, blocked_call *out);
+char *blockers_of_polling(blocker_sets *sets, uint32_t node, uint32_t index, blocked_call *out);
 void blocked_call_clear(blocked_call *call);
 
 #endif

@@ -32,9 +32,10 @@
 static guint mark_stuck(process_graph *g)
 {
     guint count = 0;
+    find_cycles_of_locks(g, true);
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
-        p->is_stuck |= p->body.serves ? is_in_cycle_of_locks(g, p, true) : !p->continues;
+        p->is_stuck |= p->body.serves ? p->is_in_cycle : !p->continues;
         count += p->is_stuck;
     }
     return count;
@@ -57,10 +58,11 @@ static guint mark_stuck_servers(process_graph *g)
 static guint mark_locked_out_servers(process_graph *g)
 {
     guint count = 0;
+    find_cycles_of_locks(g, false);
     for (guint i = 0; i < g->processes->len; i++) {
         process *p = process_at(g, i);
         p->is_stuck = waits_for_idle_holder(g, p) ||
-                      (p->body.serves && p->blocked.is_taken && is_in_cycle_of_locks(g, p, false));
+                      (p->body.serves && p->blocked.is_taken && p->is_in_cycle);
         count += p->is_stuck;
     }
     return count;
@@ -358,7 +360,7 @@ static void find_forgotten_calls(process_graph *g)
             p->step = PROCESS_WAITS;
             p->blocked.scope = BLOCKED_BY_OWNERS;
             p->blocked.has_object = false;
-            g_array_set_size(p->blocked.processes, 0);
+            p->blocked.processes = NULL;
         }
     }
 }
@@ -413,6 +415,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 {
     process_graph *g = state;
     const finding *earlier = &g->earlier;
+    if (g->is_incomplete) {
+        finding_interrupt(result);
+        return;
+    }
     end_report(g, w);
     judge_end(g, w, end, result);
     if (earlier->reason == NULL ||

@@ -4,6 +4,16 @@
 
 enum { TEXT_MAX = 128 };
 
+/* The state of the processes of a blocker_set. */
+typedef struct set_summary {
+    uint64_t pass;
+    bool some_continue, some_wait, some_ended;
+    bool some_would_post;   /* and continue; only with `only_posters` */
+    moment_of_run hopeless; /* the latest */
+    uint64_t opener_pass;   /* in which the next field was computed */
+    bool has_stuck_opener;
+} set_summary;
+
 static void clear_process(void *data)
 {
     process *p = data;
@@ -18,6 +28,10 @@ process_graph *process_graph_new(const world *w)
 {
     process_graph *g = g_new0(process_graph, 1);
     g->descriptors = descriptors_new();
+    g->sets = blocker_sets_new(g->descriptors);
+    g->summaries = g_array_new(FALSE, TRUE, sizeof(set_summary));
+    g->names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    map_init(&g->name_counts, sizeof(uint64_t));
     g->processes = g_array_new(FALSE, TRUE, sizeof(process));
     g_array_set_clear_func(g->processes, clear_process);
     g->ended = g_array_new(FALSE, TRUE, sizeof(process));
@@ -37,6 +51,32 @@ process_graph *process_graph_new(const world *w)
     return g;
 }
 
+static uint64_t key_of(uint32_t node, uint32_t index)
+{
+    return (uint64_t)node << 32 | index;
+}
+
+static uint64_t name_key(const process_graph *g, const process *p, uint32_t node)
+{
+    return key_of((uint32_t)GPOINTER_TO_SIZE(g_hash_table_lookup(g->names, p->name)), node);
+}
+
+static void count_name(process_graph *g, const process *p, int change)
+{
+    if (g_hash_table_lookup(g->names, p->name) == NULL) {
+        size_t number = g_hash_table_size(g->names) + 1;
+        g_hash_table_insert(g->names, g_strdup(p->name), GSIZE_TO_POINTER(number));
+    }
+    *(int64_t *)map_at(&g->name_counts, name_key(g, p, p->node)) += change;
+    *(int64_t *)map_at(&g->name_counts, name_key(g, p, NOBODY)) += change;
+}
+
+uint64_t count_namesakes(const process_graph *g, const process *p, uint32_t node)
+{
+    const uint64_t *count = map_find(&g->name_counts, name_key(g, p, node));
+    return count ? *count : 0;
+}
+
 static void forget_indexes(process_graph *g)
 {
     map_clear(&g->by_number);
@@ -51,6 +91,11 @@ void process_graph_end_report(process_graph *g, const world *w)
         descriptors_record(g->descriptors, w, &g->crash);
     }
     g->crash.number = 0;
+    for (guint i = 0; i < g->processes->len; i++) {
+        count_name(g, process_at(g, i), -1);
+    }
+    blocker_sets_clear(g->sets);
+    g_array_set_size(g->summaries, 0);
     g_array_set_size(g->processes, 0);
     g_array_set_size(g->order, 0);
     forget_indexes(g);
@@ -58,7 +103,11 @@ void process_graph_end_report(process_graph *g, const world *w)
 
 void process_graph_free(process_graph *g)
 {
+    blocker_sets_free(g->sets);
     descriptors_free(g->descriptors);
+    g_array_free(g->summaries, TRUE);
+    g_hash_table_destroy(g->names);
+    map_clear(&g->name_counts);
     g_array_free(g->processes, TRUE);
     g_array_free(g->ended, TRUE);
     g_array_free(g->order, TRUE);
@@ -81,11 +130,6 @@ static char *take_text(const char *text, size_t size)
         *c = (unsigned char)*c < 0x20 || *c == 0x7f ? '?' : *c;
     }
     return words;
-}
-
-static uint64_t key_of(uint32_t node, uint32_t index)
-{
-    return (uint64_t)node << 32 | index;
 }
 
 /* A component does not answer, and it is not known which node should have done so. */
@@ -142,12 +186,15 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
     p.name = take_text(text, length);
     p.call = take_text(text + MIN(length + 1, size), size - MIN(length + 1, size));
     p.hopeless = (moment_of_run){r->cause, p.body.since};
+    count_name(g, &p, 1);
     if (p.step == PROCESS_ENDED) {
         g_array_append_val(g->ended, p);
         *(uint64_t *)map_at(&g->ended_by_number, p.body.process) = g->ended->len;
         return;
     }
-    if (p.body.awaits == AWAITS_REPLY) {
+    if (!world_allows_check(w, blocker_sets_take_effort(g->sets))) {
+        g->is_incomplete = true;
+    } else if (p.body.awaits == AWAITS_REPLY) {
         p.blocked.scope = BLOCKED_BY_ANY;
     } else if (p.body.awaits == AWAITS_NODE || p.body.awaits == AWAITS_ANY ||
                p.body.awaits == AWAITS_INDICATION) {
@@ -155,19 +202,19 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.blocked.is_of_server = p.body.awaits == AWAITS_INDICATION;
         p.body.awaits = AWAITS_ANSWER;
     } else if (p.step == PROCESS_WAITS && p.body.awaits == AWAITS_ANSWER) {
-        p.blocked = blockers_of(g->descriptors, r->node, p.body.object, p.body.index);
+        p.blocked = blockers_of(g->sets, r->node, p.body.object, p.body.index);
         bool is_cut = p.blocked.is_undecided && (p.body.future & FUTURE_EVENT);
         p.step = p.blocked.only_takes_time || is_cut ? PROCESS_CONTINUES : p.step;
         p.hopeless = p.blocked.since.record > 0 ? p.blocked.since : p.hopeless;
     }
     if (p.body.serves && p.step != PROCESS_WAITS) {
         blocked_call attempt = {0};
-        g_free(blockers_of_try(g->descriptors, p.node, p.body.index, 0, &attempt));
+        g_free(blockers_of_try(g->sets, p.node, p.body.index, 0, &attempt));
         p.failures = attempt.failures;
         p.blocked.can_be_request = attempt.can_be_request;
         blocked_call_clear(&attempt);
         if (!tries_again(&p)) {
-            p.polled = blockers_of_polling(g->descriptors, p.node, p.body.index, &p.polling);
+            p.polled = blockers_of_polling(g->sets, p.node, p.body.index, &p.polling);
         }
     }
     p.could_share =
@@ -209,13 +256,25 @@ static process *find(const GArray *list, const map *positions, uint64_t key)
     return position ? &g_array_index(list, process, *position - 1) : NULL;
 }
 
+/* NULL: the process has ended. */
+static process *member_at(const process_graph *g, const blocker_set *set, guint i)
+{
+    return find(g->processes, &g->by_index,
+                key_of(set->node, g_array_index(set->indexes, uint32_t, i)));
+}
+
+/* Only these processes can end its system call. NULL: any can, or it waits for something else. */
+static const blocker_set *known_blockers(const process *p)
+{
+    bool are_known = p->body.awaits == AWAITS_ANSWER && p->blocked.scope <= BLOCKED_BY_ENDS;
+    return are_known ? p->blocked.processes : NULL;
+}
+
 bool nth_blocker(const process_graph *g, const process *p, guint i, process **out)
 {
     if (p->body.awaits == AWAITS_ANSWER) {
-        const GArray *known = p->blocked.processes; /* NULL: the call would end by itself */
-        bool exists = p->blocked.scope <= BLOCKED_BY_ENDS && known && i < known->len;
-        uint32_t index = exists ? g_array_index(known, uint32_t, i) : 0;
-        *out = exists ? find(g->processes, &g->by_index, key_of(p->node, index)) : NULL;
+        bool exists = i < blocker_count(known_blockers(p));
+        *out = exists ? member_at(g, known_blockers(p), i) : NULL;
         return exists;
     }
     if (p->body.awaits == AWAITS_CHILD && p->body.object == NOBODY) {
@@ -284,19 +343,22 @@ bool is_on_paused_node(const process_graph *g, const process *p)
     return g->paused[p->node].record > 0 || (p->body.future & FUTURE_RESUME);
 }
 
-bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain)
+void find_cycles_of_locks(process_graph *g, bool is_certain)
 {
-    const process *next = p;
-    for (guint i = 0; i < g->processes->len && next && world_allows_check(g->world, 1); i++) {
-        if (is_certain ? next->continues : next->step != PROCESS_WAITS) {
-            return false;
+    guint *walks = g_new0(guint, g->processes->len); /* 1 + the start of the walk that reached it */
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        while (p && walks[p - process_at(g, 0)] == 0) {
+            walks[p - process_at(g, 0)] = i + 1;
+            p->is_in_cycle = false;
+            p = (is_certain ? !p->continues : p->step == PROCESS_WAITS) ? holder_for(g, p) : NULL;
         }
-        next = holder_for(g, next);
-        if (next == p) {
-            return i > 0;
+        bool is_new = p && walks[p - process_at(g, 0)] == i + 1 && holder_for(g, p) != p;
+        for (; is_new && !p->is_in_cycle; p = holder_for(g, p)) {
+            p->is_in_cycle = true;
         }
     }
-    return false;
+    g_free(walks);
 }
 
 /* Another process has the object open for which `p` has waited last. It continues, and needs no
@@ -319,23 +381,8 @@ static bool has_helper(const process_graph *g, const process *p, const caller *w
     return false;
 }
 
-/* What the holder of a lock has done in the second half of the run. */
-typedef enum holder_activity {
-    HOLDER_IS_FINE,       /* nothing suggests that it keeps the lock by mistake */
-    HOLDER_WAITS_IN_VAIN, /* with timeouts, for a semaphore or a condition without a helper */
-    HOLDER_GOES_ON
-} holder_activity;
-
-/* `since`: from then on, the lock was never free, and another process has needed it. The end of the
- * workload can stop a holder long before the run ends, so its last step counts as the end. */
-static holder_activity activity_of(const process_graph *g, const process *holder, int64_t since)
+static holder_activity find_activity(const process_graph *g, const process *holder, int64_t middle)
 {
-    const int64_t end = holder->step == PROCESS_REPEATS ? g->reported_at : holder->body.since;
-    const int64_t middle = end / 2;
-    if (since > middle || end <= g->reported_at / 2 || !holder->body.serves ||
-        holder->failures > 1 || holder->blocked.is_of_server) {
-        return HOLDER_IS_FINE;
-    }
     holder_activity activity = HOLDER_GOES_ON;
     for (uint32_t component = 0; component < STACK_MAX; component++) {
         const caller *c = find_caller(g->descriptors, holder->node, component, holder->body.index);
@@ -348,10 +395,27 @@ static holder_activity activity_of(const process_graph *g, const process *holder
     return activity;
 }
 
+/* `since`: from then on, the lock was never free, and another process has needed it. The end of the
+ * workload can stop a holder long before the run ends, so its last step counts as the end. */
+static holder_activity activity_of(const process_graph *g, process *holder, int64_t since)
+{
+    const int64_t end = holder->step == PROCESS_REPEATS ? g->reported_at : holder->body.since;
+    const int64_t middle = end / 2;
+    if (since > middle || end <= g->reported_at / 2 || !holder->body.serves ||
+        holder->failures > 1 || holder->blocked.is_of_server) {
+        return HOLDER_IS_FINE;
+    }
+    if (holder->activity_pass != g->pass) { /* many processes can wait for one holder */
+        holder->activity = find_activity(g, holder, middle);
+        holder->activity_pass = g->pass;
+    }
+    return holder->activity;
+}
+
 /* The same for the holder of the lock for which a server waits. */
 static holder_activity activity_in_front(const process_graph *g, const process *p)
 {
-    const process *holder = p->body.serves && p->step == PROCESS_WAITS ? holder_for(g, p) : NULL;
+    process *holder = p->body.serves && p->step == PROCESS_WAITS ? holder_for(g, p) : NULL;
     int64_t taken_at = p->body.awaits == AWAITS_RESOURCE
                            ? wait_graph_last_end(g->locks, p->body.object).at.at
                            : p->blocked.taken_at;
@@ -379,15 +443,12 @@ static bool has_request_without_lock(const process_graph *g, const process *p,
 static bool polls_idle_holder(const process_graph *g, const process *p)
 {
     blocked_call attempt;
-    char *call = blockers_of_try(g->descriptors, p->node, p->body.index, 0, &attempt);
+    char *call = blockers_of_try(g->sets, p->node, p->body.index, 0, &attempt);
     if (call == NULL) {
         return false;
     }
-    const process *holder =
-        attempt.processes->len == 0
-            ? NULL
-            : find(g->processes, &g->by_index,
-                   key_of(p->node, g_array_index(attempt.processes, uint32_t, 0)));
+    process *holder =
+        blocker_count(attempt.processes) > 0 ? member_at(g, attempt.processes, 0) : NULL;
     bool polls =
         holder && holder->body.serves && !attempt.can_be_request &&
         attempt.since.at <= g->reported_at / 2 &&
@@ -460,7 +521,8 @@ bool waits_for_loops(const process_graph *g, const process *p, bool all_repeat)
         return blocker && only_repeats(g, blocker);
     }
     bool all = p->blocked.scope == BLOCKED_BY_ENDS;
-    for (guint i = 0; all && nth_blocker(g, p, i, &blocker); i++) {
+    for (guint i = 0;
+         all && nth_blocker(g, p, i, &blocker) && world_allows_check(g->world, STACK_MAX); i++) {
         all = blocker == NULL || blocker == p || only_repeats(g, blocker);
     }
     return all || nobody_reads;
@@ -475,16 +537,46 @@ static bool would_post(const process_graph *g, const process *user, const proces
     return use.posts != use.takes || (use.posts > 0 && !user->needs_request);
 }
 
+static set_summary *summary_at(const process_graph *g, const blocker_set *set)
+{
+    g_array_set_size(g->summaries, blocker_sets_count(g->sets));
+    return &g_array_index(g->summaries, set_summary, set->id);
+}
+
+/* `call`: one of `p`. Each pass looks at a large set only once. If a process changes later in the
+ * pass, there will be another pass. */
+static set_summary summarise(const process_graph *g, const process *p, const blocked_call *call)
+{
+    enum { SMALL_SET_MAX = 8 };
+    const blocker_set *set = call->processes;
+    if (set == NULL) {
+        return (set_summary){0};
+    }
+    set_summary *s = summary_at(g, set);
+    const guint count = blocker_count(set);
+    if (count > SMALL_SET_MAX && (s->pass == g->pass || !world_allows_check(g->world, count))) {
+        return *s;
+    }
+    *s = (set_summary){g->pass, .opener_pass = s->opener_pass,
+                       .has_stuck_opener = s->has_stuck_opener};
+    for (guint i = 0; i < count; i++) {
+        const process *member = member_at(g, set, i);
+        s->some_ended |= member == NULL;
+        if (member) {
+            s->some_continue |= member->continues;
+            s->some_wait |= !member->continues;
+            s->some_would_post |= member->continues && g->only_posters && call->semaphore != 0 &&
+                                  would_post(g, member, p);
+            take_later(&s->hopeless, member->hopeless);
+        }
+    }
+    return *s;
+}
+
 static bool some_continue(const process_graph *g, const process *p, const blocked_call *call)
 {
-    bool some = false;
-    for (guint i = 0; i < call->processes->len && !some; i++) {
-        uint32_t index = g_array_index(call->processes, uint32_t, i);
-        const process *user = find(g->processes, &g->by_index, key_of(p->node, index));
-        some = user && user->continues &&
-               (!g->only_posters || call->semaphore == 0 || would_post(g, user, p));
-    }
-    return some;
+    const set_summary s = summarise(g, p, call);
+    return g->only_posters && call->semaphore != 0 ? s.some_would_post : s.some_continue;
 }
 
 /* A process that continues has opened the semaphore or the monitor, or can still do so: one that
@@ -537,12 +629,18 @@ static bool waits_for_waiting_peers(const process_graph *g, const process *p)
  * for which the other one waits. */
 static bool has_stuck_opener(const process_graph *g, const process *p)
 {
+    set_summary *s = summary_at(g, p->blocked.processes);
+    if (s->opener_pass == g->pass) {
+        return s->has_stuck_opener;
+    }
     bool has = false;
     for (guint i = 0; i < g->processes->len && !has && world_allows_check(g->world, 1); i++) {
         const process *other = process_at(g, i);
         has = other->node == p->node && !other->continues && other->blocked.pipe &&
               strcmp(other->blocked.pipe, p->blocked.pipe) != 0;
     }
+    s->opener_pass = g->pass;
+    s->has_stuck_opener = has;
     return has;
 }
 
@@ -597,15 +695,10 @@ static bool only_tries(const process *p)
             !p->blocked.can_be_request);
 }
 
-static bool owners_continue(const process_graph *g, uint32_t node, const blocked_call *attempt)
+static bool owners_continue(const process_graph *g, const process *p, const blocked_call *attempt)
 {
-    bool all = !attempt->is_abandoned;
-    for (guint i = 0; all && i < attempt->processes->len; i++) {
-        uint32_t index = g_array_index(attempt->processes, uint32_t, i);
-        const process *owner = find(g->processes, &g->by_index, key_of(node, index));
-        all = owner && owner->continues;
-    }
-    return all;
+    const set_summary owners = summarise(g, p, attempt);
+    return !attempt->is_abandoned && !owners.some_wait && !owners.some_ended;
 }
 
 static bool attempt_can_succeed(const process_graph *g, const process *p)
@@ -624,20 +717,36 @@ static bool attempt_can_succeed(const process_graph *g, const process *p)
     blocked_call attempt;
     char *call;
     for (guint i = 0;
-         !can && (call = blockers_of_try(g->descriptors, p->node, p->body.index, i, &attempt));
-         i++) {
-        can = owners_continue(g, p->node, &attempt);
+         !can && (call = blockers_of_try(g->sets, p->node, p->body.index, i, &attempt)); i++) {
+        can = owners_continue(g, p, &attempt);
         blocked_call_clear(&attempt);
         g_free(call);
     }
     return can;
 }
 
+/* One of the known blockers continues. For a lock, all owners must do so. */
+static bool blockers_continue(const process_graph *g, const process *p)
+{
+    /* During the run, a busy node has perhaps not handled the end of a blocker yet. */
+    const bool ended_helps = is_before_death(&p->body);
+    if (known_blockers(p)) {
+        const set_summary s = summarise(g, p, &p->blocked);
+        bool some = s.some_continue || (s.some_ended && ended_helps);
+        bool all = !p->blocked.is_abandoned && !s.some_wait && (!s.some_ended || ended_helps);
+        /* Without an owner, the module forgot to wake it. */
+        return some && (all || p->blocked.scope != BLOCKED_BY_OWNERS);
+    }
+    bool some = false;
+    process *blocker;
+    for (guint i = 0; !some && nth_blocker(g, p, i, &blocker); i++) {
+        some = blocker ? blocker->continues : ended_helps;
+    }
+    return some;
+}
+
 static bool can_continue(const process_graph *g, const process *p)
 {
-    bool needs_all = p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_OWNERS;
-    bool all = !p->blocked.is_abandoned, some = false;
-    process *blocker = NULL;
     if (g->keeps_trying && tries_again(p)) {
         return attempt_can_succeed(g, p);
     }
@@ -647,7 +756,7 @@ static bool can_continue(const process_graph *g, const process *p)
     if (waits_for_waiting_peers(g, p)) {
         return false;
     }
-    if (g->only_posters && p->blocked.pipe) {
+    if (g->only_posters && p->blocked.pipe && p->blocked.processes) {
         return some_continue(g, p, &p->blocked) || !has_stuck_opener(g, p);
     }
     if (waits_for_any(p)) {
@@ -655,13 +764,7 @@ static bool can_continue(const process_graph *g, const process *p)
                    ? has_user(g, p)
                    : g->continuing[p->blocked.scope == BLOCKED_BY_NODE ? p->node : g->nodes] > 0;
     }
-    for (guint i = 0; nth_blocker(g, p, i, &blocker); i++) {
-        /* During the run, a busy node has perhaps not handled the end of the blocker yet. */
-        bool helps = blocker ? blocker->continues : is_before_death(&p->body);
-        all &= helps;
-        some |= helps;
-    }
-    return needs_all ? all && some : some; /* without an owner, the module forgot to wake it */
+    return blockers_continue(g, p);
 }
 
 static void mark(process_graph *g, process *p)
@@ -678,7 +781,7 @@ static void put_blockers_first(process_graph *g)
 {
     typedef struct visit {
         process *process;
-        guint next; /* of its blockers */
+        guint next; /* of its blockers, unless they are a set */
     } visit;
     const guint count = g->processes->len;
     if (g->order->len == count) {
@@ -686,6 +789,7 @@ static void put_blockers_first(process_graph *g)
     }
     visit *path = g_new(visit, count);
     bool *is_seen = g_new0(bool, count);
+    guint *next_of_set = g_new0(guint, blocker_sets_count(g->sets)); /* earlier ones are seen */
     g_array_set_size(g->order, 0);
     for (guint i = 0, depth = 0; i < count; i++) {
         process *next = process_at(g, i);
@@ -694,20 +798,26 @@ static void put_blockers_first(process_graph *g)
                 is_seen[next - process_at(g, 0)] = true;
                 path[depth++] = (visit){next, 0};
             }
-            if (depth > 0 &&
-                !nth_blocker(g, path[depth - 1].process, path[depth - 1].next++, &next)) {
+            if (depth == 0) {
+                break;
+            }
+            visit *top = &path[depth - 1];
+            const blocker_set *set = known_blockers(top->process);
+            if (!nth_blocker(g, top->process, set ? next_of_set[set->id]++ : top->next++, &next)) {
                 g_array_append_vals(g->order, &path[--depth].process, 1);
                 next = NULL;
             }
         } while (depth > 0);
     }
+    g_free(next_of_set);
     g_free(is_seen);
     g_free(path);
 }
 
 /* May the check look at all processes and nodes once more? */
-static bool allows_pass(const process_graph *g)
+static bool begin_pass(process_graph *g)
 {
+    g->pass++;
     return world_allows_check(g->world, (uint64_t)g->processes->len + g->ended->len + g->nodes);
 }
 
@@ -734,7 +844,7 @@ void process_graph_reduce(process_graph *g, bool requests_come)
         }
     }
     put_blockers_first(g);
-    for (bool has_changed = true; has_changed && allows_pass(g);) {
+    for (bool has_changed = true; has_changed && begin_pass(g);) {
         has_changed = false;
         for (guint i = 0; i < g->order->len; i++) {
             process *p = g_array_index(g->order, process *, i);
@@ -768,7 +878,7 @@ void process_graph_date(process_graph *g)
 {
     moment_of_run *last = g_new(moment_of_run, g->nodes + 1u);
     put_blockers_first(g);
-    for (bool has_changed = true; has_changed && allows_pass(g);) {
+    for (bool has_changed = true; has_changed && begin_pass(g);) {
         has_changed = false;
         find_last(g, last);
         for (guint i = 0; i < g->order->len; i++) {
@@ -776,7 +886,10 @@ void process_graph_date(process_graph *g)
             moment_of_run since = p->hopeless;
             bool waits = !p->continues && !is_frozen(g, p);
             since = p->continues || waits ? since : g->paused[p->node];
-            for (guint k = 0; waits && nth_blocker(g, p, k, &blocker); k++) {
+            if (waits && known_blockers(p)) {
+                take_later(&since, summarise(g, p, &p->blocked).hopeless);
+            }
+            for (guint k = 0; waits && !known_blockers(p) && nth_blocker(g, p, k, &blocker); k++) {
                 take_later(&since, blocker ? blocker->hopeless : since);
             }
             if (waits && p->body.awaits == AWAITS_RESOURCE && !p->could_share) {

@@ -19,6 +19,13 @@
 #include "check/setbacks.h"
 #include "check/wait_graph.h"
 
+/* What the holder of a lock has done in the second half of the run. */
+typedef enum holder_activity {
+    HOLDER_IS_FINE,       /* nothing suggests that it keeps the lock by mistake */
+    HOLDER_WAITS_IN_VAIN, /* with timeouts, for a semaphore or a condition without a helper */
+    HOLDER_GOES_ON
+} holder_activity;
+
 /* As the records at the end of the run describe it. */
 typedef struct process {
     process_body body;
@@ -29,17 +36,23 @@ typedef struct process {
     uint64_t failures;    /* of a server: its last attempts to take a lock of its node */
     char *polled; /* of a server that only reads words: see blockers_of_polling(); or NULL */
     blocked_call polling;
-    endless_wait request;   /* that a fault can have left without an answer; record 0: none */
-    moment_of_run hopeless; /* since then */
-    bool continues;         /* it can; in the last reduction */
-    bool needs_request;     /* it cannot continue without one; valid with `only_posters` */
-    bool could_share;       /* it wants to read a resource, and its holder only reads, too */
+    endless_wait request;     /* that a fault can have left without an answer; record 0: none */
+    moment_of_run hopeless;   /* since then */
+    holder_activity activity; /* as a holder; ... */
+    uint64_t activity_pass;   /* ... computed after this pass */
+    bool continues;           /* it can; in the last reduction */
+    bool needs_request;       /* it cannot continue without one; valid with `only_posters` */
+    bool could_share;         /* it wants to read a resource, and its holder only reads, too */
+    bool is_in_cycle;         /* see find_cycles_of_locks() */
     bool is_stuck, is_listed;
 } process;
 
 typedef struct process_graph {
     const world *world; /* while the processes are judged: see world_allows_check() */
     descriptors *descriptors;
+    blocker_sets *sets;      /* of `processes` */
+    GArray *summaries;       /* by the ID of a set: the state of its processes */
+    uint64_t pass;           /* over all processes; a summary is valid for one pass */
     GArray *processes;       /* process, in the order of their numbers; without those that ended */
     GArray *ended;           /* process */
     GArray *order;           /* process *: each after those it waits for, except in a cycle */
@@ -49,6 +62,8 @@ typedef struct process_graph {
     map by_number, by_index; /* of the process; of its node and its index there -> position + 1 */
     map children;            /* number of the parent, and 0, 1, ... -> position + 1 */
     map child_counts;        /* by the number of the parent */
+    GHashTable *names;       /* of processes -> 1, 2, ... */
+    map name_counts; /* this number, and a node or NOBODY for all -> processes, also ended */
     uint32_t nodes;
     uint32_t *continuing;  /* by node: processes that can continue; then the sum */
     uint32_t opening;      /* not 0: one of them can do more than repeat the same steps, so it can
@@ -59,6 +74,7 @@ typedef struct process_graph {
                             * -> one of these processes continues */
     bool keeps_trying;     /* assume that a server which tries a lock again never gives up */
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
+    bool is_incomplete;    /* after an interrupt, the blockers of a process were left out */
     bool is_final;         /* a node that is paused now is never resumed */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
@@ -94,6 +110,9 @@ process *process_at(const process_graph *g, guint i);
  * *out is NULL if it has ended. */
 bool nth_blocker(const process_graph *g, const process *p, guint i, process **out);
 
+/* How many processes of the node have the name of `p`, also ended ones. NOBODY: of all nodes. */
+uint64_t count_namesakes(const process_graph *g, const process *p, uint32_t node);
+
 /* The next process of a chain or cycle of waits; NULL: it is not known. */
 process *next_in_chain(const process_graph *g, const process *p);
 
@@ -110,9 +129,10 @@ const process *ended_holder(const process_graph *g, const process *p);
  * These two functions find waits for which this is no good explanation. They need a reduction
  * without requests.
  *
- * The process is one of several in a cycle. Each waits for a lock that the next one holds; a
- * semaphore counts if it is used as a lock. `is_certain`: no other process could post it. */
-bool is_in_cycle_of_locks(const process_graph *g, const process *p, bool is_certain);
+ * Sets `is_in_cycle` of each process that is one of several in a cycle. Each waits for a lock that
+ * the next one holds; a semaphore counts if it is used as a lock. `is_certain`: no other process
+ * could post it. */
+void find_cycles_of_locks(process_graph *g, bool is_certain);
 /* It waits for such a lock, and the holder has ended, or waits for a semaphore, a condition or the
  * other end of a connection, or for a request although this process has already taken one. Waits
  * with timeouts count if they have filled the second half of the run. */

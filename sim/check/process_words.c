@@ -7,22 +7,12 @@ enum { NAMED_MAX = 10 };
 /* "b", or "b on node 2" if another node has a b; "b (process 1)" if its own node has another */
 static void append_name(const process_graph *g, GString *text, const process *p)
 {
-    bool is_unique = true, has_twin = false;
-    const GArray *const lists[] = {g->processes, g->ended};
-    const guint count = 2 * MAX(lists[0]->len, lists[1]->len);
-    const bool is_allowed = world_allows_check(g->world, count / 8); /* a comparison is cheap */
-    for (guint i = 0; is_allowed && i < count; i++) {
-        const GArray *list = lists[i % 2];
-        const process *other = i / 2 < list->len ? &g_array_index(list, process, i / 2) : p;
-        bool is_namesake = other != p && strcmp(other->name, p->name) == 0;
-        is_unique &= !is_namesake || other->node == p->node;
-        has_twin |= is_namesake && other->node == p->node;
-    }
+    const uint64_t on_node = count_namesakes(g, p, p->node);
     g_string_append(text, p->name);
-    if (has_twin) {
+    if (on_node > 1) {
         g_string_append_printf(text, " (process %" PRIu32 ")", p->body.index);
     }
-    if (!is_unique) {
+    if (count_namesakes(g, p, NOBODY) > on_node) {
         g_string_append_printf(text, " on node %" PRIu32, p->node);
     }
 }
@@ -182,9 +172,8 @@ static void append_loop(const process_graph *g, GString *text, const process *p)
 {
     process attempt = {.node = p->node, .body = {.awaits = AWAITS_ANSWER}};
     bool requests = requests_resource(p) && !g->keeps_trying;
-    char *call = requests
-                     ? NULL
-                     : blockers_of_try(g->descriptors, p->node, p->body.index, 0, &attempt.blocked);
+    char *call =
+        requests ? NULL : blockers_of_try(g->sets, p->node, p->body.index, 0, &attempt.blocked);
     if (requests) {
         g_string_append_printf(text, "requests resource %" PRIu32 " in an endless loop",
                                p->body.object);
@@ -250,9 +239,10 @@ static void append_wait(const process_graph *g, GString *text, const process *p)
 /* The first process of the cycle to which the waits lead; the process itself if there is none. */
 static process *enter_cycle(const process_graph *g, process *p)
 {
-    process *end = p, *first;
-    for (guint i = 0; end && i < g->processes->len; i++) {
+    process *slow = p, *end = next_in_chain(g, p), *first;
+    for (bool both_move = false; end && end != slow; both_move = !both_move) { /* Floyd */
         end = next_in_chain(g, end);
+        slow = both_move ? next_in_chain(g, slow) : slow;
     }
     if (end == NULL) {
         return p;

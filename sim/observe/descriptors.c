@@ -35,6 +35,7 @@ descriptors *descriptors_new(void)
     d->improvised = g_array_new(FALSE, FALSE, sizeof(improvised_lock));
     map_init(&d->improvised_index, sizeof(uint64_t));
     d->named = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    d->keys = g_ptr_array_new();
     return d;
 }
 
@@ -50,6 +51,7 @@ void descriptors_free(descriptors *d)
     g_array_free(d->improvised, TRUE);
     map_clear(&d->improvised_index);
     g_hash_table_destroy(d->named);
+    g_ptr_array_free(d->keys, TRUE);
     g_free(d);
 }
 
@@ -309,6 +311,7 @@ static uint64_t name_of(descriptors *d, const caller *c, uint32_t kind)
     }
     number = g_hash_table_size(d->named) + 1;
     g_hash_table_insert(d->named, key, GSIZE_TO_POINTER(number));
+    g_ptr_array_add(d->keys, key);
     return number;
 }
 
@@ -321,20 +324,14 @@ char *descriptors_name(const descriptors *d, uint64_t object)
                                         [KIND_PIPE] = "pipe",
                                         [KIND_NAMED_PIPE] = "pipe",
                                         [KIND_STREAM] = "socket"};
-    GHashTableIter all;
-    gpointer key, number;
-    g_hash_table_iter_init(&all, d->named);
-    while (g_hash_table_iter_next(&all, &key, &number)) {
-        unsigned component, node, kind;
-        int length = 0;
-        if (GPOINTER_TO_SIZE(number) == object &&
-            sscanf(key, "%u %u %u %n", &component, &node, &kind, &length) == 3) {
-            return g_strdup_printf("%s %s",
-                                   map_find(&d->monitors, object) ? "monitor" : kinds[kind],
-                                   (const char *)key + length);
-        }
+    const char *key = object > 0 && object <= d->keys->len ? d->keys->pdata[object - 1] : NULL;
+    unsigned component, node, kind;
+    int length = 0;
+    if (key == NULL || sscanf(key, "%u %u %u %n", &component, &node, &kind, &length) != 3) {
+        return NULL;
     }
-    return NULL;
+    return g_strdup_printf("%s %s", map_find(&d->monitors, object) ? "monitor" : kinds[kind],
+                           key + length);
 }
 
 uint32_t descriptors_namesake(const descriptors *d, uint32_t node, const char *name)

@@ -131,6 +131,7 @@ typedef struct descriptors {
     GArray *improvised;   /* improvised_lock */
     map improvised_index; /* object and word -> position in `improvised` + 1 */
     GHashTable *named;    /* "1 0 3 y" -> number of the object, see name_of() */
+    GPtrArray *keys;      /* of `named`, by the number - 1 */
     uint64_t unnamed, opened;
     map monitors; /* the objects that were opened as monitors */
     map visited; /* those that a process has posted more than taken, and closed, as a client does */

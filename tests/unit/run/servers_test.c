@@ -203,6 +203,35 @@ Test (servers, a_chain_of_thousands_of_waiting_parents_gets_its_verdict) {
     outcome_clear(&o);
 }
 
+/* The check once compared each of them with all others, which took minutes. */
+Test (servers, thousands_of_processes_that_wait_for_one_object_get_their_verdict) {
+    static const struct {
+        int count;
+        const char *body, *words;
+        verdict expected;
+    } cases[] = {
+        {8000, "p:wait(p:semaphore('a', 0))", "and 7990 more", VERDICT_VIOLATED},
+        {4000, "p:serve() p:wait(p:semaphore('a', 0))", "only servers that wait use this",
+         VERDICT_INCONCLUSIVE},
+        {1000,
+         "local f = p:attach('f', 'rw', { file = true }) "
+         "if i % 2 == 0 then p:flock(f, 'shared') else p:sleep('1s') p:flock(f, 'exclusive') end "
+         "p:wait(p:semaphore('a', 0))",
+         "and 990 more", VERDICT_VIOLATED},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local all = {} for i = 1, %d do all[i] = process(0, function(p) %s end) end "
+            "return scenario { nodes = 1, run = channel.shared_memory { processes = 8000 }, "
+            "processes = all }",
+            cases[i].count, cases[i].body);
+        outcome o = perform(text, 1, NULL);
+        expect_finding(&o, cases[i].body, cases[i].expected, cases[i].words);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
 Test (servers, a_call_that_the_end_of_the_run_interrupts_does_not_wait) {
     static const char keys[] = "preempt = false, duration = '30ns', settle = '1ns',";
     expect_verdict(keys, ON(0, "p:lock(p:mutex('m'))"), VERDICT_INCONCLUSIVE, "not ended");
