@@ -47,11 +47,11 @@ static void lists_clear(lists *l)
     g_array_free(l->entries, TRUE);
 }
 
-static void prepend(lists *l, uint64_t key, entry new)
+static void prepend(lists *l, uint64_t key, entry added)
 {
     uint64_t *first = map_at(&l->first, key);
-    new.next = (guint)*first;
-    g_array_append_val(l->entries, new);
+    added.next = (guint)*first;
+    g_array_append_val(l->entries, added);
     *first = l->entries->len;
 }
 
@@ -153,13 +153,13 @@ static blocker_set *find_set(blocker_sets *sets, uint32_t node, char *key,
         g_free(key);
         return NULL;
     }
-    blocker_set *new = g_new(blocker_set, 1);
-    *new = (blocker_set){.node = node,
-                         .id = blocker_sets_count(sets),
-                         .indexes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
-    g_hash_table_insert(sets->known, key, new);
-    *found = new;
-    return new;
+    blocker_set *empty = g_new(blocker_set, 1);
+    *empty = (blocker_set){.node = node,
+                           .id = blocker_sets_count(sets),
+                           .indexes = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
+    g_hash_table_insert(sets->known, key, empty);
+    *found = empty;
+    return empty;
 }
 
 static void add_process(blocker_sets *sets, blocker_set *set, const caller *c)
@@ -177,14 +177,14 @@ static const blocker_set *users_of(blocker_sets *sets, const caller *c, const op
 {
     const blocker_set *set;
     char *key = g_strdup_printf("users %" PRIu32 " %" PRIu64, c->node, end->object);
-    blocker_set *new = find_set(sets, c->node, key, &set);
+    blocker_set *empty = find_set(sets, c->node, key, &set);
     const lists *l = &sets->of_object;
-    for (const entry *e = new ? first_entry(l, end->object) : NULL; e; e = next_entry(l, e)) {
-        add_process(sets, new, e->caller);
+    for (const entry *e = empty ? first_entry(l, end->object) : NULL; e; e = next_entry(l, e)) {
+        add_process(sets, empty, e->caller);
         if (end->kind == DASIM_ATTACH_SEMAPHORE) {
             const object_use use = use_of(e->caller, end->object);
-            new->has_used |= use.posts + use.takes > 0;
-            new->has_posted |= use.posts > 0;
+            empty->has_used |= use.posts + use.takes > 0;
+            empty->has_posted |= use.posts > 0;
         }
     }
     return set;
@@ -199,13 +199,13 @@ static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GA
         const open_end *end = &g_array_index(ends, open_end, i);
         g_string_append_printf(key, " %" PRIu64 " %" PRIu32, end->object, end->side);
     }
-    blocker_set *new = find_set(sets, c->node, g_string_free(key, FALSE), &set);
+    blocker_set *empty = find_set(sets, c->node, g_string_free(key, FALSE), &set);
     const lists *l = &sets->of_object;
-    for (guint i = 0; new &&i < ends->len; i++) {
+    for (guint i = 0; empty && i < ends->len; i++) {
         const open_end *end = &g_array_index(ends, open_end, i);
         for (const entry *e = first_entry(l, end->object); e; e = next_entry(l, e)) {
             if (e->side != end->side) {
-                add_process(sets, new, e->caller);
+                add_process(sets, empty, e->caller);
             }
         }
     }
@@ -218,9 +218,9 @@ static const blocker_set *openers_of(blocker_sets *sets, const caller *c)
     const blocker_set *set;
     char *key =
         g_strdup_printf("openers %" PRIu32 " %" PRIu32 " %s", c->node, c->component, c->text);
-    blocker_set *new = find_set(sets, c->node, key, &set);
+    blocker_set *empty = find_set(sets, c->node, key, &set);
     const uint64_t pipe = descriptors_pipe(sets->d, c);
-    const uint64_t *all = new ? map_find(&sets->d->openings, pipe) : NULL;
+    const uint64_t *all = empty ? map_find(&sets->d->openings, pipe) : NULL;
     if (all) {
         const lists *l = &sets->on_node;
         uint64_t of_living = 0;
@@ -229,10 +229,10 @@ static const blocker_set *openers_of(blocker_sets *sets, const caller *c)
             of_living += count;
             sets->effort++;
             if (count > 0) {
-                add_process(sets, new, e->caller);
+                add_process(sets, empty, e->caller);
             }
         }
-        new->had_client = *all > of_living;
+        empty->had_client = *all > of_living;
     }
     return set;
 }
@@ -246,9 +246,9 @@ static void set_owner(blocker_sets *sets, const held_lock *held, blocked_call *o
     out->taken_at = held->taken_at;
     if (owner) {
         char *key = g_strdup_printf("process %" PRIu32 " %" PRIu32, owner->node, owner->index);
-        blocker_set *new = find_set(sets, owner->node, key, &out->processes);
-        if (new) {
-            add_process(sets, new, owner);
+        blocker_set *empty = find_set(sets, owner->node, key, &out->processes);
+        if (empty) {
+            add_process(sets, empty, owner);
         }
     } else {
         out->is_abandoned = true;
@@ -273,13 +273,13 @@ static void set_owners(blocker_sets *sets, const caller *c, const open_end *end,
         return;
     }
     char *key = g_strdup_printf("owners %" PRIu32 " %" PRIu64, c->node, end->object);
-    blocker_set *new = find_set(sets, c->node, key, &out->processes);
+    blocker_set *empty = find_set(sets, c->node, key, &out->processes);
     const lists *l = &sets->of_opening;
-    for (; new &&lock; lock = next_entry(&sets->locks_of_object, lock)) {
+    for (; empty && lock; lock = next_entry(&sets->locks_of_object, lock)) {
         const held_lock *held = &g_array_index(sets->locks, held_lock, lock->lock);
-        new->taken_at = MAX(new->taken_at, held->taken_at);
+        empty->taken_at = MAX(empty->taken_at, held->taken_at);
         for (const entry *e = first_entry(l, held->opened); e; e = next_entry(l, e)) {
-            add_process(sets, new, e->caller);
+            add_process(sets, empty, e->caller);
         }
     }
     out->taken_at = out->processes->taken_at;

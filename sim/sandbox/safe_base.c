@@ -254,6 +254,8 @@ static int read_raw(lua_State *lua)
 static int checked_ipairs(lua_State *lua)
 {
     luaL_checkany(lua, 1);
+    if (lua_type(lua, 1) == LUA_TSTRING) /* Lua would find no entry in it */
+        return luaL_typeerror(lua, 1, "table");
     safe_check_list(lua, "ipairs");
     lua_settop(lua, 1);
     return safe_call_wrapped(lua);

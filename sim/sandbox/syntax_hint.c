@@ -231,6 +231,11 @@ static const char *foreign_block(const char *code)
     const char *brace = strchr(code, '{');
     if (!brace || !(is_if || is_for || begins_with_word(code, "while")))
         return NULL;
+    const char *callee = brace;
+    while (callee > code && strchr(LETTERS " ", callee[-1]))
+        callee--;
+    if (char_before(code, callee) == ':') /* as in `if me.log:find { term = 1 } then` */
+        return NULL;
     const char *callable = is_for && has_word(code, "in") ? ")]" : ")]" LETTERS;
     return !strchr(callable, char_before(code, brace)) ? NULL : is_if ? IF_BRACES : LOOP_BRACES;
 }
@@ -258,7 +263,9 @@ static char *misread_line(const char *words, long stop, const char *text, size_t
         char *code = g_strstrip(g_strndup(rest, length));
         rest += length + (rest[length] == '\n');
         const char *message = number == stop ? words : "", *found = foreign_comment(code, message);
-        if (found == NULL && has_key_with_colon(code, message))
+        if (begins_with_word(code, "for") && !has_word(code, "do")) /* `for i = 1, # list` */
+            found = NULL;
+        else if (found == NULL && has_key_with_colon(code, message))
             found = "write an entry of a table as key = value, without a colon";
         if (found || (number < stop && *code)) {
             hint = found;

@@ -832,7 +832,8 @@ void comparison_check_length_in_watcher(const data_search *s, int watcher, const
         const lua_component *c = of->components->pdata[i];
         const shape *field = field_of_node(c, path->steps[2]);
         sandbox_charge(s->L, c->state.count + c->stable.count);
-        if (field && field->kind == SHAPE_ROW &&
+        /* The copy of a per_node of lists is one flat table, which is longer. */
+        if (field && field->kind == SHAPE_ROW && field->parts[0].parts == NULL &&
             !source_assigns_field(&of->text, NULL, field->name)) {
             check_length(s, f);
         }

@@ -6,6 +6,7 @@
 #include "script/algorithm.h"
 #include "script/data_search.h"
 #include "script/hints.h"
+#include "script/history.h"
 #include "text/order.h"
 
 #include <lauxlib.h>
@@ -43,6 +44,10 @@ static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96
 {
     const script *s = script_of(L);
     hint[0] = '\0';
+    if (s->is_judging && s->history && history_find(s->history, name) != HISTORY_NONE) {
+        g_snprintf(hint, 96, "; did you mean run.%.32s, or the text \"%.32s\"?", name, name);
+        return hint;
+    }
     for (guint i = 0; i < s->algorithms->len; i++) {
         const algorithm_declaration *d = s->algorithms->pdata[i];
         const shape *const parts[] = {&d->state, &d->stable};
@@ -99,7 +104,7 @@ static const char *hint_for_hidden_local(lua_State *L, const char *name, char hi
     for (size_t i = 0; i < count; i++) {
         bool fits = own[i].is_near_local && strcmp(own[i].text, name) == 0;
         const int line = fits ? source_line(text, own[i].at) : 0;
-        if (fits && (line <= use || hint[0] == '\0')) {
+        if (fits && (line < use || (line > use && hint[0] == '\0'))) {
             g_snprintf(hint, 96, "; the `local` in line %d is visible only below it, in its block",
                        line);
         }
@@ -195,6 +200,9 @@ static int find_global(lua_State *L)
     if (hint[0] == '\0' &&
         source_ends_with_division(&script_of(L)->text, line_of_caller(L), name)) {
         g_strlcpy(hint, "; // divides, and a comment begins with --", sizeof hint);
+    }
+    if (hint[0] == '\0' && source_calls(&script_of(L)->text, line_of_caller(L), name)) {
+        did_you_mean_method(name, hint);
     }
     if (hint[0] == '\0' && hint_for_hidden_local(L, name, hint)[0] == '\0' &&
         did_you_mean_method(name, hint)[0] == '\0' &&
@@ -346,11 +354,11 @@ static void find_changed(data_search *data, const fact *f)
     }
     lua_pushstring(data->L, f->name);
     if (pop_moment(data->L, s->changed) >= s->made) {
-        s->reader->global =
-            g_strdup_printf("%s (line %d): the file assigns the global variable %.60s again after "
-                            "process(), so all processes read its last value; if each needs its "
-                            "own value, write `local %.60s` in the loop",
-                            s->reader->name, f->line, f->name, f->name);
+        s->reader->global = g_strdup_printf(
+            "%s (line %d): the file assigns the global variable %.60s again after "
+            "process(), so all processes begin with its last value; if each needs its "
+            "own value, write `local %.60s` in the loop",
+            s->reader->name, f->line, f->name, f->name);
     }
 }
 

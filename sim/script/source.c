@@ -151,6 +151,18 @@ static bool finds_member(const source *s, int line, const char *name, token *cal
     return false;
 }
 
+bool source_calls(const source *s, int line, const char *name)
+{
+    token t, last = {0};
+    for (size_t at = start_of_line(s, line), end = start_of_line(s, line + 1);
+         next(s, at, &t) && t.at < end; at = t.at + t.size, last = t) {
+        if (is(s, &last, name) && is(s, &t, "(")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool source_ends_with_division(const source *s, int line, const char *name)
 {
     token t, last = {0}, before = {0};

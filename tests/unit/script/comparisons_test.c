@@ -553,6 +553,7 @@ Test (comparisons, the_length_of_a_per_node_can_be_the_number_of_nodes) {
           "local n = run.nodes[0] assert(#n.votes == #run.nodes and #n.votes == 3) "
           "if n.votes:count() == #n.votes or #run.DONE == #n.votes or #n.log == 0 then return end",
           NULL);
+    check("", "if #run.nodes[0].logs == 6 then return end", NULL);
     check("", "THREE = THREE + 1 if #run.nodes[0].votes == THREE then return end", NULL);
     check("", "local n = run.nodes[0] n.votes = {} if #n.votes == 0 then return end", NULL);
 }
