@@ -187,7 +187,7 @@ enum { SHOWN = 64 /* entries that state views show */ };
 
 static const dasim_param params[] = {
     [TIMEOUT] = {"timeout", DASIM_DURATION, 150 * DASIM_MS, 0, HOUR,
-                 "least time without a leader before an election; 0: only CAMPAIGN starts one",
+                 "least time without a leader before an election; 0: only requests start one",
                  .timely = true},
     [SPREAD] = {"spread", DASIM_DURATION, 150 * DASIM_MS, 0, HOUR,
                 "a random time up to this is added to each timeout"},
