@@ -781,7 +781,8 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     x->tested = g_ptr_array_new();
     x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
     char *detail = NULL, *words = violating_run(x, modules, NULL, false, &detail);
-    const char *gap = gap_of(x);
+    char *earlier = g_strdup(x->doubt); /* the search itself can have left something open */
+    const char *gap = earlier[0] ? earlier : gap_of(x);
     if (words && gap) { /* the search can contain this run, and be unable to judge it */
         g_snprintf(x->doubt, sizeof x->doubt, "%s%s%s; %s", words, detail ? ": " : "",
                    detail ? detail : "", gap);
@@ -791,6 +792,7 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     } else if (gap) {
         doubt(x, gap);
     }
+    g_free(earlier);
     g_free(detail);
     g_free(words);
 }

@@ -215,6 +215,7 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     }
     const bool is_slow = bounds_of(&s->world.service_time).max > 0;
     x->options.times.overtakes_own = s->world.shuffle_ties || is_slow || x->links.has_instant;
+    x->options.times.early_replies = s->world.shuffle_ties ? x->links.instant_cycles : 0;
     x->options.times.delays_own = is_slow || x->options.pauses > 0;
     x->config.clocks = (clock_config){0};
     x->config.service_time = (distribution){0};

@@ -1,6 +1,7 @@
 #include "explore/links.h"
 
 #include "explore/clients.h"
+#include "explore/marks.h"
 
 /* Full queues lose messages, too. A message that is held back is only late. */
 static uint32_t random_faults(void)
@@ -47,9 +48,42 @@ static bool has_one_latency(const link_quality *quality)
     return delay.min == delay.max && quality->reorder.probability == 0;
 }
 
+int64_t links_matrix_delay(const world *w, uint32_t from, uint32_t to)
+{
+    const network_config *network = &world_config_of(w)->network;
+    if (!world_quality(w, from, to)->use_matrix || network->matrix == NULL) {
+        return 0;
+    }
+    uint32_t places = network->matrix->places;
+    uint32_t a = network->places ? network->places[from] : from % places;
+    uint32_t b = network->places ? network->places[to] : to % places;
+    return network->matrix->delay[(size_t)a * places + b];
+}
+
+/* In at least one of a thousand draws. */
+static bool is_often_zero(const distribution *d)
+{
+    const uint64_t rare = UINT64_MAX / 1000;
+    return distribution_sample(d, rare) <= 0 || distribution_sample(d, UINT64_MAX - rare) <= 0;
+}
+
+/* `reach`: for each node, a bit for each node to which it has a link. Returns the nodes from which
+ * these links lead back. */
+static uint32_t nodes_in_cycles(uint32_t *reach, uint32_t n)
+{
+    uint32_t nodes = 0;
+    for (uint32_t via = 0; via < n; via++) {
+        for (uint32_t i = 0; i < n; i++) {
+            reach[i] |= reach[i] >> via & 1 ? reach[via] : 0;
+            nodes |= reach[i] & 1u << i;
+        }
+    }
+    return nodes;
+}
+
 link_view link_view_of(const world *w, GArray *rules)
 {
-    uint32_t n = world_nodes(w), links = 0, fifo = 0;
+    uint32_t n = world_nodes(w), links = 0, fifo = 0, instant[SEARCH_NODES_MAX] = {0};
     link_view view = {.keeps_order = !world_config_of(w)->shuffle_ties};
     for (uint32_t i = 0; i < n * n; i++) {
         link_rule rule = {i / n, i % n, {.loss = UINT64_MAX}};
@@ -65,9 +99,13 @@ link_view link_view_of(const world *w, GArray *rules)
         links++;
         fifo += quality->fifo;
         view.keeps_order = view.keeps_order && has_one_latency(quality);
-        view.has_instant |= !quality->use_matrix && bounds_of(&quality->delay).max == 0 &&
-                            bounds_of(&quality->base).max == 0;
+        if (links_matrix_delay(w, rule.from, rule.to) == 0 && bounds_of(&quality->delay).min <= 0 &&
+            bounds_of(&quality->base).min <= 0) {
+            instant[rule.from] |= 1u << rule.to;
+            view.has_instant |= is_often_zero(&quality->delay) && is_often_zero(&quality->base);
+        }
     }
+    view.instant_cycles = nodes_in_cycles(instant, n);
     view.is_fifo = fifo == links;
     view.is_mixed = fifo > 0 && fifo < links;
     return view;

@@ -11,16 +11,20 @@
 #include <glib.h>
 
 typedef struct link_view {
-    bool is_fifo;      /* all links have `fifo` */
-    bool is_mixed;     /* some have it, and others do not */
-    bool keeps_order;  /* without `fifo`, too: the latency of each link is always the same */
-    bool has_instant;  /* the latency of some link is always 0 */
-    uint32_t left_out; /* LINK_BIT of faults that some link has, but not the search */
+    bool is_fifo;            /* all links have `fifo` */
+    bool is_mixed;           /* some have it, and others do not */
+    bool keeps_order;        /* without `fifo`, too: the latency of each link is always the same */
+    bool has_instant;        /* the latency of some link is often 0 */
+    uint32_t instant_cycles; /* a bit for each node that can receive a reply without any delay */
+    uint32_t left_out;       /* LINK_BIT of faults that some link has, but not the search */
 } link_view;
 
 /* The world must be that of the scenario. Appends to `rules` (link_rule) the links that lose all
  * messages. */
 link_view link_view_of(const world *w, GArray *rules);
+
+/* The part of the latency that comes from the `matrix`. */
+int64_t links_matrix_delay(const world *w, uint32_t from, uint32_t to);
 
 /* Takes the faults of `left_out` from the links, for a run that the search contains. */
 void links_leave_out(world_config *config);

@@ -414,8 +414,11 @@ bool node_steps_run(node_steps *s, uint32_t input)
     const uint64_t expires = input_is_timer(input) ? UINT64_C(1) << (input - INPUT_TIMER) : 0;
     const uint64_t due = node_steps_due_timers(s) & ~expires;
     node_steps_load_own(s);
-    bool fine =
-        run_handler(s, input) && (waits || node_steps_handle_own(s, input == INPUT_BOOT, due));
+    bool fine = run_handler(s, input);
+    if (s->own->len > 0 && s->outputs->len > first && (s->times.early_replies >> id & 1)) {
+        node_steps_omit(s, OMITS_OWN_BETWEEN);
+    }
+    fine = fine && (waits || node_steps_handle_own(s, input == INPUT_BOOT, due));
     if (s->doom > 0 && !world_is_up(s->world, id)) {
         stop_clients(s);
     }

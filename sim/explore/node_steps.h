@@ -26,8 +26,9 @@ typedef struct step_times {
     bool is_free;       /* if tick is 0: timers can expire at any moment, else there must be none */
     bool overtakes_own; /* in a run, events can come between two messages of a node to itself */
     bool delays_own;    /* in a run, time can pass before such a message arrives */
-    int64_t memory;     /* ns: times that were stored longer ago are all the same */
-    interval pause;     /* how long a node pauses, in ticks */
+    uint32_t early_replies;   /* a bit for each node at which a reply can overtake such a message */
+    int64_t memory;           /* ns: times that were stored longer ago are all the same */
+    interval pause;           /* how long a node pauses, in ticks */
     struct time_watch *watch; /* of handlers in Lua; NULL: none */
     uint32_t in_c; /* a bit for each other component: only trials show what it does with times */
 } step_times;

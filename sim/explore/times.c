@@ -1,6 +1,7 @@
 #include "explore/times.h"
 
 #include "explore/clients.h"
+#include "explore/links.h"
 
 #include "base/duration.h"
 #include "script/units.h"
@@ -10,20 +11,13 @@
 
 static const time_bounds no_gap = {0, 0};
 
-static const char *latency_of(const scenario *s, const world *w, uint32_t from, uint32_t to,
-                              time_bounds *latency, time_bounds *unused, time_bounds *base)
+static const char *latency_of(const world *w, uint32_t from, uint32_t to, time_bounds *latency,
+                              time_bounds *unused, time_bounds *base)
 {
-    const network_config *network = &s->world.network;
     const link_quality *quality = world_quality(w, from, to);
     *base = bounds_of(&quality->base);
-    *latency = bounds_of(&quality->delay);
-    if (quality->use_matrix && network->matrix) {
-        uint32_t places = network->matrix->places;
-        uint32_t a = network->places ? network->places[from] : from % places;
-        uint32_t b = network->places ? network->places[to] : to % places;
-        int64_t delay = network->matrix->delay[(size_t)a * places + b];
-        *latency = bounds_sum(*latency, (time_bounds){delay, delay});
-    }
+    const int64_t delay = links_matrix_delay(w, from, to);
+    *latency = bounds_sum(bounds_of(&quality->delay), (time_bounds){delay, delay});
     if (quality->reorder.probability > 0) {
         const time_bounds held = bounds_sum(*latency, bounds_of(&quality->reorder.by));
         const bool is_certain = quality->reorder.probability == UINT64_MAX;
@@ -174,7 +168,7 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
     t->gap = s->process_count > 0 ? preempt_longest_gap(&s->preempt, INT64_MAX) : 0;
     for (uint32_t i = 0; i < t->links; i++) {
         const char *reason =
-            latency_of(s, w, i / n, i % n, &t->latency[i], &t->unused[i], &t->base[i]);
+            latency_of(w, i / n, i % n, &t->latency[i], &t->unused[i], &t->base[i]);
         if (reason) {
             *key = "links";
             return reason;
@@ -283,9 +277,11 @@ bool times_vary(const times *t, const client_program *clients)
 
 const char *times_excess(const times *t, const client_program *clients)
 {
-    const char *reason = times_have_base(t)
-                             ? "it depends on the `base` of the links, which is drawn once for each"
-                             : NULL;
+    const char *reason =
+        times_have_base(t) ? "it depends on the `base` of the links, which is drawn once for each; "
+                             "a search in which it can change with each message finds a violation, "
+                             "and of the fixed values only a short and a long one were searched"
+                           : NULL;
     for (uint32_t i = 0; i < t->nodes && t->tick > 0; i++) {
         for (uint32_t k = 0; k < clients[i].count; k++) {
             const time_bounds gap = clients[i].actions[k].gap;
@@ -321,11 +317,15 @@ void times_append(const times *t, const client_program *clients, GString *text)
 {
     time_bounds latency = {INT64_MAX, 0};
     for (uint32_t i = 0; i < t->links; i++) {
-        const time_bounds link = latency_in(t, i, ALLOWS_MORE);
+        const time_bounds link = latency_in(t, i, t->allowed);
         latency.min = MIN(latency.min, link.min);
         latency.max = MAX(latency.max, link.max);
     }
     append_bounds(&latency, "latency", text);
+    if (t->allowed != ALLOWS_MORE && times_have_base(t)) {
+        g_string_append_printf(text, " (all links have %s `base`)",
+                               t->allowed == SHORTEST_BASE ? "their shortest" : "a long");
+    }
     uint32_t first = 0;
     if (t->gap > 0) {
         g_string_append(text, ", processes continue ");

@@ -2,6 +2,7 @@
 -- explore | 0 | none fails in any run
 -- explore --set service=3ms | 3 | not all these orders were searched
 -- explore --set latency=0ms | 3 | not all these orders were searched
+-- explore --set varies=true | 3 | not all these orders were searched
 -- explore --set selects=true | 3 | not all these orders were searched
 local selects = param("selects", false)
 
@@ -22,5 +23,8 @@ local worker = algorithm {
 
 return scenario {
   nodes = 3, run = worker {}, duration = "1s", service_time = param("service", 0 * ms),
-  links = { latency = selects and exponential("1ms") or param("latency", 1 * ms) },
+  links = {
+    latency = selects and exponential("1ms") or param("varies", false) and normal("1ms", "1ms")
+      or param("latency", 1 * ms),
+  },
 }
