@@ -15,10 +15,12 @@ typedef struct first_run {
     scenario *scenario;
     run_result *result;
     witness *messages;
-    GArray *log;           /* fault: what the faults have done */
-    GArray *entries;       /* draft_entry: `faults` as the user has written them */
-    bool keeps_random;     /* random entries stay as they are */
-    uint64_t later_faults; /* that the last plan leaves out */
+    GArray *log;              /* fault: what the faults have done */
+    GArray *entries;          /* draft_entry: `faults` as the user has written them */
+    bool has_made_entries;    /* by make_entries(): each entry is one fault or rule */
+    GHashTable *random_lines; /* the set of lines that have a random fault */
+    bool keeps_random;        /* random entries stay as they are */
+    uint64_t later_faults;    /* that the last plan leaves out */
 } first_run;
 
 static bool is_random(const fault *f)
@@ -35,22 +37,33 @@ static bool has_line(const draft_entry *e, int line)
     return line >= e->first_line && line <= e->last_line;
 }
 
+static GHashTable *random_lines_of(const scenario *s)
+{
+    GHashTable *lines = g_hash_table_new(NULL, NULL);
+    for (guint i = 0; i < s->faults->len; i++) {
+        const fault *f = &g_array_index(s->faults, fault, i);
+        if (is_random(f)) {
+            g_hash_table_add(lines, GINT_TO_POINTER(f->line));
+        }
+    }
+    return lines;
+}
+
 static bool entry_is_random(const first_run *run, const draft_entry *e)
 {
-    const GArray *list = run->scenario->faults;
     bool is = false;
-    for (guint i = 0; i < list->len && !is; i++) {
-        const fault *f = &g_array_index(list, fault, i);
-        is = has_line(e, f->line) && is_random(f) && !run->keeps_random;
+    for (int line = e->first_line; line <= e->last_line && !is; line++) {
+        is = g_hash_table_contains(run->random_lines, GINT_TO_POINTER(line));
     }
-    return is;
+    return is && !run->keeps_random;
 }
 
 /* Faults of --chaos have no line. */
 static bool line_is_random(const first_run *run, int line)
 {
     bool is = line == 0;
-    for (guint i = 0; i < run->entries->len && !is; i++) {
+    bool can_be = g_hash_table_size(run->random_lines) > 0;
+    for (guint i = 0; i < run->entries->len && can_be && !is; i++) {
         const draft_entry *e = &g_array_index(run->entries, draft_entry, i);
         is = has_line(e, line) && entry_is_random(run, e);
     }
@@ -78,9 +91,12 @@ static void add_text(GArray *plan, const char *text)
     g_array_append_val(plan, p);
 }
 
-/* The scenario with only the first entries; NULL: it is invalid. */
+/* The scenario with only the first entries; NULL: it is invalid, or a signal has arrived. */
 static scenario *load_first(trial *t, const first_run *run, guint count)
 {
+    if (t->interrupted && *t->interrupted) {
+        return NULL;
+    }
     GString *list = g_string_new("{ ");
     for (guint i = 0; i < count; i++) {
         g_string_append_printf(list, "%s,\n", g_array_index(run->entries, draft_entry, i).text);
@@ -120,8 +136,8 @@ static bool find_faults(trial *t, const first_run *run, guint index, guint *begi
 static void add_parts(trial *t, const first_run *run, guint index, GArray *plan)
 {
     const draft_entry *e = &g_array_index(run->entries, draft_entry, index);
-    guint begin, end, before = plan->len;
-    bool can_split = find_faults(t, run, index, &begin, &end);
+    guint begin = 0, end = 0, before = plan->len;
+    bool can_split = !run->has_made_entries && find_faults(t, run, index, &begin, &end);
     for (guint i = begin; i < end && can_split; i++) {
         const fault *f = &g_array_index(run->scenario->faults, fault, i);
         if (has_line(e, f->line)) {
@@ -370,6 +386,7 @@ static bool make_entries(const shrink_options *o, first_run *run, GError **error
     const scenario *s = run->scenario;
     int wrong = 0;
     run->entries = draft_entries_new();
+    run->has_made_entries = true;
     for (guint i = 0; i < s->faults->len; i++) {
         const fault *f = &g_array_index(s->faults, fault, i);
         GString *text = g_string_new(NULL);
@@ -409,6 +426,7 @@ static bool read_entries(const shrink_options *o, trial *t, const char *text, fi
         refuse_without_keys(o, error);
         return false;
     }
+    run->random_lines = random_lines_of(run->scenario);
     run->entries = draft_entries(text, "faults");
     /* The last entries can be nil, as `wanted and at(...) or nil` is. No fault may follow them. */
     while (run->entries && run->entries->len > 0 && are_enough(t, run, run->entries->len - 1)) {
@@ -514,6 +532,7 @@ bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candida
     if (run.entries) {
         g_array_unref(run.entries);
     }
+    g_clear_pointer(&run.random_lines, g_hash_table_destroy);
     if (run.messages) {
         witness_free(run.messages);
     }
