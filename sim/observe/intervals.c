@@ -220,17 +220,30 @@ static void hold(intervals *x, const record *r, int32_t client, uint32_t resourc
     open(x, holding, r);
 }
 
+typedef struct oldest_holding {
+    const map *from;
+    uint32_t node, resource;
+    const interval *found; /* NULL: none yet */
+} oldest_holding;
+
+static void keep_if_older(void *context, uint64_t key, int64_t unused)
+{
+    (void)unused;
+    oldest_holding *o = context;
+    const interval *held = (uint32_t)key == o->resource ? map_find(o->from, key) : NULL;
+    if (held && held->node == o->node && (!o->found || interval_compare(held, o->found) < 0)) {
+        o->found = held;
+    }
+}
+
 /* Ends the interval of the client of the node that has held the resource for the longest time. */
 static void release_oldest(intervals *x, const record *r, uint32_t resource)
 {
-    GArray *held = select_open(x, KIND(INTERVAL_HOLDING), r->node);
-    for (guint i = 0; i < held->len; i++) {
-        if (g_array_index(held, interval, i).resource == resource) {
-            close_one(x, g_array_index(held, interval, i), r);
-            break;
-        }
+    oldest_holding oldest = {&x->open[INTERVAL_HOLDING], r->node, resource, NULL};
+    map_each(oldest.from, keep_if_older, &oldest);
+    if (oldest.found) {
+        close_one(x, *oldest.found, r);
     }
-    g_array_free(held, TRUE);
 }
 
 static bool is_shared(const intervals *x, uint32_t node)
