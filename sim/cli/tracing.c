@@ -192,6 +192,13 @@ void writing_begin(writing *x, const world *w, export_about about)
     source_file *files = files_that_fit(&about, x->as->has_files ? x->limit : UINT64_MAX);
     about.files = files;
     about.window = x->window;
+    if (x->as == export_find("dtrace") && !x->without_state &&
+        !native_states_fit(world_config_of(w))) {
+        complain("the states of the nodes are not stored in %s, because they are too large to be "
+                 "read again; --no-state has the same effect",
+                 x->out.name);
+        x->without_state = true;
+    }
     about.without_state = x->without_state;
     x->self = x->as->begin(x->out.file, w, &about);
     g_free(files);

@@ -5,11 +5,13 @@
  * message has no arrow. A second process contains the counters.
  *
  * The slices of a thread must be nested, but a node can hold several locks at overlapping times. A
- * slice that would end after the slice that encloses it is divided there into two.
+ * slice that would end after the slice that encloses it goes to a lane: a further thread of the
+ * node, which has one slice at a time.
  *
  * To limit the memory, a long run is nested and written in parts. A slice that is open at the end
- * of a part is divided there, too.
+ * of a part is divided there.
  */
+#include "base/map.h"
 #include "export/export.h"
 #include "export/in_flight.h"
 #include "export/lines.h"
@@ -38,6 +40,11 @@ typedef struct mark {
     bool is_instant, is_lock, is_local;
 } mark;
 
+typedef struct lane {
+    int64_t free_at; /* the end of its last slice */
+    uint32_t index;  /* among the lanes of its node, from 0 */
+} lane;
+
 typedef struct chrome {
     lines out;
     GArray *marks;    /* mark: those of the present part */
@@ -46,6 +53,8 @@ typedef struct chrome {
     intervals *intervals;
     local_locks *locks;
     GHashTable *lock_names; /* by `resource`: the last name of a lock within a node, as JSON */
+    map lane_threads;       /* node << 32 | index of the lane -> thread */
+    uint32_t threads;       /* their number: first those of the nodes, then those of the lanes */
     const window *window;
     in_flight *messages;
     uint64_t marks_size; /* bytes of the file that `marks` will need, about */
@@ -56,13 +65,13 @@ typedef struct chrome {
 /* ------------------------------------------------------------------------------------- events */
 
 /* {"ph":"X","pid":1,"tid":3,"ts":1.000 */
-static void open_event(chrome *c, char phase, int process, uint32_t node, int64_t at)
+static void open_event(chrome *c, char phase, int process, uint32_t thread, int64_t at)
 {
     g_string_append(c->out.text, c->is_first ? "\n{\"ph\":\"" : ",\n{\"ph\":\"");
     c->is_first = false;
     g_string_append_c(c->out.text, phase);
     append_signed(c->out.text, "\",\"pid\":", process);
-    append_unsigned(c->out.text, ",\"tid\":", node + 1);
+    append_unsigned(c->out.text, ",\"tid\":", thread + 1);
     g_string_append(c->out.text, ",\"ts\":");
     lines_microseconds(&c->out, at);
 }
@@ -73,12 +82,21 @@ static void close_event(chrome *c)
     lines_done(&c->out);
 }
 
-static void add_name(chrome *c, const char *kind, int process, uint32_t node, const char *name)
+static void add_name(chrome *c, const char *kind, int process, uint32_t thread, const char *name)
 {
-    open_event(c, 'M', process, node, 0);
+    open_event(c, 'M', process, thread, 0);
     g_string_append_printf(c->out.text, ",\"name\":\"%s\",\"args\":{\"name\":", kind);
     append_json_string(c->out.text, name);
     g_string_append_c(c->out.text, '}');
+    close_event(c);
+}
+
+static void name_thread(chrome *c, uint32_t thread, uint32_t node, const char *name)
+{
+    add_name(c, "thread_name", 1, thread, name);
+    open_event(c, 'M', 1, thread, 0);
+    g_string_append_printf(c->out.text,
+                           ",\"name\":\"thread_sort_index\",\"args\":{\"sort_index\":%u}", node);
     close_event(c);
 }
 
@@ -89,12 +107,7 @@ static void add_names(chrome *c, const export_about *about)
     for (uint32_t node = 0; node < MIN(c->nodes, NAMED_NODES); node++) {
         char name[16];
         g_snprintf(name, sizeof name, "n%" G_GUINT32_FORMAT, node);
-        add_name(c, "thread_name", 1, node, name);
-        open_event(c, 'M', 1, node, 0);
-        g_string_append_printf(c->out.text,
-                               ",\"name\":\"thread_sort_index\",\"args\":{\"sort_index\":%u}",
-                               node);
-        close_event(c);
+        name_thread(c, node, node, name);
     }
 }
 
@@ -192,7 +205,8 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     c->lock_names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     c->messages = in_flight_new(about->window, count, c);
     c->window = about->window;
-    c->nodes = world_nodes(w);
+    c->nodes = c->threads = world_nodes(w);
+    map_init(&c->lane_threads, sizeof(int64_t));
     c->many_locks = world_config_of(w)->resources > 1;
     c->is_first = true;
     g_string_append(c->out.text, "{\"displayTimeUnit\":\"ns\",\"otherData\":{\"scenario\":");
@@ -271,9 +285,9 @@ static gint by_begin(gconstpointer a, gconstpointer b)
     return (x->record > y->record) - (x->record < y->record);
 }
 
-static void slice(chrome *c, const mark *m, int64_t to)
+static void slice(chrome *c, const mark *m, uint32_t thread, int64_t to)
 {
-    open_event(c, 'X', 1, m->node, m->from);
+    open_event(c, 'X', 1, thread, m->from);
     g_string_append(c->out.text, ",\"dur\":");
     lines_microseconds(&c->out, to - m->from);
     g_string_append(c->out.text, ",\"name\":\"");
@@ -296,13 +310,43 @@ static void slice(chrome *c, const mark *m, int64_t to)
     close_event(c);
 }
 
-/* Inserts the second part of a divided slice into the sorted marks from index `at` on. */
-static void put_back(chrome *c, guint at, mark rest)
+static gint by_free_at(gconstpointer a, gconstpointer b, gpointer unused)
 {
-    while (at < c->marks->len && by_begin(&g_array_index(c->marks, mark, at), &rest) < 0) {
-        at++;
+    (void)unused;
+    const lane *x = a, *y = b;
+    if (x->free_at != y->free_at) {
+        return x->free_at < y->free_at ? -1 : 1;
     }
-    g_array_insert_val(c->marks, at, rest);
+    return (x->index > y->index) - (x->index < y->index);
+}
+
+/* Returns the index of a lane that is free for the mark. `lanes`: those of its node. */
+static uint32_t take_lane(GTree *lanes, const mark *m)
+{
+    GTreeNode *first = g_tree_node_first(lanes);
+    const lane *earliest = first ? g_tree_node_key(first) : NULL;
+    lane taken = {m->to, (uint32_t)g_tree_nnodes(lanes)};
+    if (earliest && earliest->free_at <= m->from) {
+        taken.index = earliest->index;
+        g_tree_remove(lanes, earliest);
+    }
+    g_tree_insert(lanes, g_memdup2(&taken, sizeof taken), NULL);
+    return taken.index;
+}
+
+/* The first lane of node 3 has the name "n3 (2)". */
+static uint32_t thread_of_lane(chrome *c, uint32_t node, uint32_t index)
+{
+    const uint64_t key = (uint64_t)node << 32 | index;
+    int64_t thread;
+    if (!map_get(&c->lane_threads, key, &thread)) {
+        char name[32];
+        g_snprintf(name, sizeof name, "n%u (%u)", node, index + 2);
+        thread = c->threads++;
+        map_put(&c->lane_threads, key, thread);
+        name_thread(c, (uint32_t)thread, node, name);
+    }
+    return (uint32_t)thread;
 }
 
 /* The time of the first later mark of the same node. Very many marks can have the same time. */
@@ -321,7 +365,7 @@ static int64_t next_begin(const chrome *c, guint at)
 }
 
 /* `ends`: int64_t, the ends of the enclosing slices, the innermost last. */
-static void nest(chrome *c, guint at, GArray *ends)
+static void nest(chrome *c, guint at, GArray *ends, GTree *lanes)
 {
     mark m = g_array_index(c->marks, mark, at);
     int64_t to = m.to;
@@ -332,30 +376,31 @@ static void nest(chrome *c, guint at, GArray *ends)
         to = MIN(to, g_array_index(ends, int64_t, ends->len - 1));
     }
     if (m.is_instant) {
-        slice(c, &m, MIN(to, next_begin(c, at)));
-        return;
-    }
-    slice(c, &m, to);
-    g_array_append_val(ends, to);
-    if (to < m.to) {
-        m.from = to;
-        put_back(c, at + 1, m);
+        slice(c, &m, m.node, MIN(to, next_begin(c, at)));
+    } else if (to < m.to) {
+        slice(c, &m, thread_of_lane(c, m.node, take_lane(lanes, &m)), m.to);
+    } else {
+        slice(c, &m, m.node, to);
+        g_array_append_val(ends, to);
     }
 }
 
 static void nest_all(chrome *c)
 {
     GArray *ends = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    GTree *lanes = g_tree_new_full(by_free_at, NULL, g_free, NULL);
     uint32_t node = 0;
     g_array_sort(c->marks, by_begin);
     for (guint i = 0; i < c->marks->len; i++) {
         uint32_t next = g_array_index(c->marks, mark, i).node;
         if (next != node) {
             g_array_set_size(ends, 0);
+            g_tree_remove_all(lanes);
             node = next;
         }
-        nest(c, i, ends);
+        nest(c, i, ends, lanes);
     }
+    g_tree_destroy(lanes);
     g_array_free(ends, TRUE);
 }
 
@@ -421,6 +466,7 @@ static void end(void *self, const world *w, const export_end *how)
     intervals_free(c->intervals);
     local_locks_free(c->locks);
     g_hash_table_destroy(c->lock_names);
+    map_clear(&c->lane_threads);
     g_array_free(c->marks, TRUE);
     g_free(c);
 }

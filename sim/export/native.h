@@ -33,6 +33,8 @@ const export_end *native_end(const native_trace *t);
 const char *native_fault(const native_trace *t);
 uint64_t native_records(const native_trace *t); /* number of valid records */
 bool native_has_states(const native_trace *t);
+/* False if native_world() refuses a trace of such a run that contains the states of the nodes. */
+bool native_states_fit(const world_config *config);
 
 /* Makes a world before its first record, so that observers can be added. It belongs to the trace,
  * which has only one: a second call is a bug. Returns NULL and an error if no world can be made. */

@@ -16,7 +16,8 @@ enum {
 };
 
 static const size_t states_max = (size_t)1 << 31; /* bytes, for all nodes together */
-enum { UNUSED_STATES_FACTOR = 8 }; /* if the trace has none, they need only addresses */
+/* If the trace has none, they need only addresses: as many as a run can have (kernel/layout.c). */
+enum { UNUSED_STATES_FACTOR = 32 };
 
 /* A message in flight. */
 typedef struct sent {
@@ -173,6 +174,11 @@ static size_t bytes_of_states(const world_config *config)
     return bytes;
 }
 
+bool native_states_fit(const world_config *config)
+{
+    return bytes_of_states(config) <= states_max / config->nodes;
+}
+
 /* Invalid files must not allocate too much. Each node has a BOOT record, unless it starts late. */
 static const char *size_error(const native_trace *t)
 {
@@ -180,11 +186,11 @@ static const char *size_error(const native_trace *t)
     if (config->nodes > t->frames.records + NODES_WITHOUT_RECORDS) {
         return "it has more nodes than records";
     }
-    if (t->head->has_states && bytes_of_states(config) > states_max / config->nodes) {
+    if (t->head->has_states && !native_states_fit(config)) {
         return "the states of all nodes need more than 2 GiB; run again with --no-state";
     }
     if (bytes_of_states(config) / UNUSED_STATES_FACTOR > states_max / config->nodes) {
-        return "the states of all nodes need more than 16 GiB";
+        return "the states of all nodes need more than 64 GiB";
     }
     return NULL;
 }
