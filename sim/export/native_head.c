@@ -7,6 +7,7 @@
  */
 #include "export/native_head.h"
 
+#include "export/native.h"
 #include "plugin/plugin.h"
 
 enum {
@@ -581,4 +582,31 @@ bool native_read_end(native_head *h, const unsigned char *bytes, size_t size)
     coder c = {.in = {bytes, bytes + size, false}, .owned = h->owned};
     code_end(&c, &h->end);
     return !c.in.bad && c.in.at == c.in.end && h->end.ended_at >= 0;
+}
+
+/* --------------------------------------------------------------------------------------- limits */
+
+static const size_t states_max = (size_t)1 << 31; /* bytes, for all nodes together */
+/* If the trace has none, they need only addresses: as many as a run can have (kernel/layout.c). */
+enum { UNUSED_STATES_FACTOR = 32 };
+
+static size_t bytes_of_states(const world_config *config)
+{
+    size_t bytes = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        bytes += fields_extent(a->state, config->nodes, config->resources);
+        bytes += fields_extent(a->stable, config->nodes, config->resources);
+    }
+    return bytes;
+}
+
+bool native_states_fit(const world_config *config)
+{
+    return bytes_of_states(config) <= states_max / config->nodes;
+}
+
+bool native_addresses_fit(const world_config *config)
+{
+    return bytes_of_states(config) / UNUSED_STATES_FACTOR <= states_max / config->nodes;
 }

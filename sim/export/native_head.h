@@ -24,4 +24,7 @@ native_head *native_read_head(const unsigned char *bytes, size_t size);
 bool native_read_end(native_head *h, const unsigned char *bytes, size_t size);
 void native_head_free(native_head *h);
 
+/* As native_states_fit(), for a trace without the states. */
+bool native_addresses_fit(const world_config *config);
+
 #endif

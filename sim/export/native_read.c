@@ -15,10 +15,6 @@ enum {
     OFTEN = UINT8_MAX
 };
 
-static const size_t states_max = (size_t)1 << 31; /* bytes, for all nodes together */
-/* If the trace has none, they need only addresses: as many as a run can have (kernel/layout.c). */
-enum { UNUSED_STATES_FACTOR = 32 };
-
 /* A message in flight. */
 typedef struct sent {
     uint32_t node, peer, type, size;
@@ -163,22 +159,6 @@ bool native_has_states(const native_trace *t)
 
 /* ------------------------------------------------------------------------------------- world */
 
-static size_t bytes_of_states(const world_config *config)
-{
-    size_t bytes = 0;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        const dasim_algorithm *a = config->stack[i].algorithm;
-        bytes += fields_extent(a->state, config->nodes, config->resources);
-        bytes += fields_extent(a->stable, config->nodes, config->resources);
-    }
-    return bytes;
-}
-
-bool native_states_fit(const world_config *config)
-{
-    return bytes_of_states(config) <= states_max / config->nodes;
-}
-
 /* Invalid files must not allocate too much. Each node has a BOOT record, unless it starts late. */
 static const char *size_error(const native_trace *t)
 {
@@ -189,7 +169,7 @@ static const char *size_error(const native_trace *t)
     if (t->head->has_states && !native_states_fit(config)) {
         return "the states of all nodes need more than 2 GiB; run again with --no-state";
     }
-    if (bytes_of_states(config) / UNUSED_STATES_FACTOR > states_max / config->nodes) {
+    if (!native_addresses_fit(config)) {
         return "the states of all nodes need more than 64 GiB";
     }
     return NULL;
