@@ -2,6 +2,7 @@
  * Lua's parser names only the token at which it stops. Beginners write what other languages allow,
  * so this file adds the correct form. A hint needs both the message and a sign in the line.
  */
+#include "sandbox/lua_tokens.h"
 #include "sandbox/sandbox_internal.h"
 
 #include <stdlib.h>
@@ -51,48 +52,48 @@ static const struct {
     {"near '#'", "'#", JOIN},
 };
 
-static bool is_unit(const char *token)
+static bool is_unit(const char *found)
 {
     static const char *const units[] = {"ns'", "us'", "ms'", "s'",   "min'", "h'",   "ppm'", "ppb'",
                                         "B'",  "kB'", "MB'", "KiB'", "MiB'", "GiB'", NULL};
-    return g_strv_contains(units, token);
+    return g_strv_contains(units, found);
 }
 
 /* Lua shows a wrong number only up to its first letter after the digits and the letters a to f. */
-static bool begins_unit(const char *token)
+static bool begins_unit(const char *found)
 {
-    const char *rest = token + strspn(token, "0123456789.");
-    return rest > token && *rest && strchr("nusmhpkBKMG", *rest);
+    const char *rest = found + strspn(found, "0123456789.");
+    return rest > found && *rest && strchr("nusmhpkBKMG", *rest);
 }
 
-static bool is_keyword(const char *token)
+static bool is_keyword(const char *found)
 {
     static const char *const keywords[] = {"end'",   "local'", "return'",   "if'",    "for'",
                                            "while'", "else'",  "elseif'",   "until'", "then'",
                                            "do'",    "in'",    "function'", NULL};
-    return g_strv_contains(keywords, token);
+    return g_strv_contains(keywords, found);
 }
 
-/* `token` is the end of the message, with its closing quote; "" at the end of the file. */
-static const char *hint_for_token(const char *message, const char *token)
+/* `found` is the end of the message, with its closing quote; "" at the end of the file. */
+static const char *hint_for_token(const char *message, const char *found)
 {
     bool in_table = strstr(message, "'}' expected") != NULL;
     bool in_call = strstr(message, "')' expected") != NULL;
-    if ((strstr(message, "malformed number") && begins_unit(token)) ||
-        ((in_table || in_call) && is_unit(token))) {
+    if ((strstr(message, "malformed number") && begins_unit(found)) ||
+        ((in_table || in_call) && is_unit(found))) {
         return UNIT;
     }
-    if (in_table && (*token == ':' || *token == '=')) {
+    if (in_table && (*found == ':' || *found == '=')) {
         return ENTRY;
     }
-    if (in_call && *token == '=') {
+    if (in_call && *found == '=') {
         return "keys need braces, as in scenario { nodes = 5 }; to compare, write ==";
     }
-    if (in_table && g_ascii_isalpha(*token) && !is_keyword(token)) {
+    if (in_table && g_ascii_isalpha(*found) && !is_keyword(found)) {
         return "is a comma missing before it?";
     }
-    if (strstr(message, "<eof> expected") && g_ascii_isalpha(*token) &&
-        !g_str_has_prefix(token, "else") && strcmp(token, "until'") != 0) {
+    if (strstr(message, "<eof> expected") && g_ascii_isalpha(*found) &&
+        !g_str_has_prefix(found, "else") && strcmp(found, "until'") != 0) {
         return "nothing can follow `return ...`; move this before it";
     }
     return NULL;
@@ -125,38 +126,21 @@ static const char *syntax_hint(const char *message, const char *text, size_t siz
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
-/* Offset after the short or long string, or the comment, that begins at `at`; else `at`. */
-static size_t end_of_words(const char *text, size_t at)
-{
-    const bool is_comment = strncmp(text + at, "--", 2) == 0;
-    const char *open = text + at + (is_comment ? 2 : 0), *c = open;
-    const size_t level = *open == '[' ? strspn(open + 1, "=") : 0;
-    if (*open == '[' && open[level + 1] == '[') {
-        while (*c && !(*c == ']' && strspn(c + 1, "=") == level && c[level + 1] == ']'))
-            c++;
-        c += *c ? level + 2 : 0;
-    } else if (is_comment || (at == 0 && *c == '#')) { /* Lua skips such a first line */
-        c += strcspn(c, "\n");
-    } else if (*open == '"' || *open == '\'') {
-        for (c++; *c && *c != *open && *c != '\n';)
-            c += *c == '\\' && c[1] ? 2 : 1;
-        c += *c == *open;
-    }
-    return (size_t)(c - text);
-}
-
 /* The source with blanks instead of comments, and quotation marks instead of strings, which can
  * contain programs in other languages. For g_free(). */
 static char *only_code(const char *text, size_t size)
 {
-    char *code = g_strndup(text, size);
-    for (size_t at = 0; code[at];) {
-        const size_t end = end_of_words(code, at);
-        const char filler = strchr("-#", code[at]) ? ' ' : '"';
-        for (size_t i = at; i < end; i++)
-            code[i] = code[i] == '\n' ? '\n' : filler;
-        at = MAX(end, at + 1);
+    const source s = {.text = text, .size = size};
+    char *code = g_strnfill(size, ' ');
+    source_token t;
+    for (size_t at = source_start(&s); next_token(&s, at, &t); at = t.at + t.size) {
+        if (t.is_string)
+            memset(code + t.at, '"', t.size);
+        else
+            memcpy(code + t.at, text + t.at, t.size);
     }
+    for (size_t i = 0; i < size; i++)
+        code[i] = text[i] == '\n' ? '\n' : code[i];
     return code;
 }
 
@@ -188,10 +172,10 @@ static bool is_prose(const char *rest)
         return false;
     const char *first = rest + strspn(rest, " \t"), *end = first + strspn(first, LETTERS);
     const char *second = end + strspn(end, " \t");
-    char *word = g_strndup(second, strspn(second, LETTERS)), *token = g_strconcat(word, "'", NULL);
-    bool is = end > first && *word && !is_keyword(token) && !g_strv_contains(code, word);
+    char *word = g_strndup(second, strspn(second, LETTERS)), *quoted = g_strconcat(word, "'", NULL);
+    bool is = end > first && *word && !is_keyword(quoted) && !g_strv_contains(code, word);
     g_free(word);
-    g_free(token);
+    g_free(quoted);
     return is;
 }
 

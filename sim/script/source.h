@@ -6,24 +6,11 @@
 #ifndef DASIM_SCRIPT_SOURCE_H
 #define DASIM_SCRIPT_SOURCE_H
 
-#include <stdbool.h>
-#include <stddef.h>
-
-typedef struct source {
-    const char *text;
-    size_t size;
-    /* The bytes that searches can still read; NULL: no limit. A scenario can cause any number of
-     * searches. At 0, they find no table and no entry, and source_assigns(), source_defines() and
-     * the like return true: errors name the line of the call, and doubtful code is accepted. */
-    size_t *budget;
-} source;
+#include "sandbox/lua_tokens.h"
 
 enum { SOURCE_BUDGET = 1 << 24 };
 
 #define SOURCE_NOWHERE ((size_t)-1)
-
-/* Offset after a byte order mark and a first line for the shell (#!), if there are any. */
-size_t source_start(const source *s);
 
 /* Offset after the '{' of the first `name {` or `name({` on `line` (from 1) or a later line;
  * SOURCE_NOWHERE if there is none. */
@@ -133,9 +120,6 @@ size_t source_next_long_string(const source *s, size_t *at);
 
 /* Offset of the default in `param("name", default)`; SOURCE_NOWHERE if there is no such call. */
 size_t source_param(const source *s, const char *name);
-
-/* Line of an offset. */
-int source_line(const source *s, size_t offset);
 
 /* The first paragraph of the comment at the start of the source, without dashes, in one line; "" if
  * there is none. The caller frees it with g_free(). */

@@ -1,0 +1,246 @@
+/* The variables, parameters and functions that a source declares, and where they are visible. */
+#include "script/source.h"
+
+#include <glib.h>
+#include <string.h>
+
+/* A name that is too long becomes "". */
+static void copy_name(const source *s, const source_token *t, char name[64])
+{
+    g_snprintf(name, 64, "%.*s", t->size < 64 ? (int)t->size : 0, s->text + t->at);
+}
+
+static void find_maker(const source *s, const source_token *variable, char maker[64])
+{
+    source_token t, open;
+    bool found = next_token(s, variable->at + variable->size, &t) && token_is(s, &t, "=");
+    do {
+        found = found && next_token(s, t.at + t.size, &t);
+    } while (found && token_is(s, &t, "{"));
+    maker[0] = '\0';
+    if (found && next_token(s, t.at + t.size, &open) &&
+        (token_is(s, &open, "(") || token_is(s, &open, "{"))) {
+        copy_name(s, &t, maker);
+    }
+}
+
+/* Does the statement `name = ...` begin at `t`? */
+static bool begins_assignment(const source *s, const source_token *t, const source_token *last)
+{
+    return token_is_assigned(s, t) && !token_precedes_entry(s, last) && !token_selects(s, last) &&
+           !token_is(s, last, "for");
+}
+
+bool source_next_variable(const source *s, size_t *at, source_variable *found)
+{
+    source_token t, last = {0};
+    for (; !source_is_spent(s) && next_token(s, *at, &t); last = t) {
+        *at = t.at + t.size;
+        if (token_is(s, &last, "local") || begins_assignment(s, &t, &last)) {
+            found->at = t.at;
+            copy_name(s, &t, found->name);
+            find_maker(s, &t, found->maker);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `at` is after the word one_of. Names that the source computes can be any name. */
+static bool can_list_text(const source *s, size_t at, const char *text)
+{
+    source_token t;
+    if (!next_token(s, at, &t) || !token_is(s, &t, "(")) {
+        return true;
+    }
+    while (next_token(s, t.at + t.size, &t) && !token_is(s, &t, ")")) {
+        if (token_is_text(s, &t, text) ||
+            !(token_is(s, &t, ",") || (t.is_string && s->text[t.at] != '['))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool source_next_choice(const source *s, size_t *at, const char *name, char key[64])
+{
+    source_token t, last = {0}, entry = {0};
+    for (; !source_is_spent(s) && next_token(s, *at, &t); last = t) {
+        *at = t.at + t.size;
+        if (token_is(s, &t, "one_of") && can_list_text(s, *at, name)) {
+            copy_name(s, &entry, key);
+            return true;
+        }
+        if (t.is_name && !token_is(s, &t, "per_node") && !token_is(s, &t, "list")) {
+            entry =
+                token_precedes_entry(s, &last) && token_is_assigned(s, &t) ? t : (source_token){0};
+        }
+    }
+    key[0] = '\0';
+    return source_is_spent(s);
+}
+
+bool source_defines(const source *s, const char *name)
+{
+    source_token t, last = {0}, second_last = {0};
+    bool in_head = false; /* between `function` and its parameters */
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &t, "function") ? token_is(s, &second_last, name) && token_is(s, &last, "=")
+                                        : in_head && token_is(s, &t, name)) {
+            return true;
+        }
+        in_head = token_is(s, &t, "function") || (in_head && !token_is(s, &t, "("));
+        second_last = last;
+        last = t;
+    }
+    return source_is_spent(s);
+}
+
+/* The kind of list in which a search is. */
+typedef struct declaring {
+    bool in_names; /* after `local` */
+    bool in_head;  /* between `function` and the end of its parameters */
+} declaring;
+
+/* Is `t` the name of a new local variable or of a parameter? Call it for each token, in order. */
+static bool declares(const source *s, declaring *d, const source_token *t, const source_token *last)
+{
+    bool is_listed = token_is(s, last, ",") || token_is(s, last, "(") || token_is(s, last, "local");
+    d->in_names &= t->is_name ? is_listed || token_is(s, last, "<") || token_is(s, last, "function")
+                              : strchr(",<>", s->text[t->at]) != NULL;
+    bool is_new = t->is_name && !token_is(s, t, "function") && !token_is(s, last, "<") &&
+                  (d->in_names || (d->in_head && is_listed));
+    d->in_names |= token_is(s, t, "local");
+    d->in_head = token_is(s, t, "function") || (d->in_head && !token_is(s, t, ")"));
+    return is_new;
+}
+
+bool source_has_local(const source *s, size_t offset, const char *name)
+{
+    source_token t, last = {0};
+    declaring d = {0};
+    int depth = 0, visible = -1; /* the depth of the block that has the variable; -1: none has */
+    for (size_t at = 0; next_token(s, at, &t) && t.at < offset; at = t.at + t.size, last = t) {
+        if (declares(s, &d, &t, &last) && visible < 0 && token_is(s, &t, name)) {
+            visible = depth - d.in_head;
+        }
+        depth += token_depth_change(s, &t);
+        visible = depth < visible ? -1 : visible;
+    }
+    return visible >= 0;
+}
+
+enum { NESTING_MAX = 256 }; /* Lua allows 200 levels */
+
+/* The brackets and blocks around a token. Level 0 is the file. */
+typedef struct nesting {
+    int depth;
+    size_t begins[NESTING_MAX];
+    int function[NESTING_MAX]; /* the level of the innermost function */
+} nesting;
+
+static void nest(const source *s, nesting *n, const source_token *t)
+{
+    const int outer = n->depth, change = token_depth_change(s, t);
+    n->depth = CLAMP(outer + change, 0, NESTING_MAX - 1);
+    if (n->depth > outer) {
+        n->begins[n->depth] = t->at;
+        n->function[n->depth] = token_is(s, t, "function") ? n->depth : n->function[outer];
+    }
+}
+
+/* Is this level of `n` also around `inner`? */
+static bool encloses(const nesting *n, int level, const nesting *inner)
+{
+    return level <= inner->depth && n->begins[level] == inner->begins[level];
+}
+
+size_t source_names(const source *s, int line, const char *used, source_name *found,
+                    size_t count_max)
+{
+    const size_t start = source_line_start(s, line), end = source_line_start(s, line + 1);
+    nesting use = {0}, n = {0};
+    source_token t, last = {0};
+    size_t use_at = 0;
+    for (; !source_is_spent(s) && next_token(s, use_at, &t) && t.at < end &&
+           !(t.at >= start && token_is(s, &t, used));
+         use_at = t.at + t.size) {
+        nest(s, &use, &t);
+    }
+    declaring d = {0};
+    bool in_loop_head = false;
+    size_t count = 0;
+    for (size_t at = 0; count < count_max && !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size, last = t) {
+        in_loop_head = token_is(s, &last, "for") ||
+                       (in_loop_head && !token_is(s, &t, "=") && !token_is(s, &t, "in"));
+        bool is_local = declares(s, &d, &t, &last), is_function = token_is(s, &last, "function");
+        if (is_local || (in_loop_head && t.is_name)) {
+            const int level = MAX(n.depth - d.in_head, 0);
+            bool has_value = t.at < (d.in_head || in_loop_head ? use_at : start);
+            found[count] = (source_name){
+                .at = t.at,
+                .is_visible = has_value && encloses(&n, level, &use),
+                .is_near_local = is_local && (!d.in_head || is_function) &&
+                                 encloses(&n, n.function[level], &use),
+            };
+            copy_name(s, &t, found[count++].text);
+        } else if ((t.is_name && is_function) ||
+                   (n.function[n.depth] == 0 && t.at < start && begins_assignment(s, &t, &last))) {
+            found[count] = (source_name){.at = t.at, .is_visible = true};
+            copy_name(s, &t, found[count++].text);
+        }
+        nest(s, &n, &t);
+    }
+    return count;
+}
+
+/* `open` is a token after the name of a function. Is `name` alone one of the entries after it? */
+static bool lists(const source *s, const source_token *open, const char *name)
+{
+    size_t at = open->at + 1, begin, end;
+    while (token_is(s, open, "(") && source_next_entry(s, &at, &begin, &end)) {
+        if (token_is(s, &(source_token){.at = begin, .size = end - begin}, name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_called_without(const source *s, const source_token *function, const char *name)
+{
+    source_token t, open;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (t.is_name && t.size == function->size &&
+            memcmp(s->text + t.at, s->text + function->at, t.size) == 0 &&
+            next_token(s, t.at + t.size, &open) &&
+            (token_is(s, &open, "(") || token_is(s, &open, "{")) && !lists(s, &open, name)) {
+            return true;
+        }
+    }
+    return source_is_spent(s);
+}
+
+bool source_passes_other(const source *s, int line, const char *name)
+{
+    enum { FUNCTIONS_MAX = 16 }; /* in one line */
+    source_token t, before[3] = {{0}}, functions[FUNCTIONS_MAX];
+    size_t end = source_is_spent(s) ? 0 : source_line_start(s, line + 1), count = 0, last = 0;
+    bool in_head = false, found = false;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t) && t.at < end;
+         at = t.at + t.size) {
+        if (in_head && token_is(s, &t, "(") && lists(s, &t, name)) {
+            count = memchr(s->text + last, '\n', t.at - last) ? 0 : MIN(count, FUNCTIONS_MAX - 1);
+            last = t.at;
+            functions[count] = before[token_is(s, &before[0], "function") ? 2 : 0];
+            count += !token_is(s, &before[0], "function") || token_is(s, &before[1], "=");
+        }
+        in_head = token_is(s, &t, "function") || (in_head && !token_is(s, &t, "("));
+        memmove(before + 1, before, 2 * sizeof *before);
+        before[0] = t;
+    }
+    for (size_t i = 0; i < count && !found; i++) {
+        found = is_called_without(s, &functions[i], name);
+    }
+    return found || source_is_spent(s);
+}

@@ -1,0 +1,342 @@
+/* How a source uses a name, a field or a text: it calls, assigns, reads or compares it. */
+#include "script/source.h"
+
+#include <glib.h>
+#include <string.h>
+
+/* With `called`, the member must be called, and this is its name. */
+static bool finds_member(const source *s, int line, const char *name, source_token *called)
+{
+    source_token t, dot, open;
+    for (size_t at = source_line_start(s, line), end = source_line_start(s, line + 1);
+         next_token(s, at, &t) && t.at < end; at = t.at + t.size) {
+        if (t.is_name && token_is(s, &t, name) && next_token(s, t.at + t.size, &dot) &&
+            token_is(s, &dot, ".") &&
+            (called == NULL || (next_token(s, dot.at + 1, called) &&
+                                next_token(s, called->at + called->size, &open) &&
+                                (token_is(s, &open, "{") || token_is(s, &open, "("))))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool source_calls(const source *s, int line, const char *name)
+{
+    source_token t, last = {0};
+    for (size_t at = source_line_start(s, line), end = source_line_start(s, line + 1);
+         next_token(s, at, &t) && t.at < end; at = t.at + t.size, last = t) {
+        if (token_is(s, &last, name) && token_is(s, &t, "(")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool source_ends_with_division(const source *s, int line, const char *name)
+{
+    source_token t, last = {0}, before = {0};
+    for (size_t at = source_line_start(s, line), end = source_line_start(s, line + 1);
+         next_token(s, at, &t) && t.at < end; at = t.at + t.size) {
+        before = last;
+        last = t;
+    }
+    return token_is(s, &last, name) && token_is(s, &before, "/") && before.at > 0 &&
+           s->text[before.at - 1] == '/';
+}
+
+bool source_has_member(const source *s, int line, const char *name)
+{
+    return finds_member(s, line, name, NULL);
+}
+
+bool source_calls_member(const source *s, int line, const char *name, char member[64])
+{
+    source_token called;
+    bool is_found = finds_member(s, line, name, &called);
+    size_t size = is_found && called.size < 64 ? called.size : 0;
+    memcpy(member, s->text + (is_found ? called.at : 0), size);
+    member[size] = '\0';
+    return is_found;
+}
+
+bool source_finds_call(const source *s, int line, const char *name, char function[64])
+{
+    source_token t, open, argument, close;
+    for (size_t at = source_line_start(s, line), end = source_line_start(s, line + 1);
+         next_token(s, at, &t) && t.at < end; at = t.at + t.size) {
+        if (t.is_name && t.size < 64 && next_token(s, t.at + t.size, &open) &&
+            token_is(s, &open, "(") && next_token(s, open.at + 1, &argument) &&
+            token_is(s, &argument, name) && next_token(s, argument.at + argument.size, &close) &&
+            token_is(s, &close, ")")) {
+            memcpy(function, s->text + t.at, t.size);
+            function[t.size] = '\0';
+            return true;
+        }
+    }
+    return false;
+}
+
+bool source_assigns(const source *s, const char *name)
+{
+    source_token t;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &t, name) && token_is_assigned(s, &t)) {
+            return true;
+        }
+    }
+    return source_is_spent(s);
+}
+
+/* Do only further variables of a list, such as `, a.b, c`, stand between this name and a `=`? */
+static bool is_assigned_in_list(const source *s, source_token name)
+{
+    source_token separator;
+    while (!token_is_assigned(s, &name)) {
+        if (!next_token(s, name.at + name.size, &separator) ||
+            !(token_is(s, &separator, ",") || token_is(s, &separator, ".")) ||
+            !next_token(s, separator.at + separator.size, &name)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool source_assigns_field(const source *s, const char *table, const char *field)
+{
+    source_token t, dot, name;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if ((table ? token_is(s, &t, table) : !token_is(s, &t, "me")) &&
+            next_token(s, t.at + t.size, &dot) && token_is(s, &dot, ".") &&
+            next_token(s, dot.at + dot.size, &name) && token_is(s, &name, field) &&
+            is_assigned_in_list(s, name)) {
+            return true;
+        }
+    }
+    return source_is_spent(s);
+}
+
+/* What the value before a closing bracket or a comma is for. */
+typedef enum bracket_use { USE_VALUE, USE_OPERAND, USE_ASSERTION } bracket_use;
+
+/* `before`: the three tokens before an opening bracket, the nearest first. */
+static bracket_use use_of_bracket(const source *s, const source_token *bracket,
+                                  const source_token before[3])
+{
+    static const char *const words[] = {"if", "elseif", "while", "not", "and", "or", NULL};
+    const bool is_member = token_is(s, &before[1], ".") || token_is(s, &before[1], ":");
+    const bool asserts = is_member
+                             ? token_is(s, &before[0], "check") && token_is(s, &before[2], "me")
+                             : token_is(s, &before[0], "assert");
+    if (!token_is(s, bracket, "(")) {
+        return USE_VALUE;
+    }
+    return asserts ? USE_ASSERTION : token_is_any(s, &before[0], words) ? USE_OPERAND : USE_VALUE;
+}
+
+static bool is_constant(const source_token *t)
+{
+    return t->is_string || t->is_number;
+}
+
+/* Lua makes no instruction for such a constant, so the bytecode does not show it. */
+size_t source_or_constant(const source *s)
+{
+    enum { DEPTH_MAX = 256 }; /* Lua allows 200 levels */
+    static const char *const opening[] = {"(", "[", "{", NULL};
+    static const char *const closing[] = {")", "]", "}", NULL};
+    bracket_use uses[DEPTH_MAX] = {USE_VALUE};
+    source_token t, after, before[3] = {{0}};
+    size_t depth = 0;
+    bool in_while = false; /* `for i = 1, n or 3 do` is correct */
+    for (size_t at = source_start(s); depth + 1 < DEPTH_MAX && next_token(s, at, &t);
+         at = t.at + t.size) {
+        if (is_constant(&before[0]) && token_is(s, &before[1], "or")) {
+            after = t;
+            const bool is_closed = token_is(s, &t, ")");
+            const bool is_operand =
+                is_closed && uses[depth] == USE_OPERAND && next_token(s, t.at + t.size, &after);
+            if (token_is(s, &after, "then") || (in_while && token_is(s, &after, "do")) ||
+                (is_operand && token_is(s, &after, "and")) ||
+                (uses[depth] == USE_ASSERTION && is_constant(&before[2]) &&
+                 (is_closed || token_is(s, &t, ",")))) {
+                return before[0].at;
+            }
+        }
+        if (token_is_any(s, &t, opening)) {
+            uses[++depth] = use_of_bracket(s, &t, before);
+        } else if (token_is_any(s, &t, closing)) {
+            depth -= depth > 0;
+        } else if (token_is(s, &t, ",") || token_is(s, &t, "function")) {
+            uses[depth] = USE_VALUE;
+        }
+        in_while = token_is(s, &t, "while") ||
+                   (in_while && !token_is(s, &t, "do") && !token_is(s, &t, "for"));
+        memmove(before + 1, before, 2 * sizeof *before);
+        before[0] = t;
+    }
+    return SOURCE_NOWHERE;
+}
+
+bool source_assigns_again(const source *s, const char *name)
+{
+    source_token t;
+    int count = 0;
+    for (size_t at = 0; count < 2 && !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size) {
+        count += token_is(s, &t, name) && is_assigned_in_list(s, t);
+    }
+    return count > 1 || source_is_spent(s);
+}
+
+/* Is the value after `t` a one_of(), a string, or a copy such as `node.field`? */
+static bool is_plain_value(const source *s, source_token t, const char *field)
+{
+    source_token before = t, after;
+    if (!next_token(s, t.at + t.size, &t) || token_is(s, &t, "one_of")) {
+        return true;
+    }
+    while (next_token(s, t.at + t.size, &after)) {
+        if (!token_is(s, &after, ".")) {
+            const bool goes_on = token_is(s, &after, ":") || token_is(s, &after, "(") ||
+                                 token_is(s, &after, "[") || token_is(s, &after, "and") ||
+                                 token_is(s, &after, "or");
+            return !goes_on &&
+                   (t.is_string || (token_is(s, &before, ".") && token_is(s, &t, field)));
+        }
+        before = after;
+        if (!next_token(s, after.at + after.size, &t) || token_is(s, &t, ".")) {
+            break;
+        }
+    }
+    return false;
+}
+
+bool source_computes_field(const source *s, const char *field)
+{
+    source_token t, equals, after, last = {0}, table = {0};
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &t, field) &&
+            (token_is(s, &last, "{") || token_is(s, &last, ",") || token_is(s, &last, ";") ||
+             (token_is(s, &last, ".") && !token_is(s, &table, "me"))) &&
+            next_token(s, t.at + t.size, &equals) && token_is(s, &equals, "=") &&
+            next_token(s, equals.at + equals.size, &after) && !token_is(s, &after, "=") &&
+            !is_plain_value(s, equals, field)) {
+            return true;
+        }
+        table = last;
+        last = t;
+    }
+    return source_is_spent(s);
+}
+
+bool source_assigns_quantity(const source *s, const char *name)
+{
+    source_token t, equals, value;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &t, name) && next_token(s, t.at + t.size, &equals) &&
+            token_is(s, &equals, "=") && next_token(s, equals.at + equals.size, &value) &&
+            value.is_string && value.size > 1 && g_ascii_isdigit(s->text[value.at + 1])) {
+            return true;
+        }
+    }
+    return source_is_spent(s);
+}
+
+/* `~=`, `<=` and `>=` are two tokens each. */
+static bool is_comparison(const source *s, const source_token *t)
+{
+    return token_is(s, t, "==") || token_is(s, t, "<") || token_is(s, t, ">") ||
+           (token_is(s, t, "=") && t->at > 0 && strchr("~<>", s->text[t->at - 1]));
+}
+
+bool source_counts_to(const source *s, unsigned number)
+{
+    char digits[16];
+    g_snprintf(digits, sizeof digits, "%u", number);
+    source_token t, last = {0}, after;
+    for (size_t at = 0; next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &t, digits) && next_token(s, t.at + t.size, &after) &&
+            !token_is(s, &after, "*") &&
+            (is_comparison(s, &last) || (token_is(s, &last, ",") && token_is(s, &after, "do")))) {
+            return true;
+        }
+        last = t;
+    }
+    return false;
+}
+
+enum { TEXT_COMPARED = 1, TEXT_RETURNED = 2, TEXT_ELSEWHERE = 4 };
+
+static bool has_text(const source *s, const char *text, unsigned places)
+{
+    source_token t, last = {0};
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is_text(s, &t, text)) {
+            unsigned place = is_comparison(s, &last) || token_is(s, &last, "find") ? TEXT_COMPARED
+                             : token_is(s, &last, "return")                        ? TEXT_RETURNED
+                                                                                   : TEXT_ELSEWHERE;
+            if (places & place) {
+                return true;
+            }
+        }
+        last = token_is(s, &last, "find") && token_is(s, &t, "(") ? last : t;
+    }
+    return source_is_spent(s);
+}
+
+bool source_makes_text(const source *s, const char *text)
+{
+    return has_text(s, text, TEXT_RETURNED | TEXT_ELSEWHERE);
+}
+
+bool source_can_declare_text(const source *s, const char *text)
+{
+    return has_text(s, text, TEXT_ELSEWHERE);
+}
+
+bool source_compares_text(const source *s, const char *text)
+{
+    return has_text(s, text, TEXT_COMPARED);
+}
+
+bool source_mentions(const source *s, const char *name)
+{
+    source_token t;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &t, name)) {
+            return true;
+        }
+    }
+    return source_is_spent(s);
+}
+
+bool source_reads(const source *s, const char *name)
+{
+    source_token t, last = {0};
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size, last = t) {
+        if (token_is(s, &t, "_G") || token_is(s, &t, "_ENV") ||
+            (token_is(s, &t, name) && !token_is(s, &last, "local") && !token_selects(s, &last) &&
+             !token_is_assigned(s, &t))) {
+            return true;
+        }
+    }
+    return source_is_spent(s);
+}
+
+bool source_has_key_with_colon(const source *s, int line, const char *name)
+{
+    source_token t, last = {0}, colon, method, open;
+    const size_t begin = source_line_start(s, line), end = source_line_start(s, line + 1);
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t) && t.at < end;
+         at = t.at + t.size, last = t) {
+        if (t.at >= begin && token_is(s, &t, name) && token_precedes_entry(s, &last) &&
+            next_token(s, t.at + t.size, &colon) && token_is(s, &colon, ":") &&
+            next_token(s, colon.at + 1, &method) && next_token(s, method.at + method.size, &open) &&
+            (method.at > colon.at + 1 || token_is(s, &open, "{"))) {
+            return true;
+        }
+    }
+    return false;
+}
