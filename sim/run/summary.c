@@ -396,6 +396,27 @@ static short_label fault_label(int line)
     return label;
 }
 
+/* Moves `*next` after the missed faults that follow `first` with the same line and reason. Returns
+ * their count. */
+static uint32_t skip_equal_faults(const run_result *r, const missed_fault *first, uint32_t *next)
+{
+    char *words = missed_fault_words(first, r);
+    missed_fault other;
+    uint32_t count = 0, after = *next;
+    while (faults_missed(r->session->faults, r->world, &after, &other)) {
+        char *other_words = missed_fault_words(&other, r);
+        const bool is_equal = other.line == first->line && strcmp(words, other_words) == 0;
+        g_free(other_words);
+        if (!is_equal) {
+            break;
+        }
+        count++;
+        *next = after;
+    }
+    g_free(words);
+    return count;
+}
+
 /* A verdict says nothing about a fault that did not happen. */
 static void put_missed_faults(page *p, const run_result *r)
 {
@@ -410,6 +431,12 @@ static void put_missed_faults(page *p, const run_result *r)
         put_label(p, fault_label(missed.line).text);
         put(p, YELLOW, "did not happen");
         append_missed_reason(p->text, &missed, r);
+        const uint32_t equal = skip_equal_faults(r, &missed, &next);
+        if (equal > 0) {
+            g_string_append(p->text, " (");
+            append_grouped(p->text, equal + 1);
+            g_string_append(p->text, " faults)");
+        }
         g_string_append_c(p->text, '\n');
     }
 }

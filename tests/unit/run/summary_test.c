@@ -581,8 +581,15 @@ Test (summary, limits_apply_to_a_fixed_value) {
 
 Test (summary, five_faults_that_did_not_happen_are_named) {
     summary_has(
-        LOCK("faults = { at('5h', crash(1), crash(1), crash(1), crash(1), crash(1), crash(1)) }"),
-        "ended at 8.00 ms\n  more faults did not happen\n  digest");
+        LOCK("faults = { at('1h', crash(1)), at('2h', crash(1)), at('3h', crash(1)), "
+             "at('4h', crash(1)), at('5h', crash(1)), at('6h', crash(1)) }"),
+        "18000 s, but the workload ended at 8.00 ms\n  more faults did not happen\n  digest");
+}
+
+Test (summary, equal_faults_that_did_not_happen_share_a_line) {
+    summary_has(LOCK("faults = { at('5h', crash(1), crash(2), pause(0)), at('6h', heal()) }"),
+                "18000 s, but the workload ended at 8.00 ms (3 faults)\n"
+                "  fault in line 2         did not happen: it was planned for 21600 s");
 }
 
 Test (summary, an_action_that_finds_nothing_to_change_is_named) {
