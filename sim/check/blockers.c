@@ -20,18 +20,15 @@ typedef struct lists {
 
 typedef struct entry {
     const caller *caller;
-    uint32_t side; /* of a pipe that it has open */
-    guint lock;    /* instead of a caller: a position in `locks` */
+    open_end end; /* in `of_object` */
     guint next;
 } entry;
 
 struct blocker_sets {
     const descriptors *d;
     GHashTable *known; /* what the processes of the set have in common, as text -> blocker_set */
-    lists on_node, of_object, of_opening; /* callers, in the order of `d->callers` */
-    lists locks_of_object;
-    GArray *locks; /* held_lock: a copy, so that the positions stay valid */
-    map listed;    /* index of a process -> 1 + ID of the last set to which it was added */
+    lists on_node, of_object; /* callers, in the order of `d->callers` */
+    map listed; /* index of a process -> 1 + ID of the last set to which it was added */
     uint64_t effort;
 };
 
@@ -82,24 +79,13 @@ static void need_lists(blocker_sets *sets)
     map_init(&sets->listed, sizeof(uint64_t));
     lists_init(&sets->on_node);
     lists_init(&sets->of_object);
-    lists_init(&sets->of_opening);
-    lists_init(&sets->locks_of_object);
     for (guint i = d->callers->len; i-- > 0;) {
         const caller *c = d->callers->pdata[i];
         prepend(&sets->on_node, c->node, (entry){.caller = c});
         for (guint k = 0; k < c->ends->len; k++) {
             const open_end *end = &g_array_index(c->ends, open_end, k);
-            prepend(&sets->of_object, end->object, (entry){.caller = c, .side = end->side});
-            if (end->kind == DASIM_ATTACH_FILE) {
-                prepend(&sets->of_opening, end->opened, (entry){.caller = c});
-            }
+            prepend(&sets->of_object, end->object, (entry){.caller = c, .end = *end});
         }
-    }
-    sets->locks = g_array_new(FALSE, FALSE, sizeof(held_lock));
-    g_array_append_vals(sets->locks, d->locks->data, d->locks->len);
-    for (guint i = d->locks->len; i-- > 0;) {
-        prepend(&sets->locks_of_object, g_array_index(d->locks, held_lock, i).object,
-                (entry){.lock = i});
     }
 }
 
@@ -117,9 +103,6 @@ void blocker_sets_clear(blocker_sets *sets)
         map_clear(&sets->listed);
         lists_clear(&sets->on_node);
         lists_clear(&sets->of_object);
-        lists_clear(&sets->of_opening);
-        lists_clear(&sets->locks_of_object);
-        g_array_free(sets->locks, TRUE);
     }
     *sets = (blocker_sets){.d = sets->d};
 }
@@ -204,7 +187,7 @@ static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GA
     for (guint i = 0; empty && i < ends->len; i++) {
         const open_end *end = &g_array_index(ends, open_end, i);
         for (const entry *e = first_entry(l, end->object); e; e = next_entry(l, e)) {
-            if (e->side != end->side) {
+            if (e->end.side != end->side) {
                 add_process(sets, empty, e->caller);
             }
         }
@@ -258,27 +241,21 @@ static void set_owner(blocker_sets *sets, const held_lock *held, blocked_call *o
     }
 }
 
-static const entry *first_lock(blocker_sets *sets, uint64_t object)
-{
-    need_lists(sets);
-    return first_entry(&sets->locks_of_object, object);
-}
-
 /* A mutex has at most one lock. A file can have several, and each can have several owners. */
 static void set_owners(blocker_sets *sets, const caller *c, const open_end *end, blocked_call *out)
 {
-    const entry *lock = first_lock(sets, end->object);
-    if (lock && end->kind == DASIM_ATTACH_MUTEX) {
-        set_owner(sets, &g_array_index(sets->locks, held_lock, lock->lock), out);
+    const held_lock *mutex = find_lock(sets->d, end->object, 0);
+    if (mutex) {
+        set_owner(sets, mutex, out);
         return;
     }
     char *key = g_strdup_printf("owners %" PRIu32 " %" PRIu64, c->node, end->object);
     blocker_set *empty = find_set(sets, c->node, key, &out->processes);
-    const lists *l = &sets->of_opening;
-    for (; empty && lock; lock = next_entry(&sets->locks_of_object, lock)) {
-        const held_lock *held = &g_array_index(sets->locks, held_lock, lock->lock);
-        empty->taken_at = MAX(empty->taken_at, held->taken_at);
-        for (const entry *e = first_entry(l, held->opened); e; e = next_entry(l, e)) {
+    const lists *l = &sets->of_object;
+    for (const entry *e = empty ? first_entry(l, end->object) : NULL; e; e = next_entry(l, e)) {
+        const held_lock *held = lock_at(sets->d, &e->end);
+        if (held) {
+            empty->taken_at = MAX(empty->taken_at, held->taken_at);
             add_process(sets, empty, e->caller);
         }
     }
@@ -303,7 +280,7 @@ static void add_blockers(blocker_sets *sets, const caller *c, int32_t descriptor
         g_array_append_val(pipes, *end);
         take_leaving(&out->since, &d->left, end->object);
     } else if (end && c->op == DASIM_WAIT) {
-        bool for_condition = c->call.size > 0 && !(c->is_woken && first_lock(sets, end->object));
+        bool for_condition = c->call.size > 0 && !(c->is_woken && lock_at(d, end));
         bool has_owner = !for_condition && end->kind != DASIM_ATTACH_SEMAPHORE;
         scope = has_owner ? BLOCKED_BY_OWNERS : BLOCKED_BY_NODE;
         out->has_object = true;

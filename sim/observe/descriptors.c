@@ -31,7 +31,10 @@ descriptors *descriptors_new(void)
     map_init(&d->visited, sizeof(uint64_t));
     map_init(&d->openings, sizeof(uint64_t));
     d->callers = g_ptr_array_new_with_free_func(free_caller);
+    d->touched = g_array_new(FALSE, FALSE, sizeof(const caller *));
     d->locks = g_array_new(FALSE, FALSE, sizeof(held_lock));
+    map_init(&d->lock_index, sizeof(int64_t));
+    map_init(&d->end_counts, sizeof(uint64_t));
     d->improvised = g_array_new(FALSE, FALSE, sizeof(improvised_lock));
     map_init(&d->improvised_index, sizeof(uint64_t));
     d->named = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
@@ -47,7 +50,10 @@ void descriptors_free(descriptors *d)
     map_clear(&d->visited);
     map_clear(&d->openings);
     g_ptr_array_free(d->callers, TRUE);
+    g_array_free(d->touched, TRUE);
     g_array_free(d->locks, TRUE);
+    map_clear(&d->lock_index);
+    map_clear(&d->end_counts);
     g_array_free(d->improvised, TRUE);
     map_clear(&d->improvised_index);
     g_hash_table_destroy(d->named);
@@ -76,6 +82,7 @@ static caller *caller_at(descriptors *d, uint32_t node, uint32_t component, uint
         *c = (caller){.node = node,
                       .component = component,
                       .index = index,
+                      .position = d->callers->len,
                       .ends = g_array_new(FALSE, FALSE, sizeof(open_end)),
                       .failed = g_array_new(FALSE, FALSE, sizeof(call_target))};
         map_init(&c->uses, sizeof(object_use));
@@ -96,6 +103,15 @@ const open_end *end_at(const caller *c, int32_t descriptor)
     return NULL;
 }
 
+bool has_opened(const caller *c, uint64_t opened)
+{
+    bool has = false;
+    for (guint i = 0; i < c->ends->len && !has; i++) {
+        has = g_array_index(c->ends, open_end, i).opened == opened;
+    }
+    return has;
+}
+
 object_use use_of(const caller *c, uint64_t object)
 {
     const object_use *use = map_find(&c->uses, object);
@@ -107,10 +123,16 @@ static guint position_of(const caller *c, const open_end *end)
     return (guint)(end - (const open_end *)(const void *)c->ends->data);
 }
 
-static void add_end(caller *c, int32_t descriptor, open_end end)
+static void add_end(descriptors *d, caller *c, int32_t descriptor, open_end end)
 {
     end.descriptor = descriptor;
     g_array_append_val(c->ends, end);
+    ++*(uint64_t *)map_at(&d->end_counts, end.opened);
+}
+
+static void touch(descriptors *d, const caller *c)
+{
+    g_array_append_val(d->touched, c);
 }
 
 static void note_leaving(descriptors *d, uint64_t key, const record *r)
@@ -120,13 +142,52 @@ static void note_leaving(descriptors *d, uint64_t key, const record *r)
 
 /* ---------------------------------------------------------------------------------------- locks */
 
-static void unlock(descriptors *d, uint64_t object, uint64_t opened)
+const held_lock *find_lock(const descriptors *d, uint64_t object, uint64_t opened)
 {
-    for (guint i = d->locks->len; i-- > 0;) {
-        held_lock *lock = &g_array_index(d->locks, held_lock, i);
-        if (lock->object == object && lock->opened == opened && --lock->depth == 0) {
-            g_array_remove_index_fast(d->locks, i);
+    const int64_t *position = map_find(&d->lock_index, lock_key(object, opened));
+    return position ? &g_array_index(d->locks, held_lock, *position) : NULL;
+}
+
+const held_lock *lock_at(const descriptors *d, const open_end *end)
+{
+    return find_lock(d, end->object, end->kind == DASIM_ATTACH_MUTEX ? 0 : end->opened);
+}
+
+static guint lock_position(const descriptors *d, const held_lock *held)
+{
+    return (guint)(held - (const held_lock *)(const void *)d->locks->data);
+}
+
+/* `c` changes the lock, and is touched already. */
+static void touch_holders(descriptors *d, const caller *c, const held_lock *held)
+{
+    if (held->opened == 0) {
+        touch(d, held->owner ? held->owner : find_caller(d, c->node, c->component, held->index));
+        return;
+    }
+    const uint64_t *ends = map_find(&d->end_counts, held->opened);
+    for (guint i = 0; ends && *ends > 1 && i < d->callers->len; i++) {
+        if (has_opened(d->callers->pdata[i], held->opened)) {
+            touch(d, d->callers->pdata[i]);
         }
+    }
+}
+
+static void remove_lock(descriptors *d, guint position)
+{
+    const held_lock *held = &g_array_index(d->locks, held_lock, position),
+                    *last = &g_array_index(d->locks, held_lock, d->locks->len - 1);
+    map_put(&d->lock_index, lock_key(last->object, last->opened), position);
+    map_take(&d->lock_index, lock_key(held->object, held->opened), NULL);
+    g_array_remove_index_fast(d->locks, position);
+}
+
+static void unlock(descriptors *d, const caller *c, const open_end *end)
+{
+    const held_lock *held = lock_at(d, end);
+    if (held && --g_array_index(d->locks, held_lock, lock_position(d, held)).depth == 0) {
+        touch_holders(d, c, held);
+        remove_lock(d, lock_position(d, held));
     }
 }
 
@@ -140,16 +201,16 @@ static void lock(descriptors *d, const caller *c, const open_end *end, int64_t n
                      .taken_at = now,
                      .depth = 1,
                      .is_shared = !is_mutex && (c->call.flags & DASIM_WAIT_SHARED)};
-    for (guint i = 0; i < d->locks->len; i++) {
-        held_lock *old = &g_array_index(d->locks, held_lock, i);
-        if (old->object == new.object && old->opened == new.opened) {
-            new.depth = is_mutex && old->owner == c ? old->depth + 1 : 1;
-            new.taken_at = new.depth > 1 ? old->taken_at : now;
-            *old = new;
-            return;
-        }
+    const held_lock *old = lock_at(d, end);
+    touch_holders(d, c, old ? old : &new);
+    if (old) {
+        new.depth = is_mutex && old->owner == c ? old->depth + 1 : 1;
+        new.taken_at = new.depth > 1 ? old->taken_at : now;
+        g_array_index(d->locks, held_lock, lock_position(d, old)) = new;
+    } else {
+        map_put(&d->lock_index, lock_key(new.object, new.opened), d->locks->len);
+        g_array_append_val(d->locks, new);
     }
-    g_array_append_val(d->locks, new);
 }
 
 static call_target target_of(const caller *c, uint32_t op)
@@ -197,19 +258,6 @@ const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t w
     return known && improvised_lock_holder(known->state) >= 0 ? &known->held : NULL;
 }
 
-static bool is_open(const descriptors *d, uint64_t opened)
-{
-    for (guint i = 0; i < d->callers->len; i++) {
-        const caller *c = d->callers->pdata[i];
-        for (guint k = 0; k < c->ends->len; k++) {
-            if (g_array_index(c->ends, open_end, k).opened == opened) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 /* The last descriptor of an open file releases its lock. */
 static void close_end(descriptors *d, caller *c, guint position, const record *r)
 {
@@ -219,10 +267,14 @@ static void close_end(descriptors *d, caller *c, guint position, const record *r
     if (use.posts > use.takes) {
         *(uint64_t *)map_at(&d->visited, end.object) = 1;
     }
-    if (end.kind == DASIM_ATTACH_FILE && !is_open(d, end.opened)) {
-        unlock(d, end.object, end.opened);
+    const bool is_last = --*(uint64_t *)map_at(&d->end_counts, end.opened) == 0;
+    if (is_last) {
+        map_take(&d->end_counts, end.opened, NULL);
     }
-    if (end.kind == KIND_PIPE && !is_open(d, end.opened)) {
+    if (end.kind == DASIM_ATTACH_FILE && is_last) {
+        unlock(d, c, &end);
+    }
+    if (end.kind == KIND_PIPE && is_last) {
         map_take(&d->left, end.object, NULL);
     } else if (end.kind == KIND_PIPE) {
         note_leaving(d, end.object, r);
@@ -248,6 +300,7 @@ static void abandon(held_lock *held, const caller *c, const record *r)
 
 static void end_process(descriptors *d, caller *c, const record *r)
 {
+    touch(d, c);
     while (c->ends->len > 0) {
         close_end(d, c, c->ends->len - 1, r);
     }
@@ -277,7 +330,7 @@ static void crash(descriptors *d, uint32_t node, const record *r)
         if (c->node == node) {
             for (guint k = d->locks->len; k-- > 0;) {
                 if (g_array_index(d->locks, held_lock, k).owner == c) {
-                    g_array_remove_index_fast(d->locks, k);
+                    remove_lock(d, k);
                 }
             }
             end_process(d, c, r);
@@ -377,14 +430,14 @@ static open_end new_end(descriptors *d, object_users users, uint32_t kind, uint3
 static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
 {
     uint64_t object = UNNAMED_BIT | ++d->unnamed;
-    add_end(c, answer->descriptor, new_end(d, USERS_HEIRS, KIND_PIPE, READS, object));
-    add_end(c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
+    add_end(d, c, answer->descriptor, new_end(d, USERS_HEIRS, KIND_PIPE, READS, object));
+    add_end(d, c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
 }
 
 static void open_named_pipe(descriptors *d, caller *c, const dasim_call *answer)
 {
     uint64_t pipe = name_of(d, c, KIND_NAMED_PIPE);
-    add_end(c, answer->descriptor,
+    add_end(d, c, answer->descriptor,
             new_end(d, USERS_OF_NODE, KIND_NAMED_PIPE, READS | WRITES, pipe));
     ((object_use *)map_at(&c->uses, pipe))->takes++;
     ++*(uint64_t *)map_at(&d->openings, pipe);
@@ -424,15 +477,24 @@ static void on_signal(descriptors *d, const caller *c, uint64_t monitor)
     caller *first = NULL;
     for (guint i = 0; i < d->callers->len; i++) {
         caller *other = d->callers->pdata[i];
+        if (other->op != DASIM_WAIT || other->is_woken ||
+            other->since.record >= (first ? first : c)->since.record) {
+            continue;
+        }
         const open_end *end = end_at(other, other->call.descriptor);
-        if (other->op == DASIM_WAIT && !other->is_woken && end && end->object == monitor &&
-            other->since.record < c->since.record && strcmp(other->text, c->text) == 0) {
-            other->is_woken = (c->call.flags & DASIM_POST_ALL) != 0;
-            first = first && first->since.record < other->since.record ? first : other;
+        if (end == NULL || end->object != monitor || strcmp(other->text, c->text) != 0) {
+            continue;
+        }
+        if (c->call.flags & DASIM_POST_ALL) {
+            other->is_woken = true;
+            touch(d, other);
+        } else {
+            first = other;
         }
     }
     if (first) {
         first->is_woken = true;
+        touch(d, first);
     }
 }
 
@@ -444,7 +506,10 @@ static void on_fork(descriptors *d, const caller *parent, const record *r)
     caller *child = caller_at(d, parent->node, parent->component, (uint32_t)parent->call.value);
     if (child != parent) {
         end_process(d, child, r);
-        g_array_append_vals(child->ends, parent->ends->data, parent->ends->len);
+        for (guint i = 0; i < parent->ends->len; i++) {
+            const open_end *end = &g_array_index(parent->ends, open_end, i);
+            add_end(d, child, end->descriptor, *end);
+        }
     }
 }
 
@@ -459,12 +524,12 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         if (users == USERS_HEIRS) {
             open_pair(d, c, answer);
         } else if (creates_stream(r->type, &c->call)) {
-            add_end(c, answer->descriptor, new_end(d, users, KIND_STREAM, 0, 0));
+            add_end(d, c, answer->descriptor, new_end(d, users, KIND_STREAM, 0, 0));
         }
         break;
     case DASIM_ACCEPT:
         if (end && end->kind == KIND_STREAM) {
-            add_end(c, answer->descriptor,
+            add_end(d, c, answer->descriptor,
                     new_end(d, users, KIND_STREAM, SIDE_ACCEPTED, end->object));
         }
         break;
@@ -473,7 +538,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         break;
     case DASIM_ATTACH:
         kind = MIN(kind, DASIM_ATTACH_MUTEX);
-        add_end(c, answer->descriptor, new_end(d, users, kind, 0, name_of(d, c, kind)));
+        add_end(d, c, answer->descriptor, new_end(d, users, kind, 0, name_of(d, c, kind)));
         if (c->call.flags & DASIM_ATTACH_MONITOR) {
             *(uint64_t *)map_at(&d->monitors, name_of(d, c, kind)) = 1;
         }
@@ -482,7 +547,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         if (end && answer->descriptor != c->call.descriptor) {
             open_end copy = *end;
             close_descriptor(d, c, answer->descriptor, r);
-            add_end(c, answer->descriptor, copy);
+            add_end(d, c, answer->descriptor, copy);
         }
         break;
     case DASIM_CLOSE:
@@ -496,7 +561,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
             use->last_release = r->number;
         }
         if (end && c->call.size == 0) {
-            unlock(d, end->object, end->kind == DASIM_ATTACH_MUTEX ? 0 : end->opened);
+            unlock(d, c, end);
         } else if (end) {
             on_signal(d, c, end->object);
         }
@@ -567,13 +632,9 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
 static void release_before_wait(descriptors *d, const caller *c)
 {
     const open_end *end = end_at(c, c->call.descriptor);
-    for (guint i = 0; end && i < d->locks->len; i++) {
-        const held_lock *held = &g_array_index(d->locks, held_lock, i);
-        bool is_own = c->call.size > 0 ? held->owner == c : held->opened == end->opened;
-        if (held->object == end->object && is_own) {
-            unlock(d, held->object, held->opened);
-            return;
-        }
+    const held_lock *held = end ? lock_at(d, end) : NULL;
+    if (held && (c->call.size > 0 ? held->owner == c : held->opened > 0)) {
+        unlock(d, c, end);
     }
 }
 
@@ -637,6 +698,7 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
 
 void descriptors_record(descriptors *d, const world *w, const record *r)
 {
+    g_array_set_size(d->touched, 0);
     if (r->kind == RECORD_CRASH) {
         crash(d, r->node, r);
         return;
@@ -654,6 +716,7 @@ void descriptors_record(descriptors *d, const world *w, const record *r)
         return;
     }
     caller *c = caller_at(d, r->node, r->component, call->process);
+    touch(d, c);
     if (r->kind == RECORD_REQUEST) {
         on_request(d, c, call, r);
     } else {

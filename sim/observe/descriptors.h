@@ -80,6 +80,7 @@ typedef struct call_target {
 /* A process as one component sees it. */
 typedef struct caller {
     uint32_t node, component, index;
+    guint position;     /* in `callers` */
     GArray *ends;       /* open_end */
     map uses;           /* object -> object_use */
     uint32_t op;        /* the call in progress; 0: none */
@@ -118,6 +119,12 @@ typedef struct held_lock {
     bool is_shared;      /* the lock of a file, for readers */
 } held_lock;
 
+/* A mutex has at most one lock, and so has each opening of a file. `opened`: 0 for a mutex. */
+static inline uint64_t lock_key(uint64_t object, uint64_t opened)
+{
+    return opened > 0 ? opened << 1 | 1 : object << 1;
+}
+
 /* A semaphore or a word, see improvised_lock.h. */
 typedef struct improvised_lock {
     uint32_t node, state;
@@ -125,9 +132,13 @@ typedef struct improvised_lock {
 } improvised_lock;
 
 typedef struct descriptors {
-    map index;            /* component, node and process -> position in `callers` + 1 */
-    GPtrArray *callers;   /* never removed, because the indexes of processes are used again */
-    GArray *locks;        /* held_lock; there are only few at any time */
+    map index;          /* component, node and process -> position in `callers` + 1 */
+    GPtrArray *callers; /* never removed, because the indexes of processes are used again */
+    /* const caller *: the last record can have changed their calls or locks; some occur twice. */
+    GArray *touched;
+    GArray *locks;        /* held_lock */
+    map lock_index;       /* lock_key() -> position in `locks` */
+    map end_counts;       /* `opened` -> number of descriptors, in all processes */
     GArray *improvised;   /* improvised_lock */
     map improvised_index; /* object and word -> position in `improvised` + 1 */
     GHashTable *named;    /* "1 0 3 y" -> number of the object, see name_of() */
@@ -155,6 +166,12 @@ const caller *find_caller(const descriptors *d, uint32_t node, uint32_t componen
 char *descriptors_name(const descriptors *d, uint64_t object);
 /* The named pipe that the call in progress opens; 0: no process has opened it yet. */
 uint64_t descriptors_pipe(const descriptors *d, const caller *c);
+/* NULL: it is not held. The address is valid until the next record. */
+const held_lock *find_lock(const descriptors *d, uint64_t object, uint64_t opened);
+/* The same for the mutex or the open file of this descriptor. */
+const held_lock *lock_at(const descriptors *d, const open_end *end);
+/* Has the process a descriptor with this `opened`? Then it holds the lock of that, too. */
+bool has_opened(const caller *c, uint64_t opened);
 /* NULL unless the semaphore (word 0) or the word is used as a lock, and is taken. */
 const held_lock *taken_as_lock(const descriptors *d, uint64_t object, uint32_t word);
 object_use use_of(const caller *c, uint64_t object);

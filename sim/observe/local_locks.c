@@ -1,5 +1,5 @@
-/* After each call, the open intervals are compared with what the processes wait for. If the call
- * can have changed a lock, they are also compared with what the processes hold. */
+/* After each record, the open intervals of the processes that it has touched are compared with what
+ * these processes wait for and hold. */
 #include "observe/local_locks.h"
 
 #include "base/map.h"
@@ -10,6 +10,7 @@
 
 typedef struct local_lock {
     interval interval;
+    uint64_t number; /* intervals are reported in the order in which they have begun */
     const caller *caller;
     uint64_t object;
     uint64_t opened; /* HOLDING of a file: see open_end; otherwise 0 */
@@ -21,32 +22,32 @@ struct local_locks {
     void (*on_lock)(void *self, const interval *ended, const char *name);
     void *self;
     descriptors *calls;
-    GArray *open;          /* local_lock */
+    GPtrArray *open;       /* by the position of the caller: GArray of local_lock */
+    uint64_t begun;        /* number of intervals */
+    map holdings;          /* the keys are the holding_key() of the open intervals */
     GPtrArray *conditions; /* char *: "7 full", object and condition */
-    GArray *held;          /* held_lock: a copy of those of `calls` */
-    map positions;         /* held_key() -> position in `held` */
-    bool has_files;        /* one of them is the lock of a file */
 };
 
 enum { CONDITION_BIT = 1 << 30 }; /* a condition is not held by the owner of its monitor */
 
-static void clear_lock(void *data)
+static void free_locks(void *locks)
 {
-    g_free(((local_lock *)data)->condition);
+    for (guint i = 0; i < ((GArray *)locks)->len; i++) {
+        g_free(g_array_index((GArray *)locks, local_lock, i).condition);
+    }
+    g_array_free(locks, TRUE);
 }
 
 local_locks *local_locks_new(void (*on_lock)(void *self, const interval *ended, const char *name),
                              void *self)
 {
     local_locks *l = g_new0(local_locks, 1);
-    *l = (local_locks){on_lock,
-                       self,
-                       descriptors_new(),
-                       g_array_new(FALSE, FALSE, sizeof(local_lock)),
-                       g_ptr_array_new_with_free_func(g_free),
-                       g_array_new(FALSE, FALSE, sizeof(held_lock))};
-    map_init(&l->positions, sizeof(int64_t));
-    g_array_set_clear_func(l->open, clear_lock);
+    *l = (local_locks){.on_lock = on_lock,
+                       .self = self,
+                       .calls = descriptors_new(),
+                       .open = g_ptr_array_new_with_free_func(free_locks),
+                       .conditions = g_ptr_array_new_with_free_func(g_free)};
+    map_init(&l->holdings, sizeof(int64_t));
     return l;
 }
 
@@ -54,58 +55,33 @@ void local_locks_free(local_locks *l)
 {
     if (l) {
         descriptors_free(l->calls);
-        g_array_free(l->open, TRUE);
+        g_ptr_array_free(l->open, TRUE);
         g_ptr_array_free(l->conditions, TRUE);
-        g_array_free(l->held, TRUE);
-        map_clear(&l->positions);
+        map_clear(&l->holdings);
         g_free(l);
     }
 }
 
-/* The lock of a file is held by each process that has a descriptor of it. */
-static bool has_opened(const caller *c, uint64_t opened)
+static GArray *open_of(local_locks *l, const caller *c)
 {
-    bool has = false;
-    for (guint i = 0; i < c->ends->len && !has; i++) {
-        has = g_array_index(c->ends, open_end, i).opened == opened;
+    while (l->open->len <= c->position) {
+        g_ptr_array_add(l->open, g_array_new(FALSE, FALSE, sizeof(local_lock)));
     }
-    return has;
+    return l->open->pdata[c->position];
 }
 
-/* A mutex has at most one lock, and so has each opening of a file. */
-static uint64_t held_key(uint64_t object, uint64_t opened)
+/* All holders of a lock are processes of the same node, and an index has 24 bits. */
+static uint64_t holding_key(uint64_t object, uint64_t opened, const caller *holder)
 {
-    return opened > 0 ? opened << 1 | 1 : object << 1;
-}
-
-/* Returns false if no process can have begun or ceased to hold a lock. Any call can change the
- * processes that have a file open. */
-static bool update_held(local_locks *l)
-{
-    const GArray *now = l->calls->locks;
-    if (now->len == l->held->len &&
-        (now->len == 0 || memcmp(now->data, l->held->data, now->len * sizeof(held_lock)) == 0)) {
-        return l->has_files;
-    }
-    g_array_set_size(l->held, 0);
-    g_array_append_vals(l->held, now->data, now->len);
-    map_clear(&l->positions);
-    l->has_files = false;
-    for (guint i = 0; i < now->len; i++) {
-        const held_lock *held = &g_array_index(now, held_lock, i);
-        map_put(&l->positions, held_key(held->object, held->opened), i);
-        l->has_files |= held->opened > 0;
-    }
-    return true;
+    return lock_key(object, opened) << 24 | holder->index;
 }
 
 static const held_lock *find_held(const local_locks *l, const local_lock *lock)
 {
-    int64_t position;
-    if (!map_get(&l->positions, held_key(lock->object, lock->opened), &position)) {
+    const held_lock *held = find_lock(l->calls, lock->object, lock->opened);
+    if (held == NULL) {
         return NULL;
     }
-    const held_lock *held = &g_array_index(l->held, held_lock, position);
     bool is_its = held->opened > 0 ? has_opened(lock->caller, held->opened)
                                    : held->owner == lock->caller || held->owner == NULL;
     return is_its ? held : NULL;
@@ -116,10 +92,10 @@ static bool is_in_call(const local_lock *lock)
     return lock->caller->op == DASIM_WAIT && lock->caller->since.record == lock->call;
 }
 
-static bool lasts(const local_locks *l, const local_lock *lock, bool has_changed)
+static bool lasts(const local_locks *l, const local_lock *lock)
 {
     return lock->interval.kind == INTERVAL_HOLDING
-               ? !has_changed || find_held(l, lock) != NULL
+               ? find_held(l, lock) != NULL
                : is_in_call(lock) && !(lock->condition && lock->caller->is_woken);
 }
 
@@ -166,81 +142,81 @@ static local_lock *begin(local_locks *l, interval_kind kind, const caller *c, ui
                                    .client = (int32_t)c->index,
                                    .from = r->at,
                                    .first = r->number},
+                      .number = l->begun++,
                       .caller = c,
                       .object = object,
                       .call = c->since.record,
                       .condition = has_condition ? g_strdup(c->text) : NULL};
-    g_array_append_val(l->open, new);
-    return &g_array_index(l->open, local_lock, l->open->len - 1);
+    GArray *open = open_of(l, c);
+    g_array_append_val(open, new);
+    return &g_array_index(open, local_lock, open->len - 1);
+}
+
+static int compare_numbers(const void *left, const void *right)
+{
+    const local_lock *a = left, *b = right;
+    return (a->number > b->number) - (a->number < b->number);
+}
+
+static void end_intervals(local_locks *l, const record *r)
+{
+    GArray *ended = g_array_new(FALSE, FALSE, sizeof(local_lock));
+    for (guint i = 0; i < l->calls->touched->len; i++) {
+        GArray *open = open_of(l, g_array_index(l->calls->touched, const caller *, i));
+        for (guint k = open->len; k-- > 0;) {
+            if (!lasts(l, &g_array_index(open, local_lock, k))) {
+                g_array_append_val(ended, g_array_index(open, local_lock, k));
+                g_array_remove_index_fast(open, k);
+            }
+        }
+    }
+    g_array_sort(ended, compare_numbers);
+    for (guint i = 0; i < ended->len; i++) {
+        const local_lock *lock = &g_array_index(ended, local_lock, i);
+        report(l, lock, r->at, r->number);
+        if (lock->interval.kind == INTERVAL_HOLDING) {
+            map_take(&l->holdings, holding_key(lock->object, lock->opened, lock->caller), NULL);
+        } else if (is_in_call(lock) && !(lock->caller->call.flags & DASIM_WAIT_UNLOCKED)) {
+            /* after its condition, the process waits for the monitor */
+            begin(l, INTERVAL_WAITING, lock->caller, lock->object, r);
+        }
+    }
+    free_locks(ended);
 }
 
 typedef struct holding {
-    guint position; /* of the lock in `held` */
-    guint order;    /* of the process among the callers */
+    const held_lock *held; /* an element of `locks` */
+    const caller *holder;
 } holding;
 
 static int compare_holdings(const void *left, const void *right)
 {
     const holding *a = left, *b = right;
-    return a->position != b->position ? (a->position > b->position ? 1 : -1)
-                                      : (a->order > b->order) - (a->order < b->order);
+    return a->held != b->held ? (a->held > b->held ? 1 : -1)
+                              : (a->holder->position > b->holder->position ? 1 : -1);
 }
 
-/* The lock of a file can have several holders, but a mutex has only one. */
-static uint64_t holding_key(const local_locks *l, const held_lock *held, const caller *holder)
-{
-    const uint64_t position = (uint64_t)(held - &g_array_index(l->held, held_lock, 0));
-    return position << 32 | (held->opened > 0 ? holder->index : 0);
-}
-
-/* The holders that have no open interval yet, in the order of the locks. To be freed. */
-static GArray *find_new_holdings(const local_locks *l)
-{
-    GArray *found = g_array_new(FALSE, FALSE, sizeof(holding));
-    map known;
-    map_init(&known, sizeof(int64_t));
-    for (guint i = 0; i < l->open->len; i++) {
-        const local_lock *lock = &g_array_index(l->open, local_lock, i);
-        if (lock->interval.kind == INTERVAL_HOLDING) {
-            map_put(&known, holding_key(l, find_held(l, lock), lock->caller), 1);
-        }
-    }
-    for (guint i = 0; i < l->held->len; i++) {
-        const held_lock *held = &g_array_index(l->held, held_lock, i);
-        if (held->owner && held->opened == 0 && !map_find(&known, holding_key(l, held, NULL))) {
-            g_array_append_val(found, ((holding){i}));
-        }
-    }
-    for (guint i = 0; l->has_files && i < l->calls->callers->len; i++) {
-        const caller *c = l->calls->callers->pdata[i];
-        for (guint k = 0; k < c->ends->len; k++) {
-            const uint64_t opened = g_array_index(c->ends, open_end, k).opened;
-            int64_t position;
-            if (opened == 0 || !map_get(&l->positions, held_key(0, opened), &position)) {
-                continue;
-            }
-            const uint64_t key = holding_key(l, &g_array_index(l->held, held_lock, position), c);
-            if (!map_find(&known, key)) {
-                map_put(&known, key, 1);
-                g_array_append_val(found, ((holding){(guint)position, i}));
-            }
-        }
-    }
-    map_clear(&known);
-    g_array_sort(found, compare_holdings);
-    return found;
-}
-
+/* For the holders that have no open interval yet, in the order of the locks. */
 static void begin_holdings(local_locks *l, const record *r)
 {
-    GArray *found = find_new_holdings(l);
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(holding));
+    for (guint i = 0; i < l->calls->touched->len; i++) {
+        const caller *c = g_array_index(l->calls->touched, const caller *, i);
+        for (guint k = 0; k < c->ends->len; k++) {
+            const held_lock *held = lock_at(l->calls, &g_array_index(c->ends, open_end, k));
+            if (held && (held->opened > 0 || held->owner == c) &&
+                !map_find(&l->holdings, holding_key(held->object, held->opened, c))) {
+                map_put(&l->holdings, holding_key(held->object, held->opened, c), 0);
+                g_array_append_val(found, ((holding){held, c}));
+            }
+        }
+    }
+    g_array_sort(found, compare_holdings);
     for (guint i = 0; i < found->len; i++) {
         const holding *h = &g_array_index(found, holding, i);
-        const held_lock *held = &g_array_index(l->held, held_lock, h->position);
-        const caller *c = held->opened > 0 ? l->calls->callers->pdata[h->order] : held->owner;
-        local_lock *lock = begin(l, INTERVAL_HOLDING, c, held->object, r);
-        lock->opened = held->opened;
-        lock->interval.reads = held->opened > 0 && held->is_shared;
+        local_lock *lock = begin(l, INTERVAL_HOLDING, h->holder, h->held->object, r);
+        lock->opened = h->held->opened;
+        lock->interval.reads = h->held->is_shared;
     }
     g_array_free(found, TRUE);
 }
@@ -252,25 +228,8 @@ void local_locks_record(local_locks *l, const world *w, const record *r)
         return;
     }
     descriptors_record(l->calls, w, r);
-    const bool has_changed = update_held(l);
-    for (guint i = 0; i < l->open->len;) {
-        const local_lock *lock = &g_array_index(l->open, local_lock, i);
-        if (lasts(l, lock, has_changed)) {
-            i++;
-        } else {
-            const local_lock ended = *lock;
-            report(l, lock, r->at, r->number);
-            g_array_remove_index(l->open, i);
-            if (ended.interval.kind == INTERVAL_WAITING && is_in_call(&ended) &&
-                !(ended.caller->call.flags & DASIM_WAIT_UNLOCKED)) {
-                /* after its condition, the process waits for the monitor */
-                begin(l, INTERVAL_WAITING, ended.caller, ended.object, r);
-            }
-        }
-    }
-    if (has_changed) {
-        begin_holdings(l, r);
-    }
+    end_intervals(l, r);
+    begin_holdings(l, r);
     const dasim_call *call = r->body;
     const caller *c = r->kind == RECORD_REQUEST && r->type == DASIM_WAIT && r->size >= sizeof *call
                           ? find_caller(l->calls, r->node, r->component, call->process)
@@ -284,13 +243,22 @@ void local_locks_record(local_locks *l, const world *w, const record *r)
 
 void local_locks_report_open(const local_locks *l, int64_t at)
 {
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(local_lock));
     for (guint i = 0; i < l->open->len; i++) {
-        report(l, &g_array_index(l->open, local_lock, i), at, 0);
+        const GArray *open = l->open->pdata[i];
+        g_array_append_vals(all, open->data, open->len);
     }
+    g_array_sort(all, compare_numbers);
+    for (guint i = 0; i < all->len; i++) {
+        report(l, &g_array_index(all, local_lock, i), at, 0);
+    }
+    g_array_free(all, TRUE);
 }
 
 void local_locks_end(local_locks *l, int64_t at)
 {
     local_locks_report_open(l, at);
-    g_array_set_size(l->open, 0);
+    g_ptr_array_free(l->open, TRUE);
+    l->open = g_ptr_array_new_with_free_func(free_locks);
+    map_clear(&l->holdings);
 }
