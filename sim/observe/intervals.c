@@ -37,6 +37,7 @@ struct intervals {
     uint32_t *open_counts;    /* [kind][node] */
     map shared;               /* the keys are the nodes whose processes are clients of their own */
     map reads;      /* the keys are those of request_key(), if the last request only reads */
+    map holders;    /* request_key() -> GArray * of the clients from 0 on, the oldest hold first */
     map roles;      /* node -> leader_role */
     record handled; /* the last record after which a state can have changed; without its body */
 };
@@ -90,6 +91,33 @@ bool intervals_is_open(const intervals *x, interval_kind kind, uint32_t node)
     return *open_count(x, kind, node) > 0;
 }
 
+static uint64_t request_key(const intervals *x, uint32_t node, uint32_t resource)
+{
+    return (uint64_t)node * x->resources + resource;
+}
+
+static void add_holder(intervals *x, const interval *held)
+{
+    GArray **clients = map_at(&x->holders, request_key(x, held->node, held->resource));
+    *clients = *clients ? *clients : g_array_new(FALSE, FALSE, sizeof(int32_t));
+    g_array_append_val(*clients, held->client);
+}
+
+static void remove_holder(intervals *x, const interval *held)
+{
+    const uint64_t key = request_key(x, held->node, held->resource);
+    GArray *clients = *(GArray **)map_find(&x->holders, key);
+    guint i = 0;
+    while (g_array_index(clients, int32_t, i) != held->client) {
+        i++;
+    }
+    g_array_remove_index(clients, i);
+    if (clients->len == 0) {
+        g_array_free(clients, TRUE);
+        map_take(&x->holders, key, NULL);
+    }
+}
+
 /* Removes the interval with the key of `like`, without a report; false: it is not open. */
 static inline bool take(intervals *x, interval like, interval *found)
 {
@@ -97,6 +125,9 @@ static inline bool take(intervals *x, interval like, interval *found)
     if (was_open) {
         *open_count(x, found->kind, found->node) -= 1;
         x->open_size -= x->size_of ? x->size_of(x->self, found) : 0;
+        if (like.kind == INTERVAL_HOLDING && like.client >= 0) {
+            remove_holder(x, found);
+        }
     }
     return was_open;
 }
@@ -112,12 +143,10 @@ static inline void open(intervals *x, interval begun, const record *r)
         kept->first = r->number;
         *open_count(x, begun.kind, begun.node) += 1;
         x->open_size += x->size_of ? x->size_of(x->self, kept) : 0;
+        if (begun.kind == INTERVAL_HOLDING && begun.client >= 0) {
+            add_holder(x, kept);
+        }
     }
-}
-
-static uint64_t request_key(const intervals *x, uint32_t node, uint32_t resource)
-{
-    return (uint64_t)node * x->resources + resource;
 }
 
 /* The last request of the node for the resource was one to read. */
@@ -220,42 +249,21 @@ static void hold(intervals *x, const record *r, int32_t client, uint32_t resourc
     open(x, holding, r);
 }
 
-typedef struct oldest_holding {
-    const map *from;
-    uint32_t node, resource;
-    const interval *found; /* NULL: none yet */
-} oldest_holding;
-
-static void keep_if_older(void *context, uint64_t key, int64_t unused)
-{
-    (void)unused;
-    oldest_holding *o = context;
-    const interval *held = (uint32_t)key == o->resource ? map_find(o->from, key) : NULL;
-    if (held && held->node == o->node && (!o->found || interval_compare(held, o->found) < 0)) {
-        o->found = held;
-    }
-}
-
-/* Ends the interval of the client of the node that has held the resource for the longest time. */
-static void release_oldest(intervals *x, const record *r, uint32_t resource)
-{
-    oldest_holding oldest = {&x->open[INTERVAL_HOLDING], r->node, resource, NULL};
-    map_each(oldest.from, keep_if_older, &oldest);
-    if (oldest.found) {
-        close_one(x, *oldest.found, r);
-    }
-}
-
 static bool is_shared(const intervals *x, uint32_t node)
 {
     return map_find(&x->shared, node) != NULL;
 }
 
+/* If the node itself is not the holder, it is its client that has held for the longest time. */
 static void release(intervals *x, const record *r, uint32_t resource)
 {
-    if (!close_one(x, of_lock(INTERVAL_HOLDING, r->node, -1, resource), r) &&
-        is_shared(x, r->node)) {
-        release_oldest(x, r, resource);
+    if (close_one(x, of_lock(INTERVAL_HOLDING, r->node, -1, resource), r)) {
+        return;
+    }
+    GArray **clients = map_find(&x->holders, request_key(x, r->node, resource));
+    if (clients) {
+        const int32_t oldest = g_array_index(*clients, int32_t, 0);
+        close_one(x, of_lock(INTERVAL_HOLDING, r->node, oldest, resource), r);
     }
 }
 
@@ -551,6 +559,7 @@ intervals *intervals_new(const world *w, void (*on_interval)(void *self, const i
     }
     map_init(&x->shared, sizeof(int64_t));
     map_init(&x->reads, sizeof(int64_t));
+    map_init(&x->holders, sizeof(int64_t));
     map_init(&x->roles, sizeof(int64_t));
     return x;
 }
@@ -571,6 +580,12 @@ uint64_t intervals_open_size(const intervals *x)
     return x->open_size;
 }
 
+static void free_holders(void *holders, uint64_t key, int64_t unused)
+{
+    (void)unused;
+    g_array_free(*(GArray **)map_find(holders, key), TRUE);
+}
+
 void intervals_free(intervals *x)
 {
     if (x) {
@@ -579,6 +594,8 @@ void intervals_free(intervals *x)
         }
         map_clear(&x->shared);
         map_clear(&x->reads);
+        map_each(&x->holders, free_holders, &x->holders);
+        map_clear(&x->holders);
         map_clear(&x->roles);
         responses_free(x->responses);
         g_free(x->has_started);
