@@ -1,6 +1,7 @@
 #include "observe/pairing.h"
 
 #include "base/map.h"
+#include "base/rng.h"
 #include "base/service.h"
 #include "observe/origins.h"
 #include "plugin/plugin.h"
@@ -8,10 +9,11 @@
 #include <glib.h>
 #include <string.h>
 
-enum { ENDED_KEPT = 64 };
+enum { ENDED_KEPT = 64, HASHED_FIELDS = 8 };
 
 typedef struct request {
     uint64_t number; /* of its record */
+    uint64_t hashes; /* byte i is the hash of field i */
     uint32_t size;
     bool is_answered;
     _Alignas(8) unsigned char body[];
@@ -153,6 +155,19 @@ static bool is_awaited(const pairing *p, const record *r)
            operation_answers(p->algorithms[r->component], r->type) > 0;
 }
 
+/* One byte, which is the same for fields with the same numbers. */
+static uint64_t hash_field(const pairing *p, const record *r, const dasim_field *fields, uint32_t i)
+{
+    uint32_t count = field_present(r->body, r->size, fields, i, p->nodes, p->resources);
+    uint32_t offset = field_offset(fields, i, p->nodes, p->resources);
+    uint64_t hash = 0;
+    for (uint32_t n = 0; n < count; n++) {
+        uint64_t value = (uint64_t)field_value(r->body, &fields[i], offset, n);
+        hash = rng_mix(hash ^ RNG_SECRET_0, value ^ RNG_SECRET_1);
+    }
+    return hash & UINT8_MAX;
+}
+
 uint64_t pairing_request(pairing *p, const record *r)
 {
     request_queue *q = queue_of(p, r, r->type);
@@ -164,7 +179,12 @@ uint64_t pairing_request(pairing *p, const record *r)
     }
     uint32_t size = r->body ? r->size : 0;
     request *made = g_malloc(sizeof *made + size);
-    *made = (request){r->number, size};
+    *made = (request){.number = r->number, .size = size};
+    const dasim_message *asked = operation_of(p->algorithms[r->component], true, r->type);
+    const dasim_field *fields = asked ? asked->fields : NULL;
+    for (uint32_t i = 0; fields && fields[i].name && i < HASHED_FIELDS; i++) {
+        made->hashes |= hash_field(p, r, fields, i) << 8 * i;
+    }
     if (size > 0) {
         memcpy(made->body, r->body, size);
     }
@@ -178,7 +198,25 @@ typedef struct answer {
     uint32_t nodes, resources;
     const record *record;
     const dasim_field *fields, *request_fields;
+    uint64_t hashes;         /* those of a request with the same values ... */
+    uint64_t common, of_key; /* ... in these bytes: of the fields that both have; of `key` */
 } answer;
+
+static void hash_answer(const pairing *p, answer *a)
+{
+    const dasim_field *here = a->request_fields, *there = a->fields;
+    for (uint32_t i = 0; here && here[i].name && i < HASHED_FIELDS; i++) {
+        for (uint32_t k = 0; there && there[k].name; k++) {
+            bool compares_names = here[i].values && there[k].values;
+            if (strcmp(here[i].name, there[k].name) == 0 && !compares_names) {
+                const uint64_t byte = (uint64_t)UINT8_MAX << 8 * i;
+                a->hashes |= hash_field(p, a->record, there, k) << 8 * i;
+                a->common |= byte;
+                a->of_key |= strcmp(here[i].name, "key") == 0 ? byte : 0;
+            }
+        }
+    }
+}
 
 /* Of the fields with the same name in a request and an answer; the highest one counts. */
 typedef enum likeness { NOTHING_IN_COMMON, EQUAL_VALUES, OTHER_VALUES, OTHER_KEY } likeness;
@@ -220,11 +258,16 @@ static likeness compare(const answer *a, const request *asked)
     return found;
 }
 
-/* The first request from index `from` on that differs at most so much; their count: none. */
+/* The first request from index `from` on that differs at most so much; their count: none.
+ * Thousands can be pending, so the hashes exclude most of them before their fields are compared. */
 static guint find_like(const answer *a, const GArray *requests, guint from, likeness limit)
 {
-    while (from < requests->len && compare(a, request_at(requests, from)) > limit) {
-        from++;
+    const uint64_t must_match = limit == EQUAL_VALUES ? a->common : a->of_key;
+    for (; from < requests->len; from++) {
+        const request *asked = request_at(requests, from);
+        if (((asked->hashes ^ a->hashes) & must_match) == 0 && compare(a, asked) <= limit) {
+            break;
+        }
     }
     return from;
 }
@@ -271,8 +314,9 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
 {
     const dasim_algorithm *algorithm = p->algorithms[r->component];
     const dasim_message *asked = operation_of(algorithm, true, op);
-    const answer a = {p->nodes, p->resources, r, operation_of(algorithm, false, r->type)->fields,
-                      asked ? asked->fields : NULL};
+    answer a = {p->nodes, p->resources, r, operation_of(algorithm, false, r->type)->fields,
+                asked ? asked->fields : NULL};
+    hash_answer(p, &a);
     request_queue *q = queue_of(p, r, op);
     guint none = q->open->len, first = find_like(&a, q->open, 0, OTHER_VALUES);
     bool has_client = q->awaited > 0 && (none == 1 || first == none);
