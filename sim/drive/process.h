@@ -266,6 +266,8 @@ bool processes_await_grant(const processes *p, const world *w);
 /* Is the process on this node, and does it wait for an answer, with or without a timeout? */
 bool process_is_in_call(const processes *p, const world *w, uint32_t process, uint32_t node);
 
+/* PROCESS_ENDED also if it has not started. */
+process_step process_step_of(const processes *p, const world *w, uint32_t process);
 /* Returns false if the process has not started. */
 bool process_status_of(const processes *p, const world *w, uint32_t process, process_status *out);
 

@@ -191,19 +191,28 @@ static process_awaits awaits_of(const process *p, process_step step)
                                         : AWAITS_SERVICE;
 }
 
+process_step process_step_of(const processes *self, const world *w, uint32_t id)
+{
+    const process *p = &process_state_of(self, w)->processes[id];
+    if (!process_is_alive(p)) {
+        return PROCESS_ENDED;
+    }
+    if (process_repeats(self, w, id)) {
+        return PROCESS_REPEATS;
+    }
+    bool waits = p->phase == PHASE_WAITING && !p->is_woken && p->until <= world_now(w) &&
+                 !polling_can_wake(self, w, id);
+    return waits ? PROCESS_WAITS : PROCESS_CONTINUES;
+}
+
 bool process_status_of(const processes *self, const world *w, uint32_t id, process_status *out)
 {
     process_state *s = process_state_of(self, w);
     const process *p = &s->processes[id];
-    bool waits = p->phase == PHASE_WAITING && !p->is_woken && p->until <= world_now(w) &&
-                 !polling_can_wake(self, w, id);
     if (!process_is_alive(p) && p->cause == 0) {
         return false;
     }
-    *out = (process_status){.step = !process_is_alive(p)           ? PROCESS_ENDED
-                                    : process_repeats(self, w, id) ? PROCESS_REPEATS
-                                    : waits                        ? PROCESS_WAITS
-                                                                   : PROCESS_CONTINUES,
+    *out = (process_status){.step = process_step_of(self, w, id),
                             .cycles = process_cycles_for_ever(self, w, id),
                             .can_be_surprised = process_can_be_surprised(self, w, id),
                             .is_of_round = process_is_of_round(p),

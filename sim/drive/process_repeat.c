@@ -449,11 +449,10 @@ process_activity processes_activity(const processes *self, const world *w, int64
 bool processes_are_stuck(const processes *self, const world *w)
 {
     bool are_stuck = true;
-    process_status status;
     uint64_t first = process_state_of(self, w)->resumed; /* it is the most likely to continue */
     for (uint32_t i = 0; i < self->count && are_stuck; i++) {
         uint32_t id = (uint32_t)((first + i) % self->count);
-        are_stuck = !process_status_of(self, w, id, &status) || status.step != PROCESS_CONTINUES;
+        are_stuck = process_step_of(self, w, id) != PROCESS_CONTINUES;
     }
     return are_stuck;
 }
