@@ -17,6 +17,14 @@ static void append_name(const process_graph *g, GString *text, const process *p)
     }
 }
 
+/* The end of a list of `count` processes, of which only the first ones are named. */
+static void append_unnamed(GString *text, guint count)
+{
+    if (count > NAMED_MAX) {
+        g_string_append_printf(text, " and %u more", count - NAMED_MAX);
+    }
+}
+
 /* Readers share a resource, but one that comes after a writer waits for it. */
 static bool is_writer_in_front(const process *blocker, const process *p)
 {
@@ -47,6 +55,9 @@ static void append_holders(const process_graph *g, GString *text, const process 
         return;
     }
     for (; nth_blocker(g, p, count, &holder); count++) {
+        if (count >= NAMED_MAX) {
+            continue;
+        }
         g_string_append(text, count > 0 ? " and " : ", which ");
         if (holder == p) {
             g_string_append(text, "it");
@@ -56,6 +67,7 @@ static void append_holders(const process_graph *g, GString *text, const process 
             g_string_append(text, "a process that has ended");
         }
     }
+    append_unnamed(text, count);
     bool is_own = count == 1 && nth_blocker(g, p, 0, &holder) && holder == p;
     g_string_append(text, is_own                    ? " holds itself"
                           : count > 1               ? " hold"
@@ -91,12 +103,13 @@ static void append_other_end(const process_graph *g, GString *text, const proces
             g_ptr_array_add(others, user);
         }
     }
-    for (guint i = 0; i < others->len; i++) {
+    for (guint i = 0; i < MIN(others->len, NAMED_MAX); i++) {
         g_string_append(text, i == 0                 ? ", whose other end "
                               : i + 1 == others->len ? " and "
                                                      : ", ");
         append_name(g, text, others->pdata[i]);
     }
+    append_unnamed(text, others->len);
     g_string_append(text, others->len > 1   ? " have open"
                           : others->len > 0 ? " has open"
                           : is_own          ? ", whose other end only it has open"
@@ -344,9 +357,7 @@ guint list_other_processes(const process_graph *g, GString *text, bool serving)
             }
         }
     }
-    if (count > NAMED_MAX) {
-        g_string_append_printf(text, " and %u more", count - NAMED_MAX);
-    }
+    append_unnamed(text, count);
     return count;
 }
 

@@ -205,3 +205,17 @@ Test (process_reasons, a_name_that_is_too_long_is_an_error_with_the_limit) {
         g_free(text);
     }
 }
+
+Test (process_reasons, of_many_processes_in_the_way_ten_are_named) {
+    const char *text = SCENARIO(
+        "run = { channel.pipe {}, channel.shared_memory {} }",
+        ON(0, "local function lock(c, how) c:flock(c:attach('f', 'rw', { file = true }), how) end "
+              "for i = 1, 13 do p:fork({ name = 'r' .. i }, function(c) "
+              "lock(c, 'shared') c:wait(c:semaphore('s', 0)) end) end "
+              "p:sleep('1s') lock(p, 'exclusive')"));
+    expect_reason(text, "every_process_ends", "r9 and r10 and 3 more hold");
+    text = SCENARIO("run = { channel.pipe {}, channel.shared_memory {} }",
+                    ON(0, "local r, w = p:pipe() for i = 1, 13 do p:fork({ name = 'w' .. i }, "
+                          "function(c) c:wait(c:semaphore('s', 0)) end) end p:close(w) p:read(r)"));
+    expect_reason(text, "every_process_ends", "w9, w10 and 3 more have open");
+}
