@@ -228,6 +228,7 @@ typedef struct dasim_param {
     bool timely;        /* the algorithm assumes that a message and its answer take less time than
                          * this: DASIM_TIMELY, or DASIM_EVENTUALLY_TIMELY if that is in `assumes`.
                          * Of a COUNT: than so many times the first parameter that it needs */
+    bool together;      /* `tolerates` counts only if no parameter with `together` is 0 */
     uint32_t tolerates; /* it no longer assumes this: DASIM_RELIABLE | ... With
                          * DASIM_JOIN_IS_RECOVERY, it tolerates late nodes in that way */
 } dasim_param;

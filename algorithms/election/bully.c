@@ -41,6 +41,7 @@
  *  - `contest`: COORDINATOR is also sent to higher nodes. A node that receives it from a lower node
  *    starts an election; a node that receives it with an old term reports the latest one.
  *  - `announce_every`: the leader repeats COORDINATOR, for nodes that have missed it.
+ * With all four, messages can be lost and duplicated.
  */
 #include <dasim.h>
 
@@ -73,13 +74,17 @@ enum param { TIMEOUT, TERMS, PATIENCE, CONTEST, ANNOUNCE_EVERY, EAGER };
 static const dasim_param params[] = {
     [TIMEOUT] = {"timeout", DASIM_DURATION, 100 * DASIM_MS, 1, HOUR,
                  "time to wait for an OK after ELECTION", .timely = true},
-    [TERMS] = {"terms", DASIM_SWITCH, 0, 0, 1, "number the leaders; the highest term is valid"},
+    [TERMS] = {"terms", DASIM_SWITCH, 0, 0, 1, "number the leaders; the highest term is valid",
+               .together = true},
     [PATIENCE] = {"patience", DASIM_DURATION, 0, 0, HOUR,
-                  "time to wait for COORDINATOR before a new election; 0: forever"},
+                  "time to wait for COORDINATOR before a new election; 0: forever",
+                  .together = true},
     [CONTEST] = {"contest", DASIM_SWITCH, 0, 0, 1,
-                 "also send COORDINATOR to higher nodes, which then start an election"},
+                 "also send COORDINATOR to higher nodes, which then start an election",
+                 .together = true},
     [ANNOUNCE_EVERY] = {"announce_every", DASIM_DURATION, 0, 0, HOUR,
-                        "interval at which the leader repeats COORDINATOR; 0: never"},
+                        "interval at which the leader repeats COORDINATOR; 0: never",
+                        .together = true, .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [EAGER] =
         {"eager", DASIM_SWITCH, 0, 0, 1,
          "a mistake, for lectures: every ELECTION starts an election, even if one is in progress"},

@@ -22,7 +22,7 @@
  * ring, and messages about them are not forwarded. A node that returns can be suspected for
  * longer by some nodes than by others. So its ELECTION waits for the end of the suspicion, its
  * predecessor starts an election, and it does not accept a lower leader. With `patience`, a node
- * starts again if no ELECTED arrives.
+ * starts again if no ELECTED arrives, so messages can be lost.
  */
 #include <dasim.h>
 
@@ -54,7 +54,8 @@ static const dasim_param params[] = {
     [DESCENDING] = {"descending", DASIM_SWITCH, 0, 0, 1,
                     "send in the other direction: arrangement 0 is then descending"},
     [PATIENCE] = {"patience", DASIM_DURATION, 0, 0, HOUR,
-                  "time to wait for ELECTED before a new election; 0: forever"},
+                  "time to wait for ELECTED before a new election; 0: forever",
+                  .tolerates = DASIM_RELIABLE},
     {0},
 };
 

@@ -176,17 +176,25 @@ static void append_costs(GString *text, const dasim_algorithm *a)
                                   : "\n");
 }
 
-/* ", unless request_timeout is set" */
+/* ", unless request_timeout is set", ", unless terms and contest are set" */
 static void append_tolerating(GString *text, const dasim_param *params, uint32_t flag)
 {
     const char *separator = ", unless ";
-    for (; params && params->name; params++) {
-        if (params->tolerates & flag) {
-            g_string_append_printf(text, "%s%s", separator, params->name);
+    bool needs_all = false;
+    for (const dasim_param *p = params; p && p->name; p++) {
+        needs_all |= p->together && (p->tolerates & flag);
+        if (!p->together && (p->tolerates & flag)) {
+            g_string_append_printf(text, "%s%s", separator, p->name);
             separator = " or ";
         }
     }
-    g_string_append(text, separator[0] == ' ' ? " is set\n" : "\n");
+    for (const dasim_param *p = params; needs_all && p->name; p++) {
+        if (p->together) {
+            g_string_append_printf(text, "%s%s", separator, p->name);
+            separator = " and ";
+        }
+    }
+    g_string_append(text, needs_all ? " are set\n" : separator[0] == ' ' ? " is set\n" : "\n");
 }
 
 /* "a message and its answer take less time than lease, if that is not 0". Returns false if there is

@@ -41,12 +41,24 @@ bool component_counts_tries(const component_config *c)
     return false;
 }
 
+static bool has_all_together(const component_config *c)
+{
+    const dasim_param *params = c->algorithm->params;
+    for (uint32_t i = 0; params[i].name; i++) {
+        if (params[i].together && c->params[i] == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
 uint32_t component_assumes(const component_config *c)
 {
     uint32_t assumes = c->algorithm->assumes;
     const dasim_param *params = c->algorithm->params;
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
-        uint32_t tolerates = c->params[i] != 0 ? params[i].tolerates : 0;
+        bool counts = params[i].together ? has_all_together(c) : c->params[i] != 0;
+        uint32_t tolerates = counts ? params[i].tolerates : 0;
         assumes = (assumes & ~tolerates) | (tolerates & DASIM_JOIN_IS_RECOVERY);
     }
     bool is_timely = !(assumes & DASIM_EVENTUALLY_TIMELY) && component_timeout(c) != 0;

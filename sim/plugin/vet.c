@@ -513,7 +513,8 @@ static bool vet_params(const report *r, const dasim_algorithm *a)
     const dasim_param *all = a->params, *p = all;
     name_list list = {.kind = "parameter"};
     for (; p && p->name; p++) {
-        if (!add_name(r, &list, p->name) || !vet_flag(r, &p->timely) || !vet_param(r, p)) {
+        if (!add_name(r, &list, p->name) || !vet_flag(r, &p->timely) ||
+            !vet_flag(r, &p->together) || !vet_param(r, p)) {
             return false;
         }
         for (const dasim_use *use = a->uses; use && use->service; use++) {

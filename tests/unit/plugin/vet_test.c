@@ -449,4 +449,5 @@ Test (vet, a_flag_is_0_or_1) {
     REFUSED(DAMAGED, memset(&p.messages[0].token, 2, 1));
     REFUSED(DAMAGED, memset(&p.uses[0].optional, 2, 1));
     REFUSED(DAMAGED, memset(&p.params[0].timely, 2, 1));
+    REFUSED(DAMAGED, memset(&p.params[0].together, 2, 1));
 }
