@@ -69,6 +69,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->violated = g_ptr_array_new_with_free_func(g_free);
     c->checked = g_ptr_array_new_with_free_func(g_free);
+    c->reported = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_add(a->cells, c);
 }
 
@@ -288,6 +289,8 @@ static const char select_violations[] =
 static const char select_checked[] =
     "SELECT name FROM properties WHERE id IN "
     "(SELECT property FROM verdicts WHERE cell = ?1 AND verdict <> 2) ORDER BY name";
+static const char select_reported[] =
+    "SELECT name FROM properties WHERE id IN (SELECT property FROM verdicts WHERE cell = ?1)";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
@@ -305,6 +308,7 @@ static void cell_free(void *data)
     g_free(c->algorithm);
     g_ptr_array_free(c->violated, TRUE);
     g_ptr_array_free(c->checked, TRUE);
+    g_ptr_array_free(c->reported, TRUE);
     g_free(c->label);
     g_free(c->settings);
     g_free(c);
@@ -377,7 +381,8 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, c->seeds, i, select_seeds, c->id, take_seed, error) &&
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
-               each_row(s, c->checked, i, select_checked, c->id, take_name, error);
+               each_row(s, c->checked, i, select_checked, c->id, take_name, error) &&
+               each_row(s, c->reported, i, select_reported, c->id, take_name, error);
         g_array_sort(c->seeds, ascending);
     }
     g_hash_table_destroy(r.set);

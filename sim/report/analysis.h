@@ -47,6 +47,7 @@ typedef struct analysis_cell {
     GPtrArray *violated; /* char *: the other properties that a run violates, expected or not */
     uint64_t violating;  /* runs that violate one of these */
     GPtrArray *checked;  /* char *: the properties that hold or are violated in at least one run */
+    GPtrArray *reported; /* char *: the same, or inconclusive */
     uint64_t limited;    /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
@@ -156,6 +157,10 @@ bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell
  * char *, borrowed. `cells` are the indexes of the `count` cells of the group. */
 GPtrArray *analysis_unchecked(const analysis *a, const analysis_metric *m, const guint *cells,
                               guint count, guint cell);
+
+/* Returns true if the runs of the cell have tried to check the property, so that it does not help
+ * to name it in `expect`. */
+bool analysis_was_tried(const analysis_cell *cell, const char *name);
 
 /* One effect for each group; free it with g_free(). Fills `is_first`, which has the indexes of
  * c->cells: no value of the group is better. */

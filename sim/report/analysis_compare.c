@@ -168,6 +168,14 @@ GPtrArray *analysis_unchecked(const analysis *a, const analysis_metric *m, const
     return names;
 }
 
+/* A sweep checks each liveness property that applies, unless it is generic: see verdicts_needed()
+ * and is_asked(). */
+bool analysis_was_tried(const analysis_cell *cell, const char *name)
+{
+    const property *p = property_find(name);
+    return analysis_has_name(cell->reported, name) || (p && p->liveness && p->operations == NULL);
+}
+
 /* The runs of each cell of a group, for the seeds with which all these cells have a value. `cells`:
  * the indexes of `count` cells; those that take no part are ignored. */
 static void pair_runs(const analysis *a, const analysis_metric *m, const guint *cells, guint count,

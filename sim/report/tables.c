@@ -459,11 +459,19 @@ bool report_has_excluded(const analysis *a, const char *reason)
 
 void report_explain_marks(comparison_marks marks, GString *out)
 {
-    if (marks.is_unchecked) {
-        g_string_append(out, "\nnot checked for: another cell of the row keeps this property. The "
-                             "best one has no verdict, "
-                             "so it may\nbe the best just because it does not keep the property. "
-                             "To check it, name it in `expect`.\n");
+    if (marks.unchecked) {
+        g_string_append(out,
+                        "\nnot checked: another cell of the row keeps a property for which the "
+                        "best one has no verdict. It may\nbe the best just because it does "
+                        "not keep the property.\n");
+        if (marks.can_expect) {
+            g_string_append(out, "If the property applies to its algorithm, name it in `expect` to "
+                                 "check it.\n");
+        }
+        for (guint i = 0; i < marks.unchecked->len; i++) {
+            g_string_append_printf(out, "- %s\n", (const char *)marks.unchecked->pdata[i]);
+        }
+        g_ptr_array_free(marks.unchecked, TRUE);
     }
     if (marks.lacks_runs) {
         g_string_append(
@@ -539,12 +547,31 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
     } else if (!g_str_has_suffix(value, excluded)) { /* "7.6, 19 % unanswered" */
         g_string_append_printf(text, " %s", excluded);
     }
-    if (unchecked) {
-        analysis_append_names(text, c->violating > 0 ? "; not checked for " : " not checked for ",
-                              unchecked);
+    if (unchecked && unchecked->len > 0) {
+        g_string_append(text, c->violating > 0 ? "; not checked" : " not checked");
     }
     text_table_take_as(t, unchecked ? TEXT_CELL_BEST : TEXT_CELL_PLAIN, g_string_free(text, FALSE));
     g_free(value);
+}
+
+static void note_unchecked(comparison_marks *marks, const char *value, const analysis_cell *cell,
+                           const GPtrArray *names)
+{
+    if (names->len == 0) {
+        return;
+    }
+    for (guint i = 0; i < names->len; i++) {
+        marks->can_expect |= !analysis_was_tried(cell, names->pdata[i]);
+    }
+    if (marks->unchecked == NULL) {
+        marks->unchecked = g_ptr_array_new_with_free_func(g_free);
+    }
+    GString *line = g_string_new(value);
+    analysis_append_names(line, ": ", names);
+    if (!analysis_has_name(marks->unchecked, line->str)) {
+        g_ptr_array_add(marks->unchecked, g_strdup(line->str));
+    }
+    g_string_free(line, TRUE);
 }
 
 /* "lamport", or "lamport = ricart_agrawala" if they share the first place. */
@@ -624,8 +651,8 @@ static void add_group(text_table *t, const analysis *a, const analysis_compariso
         GPtrArray *unchecked =
             is_first[i] && !are_equal ? analysis_unchecked(a, m, cells, count, cells[i]) : NULL;
         add_compared_value(t, a, m, cells[i], means[i], unchecked, unit);
-        marks->is_unchecked |= unchecked && unchecked->len > 0;
         if (unchecked) {
+            note_unchecked(marks, c->values->pdata[i], a->cells->pdata[cells[i]], unchecked);
             g_ptr_array_free(unchecked, TRUE);
         }
     }

@@ -50,12 +50,14 @@ void report_append_metric(const analysis *a, const analysis_metric *m, text_tabl
 
 /* The marks that tables of comparisons contain. */
 typedef struct comparison_marks {
-    bool lacks_runs;   /* a row leaves out runs */
-    bool is_unchecked; /* a best value was not checked for a property */
+    bool lacks_runs;      /* a row leaves out runs */
+    GPtrArray *unchecked; /* char *: a best value and the properties for which it was not checked,
+                           * "raft: agreement_on_leader"; NULL: there is none */
+    bool can_expect;      /* `expect` may be able to add one of these checks */
 } comparison_marks;
 
 /* One row for each group of cells: the compared values, which is best, and whether the difference
- * is significant. Adds to `marks`; report_explain_marks() explains them. */
+ * is significant. Adds to `marks`; report_explain_marks() explains them, and frees their list. */
 void report_append_comparison(const analysis *a, const analysis_comparison *c,
                               const analysis_metric *m, text_table_style style,
                               comparison_marks *marks, GString *out);
