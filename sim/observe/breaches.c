@@ -416,10 +416,11 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
     } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
         keep(&d->lost_stable, r);
     } else if (r->kind == RECORD_INDICATION && b->components[r->component].is_detector &&
-               r->type == DASIM_SUSPECT && r->size == sizeof node && d->suspicion.number == 0) {
+               r->type == DASIM_SUSPECT && r->size == sizeof node &&
+               (d->suspicions == 0 || d->suspicion.component == r->component)) {
         memcpy(&node, r->body, sizeof node);
         if (node < b->nodes && world_is_up(w, node) && !world_is_paused(w, node)) {
-            d->suspected = node;
+            d->suspected = d->suspicions++ == 0 ? node : d->suspected;
             keep(&d->suspicion, r);
         }
     }

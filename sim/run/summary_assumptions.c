@@ -165,17 +165,24 @@ static bool is_short_while_slow(const run_result *r)
     return is_slow;
 }
 
-/* A component such as a log needs a leader, but no property checks that it finds one. Has it been
- * without one for many timeouts at the end of the run, although a majority could vote all that
- * time? Its state shows that, even if it indicates nothing when a node gives up its leader. */
+/* A component such as a log elects a leader after a timeout, but no property checks that it finds
+ * one. */
+static bool elects_by_itself(const world *w, uint32_t component)
+{
+    const component_config *c = &world_config_of(w)->stack[component];
+    return component == world_component(w, DASIM_ELECTION) &&
+           !property_fits(&agreement_on_leader, c->algorithm) && component_timeout(c) != 0;
+}
+
+/* Has it been without a leader for many timeouts at the end of the run, although a majority could
+ * vote all that time? Its state shows that, even if it indicates nothing when a node gives up its
+ * leader. */
 static bool fails_to_elect(const run_result *r, uint32_t component)
 {
     enum { TIMEOUTS_MIN = 10 };
     const world *w = r->world;
     const component_config *c = &world_config_of(w)->stack[component];
-    if (r->breaches == NULL || component != world_component(w, DASIM_ELECTION) ||
-        property_fits(&agreement_on_leader, c->algorithm) || component_timeout(c) == 0 ||
-        !shows_no_leader(w, component)) {
+    if (r->breaches == NULL || !elects_by_itself(w, component) || !shows_no_leader(w, component)) {
         return false;
     }
     int64_t since = breaches_disturbances(r->breaches)->changed_at;
@@ -374,6 +381,19 @@ static void put_short_timeout(page *p, const scenario *s, const run_result *r, u
     }
 }
 
+/* The nodes whose syncs still fail. `first`: the lowest of them, or NOBODY. */
+static uint32_t count_refusing_disks(const world *w, uint32_t *first)
+{
+    uint32_t count = 0;
+    *first = NOBODY;
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (world_disk_refuses(w, node) && count++ == 0) {
+            *first = node;
+        }
+    }
+    return count;
+}
+
 /* All properties of such a component can hold, although it has no leader. */
 static void put_failed_elections(page *p, const scenario *s, const run_result *r,
                                  uint32_t component)
@@ -387,6 +407,27 @@ static void put_failed_elections(page *p, const scenario *s, const run_result *r
                                    changed_at > 0 ? duration_format(changed_at).text
                                                   : "the start"));
     }
+}
+
+/* The same if too few nodes can vote. Other faults show in the lost messages, but a node that
+ * cannot store its vote sends nothing. */
+static void put_refusing_disks(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    uint32_t first, count = count_refusing_disks(r->world, &first);
+    if (count == 0 || !elects_by_itself(r->world, component) ||
+        !shows_no_leader(r->world, component) || has_connected_majority(r->world)) {
+        return;
+    }
+    GString *text = g_string_new(s->world.stack[component].algorithm->name);
+    g_string_append_printf(text,
+                           " has no leader at the end, or only one without a majority; a "
+                           "node must store its vote, but node %" PRIu32,
+                           first);
+    if (count > 1) {
+        g_string_append_printf(text, " and %" PRIu32 " more", count - 1);
+    }
+    g_string_append(text, count > 1 ? " cannot write to their disks" : " cannot write to its disk");
+    put_remark(p, "no_leader", "no leader", g_string_free(text, FALSE));
 }
 
 /* The same if no leader lasts. A fault can also be the reason of a new leader, so the words are
@@ -574,8 +615,26 @@ static bool is_used_by_another(const world_config *config, uint32_t component)
     return used >> component & 1;
 }
 
+/* No property checks a failure detector, and no component above it shows the effect of its
+ * mistakes. Without this line, the run would look like a test that was passed. */
+static void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    const disturbances *d = r->breaches ? breaches_disturbances(r->breaches) : NULL;
+    if (d && d->suspicions > 0 && d->suspicion.component == component &&
+        !is_used_by_another(&s->world, component)) {
+        put_remark(p, "lone_detector", "wrong suspicions",
+                   g_strdup_printf("%s has suspected a node that was up %" PRIu64
+                                   " time%s, first node %" PRIu32 " on node %" PRIu32
+                                   " at %s; no property of dasim checks a "
+                                   "failure detector",
+                                   s->world.stack[component].algorithm->name, d->suspicions,
+                                   plural_s(d->suspicions), d->suspected, d->suspicion.node,
+                                   duration_format(d->suspicion.at).text));
+    }
+}
+
 /* A lock or a memory does nothing without requests. Other algorithms can act by themselves, so
- * they count only if no node has sent a message. */
+ * they count only if no node has sent a message, and no disk can be the reason. */
 static bool lacks_requests(const scenario *s, const run_result *r, uint32_t component)
 {
     const dasim_algorithm *a = s->world.stack[component].algorithm;
@@ -586,8 +645,9 @@ static bool lacks_requests(const scenario *s, const run_result *r, uint32_t comp
     for (guint i = 0; i < r->verdicts->len; i++) {
         holds |= g_array_index(r->verdicts, run_verdict, i).finding.verdict == VERDICT_HOLDS;
     }
-    bool is_silent =
-        r->metrics && r->metrics->sent == 0 && s->warm_up == 0 && s->process_count == 0;
+    uint32_t unused;
+    bool is_silent = r->metrics && r->metrics->sent == 0 && s->warm_up == 0 &&
+                     s->process_count == 0 && count_refusing_disks(r->world, &unused) == 0;
     return takes_requests && holds && r->breaches &&
            !breaches_has_request(r->breaches, component) &&
            (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
@@ -609,10 +669,11 @@ static void put_no_requests(page *p, const scenario *s, const run_result *r, uin
     const dasim_algorithm *a = s->world.stack[component].algorithm;
     bool has_clients =
         s->workload.make || s->process_count > 0 || is_used_by_another(&s->world, component);
-    /* A log that has a leader lacks commands, not an election. */
-    bool lacks_election = service_is(a->provides, DASIM_ELECTION) ||
-                          (algorithm_provides(a, DASIM_ELECTION) &&
-                           !breaches_has_indicated(r->breaches, component, DASIM_LEADER));
+    /* A log that has a leader, or a timeout to elect one, lacks commands, not an election. */
+    bool lacks_election =
+        service_is(a->provides, DASIM_ELECTION) ||
+        (algorithm_provides(a, DASIM_ELECTION) && !elects_by_itself(r->world, component) &&
+         !breaches_has_indicated(r->breaches, component, DASIM_LEADER));
     const char *advice =
         has_clients ? ""
         : algorithm_provides(a, DASIM_MUTEX)
@@ -860,6 +921,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         bool is_explained = false;
         put_overlaps(p, s, a);
         put_failed_elections(p, s, r, i);
+        put_refusing_disks(p, s, r, i);
         put_rare_heartbeat(p, s, r, i);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
@@ -875,5 +937,6 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         put_timeout_rules(p, s, r, i);
         put_short_timeout(p, s, r, i);
         put_disturbances(p, s, r, i);
+        put_lone_detector(p, s, r, i);
     }
 }

@@ -956,3 +956,37 @@ Test (explanations, a_grant_without_a_request_does_not_hide_a_lost_request) {
                  "duplicate('GRANT', nth(1), '15ms') } }",
                  "the REQUEST from node 2 to node 0 was lost at 20.0 ms; node 1 was granted", true);
 }
+
+#define BULLY(params)                                                                              \
+    ELECTION("bully { terms = true, patience = '500ms', announce_every = '100ms', " params         \
+             "failure_detector = failure_detector.heartbeat {} }",                                 \
+             "links = { duplicate = '50%' }, faults = { at('1s', partition({ 2 })) }")
+
+Test (explanations, parameters_can_remove_an_assumption_together) {
+    expect_words(BULLY("contest = true, "), "every message arrives", false);
+    expect_words(BULLY("contest = true, "), "no message arrives twice", false);
+    expect_words(BULLY(""), "every message arrives", true);
+    expect_words(BULLY(""), "no message arrives twice", true);
+}
+
+#define ALONE(algorithm, faults)                                                                   \
+    "return scenario { nodes = 3, run = " algorithm ", duration = '1s', faults = { " faults " } }"
+#define FULL(nodes) ALONE("log.raft {}", "at(0, disk(" nodes ", { full = true }))")
+
+Test (explanations, disks_that_prevent_an_election_are_named) {
+    expect_words(FULL("all()"), "node 0 and 2 more cannot write to their disks", true);
+    expect_words(FULL("all()"), "no requests", false);
+    expect_words(FULL("0"), "cannot write", false);
+}
+
+Test (explanations, only_a_log_without_a_timeout_needs_a_request_to_elect) {
+    expect_words(ALONE("log.raft {}", "at(0, pause(all()))"), "elect(0)", false);
+    expect_words(ALONE("log.raft { timeout = 0 }", ""), "elect(0)", true);
+}
+
+Test (explanations, wrong_suspicions_of_a_detector_alone_are_counted) {
+    expect_words(ALONE("failure_detector.heartbeat {}", "at('100ms', partition({ 2 }))"),
+                 "heartbeat has suspected a node that was up 4 times", true);
+    expect_words(ALONE("failure_detector.heartbeat {}", "at('100ms', crash(2))"),
+                 "wrong suspicions", false);
+}
