@@ -273,8 +273,12 @@ function whatHappened(run, violation) {
         }
     }
     if (property === 'every_access_completed') {
-        const clients = nodesNamed(run, (violation.reason ?? '').split('; ').pop()), isOne = clients.length === 1;
-        return { text: `The access${isOne ? '' : 'es'} of ${nodesInWords(run, clients)} to the memory never end${isOne ? 's' : ''}`, nodes: clients, anchors: [index] };
+        const accesses = (violation.reason ?? '').match(/node \d+ has been (?:reading|writing) object/g) ?? [], nodes = nodesNamed(run, accesses.join(' '));
+        const more = Number(/, and (\d+) more(?=;|$)/.exec(violation.reason)?.[1] ?? 0), isOne = accesses.length === 1;
+        const subject = more > 0 ? `${accesses.length + more} accesses` : `The access${isOne ? '' : 'es'} of ${nodesInWords(run, nodes)}`;
+        if (accesses.length > 0) {
+            return { text: `${subject} to the memory never end${isOne ? 's' : ''}`, nodes, anchors: [index] };
+        }
     }
     const text = reasonInWords(run, violation), reason = ownReason(violation).replace(/^".*?" is false/, '');
     const nodes = reason.startsWith('no node') ? [...Array(run.nodes).keys()] : nodesNamed(run, reason);

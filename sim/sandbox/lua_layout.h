@@ -47,6 +47,9 @@ typedef struct lua_table {
     struct lua_table *metatable;
 } lua_table;
 
+/* A bit of `flags` that Lua 5.4 neither uses nor clears; see object_keys.c. */
+#define TABLE_HAS_OBJECT_KEYS (1 << 6)
+
 /* Udata */
 typedef struct lua_userdata {
     void *next;

@@ -70,6 +70,14 @@ void __wrap_luaO_tostring(lua_State *lua, struct lua_value *value)
 
 /* ------------------------------------------------------------------------------------- charged */
 
+/* x % y and math.fmod() of floats. The C library can take one step for each bit of the quotient. */
+double __wrap_fmod(double x, double y)
+{
+    if (isfinite(x) && y != 0 && fabs(x) > fabs(y))
+        spend((uint64_t)(ilogb(x) - ilogb(y)) / 4);
+    return fmod(x, y);
+}
+
 size_t __wrap_luaO_str2num(const char *text, struct lua_value *value)
 {
     size_t size = strlen(text);
@@ -235,13 +243,15 @@ static void refuse_key(lua_State *lua)
                        "cannot be the key of a table; use a string, as in t[tostring(key)]");
 }
 
-/* t[key] = value for a new key, and rawset(t, key, value). */
+/* t[key] = value for a new key. The next function is for rawset(t, key, value). */
 void __wrap_luaH_finishset(lua_State *lua, struct lua_table *table, const struct lua_value *key,
                            const struct lua_value *slot, struct lua_value *value)
 {
     const table_node *before = table->nodes;
     if (is_userdata_with_equal(key) || is_refused_table(key))
         refuse_key(lua);
+    if (object_keys_make_room(lua, table, key, value))
+        slot = luaH_get(table, key);
     luaH_finishset(lua, table, key, slot, value);
     count_colliding_keys(table, before, key);
 }
@@ -252,6 +262,7 @@ void __wrap_luaH_set(lua_State *lua, struct lua_table *table, const struct lua_v
     const table_node *before = table->nodes;
     if (is_userdata_with_equal(key)) /* the searches of dasim use any table as a key */
         refuse_key(lua);
+    object_keys_make_room(lua, table, key, value);
     luaH_set(lua, table, key, value);
     count_colliding_keys(table, before, key);
 }

@@ -15,6 +15,7 @@ double __wrap_pow(double x, double y);
 void __wrap_luaO_tostring(lua_State *lua, struct lua_value *value);
 void luaO_tostring(lua_State *lua, struct lua_value *value);
 
+double __wrap_fmod(double x, double y);
 size_t __wrap_luaO_str2num(const char *text, struct lua_value *value);
 size_t luaO_str2num(const char *text, struct lua_value *value);
 int __wrap_memcmp(const void *a, const void *b, size_t size);
@@ -48,5 +49,13 @@ const struct lua_value *luaH_get(struct lua_table *table, const struct lua_value
 int __wrap_luaG_traceexec(lua_State *lua, const uint32_t *next);
 int luaG_traceexec(lua_State *lua, const uint32_t *next);
 void luaG_runerror(lua_State *lua, const char *format, ...);
+const struct lua_value *luaH_getint(struct lua_table *table, lua_Integer key);
+unsigned luaH_realasize(const struct lua_table *table);
+void luaH_resize(lua_State *lua, struct lua_table *table, unsigned array_size, unsigned hash_size);
+
+/* object_keys.c. Call it before table[key] = value. Returns true if it has moved the entries of the
+ * table. It can raise the error of a limit. */
+bool object_keys_make_room(lua_State *lua, lua_table *table, const lua_value *key,
+                           const lua_value *value);
 
 #endif

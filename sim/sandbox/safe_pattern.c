@@ -44,6 +44,8 @@ static bool is_of_class(char class, unsigned char c)
         return g_ascii_isupper(k);
     case 'w':
         return g_ascii_isalnum(k);
+    case 'z': /* deprecated, but Lua 5.4 still has it */
+        return c == 0;
     default:
         return g_ascii_isxdigit(k); /* x */
     }
@@ -52,7 +54,7 @@ static bool is_of_class(char class, unsigned char c)
 /* %a, %d, ...; any other character stands for itself. */
 static void set_add_escape(uint64_t set[4], char class)
 {
-    if (class == 0 || !strchr("acdglpsuwx", g_ascii_tolower(class))) {
+    if (class == 0 || !strchr("acdglpsuwxz", g_ascii_tolower(class))) {
         set_add(set, (unsigned char)class);
         return;
     }

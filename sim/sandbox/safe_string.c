@@ -16,9 +16,19 @@
 #define CONVERSION_UNITS 10 /* of format() */
 #define FLOAT_UNITS 100     /* the C library works with all digits, as many as the exponent says */
 
+/* sub and byte. Lua converts the first position to a size_t, which has 32 bits in a page. */
+static int from_position(lua_State *lua)
+{
+    if (lua_tointeger(lua, 2) > INT32_MAX) {
+        lua_pushinteger(lua, INT32_MAX);
+        lua_replace(lua, 2);
+    }
+    return safe_call_wrapped(lua);
+}
+
 static int byte(lua_State *lua)
 {
-    int count = safe_call_wrapped(lua);
+    int count = from_position(lua);
     sandbox_charge(lua, (uint64_t)count);
     return count;
 }
@@ -141,7 +151,7 @@ void safe_string_open(lua_State *lua)
     static const luaL_Reg wrappers[] = {{"byte", byte},       {"char", of_bytes},
                                         {"format", format},   {"lower", convert},
                                         {"reverse", convert}, {"upper", convert},
-                                        {NULL, NULL}};
+                                        {"sub", from_position}, {NULL, NULL}};
     static const luaL_Reg own[] = {{"find", safe_find}, {"gmatch", safe_gmatch},
                                    {"gsub", safe_gsub}, {"match", safe_match},
                                    {"rep", repeat},     {NULL, NULL}};

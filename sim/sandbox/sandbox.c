@@ -349,6 +349,7 @@ sandbox *sandbox_new_bare(void)
     sandbox *s = g_new0(sandbox, 1);
     s->stream = &s->own;
     s->limit = SANDBOX_MEMORY_MAX;
+    map_init(&s->free_entries, sizeof(int64_t));
     s->lua = lua_newstate(allocate, s);
     if (s->lua == NULL) {
         abort(); /* without a text: the handler of the signal names the limit of memory */
@@ -386,6 +387,7 @@ void sandbox_free(sandbox *s)
         return;
     lua_close(s->lua);
     g_assert(s->used == 0);
+    map_clear(&s->free_entries);
     g_free(s->file);
     g_free(s->chunk);
     g_free(s);

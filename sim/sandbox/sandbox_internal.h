@@ -5,6 +5,7 @@
 #define DASIM_SANDBOX_SANDBOX_INTERNAL_H
 
 #include "base/rng.h"
+#include "base/map.h"
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
@@ -48,6 +49,7 @@ struct sandbox {
     uint64_t thread_budget; /* of the last sandbox_resume(), and the rest of it */
     int64_t thread_left;
     size_t colliding_keys; /* in tables that make each access slow; see lua_wraps.c */
+    map free_entries;      /* address of a table with TABLE_HAS_OBJECT_KEYS -> their count */
     int64_t cpu_start;     /* ns; -1: not measured yet, because most calls are too short */
 
     size_t used, limit;   /* bytes of all objects */

@@ -58,6 +58,8 @@ const CAUSES = {
     copy_and_delay: /at the same time\. Before that, REPLY .* from node 2 reached node 1 twice, the second time at 10\.0 ms\.$/,
     copy_and_loss: /^Node 2 waits for the resource and never gets it\. Node 1 was granted .* without a request, .* Before that, REQUEST .* from node 2 .* was lost at 20\.0 ms\.$/,
     cut_off: /^All nodes wait for the resource and never get it\. Before that, all links from node 1 were cut at 6\.00 ms\.$/,
+    down_bystander: /^The access of node 2 to the memory never ends\. /,
+    many_accesses: /^8 accesses to the memory never end\. /,
     forgetful_sender: /^Node 0 has 0\. A possible cause: node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     forgotten_value: /^Node 1 reads 0\. Before that, node 1 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     loss_after_crash: /^Node 1 reads 0\. Before that, COPY .* from node 0 to node 1 was lost at 15\.0 ms\.$/,

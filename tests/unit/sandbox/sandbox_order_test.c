@@ -208,3 +208,48 @@ Test (sandbox_order, functions_receive_arguments_and_return_results) {
 Test (sandbox_order, the_self_test_passes_here) {
     sandbox_self_test();
 }
+
+/* Runs a script in sandboxes that exist at the same time, so that its objects have other addresses
+ * in each. Result and instructions must be equal. */
+static void check_without_addresses(const char *source)
+{
+    enum { COUNT = 8 };
+    sandbox *all[COUNT];
+    uint64_t used[COUNT];
+    for (int i = 0; i < COUNT; i++) {
+        all[i] = sandbox_new(1);
+        cr_assert(sandbox_load(all[i], "a.lua", source, strlen(source), NULL));
+        used[i] = sandbox_total_left();
+        cr_assert(sandbox_call(all[i], 0, 1, SANDBOX_CALLBACK_INSTRUCTIONS, NULL));
+        used[i] -= sandbox_total_left();
+        cr_expect_eq(used[i], used[0], "%s", source);
+        cr_expect_eq(lua_tointeger(sandbox_lua(all[i]), -1), lua_tointeger(sandbox_lua(all[0]), -1),
+                     "%s", source);
+    }
+    for (int i = 0; i < COUNT; i++)
+        sandbox_free(all[i]);
+}
+
+Test (sandbox_order, the_length_of_a_list_with_holes_does_not_depend_on_addresses) {
+    check_without_addresses(
+        "local sum = 0 for round = 1, 20 do local t, keys = {}, { print, function() end } "
+        "for i = 3, 40 do keys[i] = {} end for step = 1, 200 do "
+        "local key = math.random(2) == 1 and math.random(24) or keys[math.random(40)] "
+        "if round % 2 == 0 then t[key] = math.random(2) == 1 or nil "
+        "else rawset(t, key, math.random(2) == 1 or nil) end sum = sum + #t end end return sum");
+}
+
+Test (sandbox_order, the_instructions_of_a_set_of_tables_do_not_depend_on_addresses) {
+    check_without_addresses("local pending = {} for i = 1, 10000 do local m = {} pending[m] = true "
+                            "if i % 4 ~= 0 then pending[m] = nil end end return 0");
+}
+
+Test (sandbox_order, a_table_with_objects_as_keys_has_the_usual_room) {
+    static const golden cases[] = {
+        {"local t = { [{}] = 1 } for i = 1, 50000 do t[i] = i end return #t .. ''", "50000"},
+        {"local t, keys, n = {}, {}, 0 for i = 1, 3000 do keys[i] = {} t[keys[i]] = i t[i] = i end "
+         "for i = 1, 3000 do n = n + t[keys[i]] + t[i] end return n .. ''",
+         "9003000"},
+    };
+    check(cases, G_N_ELEMENTS(cases));
+}
