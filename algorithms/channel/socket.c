@@ -274,7 +274,7 @@ static uint32_t readiness(dasim_node *self, const socket *s)
     if (s->phase == CONNECTING || s->phase == LISTENING) {
         return mask;
     }
-    return mask | (idle || s->shut & OUTPUT || stream_room(self, s) > 0 ? DASIM_POLL_WRITE : 0);
+    return mask | (idle || s->shut & OUTPUT || stream_is_writable(self, s) ? DASIM_POLL_WRITE : 0);
 }
 
 static int64_t select(dasim_node *self, const dasim_call *c, const uint8_t *text)

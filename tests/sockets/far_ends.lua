@@ -229,6 +229,34 @@ end
 cases.probes_between_timeouts = writes_until_reset(false)
 cases.probes_without_waiting = writes_until_reset(true)
 
+-- So does a select, which waits although the window is not full.
+cases.probes_for_a_select = {
+  server = function(p) p:accept(listener(p, 80)); p:sleep("1h") end,
+  client = function(p)
+    local s = stream(p)
+    assert(p:connect(s, 1, 80) and p:write(s, ("x"):rep(6000)))
+    p:select({}, { s })
+    expect_error("ECONNRESET", p:error(s))
+  end,
+  faults = { at("1s", crash(1, { lasts = "200ms" })) },
+}
+
+-- Each select finds room in the end, although the reader does not report all that it has read.
+cases.select_for_room = {
+  server = function(p)
+    local s = p:accept(listener(p, 80))
+    while p:read(s, 300) ~= "" do p:sleep("1ms") end
+  end,
+  client = function(p)
+    local s = stream(p)
+    assert(p:connect(s, 1, 80) and p:nonblock(s, true))
+    for _ = 1, 50 do
+      p:select({}, { s })
+      assert(p:write(s, ("x"):rep(1300)) == 1300)
+    end
+  end,
+}
+
 -- The backlog stays full. Each connection fails after `connect_timeout`, however its process waits,
 -- and not earlier if the socket of another one already sends probes.
 cases.connect_timeout = {

@@ -93,10 +93,13 @@ static bool is_full(const socket *s, const socket *from)
     return s->remote != from->id && s->packets > QUEUE_MAX;
 }
 
+/* Linux accepts a datagram of any size while its buffer is not full, but a ring buffer cannot. So a
+ * datagram that found no room must fit, too: otherwise its sender would repeat it in a loop. */
 bool datagram_is_writable(dasim_node *self, const socket *s)
 {
     const socket *to = s->domain == DASIM_SOCKET_UNIX ? socket_find(self, s->remote) : NULL;
-    return to == NULL || !is_full(to, s);
+    return to == NULL || (!is_full(to, s) && socket_has_much_room(self, s, to->used) &&
+                          has_room(self, to, s->refused));
 }
 
 static int64_t send_to_name(dasim_node *self, wait *w, socket *s, const uint8_t *text)
@@ -130,6 +133,7 @@ static int64_t send_to_name(dasim_node *self, wait *w, socket *s, const uint8_t 
     if (!accepts(to, s) || (to->shut & INPUT)) {
         return accepts(to, s) ? -DASIM_EPIPE : -DASIM_EPERM;
     }
+    s->refused = has_room(self, to, size) ? 0 : size;
     if (is_full(to, s) || !has_room(self, to, size) ||
         dasim_wake_first(self, c->process, &w->wake)) {
         return BLOCKED;

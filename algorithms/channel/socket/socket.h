@@ -41,11 +41,11 @@ typedef struct socket {
     bool ended;   /* the other end of an INTERNET stream has sent SHUT */
     bool fresh;   /* the result of its CONNECT is not reported yet */
     bool nonblocking;
-    bool reuses;     /* SO_REUSEADDR */
-    uint32_t users;  /* number of descriptors */
-    uint32_t parent; /* ID of the listener, until the connection is accepted */
-    uint32_t turn;   /* until then: the oldest connection of a listener has the lowest value */
-    uint32_t unused; /* no padding */
+    bool reuses;      /* SO_REUSEADDR */
+    uint32_t users;   /* number of descriptors */
+    uint32_t parent;  /* ID of the listener, until the connection is accepted */
+    uint32_t turn;    /* until then: the oldest connection of a listener has the lowest value */
+    uint32_t refused; /* size of its latest UNIX datagram, if it found no room; or 0 */
     uint32_t backlog;
     uint16_t protocol;
     uint16_t former_port;       /* see port_release() */
@@ -114,6 +114,15 @@ static inline state *socket_state(dasim_node *self)
 static inline uint32_t socket_room(const dasim_node *self)
 {
     return (uint32_t)self->params[BUFFER];
+}
+
+/* Does SELECT report room for `s` if `used` bytes of its receiver's buffer are in use? As in Linux,
+ * the room must be large, so that the next write of a usual size does not wait: see unix_writable()
+ * and sk_stream_is_writeable(). */
+static inline bool socket_has_much_room(const dasim_node *self, const socket *s, uint32_t used)
+{
+    uint32_t size = socket_room(self);
+    return s->domain == DASIM_SOCKET_UNIX ? used <= size / 4 : size - used >= used / 2;
 }
 
 static inline uint8_t *socket_region(dasim_node *self, uint32_t which)
@@ -231,6 +240,8 @@ int64_t stream_listen(dasim_node *self, const dasim_call *c, socket *s);
 int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s);
 /* Returns the number of bytes that can be sent now. */
 uint32_t stream_room(dasim_node *self, const socket *s);
+/* Returns true if SELECT reports room in the connected stream. */
+bool stream_is_writable(dasim_node *self, const socket *s);
 int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text);
 int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s);
 /* After each event: starts or stops the timer PROBE. */
@@ -248,7 +259,7 @@ void on_datagram(dasim_node *self, uint32_t node, const frame *f, const void *by
 int64_t datagram_connect(dasim_node *self, const dasim_call *c, socket *s, const uint8_t *text);
 int64_t datagram_send(dasim_node *self, wait *w, socket *s, const uint8_t *text);
 int64_t datagram_receive(dasim_node *self, const dasim_call *c, socket *s);
-/* Returns true if the connected socket has room for a datagram. */
+/* Returns true if SELECT reports room for a datagram. */
 bool datagram_is_writable(dasim_node *self, const socket *s);
 uint32_t datagram_first_size(dasim_node *self, const socket *s);
 /* Has the UNIX socket with this ID sent one of the datagrams that `s` has stored? */

@@ -418,6 +418,19 @@ uint32_t stream_room(dasim_node *self, const socket *s)
     return lesser(s->limit - s->sent, frames * DATA_MAX);
 }
 
+/* A reader on another node sends WINDOW after half a buffer. So this is true, without any further
+ * frame, if it has read everything. */
+static bool has_wide_window(const dasim_node *self, const socket *s)
+{
+    return socket_has_much_room(self, s, socket_room(self) - (uint32_t)(s->limit - s->sent));
+}
+
+/* One frame is enough: the transport makes room for more, whether a process reads or not. */
+bool stream_is_writable(dasim_node *self, const socket *s)
+{
+    return has_wide_window(self, s) && stream_room(self, s) > 0;
+}
+
 /* Sends the bytes in frames. If the stream is reset, the other bytes count as sent, too. */
 static void send_all(dasim_node *self, socket *s, const uint8_t *text, uint32_t size)
 {
@@ -509,9 +522,9 @@ int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s)
  * probes limit to `connect_timeout`. */
 static bool is_stalled(const dasim_node *self, const socket *s)
 {
-    bool is_full = s->phase == CONNECTED && !(s->shut & OUTPUT) && s->sent == s->limit;
+    bool needs_room = s->phase == CONNECTED && !(s->shut & OUTPUT) && !has_wide_window(self, s);
     return s->type == DASIM_SOCKET_STREAM &&
-           (s->phase == CONNECTING || (is_full && s->node != self->id));
+           (s->phase == CONNECTING || (needs_room && s->node != self->id));
 }
 
 /* It does not matter whether a call waits: a process can also try again and again. */

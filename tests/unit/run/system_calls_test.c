@@ -404,6 +404,36 @@ Test (system_calls, select_answers_for_the_list_as_it_was_at_the_call) {
                  "a: true;");
 }
 
+/* Notes how often `size` bytes can be written to a, and after how many reads of b once more. */
+#define FILLS(ends, size)                                                                          \
+    PROCESS(ends " local function has_room() "                                                     \
+                 "return #select(2, p:select({}, { a }, { timeout = 0 })) > 0 end "                \
+                 "local writes, reads = 0, 0 "                                                     \
+                 "while has_room() do p:write(a, ('x'):rep(" #size ")) writes = writes + 1 end "   \
+                 "while not has_room() do p:read(b, " #size ") reads = reads + 1 end "             \
+                 "p:note(writes, reads)")
+
+Test (system_calls, select_reports_only_much_room) {
+    expect_notes(SOCKETS, FILLS("local a, b = p:socketpair('stream')", 100), "a: 21 1;");
+    expect_notes(SOCKETS, FILLS("local a, b = p:socketpair('datagram')", 100), "a: 19 1;");
+    expect_notes(
+        SOCKETS,
+        FILLS("local l, a = p:socket('internet', 'stream'), p:socket('internet', 'stream') "
+              "p:bind(l, 80) p:listen(l) p:connect(a, 0, 80) local b = p:accept(l)",
+              100),
+        "a: 55 1;");
+    expect_notes(BOTH, FILLS("local b, a = p:pipe()", 100), "a: 601 40;");
+}
+
+Test (system_calls, select_waits_until_a_refused_datagram_fits) {
+    expect_notes(SOCKETS,
+                 PROCESS("local a, b = p:socketpair('datagram') local long = ('x'):rep(8180) "
+                         "p:fork(function(c) c:sleep('1s') c:read(b) end) "
+                         "p:nonblock(a, true) p:write(a, 'x') p:note(p:write(a, long)) "
+                         "p:select({}, { a }) p:note(p:write(a, long))"),
+                 "a: nil EAGAIN;a: 8180;");
+}
+
 Test (system_calls, a_short_timeout_fails_only_if_the_call_must_wait) {
     outcome o = perform(
         "return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
