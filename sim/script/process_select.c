@@ -59,7 +59,9 @@ static void take_list(lua_State *L, int which, dasim_poll *entries, size_t count
             char first_words[128], second_words[128];
             const script *s = script_of(L);
             fail_at(L, line_of_caller(L),
-                    "p:select() cannot wait for %s and %s together, because their modules differ",
+                    "p:select() cannot wait for %s and %s together, because their modules differ; "
+                    "use p:socketpair() instead of a pipe, and a socket of the domain \"unix\" "
+                    "instead of a named pipe",
                     descriptor_words(s, *first, first_words), descriptor_words(s, d, second_words));
         }
         entries[i] = (dasim_poll){.descriptor = d->number, .wanted = wanted[which]};

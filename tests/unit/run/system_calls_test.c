@@ -285,6 +285,11 @@ static const struct {
     {BOTH, "p:fork({ name = \"x\" }, function() end) p:send(\"x\", \"text\")",
      "p:send() cannot name a child as its receiver; send to its node, or use a pipe"},
     {BOTH, "p:select({})", "p:select() needs at least one descriptor"},
+    {"run = { channel.pipe {}, channel.socket {} }",
+     "p:select({ p:pipe(), (p:socketpair('stream')) })",
+     "p:select() cannot wait for pipe 3 and socket 3 together, because their modules differ; use "
+     "p:socketpair() instead of a pipe, and a socket of the domain \"unix\" instead of a named "
+     "pipe"},
     {BOTH, "p:select({ 3 })",
      "argument 1 of p:select() is 3, but must be a list that contains only descriptors"},
     {BOTH, "p:send(2, \"x\")", "argument 1 of p:send() is 2, but must be an integer from 0 to 1"},
