@@ -285,6 +285,11 @@ static const struct {
     {BOTH, "p:fork({ name = \"x\" }, function() end) p:send(\"x\", \"text\")",
      "p:send() cannot name a child as its receiver; send to its node, or use a pipe"},
     {BOTH, "p:select({})", "p:select() needs at least one descriptor"},
+    {"run = { channel.pipe {}, channel.socket {} }",
+     "p:select({ p:pipe(), (p:socketpair('stream')) })",
+     "p:select() cannot wait for pipe 3 and socket 3 together, because their modules differ; use "
+     "p:socketpair() instead of a pipe, and a socket of the domain \"unix\" instead of a named "
+     "pipe"},
     {BOTH, "p:select({ 3 })",
      "argument 1 of p:select() is 3, but must be a list that contains only descriptors"},
     {BOTH, "p:send(2, \"x\")", "argument 1 of p:send() is 2, but must be an integer from 0 to 1"},
@@ -402,6 +407,36 @@ Test (system_calls, select_answers_for_the_list_as_it_was_at_the_call) {
                          "p:fork(function(c) c:sleep('1ms') all[1] = other c:write(w, 'x') end) "
                          "p:note(p:select(all)[1] == r)"),
                  "a: true;");
+}
+
+/* Notes how often `size` bytes can be written to a, and after how many reads of b once more. */
+#define FILLS(ends, size)                                                                          \
+    PROCESS(ends " local function has_room() "                                                     \
+                 "return #select(2, p:select({}, { a }, { timeout = 0 })) > 0 end "                \
+                 "local writes, reads = 0, 0 "                                                     \
+                 "while has_room() do p:write(a, ('x'):rep(" #size ")) writes = writes + 1 end "   \
+                 "while not has_room() do p:read(b, " #size ") reads = reads + 1 end "             \
+                 "p:note(writes, reads)")
+
+Test (system_calls, select_reports_only_much_room) {
+    expect_notes(SOCKETS, FILLS("local a, b = p:socketpair('stream')", 100), "a: 21 1;");
+    expect_notes(SOCKETS, FILLS("local a, b = p:socketpair('datagram')", 100), "a: 19 1;");
+    expect_notes(
+        SOCKETS,
+        FILLS("local l, a = p:socket('internet', 'stream'), p:socket('internet', 'stream') "
+              "p:bind(l, 80) p:listen(l) p:connect(a, 0, 80) local b = p:accept(l)",
+              100),
+        "a: 55 1;");
+    expect_notes(BOTH, FILLS("local b, a = p:pipe()", 100), "a: 601 40;");
+}
+
+Test (system_calls, select_waits_until_a_refused_datagram_fits) {
+    expect_notes(SOCKETS,
+                 PROCESS("local a, b = p:socketpair('datagram') local long = ('x'):rep(8180) "
+                         "p:fork(function(c) c:sleep('1s') c:read(b) end) "
+                         "p:nonblock(a, true) p:write(a, 'x') p:note(p:write(a, long)) "
+                         "p:select({}, { a }) p:note(p:write(a, long))"),
+                 "a: nil EAGAIN;a: 8180;");
 }
 
 Test (system_calls, a_short_timeout_fails_only_if_the_call_must_wait) {
