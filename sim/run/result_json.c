@@ -174,7 +174,7 @@ static void append_values_read(GString *out, const run_result *r)
         append_number(out, "node", value.node);
         append_number(out, "object", value.object);
         append_key(out, "value");
-        g_string_append_printf(out, value.done ? "%" PRIu64 : "null", value.value);
+        g_string_append_printf(out, value.done ? "%" PRId64 : "null", (int64_t)value.value);
         g_string_append_c(out, '}');
     }
     g_string_append_c(out, ']');

@@ -339,7 +339,7 @@ static void put_values_read(page *p, const run_result *r)
         }
         g_string_append_printf(p->text, "[%" PRIu32 "] = ", value.object);
         if (value.done) {
-            g_string_append_printf(p->text, "%" PRIu64, value.value);
+            g_string_append_printf(p->text, "%" PRId64, (int64_t)value.value);
         } else {
             g_string_append_c(p->text, '?');
         }

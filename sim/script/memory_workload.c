@@ -71,7 +71,7 @@ static int make_write(lua_State *L)
     step_handle *h = new_step(L, STEP_WRITE);
     location object = argument_of(L, "write", 1), value = argument_of(L, "write", 2);
     h->step.object = (uint32_t)take_integer(L, 1, &object, 0, NODE_MAX);
-    h->step.value = (uint64_t)take_integer(L, 2, &value, 0, INT64_MAX);
+    h->step.value = (uint64_t)take_integer(L, 2, &value, INT64_MIN, INT64_MAX);
     return 1;
 }
 

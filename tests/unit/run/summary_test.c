@@ -127,6 +127,20 @@ Test (summary, a_read_without_a_result_has_no_value) {
     outcome_clear(&o);
 }
 
+Test (summary, a_program_can_write_and_read_a_negative_value) {
+    outcome o = perform("return scenario { nodes = 2, run = memory.write_invalidate {}, "
+                        "workload = programs { [1] = { write(0, -7), read(0) } } }",
+                        1, NULL);
+    GString *text = g_string_new(NULL), *json = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    result_append_json(o.scenario, o.result, json);
+    expect_part(text, "node 1 read             [0] = -7\n");
+    expect_part(json, "\"outcome\":[{\"node\":1,\"object\":0,\"value\":-7}]");
+    g_string_free(text, TRUE);
+    g_string_free(json, TRUE);
+    outcome_clear(&o);
+}
+
 Test (summary, verdicts_are_aligned) {
     outcome o = perform("return scenario { nodes = 3, run = memory.write_invalidate {}, "
                         "workload = programs { [0] = { write(0, 1) } } }",
