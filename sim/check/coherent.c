@@ -17,6 +17,7 @@ const property coherent = {
     .statement = "each object on its own is sequentially consistent",
     .reference = "J. Cantin, M. Lipasti, J. Smith, \"The Complexity of Verifying Memory Coherence "
                  "and Consistency\", IEEE TPDS 16(7), 2005",
+    .allows_later_writes = true,
     .service = DASIM_MEMORY,
     .make = memory_history_make,
     .on_record = memory_history_record,

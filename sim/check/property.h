@@ -2,9 +2,9 @@
  * Properties: statements about a run that are checked from its records. Each property has its own
  * file; this header is the interface for the rest of dasim.
  *
- * A safety property is violated at a certain record, and stays violated. A liveness property is
- * judged at the end of a run in which all faults stopped, the network healed, and the algorithm had
- * enough time afterwards.
+ * A safety property is violated at a certain record, and stays violated (but see
+ * `allows_later_writes`). A liveness property is judged at the end of a run in which all faults
+ * stopped, the network healed, and the algorithm had enough time afterwards.
  */
 #ifndef DASIM_CHECK_PROPERTY_H
 #define DASIM_CHECK_PROPERTY_H
@@ -84,6 +84,9 @@ struct property {
      * judge() sets `is_empty` if it is missing. NULL: every run counts as a test. */
     const char *subject;
     bool liveness;
+    /* A later write can explain an earlier read, because the order need not be that of real time.
+     * So a run can have this safety property although its beginning does not. */
+    bool allows_later_writes;
     bool checks_answers; /* a wrong answer violates it, so the run need not have stalled */
     bool
         outlives_clients; /* its verdict can change after all clients have ended: the run goes on */

@@ -16,6 +16,7 @@ const property sequentially_consistent = {
     .statement = "a single order that keeps each client's order explains all reads",
     .reference = "L. Lamport, \"How to Make a Multiprocessor Computer That Correctly Executes "
                  "Multiprocess Programs\", IEEE Trans. Computers C-28(9), 1979",
+    .allows_later_writes = true,
     .service = DASIM_MEMORY,
     .make = memory_history_make,
     .on_record = memory_history_record,

@@ -557,7 +557,7 @@ static judged *judged_of(const property_judge *j, const property *p)
 
 bool judge_can_pass(const property_judge *j, const property *p)
 {
-    return scenario_owns(p) && judged_of(j, p)->early == EARLY_UNKNOWN;
+    return (scenario_owns(p) || p->allows_later_writes) && judged_of(j, p)->early == EARLY_UNKNOWN;
 }
 
 bool judge_holds(property_judge *j, uint32_t number, const property *p)
@@ -581,7 +581,9 @@ void judge_note_early(property_judge *j, const property *p, early_violation earl
 {
     judged *each = judged_of(j, p);
     each->early = early;
-    if (early == EARLY_PASSES && each->doubt == NULL) {
+    if (early == EARLY_PASSES && p->allows_later_writes) {
+        each->is_final = true;
+    } else if (early == EARLY_PASSES && each->doubt == NULL) {
         each->doubt = g_strdup(judge_true_again);
     }
 }

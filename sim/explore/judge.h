@@ -44,14 +44,15 @@ bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end);
 const property *judge_state(property_judge *j, uint32_t number, bool is_end);
 
 /* A property() that returns a record says that no rest of the run can undo its violation. That can
- * be wrong, and a run calls the function only at its end. */
+ * be wrong, and a run calls the function only at its end. The rest of a run can also undo the
+ * violation of a property that `allows_later_writes`. */
 typedef enum early_violation {
     EARLY_UNKNOWN,
     EARLY_STAYS, /* a violation before the end of a run counts */
-    EARLY_PASSES /* it does not; but a run can end there, so the property never holds in all runs */
+    EARLY_PASSES /* it does not; but a run can end there, so a property() never holds in all runs */
 } early_violation;
 
-/* Why such a property has no verdict. */
+/* Why such a property() has no verdict. */
 extern const char judge_true_again[];
 
 /* judge_state() has returned `p` before the end of a run. Must the search test whether it stays? */

@@ -1,6 +1,7 @@
 /*
- * How a run goes on after a state in which a property() is false. The search cannot simply wait
- * for the end of each run: many algorithms have none, and their violations must still be found.
+ * How a run goes on after a state in which a property is false, see judge_can_pass(). The search
+ * cannot simply wait for the end of each run: many algorithms have none, and their violations must
+ * still be found.
  */
 #ifndef DASIM_EXPLORE_SEQUELS_H
 #define DASIM_EXPLORE_SEQUELS_H
