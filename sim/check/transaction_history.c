@@ -1,5 +1,7 @@
 #include "check/transaction_history.h"
 
+#include "observe/names.h"
+
 void transactions_init(transaction_history *h, const property *p, const world *w)
 {
     operations_find(world_config_of(w), p, &h->reader);
@@ -46,16 +48,24 @@ static void begin(transaction_history *h, const world *w, const record *r)
     g_array_free(numbers, TRUE);
 }
 
-/* The answer has, for each list that was read, its length and then its values. */
-static void end(transaction_history *h, const world *w, const record *r)
+static transaction *end(transaction_history *h, const record *r)
 {
-    guint index = h->open[r->node] - 1, at = h->values->len;
+    guint index = h->open[r->node] - 1;
     transaction *t = transaction_at(h, index);
     g_array_append_val(h->ended, index);
     instant_end(h->instant, r);
-    t->is_committed = true;
     t->end = r->number;
     t->end_at = r->at;
+    h->open[r->node] = 0;
+    return t;
+}
+
+/* The answer has a result for each read, in their order: the length of the list, and its values. */
+static void commit(transaction_history *h, const world *w, const record *r)
+{
+    guint at = h->values->len;
+    transaction *t = end(h, r);
+    t->is_committed = true;
     operations_list(w, r, h->values);
     for (guint i = t->first; i < t->first + t->count; i++) {
         part *p = part_at(h, i);
@@ -72,6 +82,18 @@ static void end(transaction_history *h, const world *w, const record *r)
         at += 1 + p->length;
     }
     t->surplus = h->values->len - at;
+}
+
+/* An answer other than TXN_OK. */
+static void take_failure(transaction_history *h, const world *w, const record *r)
+{
+    static const char *const known[] = {"TXN_OK", "TXN_ABORTED", NULL};
+    if (g_strcmp0(record_type_name(w, r), "TXN_ABORTED") == 0) {
+        end(h, r)->is_aborted = true;
+    } else {
+        transaction_at(h, h->open[r->node] - 1)->is_given_up = true;
+        operations_check_answer(w, r, known, &h->unjudged);
+    }
 }
 
 void transactions_record(transaction_history *h, const world *w, const record *r)
@@ -91,11 +113,9 @@ void transactions_record(transaction_history *h, const world *w, const record *r
     } else if (r->component == reader->component && r->kind == RECORD_INDICATION &&
                h->open[r->node] > 0) {
         if (r->type == reader->indication_op) {
-            end(h, w, r);
-            h->open[r->node] = 0;
+            commit(h, w, r);
         } else if (operations_can_end(w, r, reader->request_op)) {
-            transaction_at(h, h->open[r->node] - 1)->is_given_up = true;
-            operations_check_answer(w, r, (const char *const[]){"TXN_OK", NULL}, &h->unjudged);
+            take_failure(h, w, r);
         }
     }
 }
@@ -113,8 +133,10 @@ transaction_history transactions_until(const transaction_history *h, uint64_t nu
     early.parts = first_of(h->parts, h->parts->len, sizeof(part));
     for (guint i = 0; i < h->all->len; i++) {
         transaction *t = transaction_at(&early, i);
-        t->is_committed = t->end > 0 && t->end <= number;
-        if (t->is_committed) {
+        const bool has_ended = t->end > 0 && t->end <= number;
+        t->is_aborted &= has_ended;
+        t->is_committed = has_ended && !t->is_aborted;
+        if (has_ended) {
             ended++;
             continue;
         }

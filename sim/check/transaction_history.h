@@ -1,6 +1,6 @@
 /*
- * Which transactions there were, and what they have read: TXN and TXN_OK, as the clients of
- * sim/drive/request_clients.h send and receive them.
+ * Which transactions there were, and what they have read: TXN, TXN_OK and TXN_ABORTED, as the
+ * clients of sim/drive/request_clients.h send and receive them.
  */
 #ifndef DASIM_CHECK_TRANSACTION_HISTORY_H
 #define DASIM_CHECK_TRANSACTION_HISTORY_H
@@ -12,8 +12,9 @@ typedef struct transaction {
     guint first, count; /* of its parts */
     uint32_t node;
     bool is_committed;   /* acknowledged, or another one has read what it has appended */
-    bool is_given_up;    /* it has an answer other than TXN_OK */
-    uint64_t begin, end; /* records; end 0: there is no answer */
+    bool is_aborted;     /* its answer is TXN_ABORTED: it has no effect, and no results */
+    bool is_given_up;    /* it has an answer that leaves its effect open */
+    uint64_t begin, end; /* records; end 0: neither TXN_OK nor TXN_ABORTED */
     int64_t begin_at, end_at;
     instant_view call; /* of its client; earlier than `begin` if the request has waited */
     guint surplus;     /* numbers in the answer after the result of the last read */
@@ -28,7 +29,7 @@ typedef struct part {
 } part;
 
 typedef struct transaction_history {
-    guint *open; /* by node: index + 1 of the last transaction, until its TXN_OK; 0: none */
+    guint *open; /* by node: index + 1 of the last transaction, until its end; 0: none */
     GArray *all, *parts, *values;
     GArray *ended; /* guint: indices of transactions, in the order of their ends */
     operation_reader reader;

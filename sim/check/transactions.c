@@ -14,6 +14,7 @@
  *   rt   the first one has ended before the second one begins
  *
  * There is an order if these dependencies have no cycle. The kinds in a cycle give it its name.
+ * An aborted transaction is in no order, so no read may show what it has appended (G1a).
  *
  * An answer can show that much earlier transactions have no order. So a violation has the record of
  * the answer with which the history becomes wrong, and a bisection finds this answer. It leaves out
@@ -114,14 +115,23 @@ static void report_repetition(transactions *self, const part *p)
                                             t->node, p->value, p->key)};
 }
 
+static bool is_aborted(const transactions *self, const part *p)
+{
+    return TRANSACTION(self, p->transaction)->is_aborted;
+}
+
+/* A client may repeat an aborted transaction. So such a transaction is the writer of a value only
+ * if there is no other one. */
 static GHashTable *find_writers(transactions *self)
 {
     GHashTable *writers = g_hash_table_new_full(element_hash, element_equal, g_free, NULL);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         const element e = {PART(self, i)->key, PART(self, i)->value};
         const uint64_t begin = TRANSACTION(self, PART(self, i)->transaction)->begin;
-        const bool is_repeated = writer_of(writers, e.key, e.value) > 0;
-        if (is_repeated && (self->until == 0 || begin <= self->until)) {
+        const guint other = writer_of(writers, e.key, e.value);
+        const bool is_repeated = other > 0 && !is_aborted(self, PART(self, other - 1));
+        if (is_repeated && !is_aborted(self, PART(self, i)) &&
+            (self->until == 0 || begin <= self->until)) {
             report_repetition(self, PART(self, i));
         } else if (!is_repeated && e.value != 0) {
             g_hash_table_insert(writers, g_memdup2(&e, sizeof e), GUINT_TO_POINTER(i + 1));
@@ -201,6 +211,15 @@ static void report_order(transactions *self, const part *a, const part *b, guint
                VALUE(self, later->first + position));
 }
 
+/* The read or the abort can come first. */
+static void report_aborted(transactions *self, const part *read, const part *append)
+{
+    const transaction *t = TRANSACTION(self, append->transaction);
+    report_two(self, read, append, "G1a: ", "with a value of %s, which is aborted:", append->value);
+    self->wrong.record = MAX(self->wrong.record, t->end);
+    self->wrong.at = MAX(self->wrong.at, t->end_at);
+}
+
 static bool contains(const transactions *self, const part *p, guint length, int64_t value)
 {
     for (guint i = 0; i < length; i++) {
@@ -265,6 +284,8 @@ static void check_list(transactions *self, guint index, GHashTable *writers, lis
         int64_t before = writer > 0 ? appended_before(self, writer - 1) : 0;
         if (writer == 0) {
             report_list(self, p, "", "with a value that no client has appended:", value);
+        } else if (is_aborted(self, PART(self, writer - 1))) {
+            report_aborted(self, p, PART(self, writer - 1));
         } else if (contains(self, p, i, value)) {
             report_list(self, p, "", "with two times the value", value);
         } else if (!is_in_order) {
@@ -402,7 +423,9 @@ static void depend_on_time(transactions *self)
     const uint32_t nodes = self->history.reader.nodes;
     GPtrArray *calls = g_ptr_array_new();
     for (guint i = 0; i < self->history.all->len; i++) {
-        g_ptr_array_add(calls, TRANSACTION(self, i));
+        if (!TRANSACTION(self, i)->is_aborted) {
+            g_ptr_array_add(calls, TRANSACTION(self, i));
+        }
     }
     g_ptr_array_sort(calls, by_call);
     GArray **of_node = g_new(GArray *, nodes); /* tied_end, of the first `tied` ends */
@@ -504,14 +527,15 @@ static finding find_anomaly(transactions *self, unsigned kinds)
     bool has_read = false, has_append = false;
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
+        const transaction *t = TRANSACTION(self, PART(self, i)->transaction);
         has_append |= PART(self, i)->value != 0;
         if (PART(self, i)->has_result) {
             has_read = true;
             check_list(self, i, writers, g_hash_table_lookup(lists, &PART(self, i)->key));
-        } else if (PART(self, i)->value == 0 &&
-                   TRANSACTION(self, PART(self, i)->transaction)->end) {
-            report_list(self, PART(self, i), "", "but its answer has no result for list",
-                        PART(self, i)->key);
+        } else if (PART(self, i)->value == 0 && t->end > 0 && !t->is_aborted) {
+            report_list(self, PART(self, i), "",
+                        "but its answer needs a result for each read, and has none for operation",
+                        i - t->first + 1);
         }
     }
     for (guint i = 0; i < self->history.all->len && goes_on(self); i++) {
@@ -648,28 +672,30 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
     judge(state, w, WW | WR | RW | RT, result);
 }
 
-#define TRANSACTIONS(its_name, its_statement, its_detail, its_judge)                               \
+#define TRANSACTIONS(its_name, its_statement, its_detail, its_judge, in_real_time)                 \
     {                                                                                              \
         .name = its_name, .subject = "completed read, or no append", .statement = its_statement,   \
         .detail = its_detail, .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999", \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
-        .tie_records = INSTANT_RECORDS, .judge = its_judge, .destroy = destroy                     \
+        .tie_records = INSTANT_RECORDS, .judge = its_judge, .destroy = destroy,                    \
+        .allows_later_writes = !(in_real_time)                                                     \
     }
 
 #define NO_REAL_TIME "The order need not be that of real time; strictly_serializable checks this."
 
 const property read_committed = TRANSACTIONS(
     "read_committed", "in one order of all transactions, none reads the values of a later one",
+    "No read has a value of a transaction whose answer is TXN_ABORTED (G1a).\n"
     "A read may miss the newest values of a list, but it has all or none of those that\n"
     "another transaction appends to this list. Of any two reads of a list, one must be the\n"
     "beginning of the other. This includes a read of a transaction's own appends: no other\n"
     "value may come before them later. Elle calls this anomaly incompatible-order.\n" NO_REAL_TIME,
-    judge_committed);
+    judge_committed, false);
 const property serializable =
     TRANSACTIONS("serializable", "one order of all transactions explains what they read",
-                 NO_REAL_TIME, judge_serializable);
+                 NO_REAL_TIME, judge_serializable, false);
 const property strictly_serializable =
     TRANSACTIONS("strictly_serializable",
                  "one order in real time of all transactions explains what they read", NULL,
-                 judge_strictly);
+                 judge_strictly, true);

@@ -18,9 +18,9 @@ typedef struct value_pair {
 } value_pair;
 
 /* TXN: a transaction of up to four operations on lists. Each has two numbers: the key of the list,
- * and the value that is appended, or 0 if the list is read. The answer has, for each list that is
- * read, the number of its values and then these. In memory, this is the list(8, 0) of an algorithm
- * in Lua. */
+ * and the value that is appended, or 0 if the list is read. TXN_OK has a result for each read, in
+ * their order: the length of the list, and then its values. In memory, TXN is the list(8, 0) of an
+ * algorithm in Lua. */
 enum { NUMBERS_MAX = 8, NUMBERS_SIZE = NUMBERS_MAX * sizeof(int64_t) + sizeof(uint32_t) };
 typedef struct number_list {
     int64_t values[NUMBERS_MAX];

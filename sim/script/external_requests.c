@@ -86,6 +86,7 @@ static const dasim_message transaction_requests[] = {{"TXN", NUMBERS_SIZE, trans
                                                      {0}};
 static const dasim_message transaction_answers[] = {VALUES("TXN_OK", .answers = "TXN"),
                                                     {.name = "TXN_UNCERTAIN", .answers = "TXN"},
+                                                    {.name = "TXN_ABORTED", .answers = "TXN"},
                                                     {0}};
 
 /* Streams of messages, see there, too. */
@@ -261,10 +262,8 @@ void request_write(const open_request *r, char *to, size_t size)
     } else if (k->form == FORM_CAS) {
         g_string_append_printf(text, ", \"from\": %" PRId64 ", \"to\": %" PRId64, (int64_t)r->value,
                                r->to);
-    } else if (k->argument && has_own_operations(k)) {
-        g_string_append_printf(text, "%" PRId64, (int64_t)r->value);
     } else if (k->argument) {
-        g_string_append_printf(text, "%" PRIu64, r->value);
+        g_string_append_printf(text, "%" PRId64, (int64_t)r->value);
     }
     g_string_append_c(text, '}');
     g_strlcpy(to, text->str, size);
@@ -299,7 +298,8 @@ static error_meaning meaning_of(int64_t code)
     }
 }
 
-enum { KEY_DOES_NOT_EXIST = 20, PRECONDITION_FAILED = 22, NO_VALUE = -1 };
+enum { ABORT = 14, KEY_DOES_NOT_EXIST = 20, PRECONDITION_FAILED = 22, TXN_CONFLICT = 30 };
+enum { NO_VALUE = -1 };
 
 static bool read_values(const char *list, program_reply *a)
 {
@@ -360,9 +360,11 @@ static bool read_result(const struct request_kind *k, const open_request *r, con
         return true;
     }
     if (strcmp(k->service, DASIM_MEMORY) == 0) {
-        a->argument.access = (dasim_access){r->object, r->tag, r->value};
+        int64_t value = (int64_t)r->value;
+        bool is_good = k->result == NULL || json_integer(result, &value);
+        a->argument.access = (dasim_access){r->object, r->tag, (uint64_t)value};
         a->size = sizeof a->argument.access;
-        return k->result == NULL || json_number(result, &a->argument.access.value);
+        return is_good;
     }
     a->size = 0;
     switch (k->form) {
@@ -405,6 +407,9 @@ static void read_error(const struct request_kind *k, const open_request *r, int6
     } else if (k->form == FORM_CAS && is_compared) {
         a->op = OWN(3);
         a->size = 0;
+    } else if (k->form == FORM_TRANSACTION && (code == ABORT || code == TXN_CONFLICT)) {
+        a->op = OWN(2);
+        a->size = 0;
     } else if (code == KEY_DOES_NOT_EXIST && is_read) {
         a->argument.access = (dasim_access){r->object, r->tag, 0}; /* no value yet */
         a->size = sizeof a->argument.access;
@@ -432,8 +437,7 @@ static const char *result_words(const struct request_kind *k)
            : k->form == FORM_TRANSACTION ? "the operations of the request"
            : k->form == FORM_POLL        ? "an object with lists of [offset, message]"
            : k->form == FORM_ALL         ? "an object with only whole numbers"
-           : has_own_operations(k)       ? "a whole number"
-                                         : "a whole number of 0 or more";
+                                         : "a whole number";
 }
 
 static void reject(program_reply *a, const char *what, const char *wanted, const char *member)

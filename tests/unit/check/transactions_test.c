@@ -5,6 +5,7 @@
  *   0:r1a25   node 0 begins a transaction: it reads list 1, and appends 5 to list 2
  *   0=34..    it ends: the first list that it has read is 3, 4, and the second one is empty
  *   0?        its client does not know whether it has happened
+ *   0!        it is aborted
  *   0X        node 0 crashes
  */
 #include "../record_script.h"
@@ -17,8 +18,10 @@
 static const dasim_algorithm stub =
     STUB(.name = "stub", .provides = "transactions",
          .requests = (const dasim_message[]){{"TXN", sizeof(numbers), fields}, {0}},
-         .indications =
-             (const dasim_message[]){{"TXN_OK", sizeof(numbers), fields}, {"TXN_UNCERTAIN"}, {0}});
+         .indications = (const dasim_message[]){{"TXN_OK", sizeof(numbers), fields},
+                                                {"TXN_UNCERTAIN"},
+                                                {"TXN_ABORTED"},
+                                                {0}});
 
 static numbers read_operations(const char *text)
 {
@@ -52,8 +55,8 @@ static void play(record_script *h, const char *text)
                  : text[1] == 'X' ? RECORD_CRASH
                                   : RECORD_INDICATION;
         if (r.kind != RECORD_CRASH) {
-            r.type = DASIM_OWN + (text[1] == '?');
-            r.size = text[1] == '?' ? 0 : sizeof n;
+            r.type = DASIM_OWN + (text[1] == '?' ? 1 : text[1] == '!' ? 2 : 0);
+            r.size = r.type > DASIM_OWN ? 0 : sizeof n;
             r.body = &n;
         }
         records_add(h, r);
@@ -125,8 +128,37 @@ Test (transactions, an_answer_has_nothing_but_the_results) {
 
 Test (transactions, an_answer_has_a_result_for_each_read) {
     judge_all("0:r1r2 0=.", 0,
-              "the transaction of node 0 at 1 ns reads list 2 but its answer has no result for "
-              "list 2");
+              "the transaction of node 0 at 1 ns reads list 2 but its answer needs a result for "
+              "each read, and has none for operation 2");
+    judge_all("0:r1a25r1 0=.", 0,
+              "the transaction of node 0 at 1 ns reads list 1 but its answer needs a result for "
+              "each read, and has none for operation 3");
+}
+
+Test (transactions, an_aborted_one_has_no_effect_and_no_results) {
+    judge_all("0:a15r1 0! 1:r1a16 1=. 0:r1 0=6.", 3, NULL);
+    judge_all("0:a15 0= 1:r1 1! 2:r1 2=.", 2,
+              "G-single-realtime: T1 ends before T2 begins; T2 reads list 1 before T1 appends to "
+              "it (T1: node 0 at 1 ns, T2: node 2 at 5 ns)");
+}
+
+Test (transactions, no_read_has_a_value_of_an_aborted_one) {
+    judge_all("0:a15 0! 1:r1 1=5.", 0,
+              "G1a: the transaction of node 1 at 3 ns reads list 1 with a value of the "
+              "transaction of node 0 at 1 ns, which is aborted: 5");
+    const char *texts[] = {"0:a15 1:r1 1=5. 0! 2:r2 2=.", "0:a15 1:r1a16r1 1=5.56. 0? 0!"};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        judge_all(texts[i], 0,
+                  "G1a: the transaction of node 1 at 2 ns reads list 1 with a value of the "
+                  "transaction of node 0 at 1 ns, which is aborted: 5");
+    }
+}
+
+Test (transactions, a_client_can_repeat_an_aborted_one) {
+    judge_all("0:a15 0! 0:a15 0! 0:a15 0= 1:r1 1=5.", 3, NULL);
+    judge_all("0:a15 0= 0:a15 0! 1:r1 1=5.", 3, NULL);
+    judge_all("0:a15 0! 0:a15 0= 1:r1 1=55.", 0,
+              "the transaction of node 1 at 5 ns reads list 1 with two times the value 5");
 }
 
 Test (transactions, one_without_an_answer_has_happened_or_not) {

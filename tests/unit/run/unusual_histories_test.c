@@ -254,7 +254,7 @@ Test (unusual_histories, an_answer_with_an_unknown_name_gives_no_silent_holds) {
           ANSWERED("CAS", "{}", "CAS_FAIL"), VERDICT_INCONCLUSIVE,
           "CAS_FAIL is not judged: the property knows only CAS_OK, CAS_FAILED and CAS_UNCERTAIN");
     judge("serializable", LISTS, ANSWERED("TXN", "v{ 1, 1 }", "UNSURE"), VERDICT_INCONCLUSIVE,
-          "only TXN_OK and TXN_UNCERTAIN");
+          "only TXN_OK, TXN_ABORTED and TXN_UNCERTAIN");
     judge("polls_in_order", "SEND = v(0)", "SEND_OK = v(0), FULL = {}",
           ANSWERED("SEND", "v(1)", "FULL"), VERDICT_INCONCLUSIVE, "only SEND_OK and");
     judge("unique_ids", "GENERATE = {}", "GENERATE_OK = v(0), OLD = {}",
