@@ -25,14 +25,16 @@ def add(delta, done):
 
     ask(on_read, type="read", key="sum")
 
-def read(done):
+def read(request_id, done):
     def read_sum(reply):
         ask(lambda reply: done(value=reply.get("value", 0)), type="read", key="sum")
 
     if is_wrong:
         read_sum(None)
-    else:  # after a write, a node sees everything that was written before
-        ask(read_sum, type="write", key=me, value=sent)
+    else:
+        # After a write that changes a value, a node sees everything that was written before.
+        # So the value must be new. `sent` is not: it begins with 0 again after a crash.
+        ask(read_sum, type="write", key=me, value=request_id)
 
 for line in sys.stdin:
     message = json.loads(line)
@@ -49,4 +51,4 @@ for line in sys.stdin:
     elif body["type"] == "add":
         add(body["delta"], done)
     else:
-        read(done)
+        read([source, body["msg_id"]], done)
