@@ -651,17 +651,44 @@ static void put_no_hold(page *p, const scenario *s, const run_result *r)
     }
 }
 
-/* `reads` is 0 by default. That is enough for the properties that check only the final reads.
- * Processes and faults can make reads of their own. */
+/* NULL: there are none, or processes or faults can make requests of their own. */
+static const requests_config *only_request_clients(const scenario *s)
+{
+    return s->workload.make == request_clients_make && s->process_count == 0 && !plans_request(s)
+               ? s->workload.config
+               : NULL;
+}
+
+/* `reads` is 0 by default. That is enough for the properties that check only the final reads. */
 static void put_no_reads(page *p, const scenario *s, const run_result *r)
 {
-    const requests_config *clients =
-        s->workload.make == request_clients_make ? s->workload.config : NULL;
-    if (clients && clients->reads == 0 && s->process_count == 0 && !plans_request(s) &&
+    const requests_config *clients = only_request_clients(s);
+    if (clients && clients->reads == 0 &&
         (holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &polls_in_order))) {
         put_remark(p, "no_reads", "weak test",
                    g_strdup("the clients read only at the end, so they can hardly see old data; "
                             "set `reads` of request_clients, for example to \"50%\""));
+    }
+}
+
+/* Only nodes with a client get requests, also the final reads. */
+static void put_one_client(page *p, const scenario *s, const run_result *r)
+{
+    static const property *const of_all_nodes[] = {&every_value_read, &exact_sum,
+                                                   &polls_catch_up,   &atomic_register,
+                                                   &serializable,     &strictly_serializable,
+                                                   &unique_ids};
+    const requests_config *clients = only_request_clients(s);
+    bool holds = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(of_all_nodes); i++) {
+        holds |= holds_for_user(s, r, of_all_nodes[i]);
+    }
+    if (holds && clients && clients->clients && clients->client_count == 1 && s->world.nodes > 1) {
+        put_remark(p, "one_client", "weak test",
+                   g_strdup_printf("only node %" PRIu32 " has a client, so nothing checks the "
+                                   "answers of other nodes; add nodes to `clients` of "
+                                   "request_clients",
+                                   clients->clients[0]));
     }
 }
 
@@ -845,6 +872,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_missing_requests(p, s, r);
     put_no_hold(p, s, r);
     put_no_reads(p, s, r);
+    put_one_client(p, s, r);
     put_missing_reads(p, s, r);
     put_no_chaos(p, r);
     put_refused(p, r);

@@ -1300,8 +1300,9 @@ Test (summary, says_that_clients_without_hold_hardly_test_a_lock) {
     }
 }
 
-#define LOCAL_REGISTER(keys)                                                                       \
-    "return scenario { nodes = 1, workload = request_clients { requests = 9, think = '1ms', " keys \
+#define LOCAL_REGISTER(nodes, keys)                                                                \
+    "return scenario { nodes = " nodes                                                             \
+    ", workload = request_clients { requests = 9, think = '1ms', " keys                            \
     " }, run = algorithm { name = 'a', provides = 'kv', promises = { 'atomic_register' }, "        \
     "requests = { WRITE = { value = 0 }, READ = {} }, state = { value = 0 }, "                     \
     "indications = { WRITE_OK = {}, READ_OK = { value = 0 } }, "                                   \
@@ -1310,13 +1311,21 @@ Test (summary, says_that_clients_without_hold_hardly_test_a_lock) {
     "READ = function(me) me:indicate('READ_OK', { value = me.value }) end } } {} }"
 
 Test (summary, says_that_final_reads_alone_hardly_test_a_register) {
-    static const char *const texts[] = {LOCAL_REGISTER(""), LOCAL_REGISTER("reads = '50%'")};
+    static const char *const texts[] = {LOCAL_REGISTER("1", ""),
+                                        LOCAL_REGISTER("1", "reads = '50%'")};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         outcome o = perform(texts[i], 1, NULL);
         cr_expect_eq(strstr(o.result->remarks, "\"no_reads\"") != NULL, i == 0, "%s",
                      o.result->remarks);
         outcome_clear(&o);
     }
+}
+
+Test (summary, says_that_one_client_does_not_test_the_other_nodes) {
+    summary_has(LOCAL_REGISTER("3", "clients = { 2 }"), "only node 2 has a client");
+    outcome o = perform(LOCAL_REGISTER("1", "clients = { 0 }"), 1, NULL);
+    cr_expect_null(strstr(o.result->remarks, "one_client"));
+    outcome_clear(&o);
 }
 
 Test (summary, says_that_texts_for_another_process_fill_a_mailbox) {
