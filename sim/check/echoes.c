@@ -19,21 +19,28 @@ typedef struct pending_echo {
     uint64_t record;
 } pending_echo;
 
+/* ECHO_UNCERTAIN does not show its request, so the request remains until none waits any more. */
+typedef struct node_echoes {
+    GArray *pending; /* pending_echo, the oldest first; NULL: no request waits */
+    guint given_up;  /* how many of them */
+} node_echoes;
+
 typedef struct echoes {
     operation_reader reader;
     value_texts texts;
-    finding wrong;   /* the first wrong answer */
-    bool has_answer; /* to a request */
-    uint64_t noted;  /* the cause of the last such NOTE ... */
-    char *note;      /* ... and its text; NULL: none yet */
+    finding wrong;    /* the first wrong answer */
+    bool has_answer;  /* to a request */
+    bool is_given_up; /* a request is */
+    uint64_t noted;   /* the cause of the last such NOTE ... */
+    char *note;       /* ... and its text; NULL: none yet */
     waiting_requests deferred;
     uint32_t nodes;
-    GArray *of_node[]; /* [node]: pending_echo, the oldest first; NULL: no request yet */
+    node_echoes of_node[];
 } echoes;
 
 static void *make(const property *p, const world *w)
 {
-    echoes *self = g_malloc0(sizeof *self + world_nodes(w) * sizeof(GArray *));
+    echoes *self = g_malloc0(sizeof *self + world_nodes(w) * sizeof(node_echoes));
     self->nodes = world_nodes(w);
     operations_find(world_config_of(w), p, &self->reader);
     waiting_requests_init(&self->deferred, self->reader.component);
@@ -54,7 +61,7 @@ static char *words_of(const echoes *self, const record *r, int64_t given, int64_
  * belongs to the oldest request. */
 static void take_answer(echoes *self, const record *r, int64_t value)
 {
-    GArray *pending = self->of_node[r->node];
+    GArray *pending = self->of_node[r->node].pending;
     const pending_echo *all = (const pending_echo *)(const void *)pending->data;
     guint i = 0;
     while (i < pending->len && all[i].value != value) {
@@ -81,26 +88,29 @@ static void take_note(echoes *self, const record *r)
 
 static void on_record(void *state, const world *w, const record *r)
 {
-    (void)w;
     echoes *self = state;
     waiting_requests_record(&self->deferred, r);
     if (r->kind == RECORD_NOTE) {
         take_note(self, r);
         return;
     }
-    GArray **pending = &self->of_node[r->node];
-    if (r->kind == RECORD_CRASH) {
-        g_clear_pointer(pending, g_array_unref);
-        return;
-    }
+    node_echoes *n = &self->of_node[r->node];
     operation_step s = operations_read(&self->reader, r, &self->texts);
     if (s.direction == DIRECTION_REQUEST) {
         const pending_echo new = {s.value, r->at, r->number};
-        *pending = *pending ? *pending : g_array_new(FALSE, FALSE, sizeof new);
-        g_array_append_val(*pending, new);
-    } else if (s.direction == DIRECTION_INDICATION && *pending && (*pending)->len > 0) {
+        n->pending = n->pending ? n->pending : g_array_new(FALSE, FALSE, sizeof new);
+        g_array_append_val(n->pending, new);
+    } else if (s.direction == DIRECTION_INDICATION && n->pending) {
         self->has_answer = true;
         take_answer(self, r, s.value);
+    } else if (r->kind == RECORD_INDICATION && r->component == self->reader.component &&
+               n->pending && operations_gives_up(w, r, self->reader.request_op)) {
+        self->is_given_up = true;
+        n->given_up++;
+    }
+    if (n->pending && (r->kind == RECORD_CRASH || n->pending->len == n->given_up)) {
+        g_array_unref(n->pending);
+        *n = (node_echoes){0};
     }
 }
 
@@ -110,9 +120,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     *result = self->wrong;
     self->wrong.reason = NULL;
     for (uint32_t node = 0; node < world_nodes(w) && result->record == 0; node++) {
-        const GArray *pending = self->of_node[node];
-        if (pending && pending->len > 0) {
-            const pending_echo *e = &g_array_index(pending, pending_echo, 0);
+        const GArray *pending = self->of_node[node].pending;
+        if (pending) {
+            const pending_echo *e =
+                &g_array_index(pending, pending_echo, self->of_node[node].given_up);
             GString *text = g_string_new(NULL);
             g_string_printf(text, "node %" PRIu32 " has not answered ECHO %s since %s", node,
                             value_text_of(&self->texts, e->value).text,
@@ -122,6 +133,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     result->verdict = result->record > 0 ? result->verdict : VERDICT_HOLDS;
     result->is_empty = !self->has_answer;
+    result->given_up = result->is_empty && self->is_given_up ? "request" : NULL;
     lasting_faults_judge_waiting(&self->deferred, w, end, result);
 }
 
@@ -129,7 +141,7 @@ static void destroy(void *state)
 {
     echoes *self = state;
     for (uint32_t node = 0; node < self->nodes; node++) {
-        g_clear_pointer(&self->of_node[node], g_array_unref);
+        g_clear_pointer(&self->of_node[node].pending, g_array_unref);
     }
     waiting_requests_clear(&self->deferred);
     finding_clear(&self->wrong);
@@ -142,6 +154,7 @@ const property echo_repeats = {
     .name = "echo_repeats",
     .subject = "request of a live client",
     .statement = "every request of a live client is answered with the value that it contains",
+    .detail = "The answer ECHO_UNCERTAIN gives a request up, as after a `timeout` of the client.",
     .reference = "Maelstrom, doc/workloads.md, echo",
     .liveness = true,
     .checks_answers = true,

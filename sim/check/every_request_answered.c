@@ -140,6 +140,7 @@ const property every_request_answered = {
     .subject = "request of a live client",
     .statement = "after faults stop, every live client of request_clients gets its answer",
     .detail = "An answer NAME_UNCERTAIN, with which the service gives a request up, counts, too.\n"
+              "So does a `timeout` of the client, except that of a final read, which it repeats.\n"
               "The line \"given up\" of `dasim run` shows that.",
     .reference = CACHIN "section 4.2, termination",
     .liveness = true,

@@ -409,6 +409,11 @@ static void time_out(const processes *self, world *w, uint32_t id)
         process_give_up(self, w, id); /* the process waits until this is answered */
         return;
     }
+    if (p->kind == OPERATION_ASK && process_give_up_asking(self, w, id)) {
+        process_has_changed(self, w, id);
+        p->is_idle = p->timed_out = true; /* whatever the answer is */
+        return;
+    }
     if (p->kind == OPERATION_LOCK) {
         process_leave_queue(self, w, id, p->object);
     } else if (p->kind == OPERATION_ASK) {

@@ -6,6 +6,7 @@
 #include "drive/process_internal.h"
 
 #include "base/service.h"
+#include "drive/give_up.h"
 
 typedef struct queue {
     uint32_t first; /* ID; NOBODY: the queue is empty */
@@ -55,6 +56,15 @@ void process_ask(const processes *self, world *w, uint32_t id)
     }
 }
 
+bool process_give_up_asking(const processes *self, world *w, uint32_t id)
+{
+    const process_state *s = process_state_of(self, w);
+    const process *p = &s->processes[id];
+    queue rest = queue_of(self, s, id);
+    bool has_sent = rest.first == NOBODY || p->value < s->processes[rest.first].value;
+    return has_sent && give_up_send(w, process_node(self, s, id), p->object, p->call);
+}
+
 void process_stop_asking(const processes *self, world *w, uint32_t id)
 {
     const process_state *s = process_state_of(self, w);
@@ -94,10 +104,10 @@ void process_on_indication(const processes *self, world *w, uint32_t node, proce
         if (!process_is_alive(p)) {
             continue;
         }
-        of.answers = id == asking;
+        of.answers = id == asking && !p->timed_out;
         self->config.indicated(self->config.context, id, &of);
-        if (of.answers || (p->phase == PHASE_WAITING && p->kind == OPERATION_HEAR &&
-                           p->object == of.component && p->call == of.op)) {
+        if (id == asking || (p->phase == PHASE_WAITING && p->kind == OPERATION_HEAR &&
+                             p->object == of.component && p->call == of.op)) {
             process_take_answer(self, w, id, of.argument, of.size);
             process_answer(self, w, id, of.op);
         }

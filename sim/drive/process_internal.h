@@ -129,7 +129,7 @@ typedef struct process {
     uint32_t index;        /* of a child, on its node; 0: the slot has none */
     uint32_t status;       /* of a child that is over */
     uint32_t unused;       /* no padding */
-    uint8_t timed_out;     /* READY: the operation has timed out */
+    uint8_t timed_out;     /* the operation has timed out; WAITING: see give_up.h */
     uint8_t is_idle;       /* the operation that blocks changes nothing for others */
     uint8_t kill;          /* not 0: it ends before its next step. The `cause` for before_death();
  * with FUTURE_VICTIM after that call */
@@ -301,6 +301,8 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
 /* ------------------------------------------------------------------------- process_asking.c */
 
 void process_ask(const processes *self, world *w, uint32_t id);
+/* After a timeout. Returns true if the component will end the request: see give_up.h. */
+bool process_give_up_asking(const processes *self, world *w, uint32_t id);
 /* The process no longer waits for the answer to its ASK. */
 void process_stop_asking(const processes *self, world *w, uint32_t id);
 void process_on_indication(const processes *self, world *w, uint32_t node, process_indication of);

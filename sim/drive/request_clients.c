@@ -3,6 +3,7 @@
 
 #include "base/duration.h"
 #include "base/service.h"
+#include "drive/give_up.h"
 
 #include <glib.h>
 #include <string.h>
@@ -18,8 +19,9 @@ typedef struct client {
     request_memory memory;
     uint64_t done, turns;
     uint32_t phase, op;
-    bool is_last; /* it waits for the last read, or for its answer */
-    unsigned char unused[7];
+    bool is_last;     /* it waits for the last read, or for its answer */
+    bool is_repeated; /* the request is a last read after one that has timed out */
+    unsigned char unused[6];
 } client;
 
 /* The state of the driver contains no pointers. */
@@ -289,26 +291,37 @@ static void prepare_last_read(request_clients *self, world *w, uint32_t node)
     load_wake(&self->load, w, node, time_to_last_read(self), c->turns);
 }
 
-static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
+static void send(request_clients *self, world *w, uint32_t node, bool is_repeated)
 {
-    request_clients *self = context;
-    clients_state *s = state_of(self, w);
-    client *c = &s->clients[node];
-    if (data != c->turns || c->phase != PHASE_THINKING) {
-        return;
-    }
-    if (c->is_last && postpones_last_read(self, w)) {
-        load_wake(&self->load, w, node, s->reads_at - world_now(w), c->turns);
-        return;
-    }
+    client *c = &state_of(self, w)->clients[node];
     const next_request r =
         c->is_last ? request_last(&self->service, &c->memory)
                    : request_draw(&self->service, &self->config, w, node, c->turns, &c->memory);
     c->op = r.op;
     c->phase = PHASE_WAITING;
+    c->is_repeated = is_repeated;
     if (!world_request(w, node, self->service.component, r.op, r.size > 0 ? &r.argument : NULL,
                        r.size)) {
         rest(self, w, node);
+    } else if (self->config.timeout > 0) {
+        load_wake(&self->load, w, node, self->config.timeout, c->turns);
+    }
+}
+
+static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
+{
+    request_clients *self = context;
+    clients_state *s = state_of(self, w);
+    client *c = &s->clients[node];
+    if (data != c->turns || (c->phase != PHASE_THINKING && c->phase != PHASE_WAITING)) {
+        return;
+    }
+    if (c->phase == PHASE_WAITING) {
+        give_up_send(w, node, self->service.component, c->op);
+    } else if (c->is_last && postpones_last_read(self, w)) {
+        load_wake(&self->load, w, node, s->reads_at - world_now(w), c->turns);
+    } else {
+        send(self, w, node, false);
     }
 }
 
@@ -321,6 +334,12 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     const dasim_algorithm *a = world_config_of(w)->stack[self->service.component].algorithm;
     if (component != self->service.component || c->phase != PHASE_WAITING ||
         !operation_completes(a, op, c->op)) {
+        return;
+    }
+    /* Without a result of the last read, the properties would not judge this node. */
+    if (c->is_last && self->config.timeout > 0 &&
+        g_str_has_suffix(a->indications[op - DASIM_OWN].name, "_UNCERTAIN")) {
+        send(self, w, node, true);
         return;
     }
     load_progress(&self->load, w);
@@ -402,11 +421,12 @@ static bool waits(const client_load *load, const world *w, uint32_t node)
     return state_of((const request_clients *)load, w)->clients[node].phase == PHASE_WAITING;
 }
 
-/* The alarm before the last read. */
+/* The alarm before the last read, or a timeout. A last read can be repeated for ever. */
 static bool is_of_busy(const client_load *load, const world *w, uint32_t node, uint64_t alarm)
 {
     const client *c = &state_of((const request_clients *)load, w)->clients[node];
-    return c->is_last && alarm == c->turns;
+    return alarm == c->turns &&
+           (c->phase == PHASE_WAITING ? !c->is_repeated : c->phase == PHASE_THINKING && c->is_last);
 }
 
 static void destroy(client_load *load)

@@ -44,6 +44,7 @@ typedef struct requests_config {
     uint64_t requests;  /* for each client; 0: no limit */
     uint64_t reads;     /* probability that a request is READ, out of 2^64 */
     int64_t final_read; /* from the end of the other requests to the last READ */
+    int64_t timeout;    /* from a request until the client gives it up (give_up.h); 0: never */
     bool negative;      /* ADD has negative values, too */
 } requests_config;
 

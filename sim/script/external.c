@@ -5,6 +5,7 @@
 
 #include "base/plural.h"
 #include "base/transfer.h"
+#include "drive/give_up.h"
 #include "observe/names.h"
 #include "script/external_algorithm.h"
 #include "script/external_requests.h"
@@ -199,6 +200,15 @@ static void forget_releases(state *my, const open_request *granted)
     }
 }
 
+static bool has_open_request(const state *my)
+{
+    bool has = false;
+    for (const open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
+        has |= r->number != 0;
+    }
+    return has;
+}
+
 /* The answer has no effect. Perhaps the program has meant a request that still waits. */
 static void ignore_answer(state *my, uint64_t number, const char *type)
 {
@@ -233,7 +243,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
     }
     if (number == my->init && !my->is_ready) {
         my->is_ready = true;
-        if (my->open[0].number != 0 || my->needs_topology) { /* not while lines are carried out */
+        if (has_open_request(my) || my->needs_topology) { /* not while lines are carried out */
             dasim_arm(self, TIMER_REPEAT, 0);
         }
     }
@@ -459,11 +469,34 @@ static open_request *find_room(dasim_node *self)
     return room;
 }
 
+/* The client no longer waits for its last request `op`, so a late answer will be ignored. */
+static void give_up(dasim_node *self, uint32_t op)
+{
+    state *my = self->state;
+    open_request *last = NULL;
+    for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
+        last = request_is(r, op) && (last == NULL || r->number > last->number) ? r : last;
+    }
+    if (last) {
+        program_reply reply;
+        reply_uncertain(last, &reply);
+        *last = (open_request){0};
+        dasim_indicate(self, reply.op, &reply.argument, reply.size);
+    }
+}
+
 static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
     state *my = self->state;
+    const dasim_algorithm *a = module_context_of(self).algorithm;
+    if (op >= DASIM_OWN && op == give_up_find(a)) {
+        uint32_t given_up = 0;
+        memcpy(&given_up, arg, MIN(size, sizeof given_up));
+        give_up(self, given_up);
+        return;
+    }
     open_request r;
-    request_of_client(module_context_of(self).algorithm->provides, op, arg, size, &r);
+    request_of_client(a->provides, op, arg, size, &r);
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
         fail(self, "its client has sent 100,000 requests, although no time passes; set "
@@ -652,7 +685,7 @@ char *external_missing_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = world_state(w, node, find_component(s));
-        if (!of_node->is_ready && of_node->open[0].number != 0) {
+        if (!of_node->is_ready && has_open_request(of_node)) {
             return g_strdup_printf("the program of node %" PRIu32 " has not answered init", node);
         }
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {

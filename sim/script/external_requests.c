@@ -1,6 +1,7 @@
 #include "script/external_requests.h"
 
 #include "base/digest.h"
+#include "drive/give_up.h"
 #include "text/json.h"
 
 #include <glib.h>
@@ -36,25 +37,49 @@ static const dasim_field values_fields[] = {
         __VA_ARGS__                                                                                \
     }
 
-static const dasim_message echo_requests[] = {VALUE("ECHO"), {0}};
-static const dasim_message echo_answers[] = {VALUE("ECHO_OK", .answers = "ECHO"), {0}};
-static const dasim_message id_requests[] = {{.name = "GENERATE"}, {0}};
-static const dasim_message id_answers[] = {VALUE("GENERATE_OK", .answers = "GENERATE"), {0}};
-static const dasim_message broadcast_requests[] = {VALUE("BROADCAST"), {.name = "READ"}, {0}};
+#define UNCERTAIN(request)                                                                         \
+    {                                                                                              \
+        .name = request "_UNCERTAIN", .answers = request                                           \
+    }
+#define GIVE_UP                                                                                    \
+    {                                                                                              \
+        "GIVE_UP", sizeof(uint32_t), give_up_fields                                                \
+    }
+
+static const dasim_field give_up_fields[] = {
+    {GIVE_UP_FIELD, DASIM_U32, .help = "the operation whose answer the client no longer waits for"},
+    {0},
+};
+
+static const dasim_message echo_requests[] = {VALUE("ECHO"), GIVE_UP, {0}};
+static const dasim_message echo_answers[] = {VALUE("ECHO_OK", .answers = "ECHO"),
+                                             UNCERTAIN("ECHO"),
+                                             {0}};
+static const dasim_message id_requests[] = {{.name = "GENERATE"}, GIVE_UP, {0}};
+static const dasim_message id_answers[] = {VALUE("GENERATE_OK", .answers = "GENERATE"),
+                                           UNCERTAIN("GENERATE"),
+                                           {0}};
+static const dasim_message broadcast_requests[] = {VALUE("BROADCAST"),
+                                                   {.name = "READ"},
+                                                   GIVE_UP,
+                                                   {0}};
 static const dasim_message broadcast_answers[] = {VALUE("BROADCAST_OK", .answers = "BROADCAST"),
                                                   VALUES("READ_OK", .answers = "READ"),
                                                   VALUE("BROADCAST_UNCERTAIN",
                                                         .answers = "BROADCAST"),
+                                                  UNCERTAIN("READ"),
                                                   {0}};
-static const dasim_message set_requests[] = {VALUE("INSERT"), {.name = "READ"}, {0}};
+static const dasim_message set_requests[] = {VALUE("INSERT"), {.name = "READ"}, GIVE_UP, {0}};
 static const dasim_message set_answers[] = {VALUE("INSERT_OK", .answers = "INSERT"),
                                             VALUES("READ_OK", .answers = "READ"),
                                             VALUE("INSERT_UNCERTAIN", .answers = "INSERT"),
+                                            UNCERTAIN("READ"),
                                             {0}};
-static const dasim_message counter_requests[] = {VALUE("ADD"), {.name = "READ"}, {0}};
+static const dasim_message counter_requests[] = {VALUE("ADD"), {.name = "READ"}, GIVE_UP, {0}};
 static const dasim_message counter_answers[] = {VALUE("ADD_OK", .answers = "ADD"),
                                                 VALUE("READ_OK", .answers = "READ"),
                                                 VALUE("ADD_UNCERTAIN", .answers = "ADD"),
+                                                UNCERTAIN("READ"),
                                                 {0}};
 
 /* A register with one value; the client can compare and set it. */
@@ -66,13 +91,15 @@ static const dasim_field cas_fields[] = {
 static const dasim_message register_requests[] = {{.name = "READ"},
                                                   VALUE("WRITE"),
                                                   {"CAS", sizeof(value_pair), cas_fields},
+                                                  GIVE_UP,
                                                   {0}};
 static const dasim_message register_answers[] = {VALUE("READ_OK", .answers = "READ"),
                                                  {.name = "WRITE_OK", .answers = "WRITE"},
                                                  {.name = "CAS_OK", .answers = "CAS"},
                                                  {.name = "CAS_FAILED", .answers = "CAS"},
-                                                 {.name = "WRITE_UNCERTAIN", .answers = "WRITE"},
-                                                 {.name = "CAS_UNCERTAIN", .answers = "CAS"},
+                                                 UNCERTAIN("WRITE"),
+                                                 UNCERTAIN("CAS"),
+                                                 UNCERTAIN("READ"),
                                                  {0}};
 
 /* Transactions on lists, see drive/request_clients.h. */
@@ -83,9 +110,10 @@ static const dasim_field transaction_fields[] = {
     {0},
 };
 static const dasim_message transaction_requests[] = {{"TXN", NUMBERS_SIZE, transaction_fields},
+                                                     GIVE_UP,
                                                      {0}};
 static const dasim_message transaction_answers[] = {VALUES("TXN_OK", .answers = "TXN"),
-                                                    {.name = "TXN_UNCERTAIN", .answers = "TXN"},
+                                                    UNCERTAIN("TXN"),
                                                     {0}};
 
 /* Streams of messages, see there, too. */
@@ -104,12 +132,16 @@ static const dasim_message stream_requests[] = {{"SEND", sizeof(stream_message),
                                                 {"POLL", NUMBERS_SIZE, offset_fields},
                                                 {"COMMIT", NUMBERS_SIZE, offset_fields},
                                                 {.name = "COMMITTED"},
+                                                GIVE_UP,
                                                 {0}};
 static const dasim_message stream_answers[] = {VALUE("SEND_OK", .answers = "SEND"),
                                                VALUES("POLL_OK", .answers = "POLL"),
                                                {.name = "COMMIT_OK", .answers = "COMMIT"},
                                                VALUES("COMMITTED_OK", .answers = "COMMITTED"),
                                                VALUE("SEND_UNCERTAIN", .answers = "SEND"),
+                                               UNCERTAIN("POLL"),
+                                               UNCERTAIN("COMMIT"),
+                                               UNCERTAIN("COMMITTED"),
                                                {0}};
 
 #define PROMISES(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -167,33 +199,36 @@ typedef enum value_form {
 static const struct request_kind {
     const char *service;
     uint32_t request, indication; /* indication 0: nobody waits for an answer */
-    uint32_t uncertain; /* the indication that it may have taken effect or not; 0: the client
-                         * repeats it, because that does no harm, or because it cannot give up */
+    uint32_t uncertain; /* the indication that it may have taken effect or not; 0: there is none */
     const char *type;   /* that of a good answer ends with "_ok" */
     const char *object, *argument, *result; /* names of members; NULL: none */
     value_form form;
+    /* Otherwise the client repeats it after each error: that does no harm, or the client cannot
+     * give up. */
+    bool is_done_once;
 } kinds[] = {
     {DASIM_MUTEX, DASIM_ACQUIRE, DASIM_GRANTED, 0, "acquire", "resource", NULL, NULL, 0},
     {DASIM_MUTEX, DASIM_RELEASE, 0, 0, "release", "resource", NULL, NULL, 0},
     {DASIM_MEMORY, DASIM_READ, DASIM_READ_DONE, 0, "read", "key", NULL, "value", 0},
     {DASIM_MEMORY, DASIM_WRITE, DASIM_WRITE_DONE, DASIM_WRITE_UNCERTAIN, "write", "key", "value",
-     NULL, 0},
-    {"echo", OWN(0), OWN(0), 0, "echo", NULL, "echo", "echo", FORM_TEXT},
-    {"unique_ids", OWN(0), OWN(0), 0, "generate", NULL, NULL, "id", FORM_ANY},
-    {"broadcast", OWN(0), OWN(0), OWN(2), "broadcast", NULL, "message", NULL, 0},
-    {"broadcast", OWN(1), OWN(1), 0, "read", NULL, NULL, "messages", FORM_LIST},
-    {"set", OWN(0), OWN(0), OWN(2), "add", NULL, "element", NULL, 0},
-    {"set", OWN(1), OWN(1), 0, "read", NULL, NULL, "value", FORM_LIST},
-    {"counter", OWN(0), OWN(0), OWN(2), "add", NULL, "delta", NULL, 0},
-    {"counter", OWN(1), OWN(1), 0, "read", NULL, NULL, "value", 0},
-    {"register", OWN(0), OWN(0), 0, "read", "key", NULL, "value", 0},
-    {"register", OWN(1), OWN(1), OWN(4), "write", "key", "value", NULL, FORM_NOTHING},
-    {"register", OWN(2), OWN(2), OWN(5), "cas", "key", NULL, NULL, FORM_CAS},
-    {"transactions", OWN(0), OWN(0), OWN(1), "txn", NULL, "txn", "txn", FORM_TRANSACTION},
-    {"streams", OWN(0), OWN(0), OWN(4), "send", NULL, NULL, "offset", FORM_STREAM},
-    {"streams", OWN(1), OWN(1), 0, "poll", NULL, "offsets", "msgs", FORM_POLL},
-    {"streams", OWN(2), OWN(2), 0, "commit_offsets", NULL, "offsets", NULL, FORM_OFFSETS},
-    {"streams", OWN(3), OWN(3), 0, "list_committed_offsets", NULL, "keys", "offsets", FORM_ALL},
+     NULL, 0, true},
+    {"echo", OWN(0), OWN(0), OWN(1), "echo", NULL, "echo", "echo", FORM_TEXT},
+    {"unique_ids", OWN(0), OWN(0), OWN(1), "generate", NULL, NULL, "id", FORM_ANY},
+    {"broadcast", OWN(0), OWN(0), OWN(2), "broadcast", NULL, "message", NULL, 0, true},
+    {"broadcast", OWN(1), OWN(1), OWN(3), "read", NULL, NULL, "messages", FORM_LIST},
+    {"set", OWN(0), OWN(0), OWN(2), "add", NULL, "element", NULL, 0, true},
+    {"set", OWN(1), OWN(1), OWN(3), "read", NULL, NULL, "value", FORM_LIST},
+    {"counter", OWN(0), OWN(0), OWN(2), "add", NULL, "delta", NULL, 0, true},
+    {"counter", OWN(1), OWN(1), OWN(3), "read", NULL, NULL, "value", 0},
+    {"register", OWN(0), OWN(0), OWN(6), "read", "key", NULL, "value", 0},
+    {"register", OWN(1), OWN(1), OWN(4), "write", "key", "value", NULL, FORM_NOTHING, true},
+    {"register", OWN(2), OWN(2), OWN(5), "cas", "key", NULL, NULL, FORM_CAS, true},
+    {"transactions", OWN(0), OWN(0), OWN(1), "txn", NULL, "txn", "txn", FORM_TRANSACTION, true},
+    {"streams", OWN(0), OWN(0), OWN(4), "send", NULL, NULL, "offset", FORM_STREAM, true},
+    {"streams", OWN(1), OWN(1), OWN(5), "poll", NULL, "offsets", "msgs", FORM_POLL},
+    {"streams", OWN(2), OWN(2), OWN(6), "commit_offsets", NULL, "offsets", NULL, FORM_OFFSETS},
+    {"streams", OWN(3), OWN(3), OWN(7), "list_committed_offsets", NULL, "keys", "offsets",
+     FORM_ALL},
 };
 
 static bool has_own_operations(const struct request_kind *k)
@@ -229,6 +264,11 @@ void request_of_client(const char *service, uint32_t op, const void *arg, size_t
 bool request_is_answered(const open_request *r)
 {
     return kinds[r->kind].indication != 0;
+}
+
+bool request_is(const open_request *r, uint32_t op)
+{
+    return r->number != 0 && kinds[r->kind].request == op;
 }
 
 bool request_releases(const open_request *r, const open_request *other)
@@ -390,6 +430,16 @@ static bool read_result(const struct request_kind *k, const open_request *r, con
     }
 }
 
+void reply_uncertain(const open_request *r, program_reply *a)
+{
+    const struct request_kind *k = &kinds[r->kind];
+    a->op = k->uncertain;
+    a->size = 0;
+    if (k->is_done_once && k->form != FORM_TRANSACTION) { /* it can repeat the argument */
+        read_result(k, r, "{}", a);
+    }
+}
+
 static void read_error(const struct request_kind *k, const open_request *r, int64_t code,
                        program_reply *a)
 {
@@ -410,11 +460,10 @@ static void read_error(const struct request_kind *k, const open_request *r, int6
         a->size = sizeof a->argument.access;
     } else if (meaning == ERROR_USELESS) {
         *a = (program_reply){.kind = REPLY_WRONG, .error = "that it does not know a request"};
-    } else if (meaning == ERROR_REFUSED || k->uncertain == 0) {
+    } else if (meaning == ERROR_REFUSED || !k->is_done_once) {
         a->kind = REPLY_REFUSED;
     } else {
-        read_result(k, r, "{}", a);
-        a->op = k->uncertain;
+        reply_uncertain(r, a);
     }
 }
 

@@ -65,6 +65,8 @@ void request_of_client(const char *service, uint32_t op, const void *arg, size_t
                        open_request *r);
 /* Does the client wait for an answer? */
 bool request_is_answered(const open_request *r);
+/* Is the entry in use, and for this operation? */
+bool request_is(const open_request *r, uint32_t op);
 /* Is `r` the release of the resource of `other`? */
 bool request_releases(const open_request *r, const open_request *other);
 /* Writes the body of the request as JSON. */
@@ -72,6 +74,8 @@ void request_write(const open_request *r, char *text, size_t size);
 
 /* Is this the type of a good answer to the request? */
 bool reply_has_type_for(const open_request *r, const char *type);
+/* Sets the indication NAME_UNCERTAIN and its argument. The request must have one. */
+void reply_uncertain(const open_request *r, program_reply *reply);
 /* Reads the body of an answer. */
 void reply_read(const open_request *r, const char *body, program_reply *reply);
 

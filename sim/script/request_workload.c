@@ -1,6 +1,7 @@
 /* workload = request_clients { think = exponential("20ms"), requests = 50, reads = "30%" } */
 #include "script/script.h"
 
+#include "drive/give_up.h"
 #include "drive/request_clients.h"
 #include "observe/stack_name.h"
 
@@ -40,12 +41,19 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
                 "INSERT, ADD, WRITE, TXN or SEND, and with an answer to it, for example run = "
                 "broadcast.external { ... }");
     }
+    if (config->timeout > 0 && give_up_find(out->world.stack[found.component].algorithm) == 0) {
+        fail_at(L, h->head.line,
+                "request_clients.timeout is only for programs (external), because a late answer "
+                "of %s does not show its request; let the algorithm give up after a timer, and "
+                "answer with %s_UNCERTAIN",
+                stack_component_name(&out->world, found.component).text, found.name);
+    }
 }
 
 static int make_request_clients(lua_State *L)
 {
-    static const char *const keys[] = {"think",      "start",    "requests", "reads",
-                                       "final_read", "negative", "clients",  NULL};
+    static const char *const keys[] = {"think",    "start",   "requests", "reads", "final_read",
+                                       "negative", "clients", "timeout",  NULL};
     lua_settop(L, 1);
     workload_handle *h = workload_new_handle(L, "request_clients", NULL);
     reader r = reader_of_argument(L, 1, "request_clients", keys, false);
@@ -58,6 +66,7 @@ static int make_request_clients(lua_State *L)
     config->requests = (uint64_t)requests;
     read_probability(&r, "reads", &config->reads);
     read_duration(&r, "final_read", &config->final_read);
+    read_duration(&r, "timeout", &config->timeout);
     read_switch(&r, "negative", &config->negative);
     clients_read(&r, &config->clients, &config->client_count);
     h->plan =

@@ -1,0 +1,20 @@
+/*
+ * The timeout of a client whose service can ignore a late answer: programs number their requests
+ * (script/external.c). The client sends GIVE_UP, and the component ends the request with
+ * NAME_UNCERTAIN, unless it has just answered it. So each request has exactly one answer, and no
+ * property has to know about timeouts.
+ */
+#ifndef DASIM_DRIVE_GIVE_UP_H
+#define DASIM_DRIVE_GIVE_UP_H
+
+#include "kernel/world.h"
+
+/* The only field of GIVE_UP, a uint32_t: the operation. The GIVE_UP of a lock has other fields. */
+#define GIVE_UP_FIELD "timed_out_request"
+
+/* The number of this request; 0: the algorithm does not declare it. */
+uint32_t give_up_find(const dasim_algorithm *a);
+/* Gives up the last request `op` of the node. Returns false if the component cannot do that. */
+bool give_up_send(world *w, uint32_t node, uint32_t component, uint32_t op);
+
+#endif
