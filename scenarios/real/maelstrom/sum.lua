@@ -1,6 +1,7 @@
 -- Do all nodes read the right sum in the end if it is in the service seq-kv?
 --
--- Yes, because a node writes a new value first. With --set bug=stale it does not, and reads old sums.
+-- Yes, because a node writes a new value first. With --set bug=stale it does not, and reads old
+-- sums.
 local bug = param("bug", "none", "stale: a node reads without a write before")
 assert(bug == "none" or bug == "stale", "bug must be none or stale")
 
