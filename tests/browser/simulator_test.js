@@ -38,6 +38,10 @@ const withoutName = (summary) => summary.slice(summary.indexOf('\n'));
 async function runsEqualNative(browser, name, run) {
     const page = await open(browser, run.html);
     claim(await page.evaluate('viewer.startSimulator()'), `${name}: the page contains the simulator`);
+    const far = 'error("<" .. ("abc"):sub(1 << 32) .. select("#", ("abc"):byte((1 << 32) + 1)) .. ">")';
+    const { error: ending } = await page.evaluate(`viewer.simulate(${JSON.stringify({ files: [{ name: 'far.lua', text: far }], seed: '1' })})
+        .then(({ error }) => ({ error }))`);
+    claim(/<0>/.test(ending), `${name}: a position above 2^32 is after the end of a string, as on the terminal`, ending);
     const scenarios = allScenarios(), different = [];
     for (const scenario of scenarios) {
         const reply = await page.evaluate(`viewer.simulate(${JSON.stringify({ files: scenario.files, seed: '1', onlyVerdicts: true })})
