@@ -127,7 +127,7 @@ function findWaits(run, index) {
             continue;
         }
         const span = { kind: run.about.spanKinds[spans.kind[i]], node: spans.node[i],
-            client: spans.client[i], resource: spans.resource[i], since: spans.from[i], at: spans.fromAt[i] };
+            client: spans.client[i], resource: spans.resource[i], reads: spans.reads[i] === 1, since: spans.from[i], at: spans.fromAt[i] };
         if (span.kind === 'holds') {
             const list = holders.get(span.resource) ?? holders.set(span.resource, []).get(span.resource);
             list.push(span);

@@ -213,6 +213,7 @@ function readSpans(run, columns) {
         node: readNumbers(columns.spanNode, new Uint32Array(n)),
         client: readSigned(columns.spanClient, new Int32Array(n)),
         resource: readNumbers(columns.spanResource, new Uint32Array(n)),
+        reads: readNumbers(columns.spanReads, new Uint8Array(n)),
         from: addUp(readSigned(columns.spanFrom, new Float64Array(n))),
         to: readNumbers(columns.spanTo, new Float64Array(n)),
         fromAt: addUp(readSigned(columns.spanFromAt, new Float64Array(n))),

@@ -31,25 +31,13 @@ function placesOfViolations(run) {
 
 /* -------------------------------------------------------------------------- what has happened */
 
-/* Has the client of this span requested its resource only to read it? */
-function isReader(run, { node, resource, since }) {
-    run.hasReaders ??= run.what.some(({ label }) => label === 'ACQUIRE_SHARED');
-    for (let k = run.eventStart[node] + run.ordinal[since] - 1; run.hasReaders && run.node[since] === node && k >= run.eventStart[node]; k--) {
-        const i = run.events[k], { kind, label } = run.what[run.whatOf[i]];
-        if (kind === 'REQUEST' && label.startsWith('ACQUIRE') && Number(fieldOf(run, i, 'resource')) === resource) {
-            return label === 'ACQUIRE_SHARED';
-        }
-    }
-    return false;
-}
-
-const areRivals = (run, a, b) => a !== b && a.resource === b.resource && !(isReader(run, a) && isReader(run, b));
+const areRivals = (a, b) => a !== b && a.resource === b.resource && !(a.reads && b.reads);
 
 /* Clients that hold the same resource, although they must not: spans. */
 function rivalsAt(run, index) {
     const { holders } = waitsAt(run, index), node = run.node[index];
     const resources = new Set(holders.filter((span) => span.node === node).map((span) => span.resource));
-    return holders.filter((span) => resources.has(span.resource) && holders.some((other) => areRivals(run, span, other)));
+    return holders.filter((span) => resources.has(span.resource) && holders.some((other) => areRivals(span, other)));
 }
 
 function leadersAt(run, index) {

@@ -288,11 +288,11 @@ function drawBars(chart, bars, kind, names) {
         if (!isOnScreen(chart, y)) {
             continue;
         }
-        pen.fillStyle = colour;
+        pen.fillStyle = spans.reads[i] ? colours.paper : colour;
         pen.fillRect(left, y - thick / 2, right - left, thick);
-        if (kind === 'waits' && lane >= 12) {
-            pen.strokeStyle = colours['wait-edge'];
-            pen.lineWidth = 0.75;
+        if (spans.reads[i] || (kind === 'waits' && lane >= 12)) {
+            pen.strokeStyle = spans.reads[i] ? colour : colours['wait-edge'];
+            pen.lineWidth = spans.reads[i] ? 1.5 : 0.75;
             pen.strokeRect(left, y - thick / 2, right - left, thick);
         }
         if (names) {
@@ -341,7 +341,7 @@ function nameBar(chart, i, kind, left, right, y, thick) {
     }
     const text = parts.join(' ');
     if (text && thick >= 9 && right - start > 8 + text.length * 6 && takeRoom(chart, start - 1, y - 5, text.length * 6 + 2, 10)) {
-        write(pen, text, start, y + 0.5, kind === 'holds' ? colours['on-hold'] : colours.ink, 'bold 9px system-ui, sans-serif');
+        write(pen, text, start, y + 0.5, kind === 'holds' && !spans.reads[i] ? colours['on-hold'] : colours.ink, 'bold 9px system-ui, sans-serif');
     }
 }
 

@@ -3,6 +3,7 @@
 const SIGNS = [
     ['waits', (pen) => { pen.fillStyle = colours.wait; pen.fillRect(1, 5, 24, 5); pen.strokeStyle = colours['wait-edge']; pen.lineWidth = 0.75; pen.strokeRect(1, 5, 24, 5); }, 'thin'],
     ['holds', (pen) => { pen.fillStyle = colours.hold; pen.fillRect(1, 2, 24, 10); }, 'thick'],
+    ['holds to read', (pen) => { pen.strokeStyle = colours.hold; pen.lineWidth = 1.5; pen.strokeRect(1, 2, 24, 10); }, 'hollow'],
     ['message', (pen) => { strokeSegments(pen, [2, 3, 22, 11], colours.message, 1.2); drawHead(pen, colours.message); }],
     ['token', (pen) => { strokeSegments(pen, [2, 3, 22, 11], colours.token, 2.6); drawHead(pen, colours.token); }],
     ['lost', (pen) => { strokeSegments(pen, [1, 3, 18, 9], colours.lost, 1.2, [4, 2]); strokeSegments(pen, [15, 6, 21, 12, 15, 12, 21, 6], colours.lost, 2); }],
@@ -37,6 +38,7 @@ function occurs(run, name) {
     const has = (test) => run.what.some(test), fault = (what) => run.faults.some((f) => f.what === what);
     switch (name) {
     case 'waits': case 'holds': case 'leads': return spans.includes(name);
+    case 'holds to read': return run.spans.reads.includes(1);
     case 'waits for an answer': return ['access', 'call', 'ask'].some((kind) => spans.includes(kind));
     case 'message': return has((w) => w.isMessage && !w.token);
     case 'token': return has((w) => w.isMessage && w.token);

@@ -189,7 +189,7 @@ function whyBlock(run, index) {
             effects.length === EFFECTS_MAX && h('span.quiet', ' and more')),
         h('h2', 'Waiting clients'),
         waiting.length + holders.length === 0 && h('p.quiet', 'No client waits or holds a resource.'),
-        holders.slice(0, 50).map((s) => h('p', `${clientName(run, s)} holds resource ${s.resource} since `,
+        holders.slice(0, 50).map((s) => h('p', `${clientName(run, s)} holds resource ${s.resource}${s.reads ? ' to read' : ''} since `,
             recordLink(run, s.since, formatTime(s.at)))),
         holders.length > 50 && h('p.quiet', `and ${holders.length - 50} more`),
         waiting.slice(0, 100).map((s) => waitingLine(run, s)),
@@ -215,7 +215,7 @@ function nodesTable(run, index) {
     const shown = view.order.filter((n) => n < run.nodes && !view.hidden.has(n)).slice(0, NODES_LISTED_MAX);
     const { waiting, holders } = waitsAt(run, index);
     const doing = (n) => isDown(run, n, index) ? 'down' : [isPaused(run, n, index) ? 'paused' : '',
-        ...holders.filter((s) => s.node === n).map((s) => `holds${run.about.resources > 1 ? ` ${s.resource}` : ''}`),
+        ...holders.filter((s) => s.node === n).map((s) => `${s.reads ? 'reads' : 'holds'}${run.about.resources > 1 ? ` ${s.resource}` : ''}`),
         ...waiting.filter((s) => s.node === n).map((s) => `waits${run.about.resources > 1 ? ` ${s.resource}` : ''}`)]
         .filter(Boolean).slice(0, 5).fill('…', 4).join(', ') || 'up';
     const rows = shown.map((n) => {

@@ -40,6 +40,19 @@ const OPERATIONS = {
     SUSPECT: ['suspects that n{peer} has crashed', 'lost'], RESTORE: ['trusts n{peer} again', 'good'],
 };
 
+/* Does this GRANTED answer a request to read? */
+function isGrantToRead(run, index) {
+    const node = run.node[index], resource = Number(fieldOf(run, index, 'resource'));
+    run.hasReaders ??= run.what.some(({ label }) => label === 'ACQUIRE_SHARED');
+    for (let k = run.eventStart[node] + run.ordinal[index] - 1; run.hasReaders && k >= run.eventStart[node]; k--) {
+        const i = run.events[k], { kind, label } = run.what[run.whatOf[i]];
+        if (kind === 'REQUEST' && label.startsWith('ACQUIRE') && Number(fieldOf(run, i, 'resource')) === resource) {
+            return label === 'ACQUIRE_SHARED';
+        }
+    }
+    return false;
+}
+
 function operationInWords(run, index) {
     const what = run.what[run.whatOf[index]], isRequest = what.kind === 'REQUEST';
     const known = !what.declared && (OPERATIONS[`${what.kind} ${what.label}`] ?? OPERATIONS[what.label]);
@@ -49,7 +62,7 @@ function operationInWords(run, index) {
             return name === 'resource' ? (run.about.resources > 1 ? `resource ${value}` : 'the resource') :
                 n && value === '-' ? 'nobody' : n ? value.replace(/^n?/, 'n') : value;
         });
-        const reads = what.label === 'GRANTED' && isReader(run, { node: run.node[index], resource: Number(fieldOf(run, index, 'resource')), since: index });
+        const reads = what.label === 'GRANTED' && isGrantToRead(run, index);
         return { text: reads ? `${text}, to read` : text, tone: known[1] };
     }
     const details = bodyOf(run, index).replaceAll('=', ' ').replaceAll('_', ' ')

@@ -20,7 +20,7 @@ function makeSituation(run, index) {
     const set = (node, word, fill, ink) => Object.assign(nodes[node], { word, fill, ink });
     const numbers = (spans, node) => (run.about.resources > 1 ? ` ${[...new Set(spans.filter((span) => span.node === node).map((span) => span.resource))].join(', ')}` : '');
     waiting.filter((span) => span.kind !== 'call' || run.calls.get(span.since)?.hasWaited).forEach((span) => set(span.node, span.kind === 'waits' ? `waits${numbers(waiting, span.node)}` : 'waits', colours.wait, '#1b1f24'));
-    const onlyReads = (node) => holders.every((span) => span.node !== node || isReader(run, span));
+    const onlyReads = (node) => holders.every((span) => span.node !== node || span.reads);
     holders.forEach((span) => set(span.node, `${onlyReads(span.node) ? 'reads' : 'holds'}${numbers(holders, span.node)}`, colours.hold, colours['on-hold']));
     const active = run.faults.filter((fault) => fault.from <= index && (fault.lasts || index < fault.to));
     active.filter((fault) => fault.what === 'down' || fault.what === 'paused').forEach((fault) =>
@@ -61,7 +61,7 @@ function wrongAt(run, index, holders) {
     const has = (property) => run.violations.some((v) => v.property === property && v.index <= index);
     const wrong = { rivals: [], rivalsWord: '', cycle: [] };
     if (has('mutual_exclusion') || has('fencing_safe')) {
-        const rivals = holders.filter((span) => holders.some((other) => areRivals(run, span, other) && other.node !== span.node));
+        const rivals = holders.filter((span) => holders.some((other) => areRivals(span, other) && other.node !== span.node));
         Object.assign(wrong, { rivals: [...new Set(rivals.map((span) => span.node))], rivalsWord: 'both hold it' });
     }
     if (wrong.rivals.length < 2 && has('one_leader_per_term')) {

@@ -234,8 +234,8 @@ function situationInWords(run, index) {
     const isMany = (spans) => clients(spans).size > 1;
     const held = [...new Set(holders.map((span) => span.resource))], named = held.length > HELD_NAMED_MAX ? held.slice(0, HELD_NAMED_MAX - 1) : held;
     for (const resource of named) {
-        const spans = holders.filter((span) => span.resource === resource);
-        parts.push(`${names(spans)} ${agree('holds', isMany(spans))} ${run.about.resources > 1 ? `resource ${resource}` : 'the resource'}`);
+        const spans = holders.filter((span) => span.resource === resource), mode = spans.every((span) => span.reads) ? ' to read' : '';
+        parts.push(`${names(spans)} ${agree('holds', isMany(spans))} ${run.about.resources > 1 ? `resource ${resource}` : 'the resource'}${mode}`);
     }
     if (named.length < held.length) {
         parts.push(`${held.length - named.length} more resources are held`);

@@ -4,9 +4,12 @@
  * are slices; each send and receive is a slice of 1 us, with an arrow ("flow") between them. A lost
  * message has no arrow. A second process contains the counters.
  *
+ * The slices themselves name their arrow (`bind_id`). Separate flow events would find a slice by
+ * its time, which several records can share.
+ *
  * The slices of a thread must be nested, but a node can hold several locks at overlapping times. A
- * slice that would end after the slice that encloses it goes to a lane: a further thread of the
- * node, which has one slice at a time.
+ * slice that would end after the slice that encloses it, or lie too deep, goes to a lane: a further
+ * thread of the node. A lane has one slice at a time, or several records of one instant.
  *
  * To limit the memory, a long run is nested and written in parts. A slice that is open at the end
  * of a part is divided there.
@@ -26,18 +29,23 @@
 enum { INSTANT = 1000 }; /* ns */
 /* The names are written before --trace-limit is checked. Further threads have only a number. */
 enum { NAMED_NODES = 4096 };
-enum { PART_MARKS = 1 << 17 };
-enum { MARK_SIZE = 98 }; /* bytes in the file, without the name */
+/* Perfetto confuses slices and their arrows if more than 255 are nested. */
+enum { DEPTH_MAX = 250 };
+enum { PART_MARKS = 100000 }; /* they fit into 8 MiB */
+enum { MARK_SIZE = 98 };  /* bytes in the file, without the name */
+enum { ARROW_SIZE = 34 }; /* further bytes of a slice at the end of an arrow */
 
 /* A slice of a thread. */
 typedef struct mark {
     uint32_t node, resource;
+    uint32_t thread, depth; /* set by nest(); depth: the number of enclosing slices */
     int64_t from, to;
     uint64_t record;
+    uint64_t message;   /* the SEND of the arrow that begins or ends here; 0: none */
     const char *name;   /* borrowed */
     const char *prefix; /* "send ", "waiting", ... */
     int32_t process;    /* of a lock within the node */
-    bool is_instant, is_lock, is_local;
+    bool is_instant, is_lock, is_local, is_shared;
 } mark;
 
 typedef struct lane {
@@ -111,21 +119,6 @@ static void add_names(chrome *c, const export_about *about)
     }
 }
 
-/* An arrow from a SEND to its RECEIVE. The viewer connects it to the slices at both ends. */
-static void flow(chrome *c, const record *r, const char *name)
-{
-    int64_t sent = in_flight_sent_at(c->messages, r->cause);
-    for (int end = 0; sent >= 0 && end < 2; end++) {
-        open_event(c, end ? 'f' : 's', 1, end ? r->node : r->peer, end ? r->at : sent);
-        g_string_append(c->out.text, ",\"cat\":\"message\",\"id\":");
-        lines_number(&c->out, r->number);
-        g_string_append(c->out.text, ",\"name\":\"");
-        g_string_append(c->out.text, name);
-        g_string_append(c->out.text, end ? "\",\"bp\":\"e\"" : "\"");
-        close_event(c);
-    }
-}
-
 static void count(void *self, int64_t at, uint64_t messages)
 {
     chrome *c = self;
@@ -140,7 +133,7 @@ static void count(void *self, int64_t at, uint64_t messages)
 
 static void add_mark(chrome *c, mark m)
 {
-    c->marks_size += MARK_SIZE + strlen(m.prefix) + strlen(m.name);
+    c->marks_size += MARK_SIZE + strlen(m.prefix) + strlen(m.name) + (m.message ? ARROW_SIZE : 0);
     g_array_append_val(c->marks, m);
 }
 
@@ -175,7 +168,8 @@ static void add_interval(void *self, const interval *ended, const char *lock)
                   .name = "",
                   .process = ended->client,
                   .is_lock = is_lock,
-                  .is_local = lock != NULL};
+                  .is_local = lock != NULL,
+                  .is_shared = interval_is_shared_hold(ended)};
         add_mark(c, m);
         if (lock) {
             GString *name = g_string_new(NULL);
@@ -243,20 +237,26 @@ static const char *prefix_of(const record *r)
     }
 }
 
+static uint64_t message_of(const chrome *c, const record *r)
+{
+    if (r->kind == RECORD_RECEIVE) {
+        return in_flight_is_send_selected(c->messages, r->cause) ? r->cause : 0;
+    }
+    return r->kind == RECORD_SEND ? r->number : 0;
+}
+
 static void add_record(chrome *c, const world *w, const record *r, bool selected)
 {
     const char *prefix = prefix_of(r);
     intervals_record(c->intervals, r);
     local_locks_record(c->locks, w, r);
     in_flight_record(c->messages, w, r);
-    if (r->kind == RECORD_RECEIVE && selected) {
-        flow(c, r, record_type_name(w, r));
-    }
     if (selected && prefix && r->node != NOBODY) {
         mark m = {.node = r->node,
                   .from = r->at,
                   .to = r->at + MIN(INSTANT, INT64_MAX - r->at),
                   .record = r->number,
+                  .message = message_of(c, r),
                   .prefix = prefix,
                   .name = record_type_name(w, r),
                   .is_instant = true};
@@ -266,13 +266,10 @@ static void add_record(chrome *c, const world *w, const record *r, bool selected
 
 /* ------------------------------------------------------------------------------------- nesting */
 
-/* By node and beginning. If marks begin at the same time: longer ones first, instants last. */
+/* If marks begin at the same time: longer ones first, instants last. */
 static gint by_begin(gconstpointer a, gconstpointer b)
 {
     const mark *x = a, *y = b;
-    if (x->node != y->node) {
-        return x->node < y->node ? -1 : 1;
-    }
     if (x->from != y->from) {
         return x->from < y->from ? -1 : 1;
     }
@@ -285,11 +282,17 @@ static gint by_begin(gconstpointer a, gconstpointer b)
     return (x->record > y->record) - (x->record < y->record);
 }
 
-static void slice(chrome *c, const mark *m, uint32_t thread, int64_t to)
+static gint by_node_and_begin(gconstpointer a, gconstpointer b)
 {
-    open_event(c, 'X', 1, thread, m->from);
+    const mark *x = a, *y = b;
+    return x->node == y->node ? by_begin(a, b) : x->node < y->node ? -1 : 1;
+}
+
+static void slice(chrome *c, const mark *m)
+{
+    open_event(c, 'X', 1, m->thread, m->from);
     g_string_append(c->out.text, ",\"dur\":");
-    lines_microseconds(&c->out, to - m->from);
+    lines_microseconds(&c->out, m->to - m->from);
     g_string_append(c->out.text, ",\"name\":\"");
     g_string_append(c->out.text, m->prefix);
     g_string_append(c->out.text, m->name);
@@ -301,12 +304,18 @@ static void slice(chrome *c, const mark *m, uint32_t thread, int64_t to)
         g_string_append_c(c->out.text, ' ');
         lines_number(&c->out, m->resource);
     }
+    g_string_append(c->out.text, m->is_shared ? " (shared)" : "");
     g_string_append(c->out.text, "\",\"args\":{\"record\":");
     lines_number(&c->out, m->record);
     if (m->is_local) {
         append_signed(c->out.text, ",\"process\":", m->process);
     }
     g_string_append_c(c->out.text, '}');
+    if (m->message) {
+        append_unsigned(c->out.text, ",\"bind_id\":", m->message);
+        g_string_append(c->out.text,
+                        m->message == m->record ? ",\"flow_out\":true" : ",\"flow_in\":true");
+    }
     close_event(c);
 }
 
@@ -367,20 +376,25 @@ static int64_t next_begin(const chrome *c, guint at)
 /* `ends`: int64_t, the ends of the enclosing slices, the innermost last. */
 static void nest(chrome *c, guint at, GArray *ends, GTree *lanes)
 {
-    mark m = g_array_index(c->marks, mark, at);
-    int64_t to = m.to;
-    while (ends->len > 0 && g_array_index(ends, int64_t, ends->len - 1) <= m.from) {
+    mark *m = &g_array_index(c->marks, mark, at);
+    int64_t to = m->to;
+    while (ends->len > 0 && g_array_index(ends, int64_t, ends->len - 1) <= m->from) {
         g_array_set_size(ends, ends->len - 1);
     }
     if (ends->len > 0) {
         to = MIN(to, g_array_index(ends, int64_t, ends->len - 1));
     }
-    if (m.is_instant) {
-        slice(c, &m, m.node, MIN(to, next_begin(c, at)));
-    } else if (to < m.to) {
-        slice(c, &m, thread_of_lane(c, m.node, take_lane(lanes, &m)), m.to);
-    } else {
-        slice(c, &m, m.node, to);
+    const bool is_inside_instant =
+        at > 0 && m[-1].is_instant && m[-1].node == m->node && m[-1].from == m->from;
+    m->thread = is_inside_instant ? m[-1].thread : m->node;
+    m->depth = is_inside_instant ? m[-1].depth + 1 : ends->len;
+    if (m->is_instant) {
+        to = m->to = MIN(to, next_begin(c, at));
+    }
+    if (to < m->to || m->depth == DEPTH_MAX) {
+        m->thread = thread_of_lane(c, m->node, take_lane(lanes, m));
+        m->depth = 0;
+    } else if (!m->is_instant) {
         g_array_append_val(ends, to);
     }
 }
@@ -390,7 +404,7 @@ static void nest_all(chrome *c)
     GArray *ends = g_array_new(FALSE, FALSE, sizeof(int64_t));
     GTree *lanes = g_tree_new_full(by_free_at, NULL, g_free, NULL);
     uint32_t node = 0;
-    g_array_sort(c->marks, by_begin);
+    g_array_sort(c->marks, by_node_and_begin);
     for (guint i = 0; i < c->marks->len; i++) {
         uint32_t next = g_array_index(c->marks, mark, i).node;
         if (next != node) {
@@ -402,6 +416,16 @@ static void nest_all(chrome *c)
     }
     g_tree_destroy(lanes);
     g_array_free(ends, TRUE);
+}
+
+/* A viewer must read a send before its receive, also if the message takes no time. */
+static void write_slices(chrome *c)
+{
+    nest_all(c);
+    g_array_sort(c->marks, by_begin);
+    for (guint i = 0; i < c->marks->len; i++) {
+        slice(c, &g_array_index(c->marks, mark, i));
+    }
 }
 
 /* --------------------------------------------------------------------------------------- parts */
@@ -418,7 +442,7 @@ static void end_part(chrome *c, int64_t at)
     local_locks_report_open(c->locks, at);
     /* Divided slices remain a small share of the file, even if very many are open. */
     c->marks_max = MAX(PART_MARKS, 8 * (size_t)(c->marks->len - ended));
-    nest_all(c);
+    write_slices(c);
     g_array_set_size(c->marks, 0);
     g_hash_table_remove_all(c->lock_names);
     c->marks_size = 0;
@@ -442,7 +466,7 @@ static void end(void *self, const world *w, const export_end *how)
     intervals_end(c->intervals, how->ended_at);
     local_locks_end(c->locks, how->ended_at);
     in_flight_end(c->messages, how->ended_at);
-    nest_all(c);
+    write_slices(c);
     for (size_t i = 0; i < how->verdict_count; i++) {
         const export_verdict *v = &how->verdicts[i];
         if (v->verdict == VERDICT_VIOLATED && v->record > 0 &&

@@ -8,6 +8,8 @@
 #include "export/export.h"
 #include "observe/local_locks.h"
 
+#include <string.h>
+
 typedef struct table {
     csv *csv;
     const window *window;
@@ -47,6 +49,7 @@ static void add_row(void *self, const interval *ended, const char *lock)
     csv_node(c, ended->kind == INTERVAL_PARTITIONED ? ended->resource : NOBODY);
     csv_text(c, lock ? lock : "");
     csv_node(c, lock ? NOBODY : client);
+    csv_word(c, ended->kind != INTERVAL_HOLDING ? NULL : ended->reads ? "shared" : "exclusive");
     csv_row(c);
 }
 
@@ -58,8 +61,8 @@ static void on_interval(void *self, const interval *ended)
 /* The interval can end at any time, so there must be room for the longest one. */
 static uint64_t row_size(const void *self, const interval *open)
 {
-    enum { ROW_SIZE = 97 }; /* if the interval begins within 10 s */
-    uint64_t size = ROW_SIZE;
+    enum { ROW_SIZE = 98 }; /* if the interval begins within 10 s */
+    uint64_t size = ROW_SIZE + (open->kind == INTERVAL_HOLDING ? strlen("exclusive") : 0);
     for (int64_t seconds = open->from / 1000000000; seconds >= 10; seconds /= 10) {
         size += 2; /* a digit in from_ns and in from_s */
     }
@@ -70,7 +73,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
 {
     table *t = g_new0(table, 1);
     t->csv = csv_new(file, "kind,node,peer,resource,process,from_ns,from_s,to_ns,to_s,first_record,"
-                           "last_record,node_group,lock,client");
+                           "last_record,node_group,lock,client,mode");
     t->window = about->window;
     t->intervals = intervals_new(w, on_interval, t);
     intervals_pair_answers(t->intervals, w);

@@ -32,6 +32,7 @@ typedef enum diagram_style {
     DIAGRAM_ACCESSING, /* also calls and requests in progress */
     DIAGRAM_LEADING,
     DIAGRAM_HOLDING,
+    DIAGRAM_SHARED, /* a hold that allows other readers */
     DIAGRAM_PAUSED,
     DIAGRAM_UNSTARTED,
     DIAGRAM_CRASHED,

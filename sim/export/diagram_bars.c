@@ -20,7 +20,7 @@ typedef struct bar {
     box place;
 } bar;
 
-static diagram_style style_of(interval_kind kind)
+static diagram_style style_of(const interval *i)
 {
     static const diagram_style styles[INTERVAL_KINDS] =
         {[INTERVAL_WAITING] = DIAGRAM_WAITING,     [INTERVAL_HOLDING] = DIAGRAM_HOLDING,
@@ -28,7 +28,7 @@ static diagram_style style_of(interval_kind kind)
          [INTERVAL_ACCESSING] = DIAGRAM_ACCESSING, [INTERVAL_CALLING] = DIAGRAM_ACCESSING,
          [INTERVAL_ASKING] = DIAGRAM_ACCESSING,    [INTERVAL_LEADING] = DIAGRAM_LEADING,
          [INTERVAL_UNSTARTED] = DIAGRAM_UNSTARTED};
-    return styles[kind];
+    return interval_is_shared_hold(i) ? DIAGRAM_SHARED : styles[i->kind];
 }
 
 /* A process that shares its node with others; -1: the node itself. */
@@ -160,7 +160,7 @@ void diagram_draw_bars(const drawing *d, const GArray *bars)
 {
     for (guint k = 0; k < bars->len; k++) {
         const bar *b = &g_array_index(bars, bar, k);
-        diagram_rectangle(d, style_of(b->interval.kind), &b->place);
+        diagram_rectangle(d, style_of(&b->interval), &b->place);
     }
 }
 
@@ -183,7 +183,12 @@ static const char *const *bar_texts(const drawing *d, const interval *i)
     static const char *const only_holds[] = {"in the critical section", "holds", NULL};
     static const char *const waits_for_lock[] = {"waits for %u", "%u", NULL};
     static const char *const holds_lock[] = {"holds %u", "%u", NULL};
+    static const char *const only_shared[] = {"holds (shared)", "shared", NULL};
+    static const char *const shared[] = {"holds %u (shared)", "%u", NULL};
     bool has_one = d->picture->resources == 1, is_local = i->resource >= d->picture->resources;
+    if (interval_is_shared_hold(i)) {
+        return has_one && !is_local ? only_shared : shared;
+    }
     return is_local && kind == INTERVAL_WAITING   ? waits_for_lock
            : is_local && kind == INTERVAL_HOLDING ? holds_lock
            : has_one && kind == INTERVAL_WAITING  ? only_waits
@@ -276,7 +281,7 @@ void diagram_name_bars(drawing *d, const GArray *bars)
     for (guint i = 0; i < bars->len; i++) {
         const bar *b = &g_array_index(bars, bar, i);
         char *subject = subject_of(d->picture, &b->interval);
-        d->needs_legend[style_of(b->interval.kind)] |= !name_bar(d, b, subject);
+        d->needs_legend[style_of(&b->interval)] |= !name_bar(d, b, subject);
         g_free(subject);
     }
 }

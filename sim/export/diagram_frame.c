@@ -452,6 +452,9 @@ static int64_t draw_legend(drawing *d)
                  {DIAGRAM_HOLDING, has_one          ? "in the critical section"
                                    : d->has_numbers ? "holds a resource (number)"
                                                     : "holds a resource"},
+                 {DIAGRAM_SHARED, has_one          ? "holds (shared)"
+                                  : d->has_numbers ? "holds a resource (number; shared)"
+                                                   : "holds a resource (shared)"},
                  {DIAGRAM_LEADING, "leader"},
                  {DIAGRAM_ACCESSING, "a call or an access is in progress"},
                  {DIAGRAM_INSTANT, "read, write, or jump of a clock"},

@@ -13,6 +13,7 @@ const diagram_look diagram_looks[DIAGRAM_STYLES] = {
     [DIAGRAM_ACCESSING] = {.name = "accessing", .fill = "#c6ebdc", .stroke = "#009e73", .width = 6},
     [DIAGRAM_LEADING] = {.name = "leading", .fill = "#e6bdd4", .stroke = "#a8527f", .width = 6},
     [DIAGRAM_HOLDING] = {.name = "holding", .fill = "#7fc4ec", .stroke = "#0072b2", .width = 6},
+    [DIAGRAM_SHARED] = {.name = "shared", .fill = "#e1f1fb", .stroke = "#0072b2", .width = 6},
     [DIAGRAM_PAUSED] = {.name = "paused", .fill = "#d1d9e0", .stroke = "#59636e", .width = 6},
     [DIAGRAM_UNSTARTED] = {.name = "unstarted", .fill = "#f6f8fa", .stroke = "#424a53", .width = 6},
     [DIAGRAM_CRASHED] = {.name = "crashed", .fill = "#424a53", .stroke = "#424a53", .width = 6},

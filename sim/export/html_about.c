@@ -25,6 +25,7 @@ static const char *const column_names[COLUMNS] = {
     [COLUMN_SPAN_NODE] = "spanNode",
     [COLUMN_SPAN_CLIENT] = "spanClient",
     [COLUMN_SPAN_RESOURCE] = "spanResource",
+    [COLUMN_SPAN_READS] = "spanReads",
     [COLUMN_SPAN_FROM] = "spanFrom",
     [COLUMN_SPAN_TO] = "spanTo",
     [COLUMN_SPAN_FROM_AT] = "spanFromAt",

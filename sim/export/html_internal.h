@@ -29,6 +29,7 @@ typedef enum html_column {
     COLUMN_SPAN_NODE,
     COLUMN_SPAN_CLIENT, /* signed */
     COLUMN_SPAN_RESOURCE,
+    COLUMN_SPAN_READS,   /* 1: a shared hold */
     COLUMN_SPAN_FROM,    /* signed: index of the first record, minus that of the previous span */
     COLUMN_SPAN_TO,      /* index of the last record, minus that of the first, + 1; 0: no end */
     COLUMN_SPAN_FROM_AT, /* signed: time of the beginning, minus that of the previous span */

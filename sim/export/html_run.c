@@ -290,6 +290,7 @@ static void put_spans(html_run *h, int64_t now)
         put(h, COLUMN_SPAN_NODE, span->node);
         put_signed(&h->columns[COLUMN_SPAN_CLIENT], span->client);
         put(h, COLUMN_SPAN_RESOURCE, span->resource);
+        put(h, COLUMN_SPAN_READS, interval_is_shared_hold(span));
         put_signed(&h->columns[COLUMN_SPAN_FROM], (int64_t)(from - last_from));
         put(h, COLUMN_SPAN_TO, span->last ? to - from + 1 : 0);
         put_signed(&h->columns[COLUMN_SPAN_FROM_AT], span->from - last_at);

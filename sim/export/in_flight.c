@@ -152,10 +152,10 @@ void in_flight_record(in_flight *f, const world *w, const record *r)
     }
 }
 
-int64_t in_flight_sent_at(const in_flight *f, uint64_t number)
+bool in_flight_is_send_selected(const in_flight *f, uint64_t number)
 {
     const sent_message *message = map_find(&f->sent, number);
-    return message ? message->at : -1;
+    return message && message->is_selected && window_overlaps(f->seen, message->at, message->at);
 }
 
 uint64_t in_flight_pending(const in_flight *f)

@@ -18,8 +18,8 @@ in_flight *in_flight_new(const window *seen,
                          void (*report)(void *context, int64_t at, uint64_t messages),
                          void *context);
 void in_flight_record(in_flight *f, const world *w, const record *r);
-/* The time of the SEND with this number; -1 if the first copy of the message ended long ago. */
-int64_t in_flight_sent_at(const in_flight *f, uint64_t number);
+/* Is the SEND with this number selected? False if the first copy of the message ended long ago. */
+bool in_flight_is_send_selected(const in_flight *f, uint64_t number);
 /* The number of rows that are not reported yet; that of the present time can be missing. */
 uint64_t in_flight_pending(const in_flight *f);
 void in_flight_end(in_flight *f, int64_t at); /* the run ends: reports the rest and frees it */

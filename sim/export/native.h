@@ -29,7 +29,8 @@ void native_close(native_trace *t); /* NULL is allowed */
 const export_about *native_about(const native_trace *t); /* its window is the whole run */
 /* The end of the run or, if the trace is damaged, of its valid part. */
 const export_end *native_end(const native_trace *t);
-/* Describes the damage in one sentence that names the frame and its records; NULL: none. */
+/* Describes the damage in one sentence that names the frame and its records, or says that the trace
+ * is the copy of an incomplete one; NULL: it is complete. */
 const char *native_fault(const native_trace *t);
 uint64_t native_records(const native_trace *t); /* number of valid records */
 bool native_has_states(const native_trace *t);

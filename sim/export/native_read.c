@@ -103,6 +103,7 @@ native_trace *native_open(const char *file, GError **error)
         frames_damaged(&t->frames, last, "is invalid");
     }
     end_if_damaged(t);
+    t->is_partial_copy = !t->frames.fault && t->head->end.digest[0] == '\0';
     return t;
 }
 
@@ -144,7 +145,9 @@ const export_end *native_end(const native_trace *t)
 
 const char *native_fault(const native_trace *t)
 {
-    return t->frames.fault;
+    return t->frames.fault      ? t->frames.fault
+           : t->is_partial_copy ? "it is the copy of an incomplete trace"
+                                : NULL;
 }
 
 uint64_t native_records(const native_trace *t)

@@ -29,10 +29,11 @@ struct native_trace {
     uint32_t handling;            /* the node to which the next changes belong; NOBODY: none */
     uint32_t messages[STACK_MAX]; /* by component: number of message types */
     world *world;
-    map in_flight;       /* number of a SEND -> sent * */
-    unsigned char *body; /* of the current record, followed by zeros */
-    size_t dirty;        /* bytes of it that are not zero */
-    char *missing;       /* explains that the trace is damaged */
+    map in_flight;        /* number of a SEND -> sent * */
+    unsigned char *body;  /* of the current record, followed by zeros */
+    size_t dirty;         /* bytes of it that are not zero */
+    char *missing;        /* explains that the trace is damaged */
+    bool is_partial_copy; /* its frames are valid, but `export` has made it from a part */
     const char *(*reason_to_stop)(const void *context); /* NULL: there is none */
     const void *stop_context;
     void (*on_epilogue)(void *context); /* NULL: there is none */

@@ -294,10 +294,11 @@ static void end(void *self, const world *w, const export_end *how)
         g_string_append(s->out.text, "arrows are in the order of arrival, not of sending\n");
     }
     if (in_flight > 0) {
+        const bool is_part = how->digest[0] == '\0'; /* the run went on */
         begin_note(s, NOBODY);
-        g_string_append_printf(s->out.text,
-                               "%" G_GUINT64_FORMAT " %s in flight at the end of the run\n",
-                               in_flight, plural_of(in_flight, "message is", "messages are"));
+        g_string_append_printf(s->out.text, "%" G_GUINT64_FORMAT " %s in flight %s\n", in_flight,
+                               plural_of(in_flight, "message is", "messages are"),
+                               is_part ? "after the last record" : "at the end of the run");
     }
     if (s->others > 0) {
         begin_note(s, NOBODY);

@@ -42,6 +42,13 @@ typedef struct interval {
     uint64_t first, last; /* records that began and ended it; last 0: the run ended first */
 } interval;
 
+/* Formats give the mode only for holds: `reads` of a wait can be that of another process of the
+ * node. */
+static inline bool interval_is_shared_hold(const interval *i)
+{
+    return i->kind == INTERVAL_HOLDING && i->reads;
+}
+
 typedef struct intervals intervals;
 
 /* `on_interval` receives each interval when it ends. Intervals that end with the same record arrive

@@ -99,6 +99,7 @@ static bool update_held(local_locks *l)
     return true;
 }
 
+/* NULL if the hold has ended. A change between shared and exclusive begins a new one. */
 static const held_lock *find_held(const local_locks *l, const local_lock *lock)
 {
     int64_t position;
@@ -108,7 +109,7 @@ static const held_lock *find_held(const local_locks *l, const local_lock *lock)
     const held_lock *held = &g_array_index(l->held, held_lock, position);
     bool is_its = held->opened > 0 ? has_opened(lock->caller, held->opened)
                                    : held->owner == lock->caller || held->owner == NULL;
-    return is_its ? held : NULL;
+    return is_its && held->is_shared == lock->interval.reads ? held : NULL;
 }
 
 static bool is_in_call(const local_lock *lock)
@@ -240,7 +241,7 @@ static void begin_holdings(local_locks *l, const record *r)
         const caller *c = held->opened > 0 ? l->calls->callers->pdata[h->order] : held->owner;
         local_lock *lock = begin(l, INTERVAL_HOLDING, c, held->object, r);
         lock->opened = held->opened;
-        lock->interval.reads = held->opened > 0 && held->is_shared;
+        lock->interval.reads = held->is_shared;
     }
     g_array_free(found, TRUE);
 }

@@ -9,7 +9,8 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
-    'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown');
+    'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
+    'situationInWords');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -140,6 +141,7 @@ function readersAreNoRivals() {
     equal(nodesAt(run, index).map(({ word, isBad }) => [word, isBad]).slice(2), [['reads', true], ['holds', true]], 'the stage tells readers from writers');
     equal(sentencesOf(run, /now/).slice(0, 2), ['n1 and n2 hold the resource now, to read', 'n3 holds the resource now'], 'so does the story');
     equal(nodesAt(run, run.at.lastIndexOf(52e6)).map(({ word, isBad }) => [word, isBad]).slice(1, 3), [['reads', false], ['reads', false]], 'two readers are no violation');
+    equal(viewer.situationInWords(run, run.at.lastIndexOf(52e6)), 'n1 and n2 hold the resource to read.', 'the situation names the mode');
 }
 
 function raftIsToldTruly() {
