@@ -76,6 +76,7 @@ static uint64_t holding_key(uint64_t object, uint64_t opened, const caller *hold
     return lock_key(object, opened) << 24 | holder->index;
 }
 
+/* NULL if the hold has ended. A change between shared and exclusive begins a new one. */
 static const held_lock *find_held(const local_locks *l, const local_lock *lock)
 {
     const held_lock *held = find_lock(l->calls, lock->object, lock->opened);
@@ -84,7 +85,7 @@ static const held_lock *find_held(const local_locks *l, const local_lock *lock)
     }
     bool is_its = held->opened > 0 ? has_opened(lock->caller, held->opened)
                                    : held->owner == lock->caller || held->owner == NULL;
-    return is_its ? held : NULL;
+    return is_its && held->is_shared == lock->interval.reads ? held : NULL;
 }
 
 static bool is_in_call(const local_lock *lock)

@@ -148,9 +148,9 @@ void safe_string_open(lua_State *lua)
 {
     static const char *const originals[] = {"byte",    "char", "format", "len", "lower",
                                             "reverse", "sub",  "upper",  NULL};
-    static const luaL_Reg wrappers[] = {{"byte", byte},       {"char", of_bytes},
-                                        {"format", format},   {"lower", convert},
-                                        {"reverse", convert}, {"upper", convert},
+    static const luaL_Reg wrappers[] = {{"byte", byte},         {"char", of_bytes},
+                                        {"format", format},     {"lower", convert},
+                                        {"reverse", convert},   {"upper", convert},
                                         {"sub", from_position}, {NULL, NULL}};
     static const luaL_Reg own[] = {{"find", safe_find}, {"gmatch", safe_gmatch},
                                    {"gsub", safe_gsub}, {"match", safe_match},
