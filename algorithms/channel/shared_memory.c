@@ -426,6 +426,10 @@ static int64_t wait(dasim_node *self, process_state *t, opened *its)
     if (owns && o->type == DASIM_ATTACH_ERRORCHECK && !tries) {
         return DASIM_EDEADLK;
     }
+    if (its->locked == (t->call.flags & DASIM_WAIT_SHARED ? LOCKED_SHARED : LOCKED)) {
+        answer(self, t, 0);
+        return 0;
+    }
     if (its->locked) { /* to change the kind of lock, the old one is released first */
         its->locked = UNLOCKED;
         serve(self, index);

@@ -197,6 +197,7 @@ static void lock(descriptors *d, const caller *c, const open_end *end, int64_t n
     bool is_mutex = end->kind == DASIM_ATTACH_MUTEX;
     held_lock new = {.object = end->object,
                      .opened = is_mutex ? 0 : end->opened,
+                     .node = c->node,
                      .owner = is_mutex ? c : NULL,
                      .taken_at = now,
                      .depth = 1,
@@ -205,7 +206,7 @@ static void lock(descriptors *d, const caller *c, const open_end *end, int64_t n
     touch_holders(d, c, old ? old : &new);
     if (old) {
         new.depth = is_mutex && old->owner == c ? old->depth + 1 : 1;
-        new.taken_at = new.depth > 1 ? old->taken_at : now;
+        new.taken_at = new.depth > 1 || !is_mutex ? old->taken_at : now;
         g_array_index(d->locks, held_lock, lock_position(d, old)) = new;
     } else {
         map_put(&d->lock_index, lock_key(new.object, new.opened), d->locks->len);
@@ -325,14 +326,14 @@ static void crash(descriptors *d, uint32_t node, const record *r)
             each->state = IMPROVISED_FREE;
         }
     }
+    for (guint i = d->locks->len; i-- > 0;) {
+        if (g_array_index(d->locks, held_lock, i).node == node) {
+            remove_lock(d, i);
+        }
+    }
     for (guint i = 0; i < d->callers->len; i++) {
         caller *c = d->callers->pdata[i];
         if (c->node == node) {
-            for (guint k = d->locks->len; k-- > 0;) {
-                if (g_array_index(d->locks, held_lock, k).owner == c) {
-                    remove_lock(d, k);
-                }
-            }
             end_process(d, c, r);
         }
     }
@@ -628,12 +629,14 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
 }
 
 /* A process that waits for a condition unlocks the mutex once, so it can still hold a recursive
- * one. A process that locks a file again releases its old lock first. */
+ * one. A process that changes the mode of a file lock releases its old lock first. */
 static void release_before_wait(descriptors *d, const caller *c)
 {
     const open_end *end = end_at(c, c->call.descriptor);
     const held_lock *held = end ? lock_at(d, end) : NULL;
-    if (held && (c->call.size > 0 ? held->owner == c : held->opened > 0)) {
+    const bool shares = c->call.flags & DASIM_WAIT_SHARED;
+    if (held &&
+        (c->call.size > 0 ? held->owner == c : held->opened > 0 && held->is_shared != shares)) {
         unlock(d, c, end);
     }
 }

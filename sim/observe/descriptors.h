@@ -111,6 +111,7 @@ typedef struct caller {
 
 typedef struct held_lock {
     uint64_t object, opened;
+    uint32_t node;
     const caller *owner; /* of a mutex; NULL: it has ended ... */
     moment_of_run ended; /* ... at this time ... */
     uint32_t index;      /* ... and had this index on its node */

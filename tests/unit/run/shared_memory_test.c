@@ -126,6 +126,12 @@ static const lesson programs_have_the_expected_results[] = {
      "function(p) p:sleep('1us') local f = p:attach('f', 'rw', { file = true }) "
      "assert(p:flock(f, 'shared', { timeout = '0s' }) == false) "
      "assert(p:flock(f, 'shared') == true) assert(p:read(f, 0) == 1) end"},
+    {"a second flock with the same mode keeps the lock",
+     "function(p) local f = p:attach('f', 'rw', { file = true }) p:flock(f, 'exclusive') "
+     "p:sleep('2ms') assert(p:flock(f, 'exclusive', { timeout = '0s' }) == true) "
+     "p:write(f, 0, 1) p:flock(f, 'unlock') end,"
+     "function(p) p:sleep('1ms') local f = p:attach('f', 'rw', { file = true }) "
+     "p:flock(f, 'shared') assert(p:read(f, 0) == 1) end"},
     {"a child has what its parent has",
      "function(p) local m = p:attach('a', 'rw') "
      "local c = p:fork(function(c) c:write(m, 0, 7) end) p:wait(c) "
