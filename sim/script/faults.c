@@ -216,10 +216,17 @@ static int make_change(lua_State *L)
     return 1;
 }
 
-/* The size of the shortest message that contains the beginning of this field. The beginning is
- * enough, because a module sends only the used part of a list. `size`: of the longest message. */
-static uint32_t size_with_field(const shape *field, uint32_t size)
+/* The size of the shortest message that contains the beginning of this field. A list with a length
+ * needs room for this length and for its new entries in `value`, because a module can send only the
+ * used part of it. `size`: of the longest message. */
+static uint32_t size_with_field(const shape *field, const unsigned char *value, uint32_t size)
 {
+    if (field->used && shape_is_leaf(field->parts)) {
+        const shape *entry = field->parts;
+        uint32_t length = shape_length(field, value, 0);
+        uint32_t last = length > 0 ? entry->offset + (length - 1) * entry->stride : 0;
+        return MAX(field->used->offset, last) + 1;
+    }
     unsigned char *marks = g_malloc0(size);
     shape_mark(field, marks, 0);
     uint32_t offset = 0;
@@ -228,6 +235,20 @@ static uint32_t size_with_field(const shape *field, uint32_t size)
     }
     g_free(marks);
     return MIN(offset + 1, size);
+}
+
+/* A list that has the same field for its length as `list`, and is in `mask`; NULL: none. */
+static const shape *changed_with_length_of(const shape *message, const shape *list,
+                                           const unsigned char *mask)
+{
+    for (uint32_t i = 0; list->used && i < message->count; i++) {
+        const shape *other = &message->parts[i];
+        if (other != list && other->used && other->used->offset == list->used->offset &&
+            leaf_get(other->parts, mask, 0) != 0) {
+            return other;
+        }
+    }
+    return NULL;
 }
 
 /* The change for one message of a component. If the message lacks one of the fields, `value` of the
@@ -253,11 +274,16 @@ static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t compo
             value = NULL;
             break;
         }
+        const shape *other = changed_with_length_of(s, part, mask);
+        const uint32_t length = other ? shape_length(other, value, 0) : 0;
         lua_rawget(L, table);
         value_store(L, lua_gettop(L), part->name, part, value, 0, of->world.nodes);
+        if (other) {
+            list_check_length(L, part, value, 0, other, length);
+        }
         shape_mark(part, mask, 0);
         sandbox_charge(L, size / 16);
-        const uint32_t needed = size_with_field(part, size);
+        const uint32_t needed = size_with_field(part, value, size);
         size_min = MAX(size_min, needed);
         lua_pop(L, 1);
     }

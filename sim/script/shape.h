@@ -40,9 +40,12 @@ struct shape {
     const char *const *values; /* the names of a choice; ends with NULL */
     uint32_t count;            /* of members, or of entries */
     shape *parts;
-    shape *used;         /* of a list: a leaf, how many entries are in use. The others are 0 */
-    const char *message; /* of a list whose entries are messages, until shape_complete() */
-    int line;            /* in which such a list is declared */
+    /* Of a list: a leaf, how many entries are in use. The others are 0. NULL: all are in use, as in
+     * an array of a module in C. */
+    shape *used;
+    const shape *as_long_as; /* of a list in C: an earlier one with the same `used`; NULL: none */
+    const char *message;     /* of a list whose entries are messages, until shape_complete() */
+    int line;                /* in which such a list is declared */
     uint32_t moves; /* how often such a value was replaced, or entries of the list have moved: older
                           * views are no longer valid */
     int metatable;  /* of views of such a value; see view.c */
@@ -77,7 +80,8 @@ uint32_t shape_lay_out(lua_State *L, shape *s);
 /* Declares the leaves as fields, with the names of members joined: log_term. */
 const dasim_field *shape_fields(lua_State *L, const shape *s);
 /* The shape of the fields that a module in C declares for a message or an operation. Values that do
- * not fit into its size are left out. */
+ * not fit into its size are left out. The field with the length of a list is not a member, as in an
+ * algorithm in Lua. */
 void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint32_t resources,
                      shape *out);
 
@@ -86,6 +90,8 @@ void leaf_set(const shape *leaf, unsigned char *block, uint32_t at, int64_t valu
 
 /* The number of members or entries that a value has: at most `count`, whatever its bytes are. */
 uint32_t shape_length(const shape *s, const unsigned char *block, uint32_t at);
+/* Does nothing if the value always has `count` members or entries. */
+void shape_set_length(const shape *s, unsigned char *block, uint32_t at, int64_t length);
 
 /* The member of a record; NULL: there is none. */
 const shape *shape_member(const shape *of, const char *name);

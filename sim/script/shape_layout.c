@@ -134,41 +134,84 @@ const dasim_field *shape_fields(lua_State *L, const shape *s)
     return d.fields;
 }
 
+/* Returns the number of values of the field that fit into the message. */
+static uint32_t leaf_of_field(const dasim_message *m, const dasim_field *f, uint32_t nodes,
+                              uint32_t resources, shape *leaf)
+{
+    static const shape_kind kinds[DASIM_TYPES] =
+        {[DASIM_BOOL] = SHAPE_SWITCH, [DASIM_NODE] = SHAPE_NODE, [DASIM_TIME] = SHAPE_TIME};
+    *leaf = (shape){.kind = f->values ? SHAPE_CHOICE : kinds[f->type],
+                    .type = f->type,
+                    .offset = field_offset(m->fields, (uint32_t)(f - m->fields), nodes, resources),
+                    .stride = field_stride(f),
+                    .initial = f->type == DASIM_NODE ? DASIM_NO_NODE : 0,
+                    .values = f->values};
+    uint64_t first_end = (uint64_t)leaf->offset + field_type_size(f->type);
+    uint32_t room = first_end > m->size ? 0 : (uint32_t)(m->size - first_end) / leaf->stride + 1;
+    return MIN(field_count(f, nodes, resources), room);
+}
+
+/* Is `length` the field that says how many entries the list has? */
+static bool is_length_of(const dasim_field *length, const dasim_field *list)
+{
+    return field_first_index(list) == 1 && g_strcmp0(list->used, length->name) == 0;
+}
+
+static bool is_length(const dasim_field *length, const dasim_field *fields)
+{
+    while (fields->name && !is_length_of(length, fields)) {
+        fields++;
+    }
+    return fields->name != NULL;
+}
+
+/* Connects the last member of `whole`, the field `f`, with the field that has its length. */
+static void connect_length(lua_State *L, const dasim_message *m, const dasim_field *f,
+                           uint32_t nodes, uint32_t resources, shape *whole)
+{
+    shape *list = &whole->parts[whole->count - 1];
+    for (const dasim_field *length = m->fields; length->name; length++) {
+        if (is_length_of(length, f)) {
+            list->used = script_allocate(L, sizeof *list->used);
+            bool fits = leaf_of_field(m, length, nodes, resources, list->used) > 0;
+            uint32_t bits = 8 * MIN(field_type_size(length->type), 4);
+            list->count = fits ? MIN(list->count, UINT32_MAX >> (32 - bits)) : 0;
+            list->used = fits ? list->used : NULL;
+        }
+    }
+    for (const shape *other = whole->parts; list->used && other < list; other++) {
+        if (other->used && other->used->offset == list->used->offset) {
+            list->as_long_as = other;
+        }
+    }
+}
+
 void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint32_t resources,
                      shape *out)
 {
-    const dasim_field *fields = m->fields;
-    static const shape_kind kinds[DASIM_TYPES] =
-        {[DASIM_BOOL] = SHAPE_SWITCH, [DASIM_NODE] = SHAPE_NODE, [DASIM_TIME] = SHAPE_TIME};
     uint32_t count = 0;
-    while (fields && fields[count].name) {
+    while (m->fields && m->fields[count].name) {
         count++;
     }
     *out = (shape){.kind = SHAPE_RECORD};
     out->parts = script_allocate(L, (count + 1) * sizeof *out->parts);
     for (uint32_t i = 0; i < count; i++) {
-        const dasim_field *f = &fields[i];
-        shape leaf = {.name = f->name,
-                      .kind = f->values ? SHAPE_CHOICE : kinds[f->type],
-                      .type = f->type,
-                      .offset = field_offset(fields, i, nodes, resources),
-                      .stride = f->stride ? f->stride : field_type_size(f->type),
-                      .initial = f->type == DASIM_NODE ? DASIM_NO_NODE : 0,
-                      .values = f->values};
-        uint64_t first_end = (uint64_t)leaf.offset + field_type_size(f->type);
-        if (first_end > m->size) {
+        const dasim_field *f = &m->fields[i];
+        shape leaf;
+        uint32_t values = leaf_of_field(m, f, nodes, resources, &leaf);
+        if (values == 0 || is_length(f, m->fields)) {
             continue;
         }
-        uint32_t room = (uint32_t)(m->size - first_end) / leaf.stride + 1;
-        uint32_t values = MIN(field_count(f, nodes, resources), room);
         shape *part = &out->parts[out->count++];
         *part = leaf;
-        if (f->count > 0) {
-            shape *entry = script_allocate(L, sizeof *entry);
-            *entry = leaf;
-            entry->name = NULL;
-            *part = (shape){.name = f->name, .kind = SHAPE_ROW, .count = values, .parts = entry};
+        if (field_is_list(f)) {
+            *part = (shape){.kind = field_first_index(f) == 1 ? SHAPE_LIST : SHAPE_ROW,
+                            .count = values,
+                            .parts = script_allocate(L, sizeof leaf)};
+            *part->parts = leaf;
+            connect_length(L, m, f, nodes, resources, out);
         }
+        part->name = f->name;
     }
 }
 
@@ -187,8 +230,15 @@ void leaf_set(const shape *leaf, unsigned char *block, uint32_t at, int64_t valu
 
 uint32_t shape_length(const shape *s, const unsigned char *block, uint32_t at)
 {
-    uint32_t used = s->kind == SHAPE_LIST ? (uint32_t)leaf_get(s->used, block, at) : s->count;
+    uint32_t used = s->used ? (uint32_t)leaf_get(s->used, block, at) : s->count;
     return MIN(used, s->count);
+}
+
+void shape_set_length(const shape *s, unsigned char *block, uint32_t at, int64_t length)
+{
+    if (s->used) {
+        leaf_set(s->used, block, at, length);
+    }
 }
 
 static uint64_t count_steps(const shape *s)
@@ -212,7 +262,7 @@ static void write_all(const shape *s, unsigned char *block, uint32_t at, bool in
         leaf_set(s, block, at, initial ? s->initial : 0);
         return;
     }
-    if (s->kind == SHAPE_LIST) {
+    if (s->used) {
         leaf_set(s->used, block, at, 0);
         initial = false; /* entries that are not in use are 0 */
     }
@@ -238,9 +288,7 @@ void shape_mark(const shape *s, unsigned char *block, uint32_t at)
         leaf_set(s, block, at, -1);
         return;
     }
-    if (s->kind == SHAPE_LIST) {
-        leaf_set(s->used, block, at, -1);
-    }
+    shape_set_length(s, block, at, -1);
     for (uint32_t i = 0; i < s->count; i++) {
         bool is_record = s->kind == SHAPE_RECORD;
         shape_mark(&s->parts[is_record ? i : 0], block, is_record ? at : at * s->count + i);
@@ -268,7 +316,7 @@ void shape_assign(lua_State *L, const shape *to, unsigned char *to_block, uint32
         }
         return;
     }
-    if (to->kind == SHAPE_LIST) {
+    if (to->used) {
         leaf_set(to->used, to_block, to_at, shape_length(from, from_block, from_at));
     }
     for (uint32_t i = 0; i < to->count; i++) {

@@ -52,6 +52,10 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
  * me.log[1] }. Afterwards, views of the old value are no longer valid. */
 void value_replace(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
                    uint32_t at, uint32_t nodes);
+/* Two lists of a module in C can have one field for their length. Fails unless `list`, which was
+ * just written, has the `length` that `other` had before. */
+void list_check_length(lua_State *L, const shape *list, const unsigned char *bytes, uint32_t at,
+                       const shape *other, uint32_t length);
 
 /* Returns true for the values that a reader can take for false, although Lua does not: a number or
  * a duration, which can be 0, nobody, and a method that is not called. */

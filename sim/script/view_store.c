@@ -109,18 +109,33 @@ static void refuse_hidden_values(lua_State *L, int index, const char *name)
     }
 }
 
+void list_check_length(lua_State *L, const shape *list, const unsigned char *bytes, uint32_t at,
+                       const shape *other, uint32_t length)
+{
+    uint32_t own = shape_length(list, bytes, at);
+    if (own != length) {
+        fail_at(L, line_of_caller(L),
+                "%s has %u %s and %s has %u, but these lists must have the same length",
+                other->name, length, plural_of(length, "entry", "entries"), list->name, own);
+    }
+}
+
 static void store_record(lua_State *L, int index, const char *name, const shape *s,
                          unsigned char *bytes, uint32_t at, uint32_t nodes)
 {
     uint32_t found = 0, given = 0;
     for (uint32_t i = 0; i < s->count; i++) {
-        const shape *part = &s->parts[i];
+        const shape *part = &s->parts[i], *other = part->as_long_as;
+        uint32_t length = other ? shape_length(other, bytes, at) : 0;
         lua_pushstring(L, part->name);
         if (lua_rawget(L, index) == LUA_TNIL) {
             shape_fill(part, bytes, at);
         } else {
             value_store(L, lua_gettop(L), part->name, part, bytes, at, nodes);
             found++;
+        }
+        if (other) {
+            list_check_length(L, part, bytes, at, other, length);
         }
         lua_pop(L, 1);
     }
@@ -199,10 +214,10 @@ static void store_list(lua_State *L, int index, const char *name, const shape *s
             value_store(L, lua_gettop(L), name, s->parts, bytes, entry, nodes);
             lua_pop(L, 1);
         } else {
-            shape_clear(s->parts, bytes, entry);
+            (s->used ? shape_clear : shape_fill)(s->parts, bytes, entry);
         }
     }
-    leaf_set(s->used, bytes, at, (int64_t)count);
+    shape_set_length(s, bytes, at, (int64_t)count);
 }
 
 /* Is it the member that gets the sender of the message `v`? */
@@ -271,12 +286,16 @@ static void store_view(lua_State *L, const view *from, const unsigned char *from
     }
     view part = *from;
     for (uint32_t i = 0; s->kind == SHAPE_RECORD && i < s->count; i++) {
-        const shape *member = &s->parts[i];
+        const shape *member = &s->parts[i], *other = member->as_long_as;
+        uint32_t other_length = other ? shape_length(other, bytes, at) : 0;
         part.shape = shape_member(given, member->name);
         if (part.shape) {
             store_view(L, &part, from_bytes, member->name, member, bytes, at);
         } else {
             shape_fill(member, bytes, at);
+        }
+        if (other) {
+            list_check_length(L, member, bytes, at, other, other_length);
         }
     }
     for (uint32_t i = 0; s->kind != SHAPE_RECORD && i < s->count; i++) {
@@ -285,12 +304,10 @@ static void store_view(lua_State *L, const view *from, const unsigned char *from
         if (i < length) {
             store_view(L, &part, from_bytes, name, s->parts, bytes, at * s->count + i);
         } else {
-            (s->kind == SHAPE_LIST ? shape_clear : shape_fill)(s->parts, bytes, at * s->count + i);
+            (s->used ? shape_clear : shape_fill)(s->parts, bytes, at * s->count + i);
         }
     }
-    if (s->kind == SHAPE_LIST) {
-        leaf_set(s->used, bytes, at, length);
-    }
+    shape_set_length(s, bytes, at, length);
 }
 
 void value_store(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
