@@ -142,16 +142,43 @@ static int content_length(lua_State *lua)
     return 1;
 }
 
-static void copy_entries(lua_State *lua, int from, int to, bool only_metamethods)
+static bool is_object(lua_State *lua, int key)
+{
+    return !lua_isstring(lua, key) && !lua_isboolean(lua, key);
+}
+
+static bool is_no_object(lua_State *lua, int key)
+{
+    return !is_object(lua, key);
+}
+
+static void copy_entries(lua_State *lua, int from, int to, bool (*is_wanted)(lua_State *, int key))
 {
     for (lua_pushnil(lua); lua_next(lua, from); lua_pop(lua, 1)) {
-        sandbox_charge(lua, 4);
-        if (!only_metamethods || is_metamethod(lua, -2)) {
+        sandbox_charge(lua, 2);
+        if (is_wanted(lua, -2)) {
             lua_pushvalue(lua, -2);
             lua_pushvalue(lua, -2);
             lua_rawset(lua, to);
         }
     }
+}
+
+/* The order of lua_next() can depend on addresses, and must not decide the length of a list with
+ * holes. So the copy has room for all other keys before it gets those that are objects. It keeps
+ * the length, unless most of the list consists of holes. */
+static void push_copy(lua_State *lua, int table)
+{
+    const lua_Unsigned length = lua_rawlen(lua, table);
+    int count = 0, listed = 0;
+    for (lua_pushnil(lua); lua_next(lua, table); lua_pop(lua, 1)) {
+        count += is_no_object(lua, -2);
+        listed += lua_isinteger(lua, -2) && (lua_Unsigned)lua_tointeger(lua, -2) - 1 < length;
+    }
+    const bool is_list = length / 8 <= (lua_Unsigned)listed;
+    lua_createtable(lua, is_list ? (int)length : 0, is_list ? count - listed : count);
+    copy_entries(lua, table, lua_gettop(lua), is_no_object);
+    copy_entries(lua, table, lua_gettop(lua), is_object);
 }
 
 const char *sandbox_changed_metamethod(lua_State *lua)
@@ -184,8 +211,7 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
         lua_pop(lua, 1);
         return;
     }
-    lua_newtable(lua);
-    copy_entries(lua, table, content, false);
+    push_copy(lua, table);
     for (lua_pushnil(lua); lua_next(lua, content); lua_pop(lua, 1)) {
         if (!is_metamethod(lua, -2)) {
             lua_pushvalue(lua, -2);
@@ -203,7 +229,7 @@ void sandbox_make_constant(lua_State *lua, lua_CFunction refuse)
     lua_pushvalue(lua, before);
     lua_setfield(lua, meta, "__metatable"); /* what getmetatable() returns */
     if (lua_istable(lua, before)) {
-        copy_entries(lua, before, meta, true);
+        copy_entries(lua, before, meta, is_metamethod);
         lua_setmetatable(lua, content);
     }
     lua_pushvalue(lua, content);

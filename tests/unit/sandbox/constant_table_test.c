@@ -111,3 +111,14 @@ Test (constant_table, gets_no_finalizer) {
     cr_expect_str_eq(result, "0");
     g_free(result);
 }
+
+Test (constant_table, keeps_the_length_of_a_list_with_holes) {
+    char *changed = result_of(
+        "local changed = 0 for objects = 0, 60 do for _, list in ipairs { { 1, 2, 4 }, "
+        "{ 1, 3, 4, 6, 8 }, { 2, 3, 4 } } do local t = {} for i = 1, objects do t[{}] = i end "
+        "for _, i in ipairs(list) do t[i] = i end local length = #t constant(t) "
+        "changed = changed + (#t == length and 0 or 1) end end return changed .. ''",
+        false);
+    cr_expect_str_eq(changed, "0");
+    g_free(changed);
+}
