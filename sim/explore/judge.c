@@ -20,8 +20,9 @@ enum {
 /* The search lets these happen, but no step of a node writes their records. */
 enum { UNSEEN_RECORDS = RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) };
 
-/* What is known of a property and a past, whatever the nodes are. */
-enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2, UNDECIDED_AT_END = 4 };
+/* What is known of a property and a past, whatever the nodes are. NEEDS_WRITE: it is false, but
+ * counts as HOLDS_SO_FAR, because a later write can make it true. */
+enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2, UNDECIDED_AT_END = 4, NEEDS_WRITE = 8 };
 
 typedef struct judged {
     const property *property;
@@ -530,7 +531,10 @@ static const property *first_false(property_judge *j, uint32_t number, bool is_e
             *fails = is_false = true;
         }
         is_false &= is_end || !reads_nodes || !scenario_has_moments(each->property);
-        is_false &= is_end || each->early != EARLY_PASSES;
+        if (is_false && !is_end && each->early == EARLY_PASSES) {
+            *known_of(j, number, i) |= each->property->allows_later_writes ? NEEDS_WRITE : 0;
+            is_false = false;
+        }
         if (!reads_nodes && !is_false) {
             *known_of(j, number, i) |= is_end ? HOLDS_AT_END | HOLDS_SO_FAR : HOLDS_SO_FAR;
         }
@@ -585,6 +589,50 @@ void judge_note_early(property_judge *j, const property *p, early_violation earl
         each->is_final = true;
     } else if (early == EARLY_PASSES && each->doubt == NULL) {
         each->doubt = g_strdup(judge_true_again);
+    }
+}
+
+bool judge_only_clients_write(const property_judge *j, const property *p)
+{
+    const uint32_t component = judged_of(j, p)->component;
+    bool is = p->allows_later_writes && component != STACK_MAX;
+    for (uint32_t i = 0; is && i < world_config_of(j->world)->stack_size; i++) {
+        is = i == component || !(world_below(j->world, i) >> component & 1);
+    }
+    return is;
+}
+
+static bool needs_write(const property_judge *j, uint32_t number, uint32_t i)
+{
+    return at(j, i)->reason == NULL && (*known_of(j, number, i) & NEEDS_WRITE);
+}
+
+bool judge_needs_write(const property_judge *j, uint32_t number)
+{
+    bool needs = false;
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        needs |= needs_write(j, number, i);
+    }
+    return needs;
+}
+
+const property *judge_without_clients(const property_judge *j, uint32_t number)
+{
+    for (guint i = 0; i < j->all->len; i++) {
+        if (needs_write(j, number, i) && judge_only_clients_write(j, at(j, i)->property)) {
+            return at(j, i)->property;
+        }
+    }
+    return NULL;
+}
+
+void judge_note_bound(property_judge *j, uint32_t number)
+{
+    for (guint i = 0; i < j->all->len; i++) {
+        if (needs_write(j, number, i) && at(j, i)->doubt == NULL) {
+            at(j, i)->doubt = g_strdup("it is false when a run exceeds the bound, but a later "
+                                       "write could make it true");
+        }
     }
 }
 

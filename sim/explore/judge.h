@@ -61,6 +61,16 @@ bool judge_can_pass(const property_judge *j, const property *p);
 bool judge_holds(property_judge *j, uint32_t number, const property *p);
 void judge_note_early(property_judge *j, const property *p, early_violation early);
 
+/* Is it a property that `allows_later_writes`, of a component that no other one uses? */
+bool judge_only_clients_write(const property_judge *j, const property *p);
+/* After judge_state(): has it passed over a property that is false after this past, because a later
+ * write can make it true? `j` can be NULL. */
+bool judge_needs_write(const property_judge *j, uint32_t number);
+/* The first such property that is violated if the clients make no further request; NULL: none. */
+const property *judge_without_clients(const property_judge *j, uint32_t number);
+/* A run with this past exceeds the bound, so such properties do not hold in all runs. */
+void judge_note_bound(property_judge *j, uint32_t number);
+
 /* A run ends with this past, which has been judged. A property that is inconclusive there does not
  * hold in all runs. */
 void judge_note_end(property_judge *j, uint32_t number);

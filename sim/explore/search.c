@@ -86,7 +86,8 @@ static search_end judge_run(search *x, bool is_end)
     return must_begin_again(x) ? SEARCH_AGAIN : x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
 }
 
-/* The same if the run goes on. Only an end can violate a property that can become true again. */
+/* The same if the run goes on. Only an end can violate a property that can become true again. If
+ * that needs a write, the end of the clients is enough: timers may go on for ever. */
 static search_end judge_run_so_far(search *x, uint32_t state)
 {
     property_judge *j = x->options->judge;
@@ -98,7 +99,7 @@ static search_end judge_run_so_far(search *x, uint32_t state)
         if (must_begin_again(x) || sequel == SEQUEL_STAYS_FALSE) {
             return must_begin_again(x) ? SEARCH_AGAIN : SEARCH_JUDGED;
         }
-        if (sequel == SEQUEL_BECOMES_TRUE) {
+        if (sequel != SEQUEL_HAS_PROBLEM) {
             judge_note_early(j, g_steal_pointer(&x->steps.violated), EARLY_PASSES);
         } else if (node_steps_problem(x->steps.nodes, &need, &text) == STEP_FAILED) {
             judge_note_early(j, x->steps.violated, EARLY_STAYS);
@@ -107,7 +108,27 @@ static search_end judge_run_so_far(search *x, uint32_t state)
             return SEARCH_PROBLEM;
         }
     }
+    const uint32_t *row = x->steps.row.numbers, number = row[row_past(&x->steps.row)];
+    if (end == SEARCH_COMPLETE && judge_needs_write(j, number) &&
+        state_clients_have_ended(x->options, x->steps.nodes, row, x->n)) {
+        x->steps.violated = judge_without_clients(j, number);
+        return x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
+    }
     return end;
+}
+
+/* The steps of the block from `first` on are those of this state. Beyond the bound, the search
+ * cannot see whether a write follows. */
+static void note_left_out(search *x, uint32_t first)
+{
+    const step_block *b = x->steps.block;
+    const uint32_t number = x->steps.row.numbers[row_past(&x->steps.row)];
+    const bool needs_write = judge_needs_write(x->options->judge, number);
+    for (uint32_t i = first; needs_write && i < b->step_count; i++) {
+        if (b->steps[i].fingerprint == 0) {
+            judge_note_bound(x->options->judge, number);
+        }
+    }
 }
 
 /* Notes the properties that would be violated if nothing else happened. Returns true if one can be
@@ -333,7 +354,9 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     if (b->end != SEARCH_COMPLETE) {
         return;
     }
+    const uint32_t first_step = b->step_count;
     successors_find(&x->steps, state);
+    note_left_out(x, first_step);
     if (b->end == SEARCH_COMPLETE && node_steps_refuse_accepts(x->steps.nodes)) {
         b->end = SEARCH_PROBLEM;
     }

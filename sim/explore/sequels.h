@@ -11,6 +11,7 @@
 typedef enum sequel_result {
     SEQUEL_STAYS_FALSE,
     SEQUEL_BECOMES_TRUE,
+    SEQUEL_IS_OPEN,    /* a later write can make it true, and no run was followed far enough */
     SEQUEL_HAS_PROBLEM /* see node_steps_problem(); the search can take no further steps */
 } sequel_result;
 

@@ -377,6 +377,20 @@ uint16_t state_waiting(const search_options *o, const node_steps *s, const uint3
     return (uint16_t)nodes;
 }
 
+bool state_clients_have_ended(const search_options *o, const node_steps *s, const uint32_t *row,
+                              uint32_t n)
+{
+    bool have = true;
+    for (uint32_t i = 0; i < n; i++) {
+        const node_view *v = node_steps_view(s, row[i]);
+        have &= v->action == 0 && !v->waits && (v->is_up || o->restarts == 0);
+    }
+    for (uint32_t i = 0; o->processes && i < process_steps_count(o->processes); i++) {
+        have &= process_in(row, n, i) == 0;
+    }
+    return have;
+}
+
 /* Do two clients hold the same resource, and not both as readers? */
 static bool has_overlap(const node_steps *s, const uint32_t *row, uint32_t n)
 {

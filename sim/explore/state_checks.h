@@ -14,6 +14,10 @@ search_end state_violation(const search_options *o, node_steps *s, const channel
 uint16_t state_waiting(const search_options *o, const node_steps *s, const uint32_t *row,
                        uint32_t n);
 
+/* Have all clients and processes ended, so that none of them can make a further request? */
+bool state_clients_have_ended(const search_options *o, const node_steps *s, const uint32_t *row,
+                              uint32_t n);
+
 /* A bit for each process that violates every_process_ends if it stays as it is. */
 uint16_t state_processes_left(const search_options *o, const uint32_t *row, uint32_t n);
 /* The same for servers and every_request_granted. `nodes`, `numbers`: as for state_race(). */
