@@ -520,15 +520,25 @@ static void check_surplus(transactions *self, const transaction *t)
     }
 }
 
+/* After check_list(), which finds the transactions that only a read shows as committed. */
+static bool has_committed_append(const transactions *self)
+{
+    bool has = false;
+    for (guint i = 0; i < self->history.parts->len && !has; i++) {
+        const part *p = PART(self, i);
+        has = p->value != 0 && TRANSACTION(self, p->transaction)->is_committed;
+    }
+    return has;
+}
+
 /* `kinds`: which dependencies must have no cycle. */
 static finding find_anomaly(transactions *self, unsigned kinds)
 {
     static const unsigned worst_first[] = {WW, WW | WR, WW | WR | RW};
-    bool has_read = false, has_append = false;
+    bool has_read = false;
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
         const transaction *t = TRANSACTION(self, PART(self, i)->transaction);
-        has_append |= PART(self, i)->value != 0;
         if (PART(self, i)->has_result) {
             has_read = true;
             check_list(self, i, writers, g_hash_table_lookup(lists, &PART(self, i)->key));
@@ -568,7 +578,7 @@ static finding find_anomaly(transactions *self, unsigned kinds)
     }
     finding found = self->wrong;
     self->wrong = (finding){0};
-    found.is_empty = !has_read || !has_append;
+    found.is_empty = !has_read || !has_committed_append(self);
     return found;
 }
 
@@ -611,7 +621,7 @@ static void find_first(const transactions *self, unsigned kinds, guint count, fi
     }
 }
 
-/* Has the service given up a transaction, while no answer shows that any append has taken effect?
+/* Was a transaction given up, while no answer shows whether any append has taken effect?
  * Transactions that only read need no append. */
 static bool has_only_uncertain_appends(const transaction_history *h)
 {
@@ -619,7 +629,7 @@ static bool has_only_uncertain_appends(const transaction_history *h)
     for (guint i = 0; i < h->parts->len; i++) {
         const part *p = part_at(h, i);
         const transaction *t = transaction_at(h, p->transaction);
-        if (p->value != 0 ? t->is_committed : p->has_result && p->length > 0) {
+        if (p->value != 0 ? t->is_committed || t->is_aborted : p->has_result && p->length > 0) {
             return false;
         }
         has_uncertain |= t->is_given_up && (p->value != 0 || h->ended->len == 0);
@@ -674,8 +684,9 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
 
 #define TRANSACTIONS(its_name, its_statement, its_detail, its_judge, in_real_time)                 \
     {                                                                                              \
-        .name = its_name, .subject = "completed read, or no append", .statement = its_statement,   \
-        .detail = its_detail, .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999", \
+        .name = its_name, .subject = "completed read, or no committed append",                     \
+        .statement = its_statement, .detail = its_detail,                                          \
+        .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999",                       \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
         .tie_records = INSTANT_RECORDS, .judge = its_judge, .destroy = destroy,                    \

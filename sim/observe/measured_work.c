@@ -9,7 +9,7 @@ enum { TIMES = 3 };
 
 /* What was counted until the end of the work. */
 struct work_counts {
-    uint64_t received, lost, lost_by[REASON_KINDS], leaders, uncertain;
+    uint64_t received, lost, lost_by[REASON_KINDS], leaders, uncertain, aborted;
     histogram *times[TIMES]; /* in the order of times_of() */
     guint timed_requests;
     bool has_aftermath; /* messages that follow from the requests are still in flight */
@@ -42,6 +42,7 @@ static void keep_counts(metrics *m)
     struct work_counts *kept = g_malloc(sizeof *kept + size);
     *kept = (struct work_counts){.received = m->received, .lost = m->lost, .leaders = m->leaders};
     kept->uncertain = m->uncertain;
+    kept->aborted = m->aborted;
     memcpy(kept->lost_by, m->lost_by, sizeof m->lost_by);
     kept->timed_requests = m->timed_requests ? m->timed_requests->len : 0;
     if (size > 0) {
@@ -138,6 +139,7 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
     m->lost = kept->lost;
     m->leaders = kept->leaders;
     m->uncertain = kept->uncertain;
+    m->aborted = kept->aborted;
     memcpy(m->lost_by, kept->lost_by, sizeof m->lost_by);
     for (uint32_t i = 0; i < m->message_total; i++) {
         restore_message(m, &m->messages[i], &kept->messages[i]);

@@ -325,7 +325,8 @@ static void on_response(metrics *m, const record *r)
     } else {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
-        m->uncertain += responses_last_is_uncertain(m->responses);
+        m->uncertain += g_str_has_suffix(responses_last_name(m->responses), "_UNCERTAIN");
+        m->aborted += g_str_has_suffix(responses_last_name(m->responses), "_ABORTED");
         if (!m->has_lock && !m->accesses) {
             metrics_time_request(m, since, r->at);
         }

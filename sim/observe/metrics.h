@@ -80,6 +80,7 @@ typedef struct metrics {
     responses *responses;      /* NULL: no service with answers */
     histogram *response;       /* their times */
     uint64_t uncertain;        /* those of them that are a NAME_UNCERTAIN */
+    uint64_t aborted;          /* ... or a NAME_ABORTED */
 
     /* Private to these files. */
     int64_t warm_up, last;

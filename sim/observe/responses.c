@@ -15,7 +15,7 @@ struct responses {
     uint32_t nodes;
     uint64_t open_count, stray_answers;
     uint64_t last_ended;
-    bool is_uncertain; /* the last answer */
+    const char *last_name; /* of the last answer */
     int64_t work_ends_at;
     pairing *pairing;
     map waiting;    /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
@@ -94,7 +94,7 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
         x->open_count += x->last_ended == 0;
     } else if (r->kind == RECORD_INDICATION && a && r->type >= DASIM_OWN) {
         const dasim_message *o = operation_of(a, false, r->type);
-        x->is_uncertain = o && g_str_has_suffix(o->name, "_UNCERTAIN");
+        x->last_name = o ? o->name : NULL;
         return o && o->answers && on_answer(x, r, operation_find(a, true, o->answers), since);
     }
     return false;
@@ -105,9 +105,9 @@ uint64_t responses_last_ended(const responses *x)
     return x->last_ended;
 }
 
-bool responses_last_is_uncertain(const responses *x)
+const char *responses_last_name(const responses *x)
 {
-    return x->is_uncertain;
+    return x->last_name;
 }
 
 bool responses_node_waits(const responses *x, uint32_t node)

@@ -18,8 +18,8 @@ void responses_free(responses *x);        /* NULL is allowed */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
 /* The request that the last record has answered or replaced; 0: none. */
 uint64_t responses_last_ended(const responses *x);
-/* Is the last answer a NAME_UNCERTAIN? Then its request can have taken effect or not. */
-bool responses_last_is_uncertain(const responses *x);
+/* The name of the answer for which responses_on_record() has just returned true. */
+const char *responses_last_name(const responses *x);
 /* Returns true if the node has a request in progress. */
 bool responses_node_waits(const responses *x, uint32_t node);
 uint64_t responses_open(const responses *x); /* requests in progress, of all nodes */
