@@ -36,7 +36,7 @@ typedef struct finding {
     bool lacks_request;        /* violated, because no client has made the request that is needed */
     bool is_final;             /* a property() was false at a record that its `at` selects */
     bool is_interrupted;       /* inconclusive, because an interrupt has ended the check */
-    /* "write": the service has given up such requests, and no answer shows the result of any. A
+    /* "write": such requests were given up, and no answer shows the result of any. A
      * property that holds was then never tested. NULL: the run is not like that. */
     const char *given_up;
 } finding;

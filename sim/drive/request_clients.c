@@ -20,7 +20,7 @@ typedef struct client {
     uint64_t done, turns;
     uint32_t phase, op;
     bool is_last;     /* it waits for the last read, or for its answer */
-    bool is_repeated; /* the request is a last read after one that has timed out */
+    bool is_repeated; /* the request is a last read that has timed out */
     unsigned char unused[6];
 } client;
 
@@ -291,7 +291,7 @@ static void prepare_last_read(request_clients *self, world *w, uint32_t node)
     load_wake(&self->load, w, node, time_to_last_read(self), c->turns);
 }
 
-static void send(request_clients *self, world *w, uint32_t node, bool is_repeated)
+static void send(request_clients *self, world *w, uint32_t node)
 {
     client *c = &state_of(self, w)->clients[node];
     const next_request r =
@@ -299,12 +299,23 @@ static void send(request_clients *self, world *w, uint32_t node, bool is_repeate
                    : request_draw(&self->service, &self->config, w, node, c->turns, &c->memory);
     c->op = r.op;
     c->phase = PHASE_WAITING;
-    c->is_repeated = is_repeated;
+    c->is_repeated = false;
     if (!world_request(w, node, self->service.component, r.op, r.size > 0 ? &r.argument : NULL,
                        r.size)) {
         rest(self, w, node);
     } else if (self->config.timeout > 0) {
         load_wake(&self->load, w, node, self->config.timeout, c->turns);
+    }
+}
+
+/* Without a result of the last read, the properties would not judge this node. */
+static void repeat_last_read(request_clients *self, world *w, uint32_t node)
+{
+    client *c = &state_of(self, w)->clients[node];
+    c->is_repeated = true;
+    load_wake(&self->load, w, node, self->config.timeout, c->turns);
+    if (!world_is_paused(w, node)) {
+        repeat_send(w, node, self->service.component, c->op);
     }
 }
 
@@ -316,12 +327,14 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     if (data != c->turns || (c->phase != PHASE_THINKING && c->phase != PHASE_WAITING)) {
         return;
     }
-    if (c->phase == PHASE_WAITING) {
+    if (c->phase == PHASE_WAITING && c->is_last) {
+        repeat_last_read(self, w, node);
+    } else if (c->phase == PHASE_WAITING) {
         give_up_send(w, node, self->service.component, c->op);
     } else if (c->is_last && postpones_last_read(self, w)) {
         load_wake(&self->load, w, node, s->reads_at - world_now(w), c->turns);
     } else {
-        send(self, w, node, false);
+        send(self, w, node);
     }
 }
 
@@ -334,12 +347,6 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     const dasim_algorithm *a = world_config_of(w)->stack[self->service.component].algorithm;
     if (component != self->service.component || c->phase != PHASE_WAITING ||
         !operation_completes(a, op, c->op)) {
-        return;
-    }
-    /* Without a result of the last read, the properties would not judge this node. */
-    if (c->is_last && self->config.timeout > 0 &&
-        g_str_has_suffix(a->indications[op - DASIM_OWN].name, "_UNCERTAIN")) {
-        send(self, w, node, true);
         return;
     }
     load_progress(&self->load, w);

@@ -415,8 +415,8 @@ static void judge_once(check *c, const world *w, run_end end)
     if (c->finding.given_up && c->finding.verdict == VERDICT_HOLDS && !c->finding.reason &&
         end.settled) {
         c->finding.is_empty = true;
-        c->finding.reason = g_strdup_printf("never tested: no %s has a definite result; the "
-                                            "service has answered with ..._UNCERTAIN",
+        c->finding.reason = g_strdup_printf("never tested: no %s has a definite result; "
+                                            "requests were given up with ..._UNCERTAIN",
                                             c->finding.given_up);
     }
     if (!end.settled && c->finding.verdict == VERDICT_HOLDS) {

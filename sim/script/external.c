@@ -219,6 +219,11 @@ static void ignore_answer(state *my, uint64_t number, const char *type)
     }
 }
 
+static bool has_number(const open_request *r, uint64_t number)
+{
+    return number <= r->number && r->number - number < MAX(r->attempts, 1);
+}
+
 /* A program answers the client of this node. Answers to requests that are no longer open are
  * ignored. */
 static void answer_client(dasim_node *self, uint32_t writer, const char *body)
@@ -247,7 +252,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
             dasim_arm(self, TIMER_REPEAT, 0);
         }
     }
-    while (r < my->open + OPEN_MAX && r->number != number) {
+    while (r < my->open + OPEN_MAX && !has_number(r, number)) {
         r++;
     }
     if (r == my->open + OPEN_MAX) {
@@ -362,7 +367,11 @@ static void tell_for_client(dasim_node *self, const char *body)
 static void send_request(dasim_node *self, open_request *r)
 {
     char body[512];
-    r->number = ++((stable *)self->stable)->requests;
+    uint64_t number = ++((stable *)self->stable)->requests;
+    if (r->attempts > 0) { /* a number in between belongs to another request */
+        r->attempts = number == r->number + 1 ? r->attempts + 1 : 1;
+    }
+    r->number = number;
     r->is_refused = false;
     request_write(r, body, sizeof body);
     tell_for_client(self, body);
@@ -469,19 +478,33 @@ static open_request *find_room(dasim_node *self)
     return room;
 }
 
-/* The client no longer waits for its last request `op`, so a late answer will be ignored. */
-static void give_up(dasim_node *self, uint32_t op)
+/* The last open request with the operation that GIVE_UP or REPEAT names; NULL: there is none. */
+static open_request *find_timed_out(state *my, const void *arg, size_t size)
 {
-    state *my = self->state;
+    uint32_t op = 0;
+    memcpy(&op, arg, MIN(size, sizeof op));
     open_request *last = NULL;
     for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
         last = request_is(r, op) && (last == NULL || r->number > last->number) ? r : last;
     }
-    if (last) {
-        program_reply reply;
-        reply_uncertain(last, &reply);
-        *last = (open_request){0};
-        dasim_indicate(self, reply.op, &reply.argument, reply.size);
+    return last;
+}
+
+/* The client no longer waits for this request, so a late answer will be ignored. */
+static void give_up(dasim_node *self, open_request *r)
+{
+    program_reply reply;
+    reply_uncertain(r, &reply);
+    *r = (open_request){0};
+    dasim_indicate(self, reply.op, &reply.argument, reply.size);
+}
+
+/* Answers to earlier attempts still count, so a program can be slower than the timeout. */
+static void repeat(dasim_node *self, open_request *r)
+{
+    if (!r->is_refused) { /* otherwise TIMER_REPEAT sends it */
+        r->attempts = MAX(r->attempts, 1);
+        send_request(self, r);
     }
 }
 
@@ -489,10 +512,13 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 {
     state *my = self->state;
     const dasim_algorithm *a = module_context_of(self).algorithm;
-    if (op >= DASIM_OWN && op == give_up_find(a)) {
-        uint32_t given_up = 0;
-        memcpy(&given_up, arg, MIN(size, sizeof given_up));
-        give_up(self, given_up);
+    if (op >= DASIM_OWN && (op == give_up_find(a) || op == repeat_find(a))) {
+        open_request *timed_out = find_timed_out(my, arg, size);
+        if (timed_out && op == give_up_find(a)) {
+            give_up(self, timed_out);
+        } else if (timed_out) {
+            repeat(self, timed_out);
+        }
         return;
     }
     open_request r;
@@ -691,9 +717,15 @@ char *external_missing_answer(const scenario *s, const world *w)
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
             if (r->refusals > 0 && (request_is_answered(r) || r->is_refused)) {
                 return g_strdup_printf(
-                    "the client of node %" PRIu32 " has received %" PRIu64
+                    "the client of node %" PRIu32 " has received %" PRIu32
                     " error%s instead of its answer, the last with the code %" PRId64,
                     node, r->refusals, plural_s(r->refusals), r->code);
+            }
+            if (r->attempts > 0) {
+                return g_strdup_printf("the client of node %" PRIu32
+                                       " has repeated its final read after each `timeout`, but no "
+                                       "attempt has an answer",
+                                       node);
             }
         }
     }

@@ -45,7 +45,15 @@ static const dasim_field values_fields[] = {
     {                                                                                              \
         "GIVE_UP", sizeof(uint32_t), give_up_fields                                                \
     }
+#define REPEAT                                                                                     \
+    {                                                                                              \
+        "REPEAT", sizeof(uint32_t), repeat_fields                                                  \
+    }
 
+static const dasim_field repeat_fields[] = {
+    {REPEAT_FIELD, DASIM_U32, .help = "the operation of a final read that the client sends again"},
+    {0},
+};
 static const dasim_field give_up_fields[] = {
     {GIVE_UP_FIELD, DASIM_U32, .help = "the operation whose answer the client no longer waits for"},
     {0},
@@ -62,6 +70,7 @@ static const dasim_message id_answers[] = {VALUE("GENERATE_OK", .answers = "GENE
 static const dasim_message broadcast_requests[] = {VALUE("BROADCAST"),
                                                    {.name = "READ"},
                                                    GIVE_UP,
+                                                   REPEAT,
                                                    {0}};
 static const dasim_message broadcast_answers[] = {VALUE("BROADCAST_OK", .answers = "BROADCAST"),
                                                   VALUES("READ_OK", .answers = "READ"),
@@ -69,13 +78,21 @@ static const dasim_message broadcast_answers[] = {VALUE("BROADCAST_OK", .answers
                                                         .answers = "BROADCAST"),
                                                   UNCERTAIN("READ"),
                                                   {0}};
-static const dasim_message set_requests[] = {VALUE("INSERT"), {.name = "READ"}, GIVE_UP, {0}};
+static const dasim_message set_requests[] = {VALUE("INSERT"),
+                                             {.name = "READ"},
+                                             GIVE_UP,
+                                             REPEAT,
+                                             {0}};
 static const dasim_message set_answers[] = {VALUE("INSERT_OK", .answers = "INSERT"),
                                             VALUES("READ_OK", .answers = "READ"),
                                             VALUE("INSERT_UNCERTAIN", .answers = "INSERT"),
                                             UNCERTAIN("READ"),
                                             {0}};
-static const dasim_message counter_requests[] = {VALUE("ADD"), {.name = "READ"}, GIVE_UP, {0}};
+static const dasim_message counter_requests[] = {VALUE("ADD"),
+                                                 {.name = "READ"},
+                                                 GIVE_UP,
+                                                 REPEAT,
+                                                 {0}};
 static const dasim_message counter_answers[] = {VALUE("ADD_OK", .answers = "ADD"),
                                                 VALUE("READ_OK", .answers = "READ"),
                                                 VALUE("ADD_UNCERTAIN", .answers = "ADD"),
@@ -92,6 +109,7 @@ static const dasim_message register_requests[] = {{.name = "READ"},
                                                   VALUE("WRITE"),
                                                   {"CAS", sizeof(value_pair), cas_fields},
                                                   GIVE_UP,
+                                                  REPEAT,
                                                   {0}};
 static const dasim_message register_answers[] = {VALUE("READ_OK", .answers = "READ"),
                                                  {.name = "WRITE_OK", .answers = "WRITE"},
@@ -134,6 +152,7 @@ static const dasim_message stream_requests[] = {{"SEND", sizeof(stream_message),
                                                 {"COMMIT", NUMBERS_SIZE, offset_fields},
                                                 {.name = "COMMITTED"},
                                                 GIVE_UP,
+                                                REPEAT,
                                                 {0}};
 static const dasim_message stream_answers[] = {VALUE("SEND_OK", .answers = "SEND"),
                                                VALUES("POLL_OK", .answers = "POLL"),

@@ -18,7 +18,8 @@ typedef struct open_request {
     uint32_t kind;   /* index in the table of requests */
     uint32_t object, tag;
     uint32_t is_refused; /* 1: the client will repeat it */
-    uint64_t refusals;   /* how often the program has answered with an error ... */
+    uint32_t attempts;   /* after REPEAT: answers to the last so many msg_ids count; else 0 */
+    uint32_t refusals;   /* how often the program has answered with an error ... */
     int64_t code;        /* ... and the last code */
     uint64_t ignored; /* in_reply_to of an answer of the right type that had no effect; 0: none */
     uint64_t value;
