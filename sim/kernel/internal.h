@@ -74,7 +74,6 @@ bool block_is_near(const unsigned char *block, size_t size, const void *address)
 
 void disks_need(world *w); /* creates them if there are none */
 void disks_calm(world *w); /* see world_calm() */
-#define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
 /* In a replay: learns from a NOTE whether the disk is broken, and whether a sync has failed. A
  * note of the bottom component with the same text has the same record as a fault of when(), also
  * the same cause, so no replay can distinguish them. */

@@ -182,6 +182,7 @@ typedef struct record {
 
 /* The text of the RECORD_NOTE about a fault of a disk begins with this. Its `component` is 0. */
 #define DISK_NOTE "the disk "
+#define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
 
 static inline bool record_has_hop(const record *r)
 {

@@ -462,11 +462,19 @@ static void note_leader(breaches *b, const world *w, const record *r)
     }
 }
 
-static bool is_fault_or_repair(const record *r)
+/* A disk that always fails is one fault, however many syncs find that. */
+static bool is_disk_fault(const world *w, const record *r)
+{
+    const size_t length = strlen(SYNC_FAILS);
+    return notes_is_about_disk(r) && !(r->size >= length && world_disk_is_broken(w, r->node) &&
+                                       memcmp(r->body, SYNC_FAILS, length) == 0);
+}
+
+static bool is_fault_or_repair(const world *w, const record *r)
 {
     const uint32_t kinds = RECORDS(RECORD_CRASH) | RECORDS(RECORD_BOOT) | RECORDS(RECORD_PAUSE) |
                            RECORDS(RECORD_RESUME) | RECORDS(RECORD_SLOW) | RECORDS(RECORD_LINKS);
-    return (RECORDS(r->kind) & kinds) || notes_is_about_disk(r);
+    return (RECORDS(r->kind) & kinds) || is_disk_fault(w, r);
 }
 
 static void on_record(void *self, const world *w, const record *r)
@@ -477,7 +485,7 @@ static void on_record(void *self, const world *w, const record *r)
     }
     if (r->kind == RECORD_TIMER || (r->kind == RECORD_INDICATION && r->type == DASIM_LEADER)) {
         note_leader(b, w, r);
-    } else if (is_fault_or_repair(r)) {
+    } else if (is_fault_or_repair(w, r)) {
         b->others.changed_at = r->at;
     }
     if (r->kind == RECORD_TIMER) {

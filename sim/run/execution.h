@@ -114,6 +114,7 @@ bool execution_has_settling_left(const execution *x);
 /* Can the node exchange messages with a majority that can vote? */
 bool is_in_majority(const world *w, uint32_t node);
 bool has_connected_majority(const world *w); /* can some node do that? */
+bool has_active_majority(const world *w);    /* could it, if all disks worked? */
 /* Does the state of the component show that no such node leads? False if it has no such role. */
 bool shows_no_leader(const world *w, uint32_t component);
 /* Why the nodes can still complete what is missing, although the rounds of the second phase were

@@ -53,6 +53,20 @@ bool has_connected_majority(const world *w)
     return false;
 }
 
+bool has_active_majority(const world *w)
+{
+    uint32_t count = 0;
+    const uint32_t half = world_nodes(w) / 2;
+    for (uint32_t node = 0; node < world_nodes(w) && count <= half && !world_is_interrupted(w);
+         node++) {
+        count = 0;
+        for (uint32_t i = 0; is_active(w, node) && i < world_nodes(w); i++) {
+            count += is_active(w, i) && are_connected(w, node, i);
+        }
+    }
+    return count > half;
+}
+
 /* Has it happened in the last half of `settle`? `at`: the last time; 0: never. */
 static bool still_happens(const execution *x, int64_t at)
 {

@@ -415,7 +415,8 @@ static void put_refusing_disks(page *p, const scenario *s, const run_result *r, 
 {
     uint32_t first, count = count_refusing_disks(r->world, &first);
     if (count == 0 || !elects_by_itself(r->world, component) ||
-        !shows_no_leader(r->world, component) || has_connected_majority(r->world)) {
+        !shows_no_leader(r->world, component) || has_connected_majority(r->world) ||
+        !has_active_majority(r->world)) {
         return;
     }
     GString *text = g_string_new(s->world.stack[component].algorithm->name);
@@ -520,9 +521,20 @@ static const needed_indication needed_indications[] = {
      "a node names a leader only with this indication, not with a field of its state"},
 };
 
+/* Can a loss between live nodes, or a node that is still paused, have stopped the component? */
+static bool was_hindered(const run_result *r, uint32_t component)
+{
+    record loss;
+    bool was = breaches_find(r->breaches, component, DASIM_RELIABLE, &loss);
+    for (uint32_t node = 0; node < world_nodes(r->world); node++) {
+        was |= world_is_paused(r->world, node);
+    }
+    return was;
+}
+
 /* The reason of a violation names a fault or a step without a message, which can be harmless.
- * Records do not show at which step an indication is missing. A broken assumption says more, and
- * so does a fault if an answer is missing. */
+ * Records do not show at which step an indication is missing. A broken assumption or a hindrance
+ * says more, and so does any fault if an answer is missing. */
 static void put_missing_indication(page *p, const scenario *s, const run_result *r,
                                    const needed_indication *needed)
 {
@@ -535,7 +547,7 @@ static void put_missing_indication(page *p, const scenario *s, const run_result 
     uint32_t component = property_component(&s->world, needed->property);
     if (!waits || component == STACK_MAX || r->breaches == NULL ||
         breaches_has_indicated(r->breaches, component, needed->op) ||
-        breaches_broken(r->breaches, r->world) != 0) {
+        breaches_broken(r->breaches, r->world) != 0 || was_hindered(r, component)) {
         return;
     }
     bool is_undisturbed = !r->has_fault && r->metrics && r->metrics->lost == 0;

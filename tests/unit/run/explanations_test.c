@@ -977,6 +977,17 @@ Test (explanations, disks_that_prevent_an_election_are_named) {
     expect_words(FULL("all()"), "node 0 and 2 more cannot write to their disks", true);
     expect_words(FULL("all()"), "no requests", false);
     expect_words(FULL("0"), "cannot write", false);
+    expect_words(ALONE("log.raft {}", "at(0, crash(1), crash(2), disk(0, { full = true }))"),
+                 "cannot write", false);
+    expect_words("return scenario { nodes = 5, run = log.raft {}, duration = '3s', links = { "
+                 "latency = '400ms' }, faults = { at(0, disk(4, { full = true })) } }",
+                 "although a majority has been connected", true);
+}
+
+Test (explanations, a_ring_that_is_cut_does_not_lack_an_indication) {
+    expect_words(ALONE("election.chang_roberts { patience = '50ms' }",
+                       "at('5ms', cut(1, 2)), at('10ms', elect(0))"),
+                 "has never indicated", false);
 }
 
 Test (explanations, only_a_log_without_a_timeout_needs_a_request_to_elect) {
