@@ -128,6 +128,14 @@ void process_order_acquire(process_order *o, uint32_t process, uint32_t object)
     add(o, process_at(o, process), object_at(o, object));
 }
 
+void process_order_clear(process_order *o, uint32_t object)
+{
+    vector *v = object_at(o, object);
+    for (uint32_t i = 0; i < v->length; i++) {
+        v->counts[i] = 0;
+    }
+}
+
 void process_order_pass(process_order *o, uint32_t from, uint32_t to)
 {
     add(o, object_at(o, to), object_at(o, from));

@@ -36,6 +36,8 @@ void process_order_join(process_order *o, uint32_t process, uint32_t child);
 uint32_t process_order_object(process_order *o);
 void process_order_release(process_order *o, uint32_t process, uint32_t object);
 void process_order_acquire(process_order *o, uint32_t process, uint32_t object);
+/* Sets the clock of the object to zero: the releases so far order no later acquire. */
+void process_order_clear(process_order *o, uint32_t object);
 /* Adds the clock of one object to that of another. */
 void process_order_pass(process_order *o, uint32_t from, uint32_t to);
 

@@ -354,7 +354,8 @@ static uint32_t clock_of_word(race_node *n, object *o, uint32_t word)
     return (uint32_t)clock;
 }
 
-/* An atomic access synchronises. */
+/* An atomic access synchronises. The clock of a word is that of its release sequence (C11,
+ * 5.1.2.4): a store begins a new one, and an update continues it. */
 static void on_access(race_node *n, const process *p, const descriptor *d, const record *r,
                       race_access *out)
 {
@@ -373,11 +374,16 @@ static void on_access(race_node *n, const process *p, const descriptor *d, const
     } else if (call->size >= sizeof out->line) {
         memcpy(&out->line, call + 1, sizeof out->line);
     }
-    if (d->is_atomic && r->type != DASIM_STORE) {
-        acquire(n, p, clock_of_word(n, o, out->word));
+    if (!d->is_atomic) {
+        return;
     }
-    if (d->is_atomic && out->is_write) {
-        uint32_t clock = clock_of_word(n, o, out->word);
+    uint32_t clock = clock_of_word(n, o, out->word);
+    if (r->type == DASIM_STORE) {
+        process_order_clear(n->order, clock);
+    } else {
+        acquire(n, p, clock);
+    }
+    if (out->is_write) {
         release(n, p, &clock);
     }
 }

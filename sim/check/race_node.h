@@ -9,8 +9,9 @@
  * - a signal, and the end of each wait that it ends. With `spurious` this is not so, because the
  *   wait could also have ended before the signal;
  * - the release of a file lock, and the next lock that excludes it;
- * - an atomic store, and each later atomic load of the same word. An update (test-and-set, ...) is
- *   a load and a store, but a compare-and-swap that fails is only a load;
+ * - an atomic store, and each atomic load of the same word before its next store, as in C11. An
+ *   update (test-and-set, ...) is a load and a store, but a compare-and-swap that fails is only a
+ *   load;
  * - a fork, and everything that the child does; and this, and the parent's wait for its end;
  * - everything before a crash of the node, and everything after it.
  *

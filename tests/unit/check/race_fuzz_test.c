@@ -190,6 +190,17 @@ static void find_lives(const play *p, lives *l)
     }
 }
 
+/* Returns true if no atomic write between the words i and k replaces the value of word i. */
+static bool is_last_store(const play *p, uint32_t i, uint32_t k)
+{
+    for (uint32_t j = i + 1; j < k; j++) {
+        if (p->events[j].verb == 'W' && p->events[j].object == p->events[i].object) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Returns true if a rule orders word i directly before the later word k. */
 static bool is_edge(const play *p, const lives *l, uint32_t i, uint32_t k)
 {
@@ -215,7 +226,7 @@ static bool is_edge(const play *p, const lives *l, uint32_t i, uint32_t k)
     case 'v':
         return a->verb == 'p' && same;
     case 'R':
-        return a->verb == 'W' && same;
+        return a->verb == 'W' && same && is_last_store(p, i, k);
     case 'i':
     case 'b':
         return a->verb == 'o' || a->verb == 'a';

@@ -255,6 +255,19 @@ Test (shared_memory, locks_that_are_built_from_updates_prevent_the_race) {
                    VERDICT_HOLDS, NULL);
 }
 
+Test (shared_memory, a_write_ends_a_release_sequence_and_an_update_continues_it) {
+    static const char *const calls[] = {"p:fetch_and_add(l, 0, 1)", "p:write(l, 0, 2)"};
+    for (int i = 0; i < 2; i++) {
+        char *body =
+            g_strdup_printf(LOCK_AND_DATA
+                            "if p.name == 'p1' then p:write(m, 0, 1) p:write(l, 0, 1) "
+                            "else p:sleep('1s') %s assert(p:read(l, 0) == 2) p:read(m, 0) end",
+                            calls[i]);
+        expect_verdict(body, i ? VERDICT_VIOLATED : VERDICT_HOLDS, NULL);
+        g_free(body);
+    }
+}
+
 Test (shared_memory, a_compare_and_swap_that_fails_only_reads) {
     static const char *const bodies[] =
         {LOCK_AND_DATA "if p.name == 'p1' then p:write(m, 0, 1) p:compare_and_swap(l, 0, %d, 0) "
