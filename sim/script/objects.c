@@ -107,6 +107,18 @@ void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle
     }
 }
 
+bool objects_have_name(const named_objects *all, uint32_t node, const call_asked *asked)
+{
+    bool has = false;
+    call_asked a = *asked;
+    for (a.flags = 0; all && !has && a.flags <= DASIM_ATTACH_MUTEX; a.flags++) {
+        char *key = key_of(node, &a);
+        has = g_hash_table_lookup(all->first, key) != NULL;
+        g_free(key);
+    }
+    return has;
+}
+
 void objects_free(named_objects *all)
 {
     if (all) {

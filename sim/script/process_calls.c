@@ -282,8 +282,10 @@ static bool is_full(int64_t error)
 }
 
 /* ": it has no word 64" */
-static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
+static const char *words_on(const script *s, const process_handle *h, char buffer[64])
 {
+    const call_asked *a = &h->call->asked;
+    const int64_t error = h->call->answer.value;
     bool is_word = dasim_is_access(a->form->call);
     g_snprintf(buffer, 64, ": it has no word %" PRIu32, a->flags);
     if (is_word && error == -DASIM_EFAULT) {
@@ -301,6 +303,11 @@ static const char *words_on(const call_asked *a, int64_t error, char buffer[64])
                    ? ": a datagram needs an address; use p:send_to(), or p:connect() first"
                    : ": the socket has no connection; it needs a p:connect() that succeeds, or "
                      "must be one that p:accept() returns";
+    }
+    if (a->form->call == DASIM_CLOSE && error == -DASIM_ENOENT &&
+        objects_have_name(s->objects, h->node, a)) {
+        return ": it removes the name of a socket or a pipe; no call removes an object of "
+               "channel.shared_memory";
     }
     if (has_long_address(a) && error == -DASIM_EINVAL) {
         return ": the name of a socket has at most 107 bytes";
@@ -428,7 +435,7 @@ static void remember_failure(lua_State *L, process_handle *h)
     const table_limit *limit = limit_of(c, h);
     char *advice = limit ? g_strdup_printf(": %s; set `%s` of channel.%s", limit->words,
                                            limit->parameter, c->algorithm->name)
-                         : g_strdup(words_on(asked, error, reason));
+                         : g_strdup(words_on(script_of(L), h, reason));
     process_failure f = {.line = line_of_caller(L),
                          .call = asked->form->method,
                          .error = error,

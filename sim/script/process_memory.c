@@ -107,8 +107,8 @@ static void take_start_value(lua_State *L, call_asked *a)
 }
 
 /* Pushes a table of the registry, and the key of the mutex with these flags in it. The value is the
- * line of a call that has asked for such a mutex. The table outlives crashes and runs, so only the
- * answer of the module says which options a mutex has. */
+ * line of a call that has asked for such a mutex, negative for p:monitor(). The table outlives
+ * crashes and runs, so only the answer of the module says which options a mutex has. */
 static void push_mutex_key(lua_State *L, const call_asked *a, uint32_t flags)
 {
     luaL_getsubtable(L, LUA_REGISTRYINDEX, "mutexes");
@@ -130,7 +130,7 @@ static void note_mutex(lua_State *L, call_asked *a)
 {
     if (line_of_mutex(L, a, a->flags) == 0) {
         push_mutex_key(L, a, a->flags);
-        lua_pushinteger(L, line_of_caller(L));
+        lua_pushinteger(L, (a->flags & DASIM_ATTACH_MONITOR ? -1 : 1) * line_of_caller(L));
         lua_rawset(L, -3);
         lua_pop(L, 1);
     }
@@ -242,13 +242,13 @@ static int push_mutex(lua_State *L, const call_asked *asked, const dasim_call *r
 {
     bool differs = asked->has_options && reply->flags != asked->flags;
     int line = differs ? line_of_mutex(L, asked, reply->flags) : 0;
-    if (line > 0) {
+    if (line != 0) {
         char name[128];
         lua_pushlstring(L, asked->text, asked->size);
-        fail_at(L, line_of_caller(L),
-                "the mutex %s was created with other options, in line %d; give the same options "
-                "in both calls of p:mutex()",
-                describe(L, lua_gettop(L), name), line);
+        fail_at(L, line_of_caller(L), "the mutex %s was created with other options, in line %d; %s",
+                describe(L, lua_gettop(L), name), ABS(line),
+                line > 0 ? "give the same options in both calls of p:mutex()"
+                         : "p:monitor() takes no options, so call p:mutex() with them before it");
     }
     return push_attached(L, asked, reply, text);
 }

@@ -80,6 +80,7 @@ static const lesson programs_have_the_expected_results[] = {
     {"a mutex that notices its owner",
      "function(p) local m = p:mutex('m', { type = 'errorcheck' }) assert(p:lock(m) == true) "
      "local got, why = p:lock(m) assert(got == nil and why == 'EDEADLK') "
+     "assert(p:lock(m, { timeout = 0 }) == false) "
      "assert(p:try_lock(m) == false) p:sleep('2us') assert(p:unlock(m)) end,"
      "function(p) p:sleep('1us') local m = p:mutex('m') local got, why = p:unlock(m) "
      "assert(got == nil and why == 'EPERM') assert(p:lock(m) == true and p:now() > 2000 * ns) "
