@@ -80,6 +80,7 @@ static const lesson programs_have_the_expected_results[] = {
     {"a mutex that notices its owner",
      "function(p) local m = p:mutex('m', { type = 'errorcheck' }) assert(p:lock(m) == true) "
      "local got, why = p:lock(m) assert(got == nil and why == 'EDEADLK') "
+     "assert(p:lock(m, { timeout = 0 }) == false) "
      "assert(p:try_lock(m) == false) p:sleep('2us') assert(p:unlock(m)) end,"
      "function(p) p:sleep('1us') local m = p:mutex('m') local got, why = p:unlock(m) "
      "assert(got == nil and why == 'EPERM') assert(p:lock(m) == true and p:now() > 2000 * ns) "
@@ -253,6 +254,19 @@ Test (shared_memory, locks_that_are_built_from_updates_prevent_the_race) {
                    "local t = p:fetch_and_add(l, 0, 1) while p:read(l, 1) ~= t do end "
                    "p:write(m, 0, 1) p:fetch_and_add(l, 1, 1)",
                    VERDICT_HOLDS, NULL);
+}
+
+Test (shared_memory, a_write_ends_a_release_sequence_and_an_update_continues_it) {
+    static const char *const calls[] = {"p:fetch_and_add(l, 0, 1)", "p:write(l, 0, 2)"};
+    for (int i = 0; i < 2; i++) {
+        char *body =
+            g_strdup_printf(LOCK_AND_DATA
+                            "if p.name == 'p1' then p:write(m, 0, 1) p:write(l, 0, 1) "
+                            "else p:sleep('1s') %s assert(p:read(l, 0) == 2) p:read(m, 0) end",
+                            calls[i]);
+        expect_verdict(body, i ? VERDICT_VIOLATED : VERDICT_HOLDS, NULL);
+        g_free(body);
+    }
 }
 
 Test (shared_memory, a_compare_and_swap_that_fails_only_reads) {
