@@ -388,9 +388,10 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     if (op == DASIM_ACQUIRE) {
         waits_message m = {resource};
+        my->waits += !s->wanted; /* a client can repeat its request by mistake */
         s->wanted = s->is_requested = true;
         s->holder = DASIM_NO_NODE;
-        my->waits++;
+        s->search_at = NEVER;
         dasim_send(self, home_of(self, resource), WAITS, &m, sizeof m);
     } else if (s->held) {
         release(self, resource);

@@ -319,6 +319,11 @@ int64_t world_now(const world *w)
     return w->g.now;
 }
 
+uint64_t world_events_at_instant(const world *w)
+{
+    return w->g.at_instant;
+}
+
 uint64_t world_events(const world *w)
 {
     return w->g.events;

@@ -389,9 +389,10 @@ bool world_disk_refuses(const world *w, uint32_t node);   /* it is, and a sync h
 int64_t world_sync_time(const world *w, uint32_t node);   /* ns; 0: the disk is not slow */
 /* The last node that crashed while its slow disk was busy; NOBODY: none. */
 uint32_t world_crashed_in_sync(const world *w);
-bool world_has_synced(const world *w);  /* has an algorithm called dasim_sync()? */
-uint64_t world_events(const world *w);  /* number of events that have been handled */
-uint64_t world_records(const world *w); /* number of the last record */
+bool world_has_synced(const world *w);            /* has an algorithm called dasim_sync()? */
+uint64_t world_events(const world *w);            /* number of events that have been handled */
+uint64_t world_events_at_instant(const world *w); /* the last ones, all at the same time */
+uint64_t world_records(const world *w);           /* number of the last record */
 /* For drivers: the record that has led to the present event; 0: none. */
 uint64_t world_cause(const world *w);
 uint64_t world_last_crash(const world *w); /* in on_crash: the number of the RECORD_CRASH */

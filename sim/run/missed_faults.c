@@ -164,8 +164,9 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
     default:
         append_missed_trigger(text, missed, r);
         if (missed->has_seen_short) {
-            g_string_append(text,
-                            "; it does not count messages that are sent without one of its fields");
+            g_string_append(
+                text, "; it does not count messages that are sent without one of its fields, or "
+                      "without room for its list");
         } else if (missed->is_change && world_config_of(r->world)->stack_size > 1) {
             g_string_append(text, "; it counts only messages whose fields can hold its values");
         }

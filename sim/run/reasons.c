@@ -19,16 +19,21 @@ char *end_of_time_words(const session *s)
                                  node);
 }
 
-char *stuck_words(const session *s)
+static char *with_last_handler(const session *s, const char *words)
 {
     module_failure last;
-    const char *words = "simulated time does not advance: ten million events at the same time";
     if (!world_last_handler(s->world, &last)) {
         return g_strdup(words);
     }
     return g_strdup_printf("%s; the last handler was %s of %s on node %" PRIu32, words,
                            module_function_name(last.function),
                            s->scenario->world.stack[last.component].algorithm->name, last.node);
+}
+
+char *stuck_words(const session *s)
+{
+    return with_last_handler(
+        s, "simulated time does not advance: ten million events at the same time");
 }
 
 /* Typical first mistakes: every message causes several others, or a timer has no time. */
@@ -137,9 +142,14 @@ static char *short_timer_words(const session *s)
 char *event_limit_words(const session *s, const char *advice)
 {
     uint64_t done = world_events(s->world);
-    char *cause = short_timer_words(s);
+    /* The limit can come before the kernel gives up. No `duration` helps then. */
+    const bool is_stuck = world_events_at_instant(s->world) > MAX(done / 2, 100000);
+    char *cause =
+        is_stuck ? with_last_handler(
+                       s, "most of them were at the same time, so simulated time does not advance")
+                 : short_timer_words(s);
     char *words = g_strdup_printf("stopped after %" PRIu64 " event%s%s%s%s", done, plural_s(done),
-                                  advice, cause ? "; " : "", cause ? cause : "");
+                                  is_stuck ? "" : advice, cause ? "; " : "", cause ? cause : "");
     g_free(cause);
     return words;
 }

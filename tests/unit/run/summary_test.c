@@ -1364,3 +1364,19 @@ Test (summary, says_that_texts_for_another_process_fill_a_mailbox) {
     expect_part(text, "other processes have not read their texts, which take 1 of 2 places");
     g_string_free(text, TRUE);
 }
+
+Test (summary, a_limit_of_events_names_a_loop_at_one_instant) {
+    summary_has(
+        "return scenario { nodes = 1, duration = '10ms', events = 150000, run = algorithm { "
+        "name = 'a', provides = 'x', on_boot = function(me) me:arm('t', '1ms') end, "
+        "on_timer = { t = function(me) me:arm('t', 0) end } } {} }",
+        "150000 events; most of them were at the same time");
+}
+
+Test (summary, a_repeated_acquire_does_not_stop_the_time_of_a_deadlock_detector) {
+    summary_has("return scenario { nodes = 3, duration = '100ms', events = 1000, run = "
+                "mutex.chandy_misra_haas { mutex = mutex.coordinator {}, delay = '5ms' }, faults = "
+                "{ at('1ms', request(1, 'ACQUIRE')), at('10ms', request(2, 'ACQUIRE')), "
+                "at('16ms', request(2, 'ACQUIRE')), at('50ms', request(1, 'RELEASE')) } }",
+                "as expected");
+}
