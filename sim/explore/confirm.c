@@ -1,6 +1,7 @@
 #include "explore/confirm.h"
 
 #include "base/duration.h"
+#include "explore/answers.h"
 #include "explore/clients.h"
 #include "explore/counterexample.h"
 #include "explore/judge.h"
@@ -92,6 +93,14 @@ static bool may_try_more(const exploration *x)
 static bool can_become_true(const exploration *x)
 {
     return x->result.end == SEARCH_JUDGED && scenario_owns(x->result.property);
+}
+
+/* The clients of a counterexample make no request after its steps, but others can. */
+static bool can_write_later(const exploration *x)
+{
+    const property *p = x->result.property;
+    return x->result.end == SEARCH_JUDGED && p->allows_later_writes &&
+           (x->options.processes || !judge_only_clients_write(x->options.judge, p));
 }
 
 /* Repeats a run that a limit has cut, with a higher limit. NULL if `s` is NULL or cannot run. */
@@ -200,6 +209,15 @@ static uint64_t seeds_of(const exploration *x, uint32_t attempt)
     return draws_order || has_random_steps(x) ? most : 1;
 }
 
+/* Does the draft fail as the search says? `text` can be NULL. */
+static bool fails_alike(const exploration *x, trial *t, const char *text)
+{
+    answers *a = x->result.answers;
+    const run_observer compares = answers_observer(a);
+    const run_options options = {.observers = &compares, .observer_count = a != NULL};
+    return text && trial_fails(t, text, &options) && (!a || answers_are_repeated(a));
+}
+
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
  * of the scenario fails and `*error` is NULL, sets it. Sets the doubt if only the beginning of the
  * run fails. `events` counts those of all attempts. */
@@ -225,15 +243,17 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
     t.module = failure ? *failure : t.module;
     trial_begin(&t);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
-    bool same = text && trial_fails(&t, text, NULL);
+    bool same = fails_alike(x, &t, text);
     while (text && !same && t.seed < seeds && (ends || t.all_events < EVENTS_OF_CYCLE) &&
            may_try_more(x)) {
         g_free(text);
         text = counterexample_text(x, x->scenario, attempt, ++t.seed);
-        same = text && trial_fails(&t, text, NULL);
+        same = fails_alike(x, &t, text);
     }
     if (same && t.is_long && !t.is_final && can_become_true(x)) {
         same = still_fails(x, &t, text);
+    } else if (same && t.is_cut && can_write_later(x)) {
+        same = false;
     }
     if (same) {
         keep_reason(x, t.reason);
@@ -306,10 +326,12 @@ static const char a_failure[] = "a failure";
 static const char *violated_in(const exploration *x, const run_result *r, const char *wanted)
 {
     bool has_failed = r->status == RUN_CHECK || r->status == RUN_CRASH || r->status == RUN_CALLBACK;
+    bool is_cut = r->status == RUN_LIMIT || r->status == RUN_INTERRUPTED;
     const char *name = has_failed && (!wanted || wanted == a_failure) ? a_failure : NULL;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        bool is_violated = v->finding.verdict == VERDICT_VIOLATED;
+        bool is_violated =
+            v->finding.verdict == VERDICT_VIOLATED && !(is_cut && v->property->allows_later_writes);
         if (is_violated && (wanted ? g_str_equal(wanted, v->property->name) : is_searched(x, v))) {
             return v->property->name;
         }

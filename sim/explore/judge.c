@@ -3,6 +3,7 @@
 #include "base/map.h"
 #include "check/operations.h"
 #include "check/safety.h"
+#include "explore/answers.h"
 #include "explore/lock_past.h"
 #include "observe/names.h"
 #include "script/scenario.h"
@@ -634,6 +635,18 @@ void judge_note_bound(property_judge *j, uint32_t number)
                                        "write could make it true");
         }
     }
+}
+
+answers *judge_new_answers(const property_judge *j, const property *p)
+{
+    return p->allows_later_writes ? answers_new(j->world, p, judged_of(j, p)->early == EARLY_PASSES)
+                                  : NULL;
+}
+
+void judge_add_answer(const property_judge *j, uint32_t fact, answers *a)
+{
+    const record r = past_record(j->past, fact);
+    answers_add(a, j->world, &r);
 }
 
 void judge_note_end(property_judge *j, uint32_t number)

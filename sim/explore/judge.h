@@ -71,6 +71,10 @@ const property *judge_without_clients(const property_judge *j, uint32_t number);
 /* A run with this past exceeds the bound, so such properties do not hold in all runs. */
 void judge_note_bound(property_judge *j, uint32_t number);
 
+/* For the run that violates `p`, see answers.h. NULL: no later write matters to this property. */
+struct answers *judge_new_answers(const property_judge *j, const property *p);
+void judge_add_answer(const property_judge *j, uint32_t fact, struct answers *a);
+
 /* A run ends with this past, which has been judged. A property that is inconclusive there does not
  * hold in all runs. */
 void judge_note_end(property_judge *j, uint32_t number);

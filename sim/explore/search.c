@@ -1,5 +1,6 @@
 #include "explore/search.h"
 
+#include "explore/answers.h"
 #include "explore/instants.h"
 #include "explore/judge.h"
 #include "explore/numbers.h"
@@ -801,6 +802,7 @@ void search_clear(search_result *result)
     g_clear_pointer(&result->messages, g_array_unref);
     g_clear_pointer(&result->bodies, g_byte_array_unref);
     g_clear_pointer(&result->timers, g_array_unref);
+    g_clear_pointer(&result->answers, answers_free);
     for (guint i = 0; result->case_runs && i < result->cases->len; i++) {
         search_clear(&result->case_runs[i]);
     }

@@ -198,7 +198,8 @@ typedef struct search_result {
     uint32_t raised;  /* SEARCH_RAISES: the process that fails, as a number */
     GArray *messages; /* search_message, in the order of sending */
     GByteArray *bodies;
-    GArray *timers;     /* search_timer */
+    GArray *timers;          /* search_timer */
+    struct answers *answers; /* that a repetition of this run must have; NULL: any */
     char *reason;       /* why a property of the scenario is false in this run; NULL: not known */
     uint32_t omissions; /* OMITS_... */
     uint32_t used;      /* see node_steps_used() */

@@ -1,6 +1,8 @@
 #include "explore/story.h"
 
 #include "base/map.h"
+#include "explore/answers.h"
+#include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "explore/schedule.h"
 #include "explore/state_checks.h"
@@ -9,6 +11,7 @@
 
 typedef struct story {
     node_steps *steps;
+    const property_judge *judge;
     search_result *result;
     uint32_t nodes[SEARCH_NODES_MAX]; /* what each node is */
     GArray *numbers;                  /* uint32_t: number of each message of the result */
@@ -291,6 +294,10 @@ static void tell_step(story *s, const origin *o)
         for (uint32_t i = 0; index != 0 && i < r.count; i++) {
             add_message(s, o->node, node_steps_output(s->steps, r.first + i));
         }
+        for (uint32_t i = 0; index != 0 && s->result->answers && i < r.facts; i++) {
+            judge_add_answer(s->judge, node_steps_fact(s->steps, r.first_fact + i),
+                             s->result->answers);
+        }
         step.is_random &= index == 0 || r.has_drawn;
         step.sends_own = r.has_own;
         step.loses_unsynced = r.loses_unsynced;
@@ -358,6 +365,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
                 search_result *result)
 {
     story s = {.steps = from->nodes,
+               .judge = from->options->judge,
                .result = result,
                .numbers = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                .present = g_array_new(FALSE, FALSE, sizeof(guint)),
@@ -369,6 +377,9 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
     result->messages = g_array_new(FALSE, TRUE, sizeof(search_message));
     result->timers = g_array_new(FALSE, TRUE, sizeof(search_timer));
     result->bodies = g_byte_array_new();
+    if (result->end == SEARCH_JUDGED && s.processes == NULL) {
+        result->answers = judge_new_answers(s.judge, result->property);
+    }
     map_init(&s.counts, sizeof(uint64_t));
     memcpy(s.nodes, from->first, from->n * sizeof *s.nodes);
     for (uint32_t i = 0; s.processes && i < process_steps_count(s.processes); i++) {
@@ -390,6 +401,9 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
              result->starved &
          1)) {
         result->end = SEARCH_STARVES;
+    }
+    if (result->answers && state_clients_have_ended(from->options, s.steps, s.nodes, s.n)) {
+        g_clear_pointer(&result->answers, answers_free); /* a repetition has all requests */
     }
     note_due_timers(&s);
     for (uint32_t node = 0; node < s.n; node++) {

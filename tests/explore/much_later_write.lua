@@ -2,6 +2,7 @@
 -- explore | 0 | sequentially_consistent +holds in all runs
 -- explore --bound n=8 | 3 | sequentially_consistent +not checked
 -- explore --set value=2 | 1 | sequentially_consistent +violated
+-- explore --set ticks=5000 | 0 | sequentially_consistent +holds in all runs
 local ticks = param("ticks", 300)
 local slow = algorithm { name = "slow", provides = "memory",
   promises = { "sequentially_consistent" }, state = { n = 0, tag = 0 },
