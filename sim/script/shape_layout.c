@@ -174,6 +174,7 @@ static void connect_length(lua_State *L, const dasim_message *m, const dasim_fie
         if (is_length_of(length, f)) {
             list->used = script_allocate(L, sizeof *list->used);
             bool fits = leaf_of_field(m, length, nodes, resources, list->used) > 0;
+            list->used->name = length->name; /* for record_fail() */
             uint32_t bits = 8 * MIN(field_type_size(length->type), 4);
             list->count = fits ? MIN(list->count, UINT32_MAX >> (32 - bits)) : 0;
             list->used = fits ? list->used : NULL;

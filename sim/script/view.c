@@ -522,11 +522,19 @@ void record_fail(lua_State *L, const shape *of, int key, const char *more)
         name_set_add(&known, more);
     }
     char hint[96] = "", found[128], words[200];
+    const char *name = lua_type(L, key) == LUA_TSTRING ? string_at(L, key) : NULL;
     for (uint32_t i = 0; i < of->count; i++) {
-        name_set_add(&known, of->parts[i].name);
+        const shape *part = &of->parts[i];
+        if (name && part->used && g_strcmp0(part->used->name, name) == 0) {
+            fail_at(L, line_of_caller(L),
+                    "%s of %s is the length of the list %s; give only the list, and read its "
+                    "length with #",
+                    name, shape_words(of), part->name);
+        }
+        name_set_add(&known, part->name);
     }
-    if (lua_type(L, key) == LUA_TSTRING) {
-        did_you_mean(string_at(L, key), known.list, hint);
+    if (name) {
+        did_you_mean(name, known.list, hint);
     }
     fail_at(L, line_of_caller(L), "%s has no field %s; it has %s%s", shape_words(of),
             describe(L, key, found), name_set_words(&known, words), hint);
