@@ -173,9 +173,10 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
     GString *text = g_string_new(NULL);
     explore_append_result(x, s, text);
     if (run == NULL && explore_verdict_of(x) == EXPLORE_VIOLATED && x->witness[0] == '\0') {
-        g_string_append(
+        g_string_append_printf(
             text,
-            "\nThis run never ends, and dasim has found no scenario that shows the violation.\n");
+            "\nThis run never ends, and dasim has found no scenario that shows the violation%s.\n",
+            x->lacks_time ? " in the time that it had" : "");
     }
     int status = run ? write_counterexample(a, s, run, text) : EXIT_AS_EXPECTED;
     const char *out = arguments_value(a, "out");

@@ -448,7 +448,8 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     if (x->doubt[0]) {
         append_line("\nThis proves nothing: ", x->doubt, ".", text);
     } else if (x->witness[0]) {
-        g_string_append_printf(text, "\nNo scenario can show exactly this run, but %s, too.\n",
-                               x->witness);
+        g_string_append_printf(
+            text, "\ndasim has found no scenario that shows exactly this run%s, but %s, too.\n",
+            x->lacks_time ? " in the time that it had" : "", x->witness);
     }
 }

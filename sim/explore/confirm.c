@@ -774,6 +774,7 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &events, &error) : NULL;
     }
     if (text == NULL) {
+        x->lacks_time = !may_try_more(x);
         /* A run that never ends counts without a repetition, unless it depends on durations, on
          * random numbers or on a message that waits. */
         const bool ends = x->result.repeats == x->result.steps->len;

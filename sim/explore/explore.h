@@ -66,7 +66,8 @@ typedef struct exploration {
     char doubt[800];   /* why the result proves nothing, see confirm.h; "": no reason is known */
     char witness[400]; /* another run that violates the same, if the shortest one cannot be
                         * repeated; "": none */
-    char warning[400]; /* the first of a channel in the repeated run (notes.h); "": none */
+    bool lacks_time; /* --time or an interrupt has ended the attempts to repeat the shortest run */
+    char warning[400];        /* the first of a channel in the repeated run (notes.h); "": none */
     char property_error[400]; /* with which a function fails at the end of a random run; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;
                            * NULL: there were no such runs */
