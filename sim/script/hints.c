@@ -15,6 +15,22 @@ const char *hint_for(const char *message)
                : "";
 }
 
+char *hint_for_hidden_function(const source *text, int line, const char *const *names)
+{
+    const size_t begin = source_line_start(text, line), end = source_line_start(text, line + 1);
+    for (size_t at = begin, size; (size = source_next_call(text, &at)) > 0 && at < end;
+         at += size) {
+        char name[64];
+        g_strlcpy(name, text->text + at, MIN(size + 1, sizeof name));
+        if (g_strv_contains(names, name) && source_has_local(text, begin, name) &&
+            !source_defines(text, name)) {
+            return g_strdup_printf("; your variable %s hides %s() of dasim, so rename the variable",
+                                   name, name);
+        }
+    }
+    return NULL;
+}
+
 const char *refusal_of_output(const char *file)
 {
     if (g_str_has_suffix(file, ".dtrace")) {

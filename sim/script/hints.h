@@ -2,10 +2,17 @@
 #ifndef DASIM_SCRIPT_HINTS_H
 #define DASIM_SCRIPT_HINTS_H
 
+#include "script/source.h"
+
 #define DURATION_LIMIT "a duration can be at most 100 years" /* see quantity_fits() */
 
 /* What to do after an error of Lua itself: "; " and the advice, or "". */
 const char *hint_for(const char *message);
+
+/* The same if `line` calls a variable that has one of the `names` of dasim's functions, as after
+ * `local crash = 2`. A function that the source defines does not count. NULL: there is no such
+ * call. The caller frees the text. */
+char *hint_for_hidden_function(const source *text, int line, const char *const *names);
 
 /* The error if the file has the name of a trace or of a results database; otherwise NULL. */
 const char *refusal_of_output(const char *file);

@@ -212,6 +212,25 @@ static void forget_error(void *host)
     s->line = 0;
 }
 
+/* The line of the file that the message of an error names; 0: none. */
+static int line_in_message(const script *s, const char *message)
+{
+    const size_t size = strlen(s->out->file);
+    bool names_file = strncmp(message, s->out->file, size) == 0 && message[size] == ':';
+    return names_file ? (int)g_ascii_strtoull(message + size + 1, NULL, 10) : 0;
+}
+
+static void explain_error(script *s, const char *message, GError **error)
+{
+    const int line = line_in_message(s, message);
+    const char *const *names = (const char *const *)s->names->pdata;
+    char *hidden = line > 0 ? hint_for_hidden_function(&s->text, line, names) : NULL;
+    g_set_error(error, SCENARIO_ERROR,
+                s->unreadable ? SCENARIO_ERROR_UNREADABLE : SCENARIO_ERROR_BAD, "%s%s", message,
+                hidden ? hidden : hint_for(message));
+    g_free(hidden);
+}
+
 /* Runs the file. Returns true if the scenario is complete. */
 static bool run_file(script *s, GError **error)
 {
@@ -242,8 +261,7 @@ static bool run_file(script *s, GError **error)
         ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
     if (!ran) {
-        int code = s->unreadable ? SCENARIO_ERROR_UNREADABLE : SCENARIO_ERROR_BAD;
-        g_set_error(error, SCENARIO_ERROR, code, "%s%s", cause->message, hint_for(cause->message));
+        explain_error(s, cause->message, error);
         g_error_free(cause);
         return false;
     }
