@@ -399,6 +399,19 @@ const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count)
     return (const timing_fault *)(const void *)b->timing->data;
 }
 
+/* A pause explains a violation by itself, but the detector has made a mistake all the same. */
+static void on_wrong_suspicion(disturbances *d, const record *r, uint32_t node, bool is_paused)
+{
+    if (!is_paused && d->suspicion.number == 0) {
+        d->suspected = node;
+        keep(&d->suspicion, r);
+    }
+    if (d->mistakes == 0 || d->first_mistake.component == r->component) {
+        d->first_mistaken = d->mistakes++ == 0 ? node : d->first_mistaken;
+        keep(&d->first_mistake, r);
+    }
+}
+
 static void find_disturbance(breaches *b, const world *w, const record *r)
 {
     disturbances *d = &b->others;
@@ -416,12 +429,10 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
     } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
         keep(&d->lost_stable, r);
     } else if (r->kind == RECORD_INDICATION && b->components[r->component].is_detector &&
-               r->type == DASIM_SUSPECT && r->size == sizeof node &&
-               (d->suspicions == 0 || d->suspicion.component == r->component)) {
+               r->type == DASIM_SUSPECT && r->size == sizeof node) {
         memcpy(&node, r->body, sizeof node);
-        if (node < b->nodes && world_is_up(w, node) && !world_is_paused(w, node)) {
-            d->suspected = d->suspicions++ == 0 ? node : d->suspected;
-            keep(&d->suspicion, r);
+        if (node < b->nodes && world_is_up(w, node)) {
+            on_wrong_suspicion(d, r, node, world_is_paused(w, node));
         }
     }
 }

@@ -101,15 +101,17 @@ bool breaches_was_involved(const breaches *b, const world *w, uint32_t node, uin
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {
-    int64_t changed_at;  /* the last fault or repair of a node, a link or a disk */
-    bool has_step;       /* a clock has jumped */
-    record lost_stable;  /* the first CRASH that loses the stable storage */
-    record suspicion;    /* the first SUSPECT of a node that is up and not paused */
-    uint32_t suspected;  /* this node */
-    uint64_t suspicions; /* all such SUSPECTs of the same component */
-    record stray;        /* the first answer of a channel to a call that is not in progress */
-    uint32_t answered;   /* the process that it names */
-    record unhandled;    /* the first indication of breaches_note_unhandled() */
+    int64_t changed_at;      /* the last fault or repair of a node, a link or a disk */
+    bool has_step;           /* a clock has jumped */
+    record lost_stable;      /* the first CRASH that loses the stable storage */
+    record suspicion;        /* the first SUSPECT of a node that is up and not paused */
+    uint32_t suspected;      /* this node */
+    record first_mistake;    /* the first SUSPECT of a node that is up, even if it is paused */
+    uint32_t first_mistaken; /* this node */
+    uint64_t mistakes;       /* all such SUSPECTs of the same component */
+    record stray;            /* the first answer of a channel to a call that is not in progress */
+    uint32_t answered;       /* the process that it names */
+    record unhandled;        /* the first indication of breaches_note_unhandled() */
 } disturbances;
 
 const disturbances *breaches_disturbances(const breaches *b);

@@ -632,16 +632,16 @@ static bool is_used_by_another(const world_config *config, uint32_t component)
 static void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
     const disturbances *d = r->breaches ? breaches_disturbances(r->breaches) : NULL;
-    if (d && d->suspicions > 0 && d->suspicion.component == component &&
+    if (d && d->mistakes > 0 && d->first_mistake.component == component &&
         !is_used_by_another(&s->world, component)) {
         put_remark(p, "lone_detector", "wrong suspicions",
                    g_strdup_printf("%s has suspected a node that was up %" PRIu64
                                    " time%s, first node %" PRIu32 " on node %" PRIu32
                                    " at %s; no property of dasim checks a "
                                    "failure detector",
-                                   s->world.stack[component].algorithm->name, d->suspicions,
-                                   plural_s(d->suspicions), d->suspected, d->suspicion.node,
-                                   duration_format(d->suspicion.at).text));
+                                   s->world.stack[component].algorithm->name, d->mistakes,
+                                   plural_s(d->mistakes), d->first_mistaken, d->first_mistake.node,
+                                   duration_format(d->first_mistake.at).text));
     }
 }
 

@@ -998,6 +998,9 @@ Test (explanations, only_a_log_without_a_timeout_needs_a_request_to_elect) {
 Test (explanations, wrong_suspicions_of_a_detector_alone_are_counted) {
     expect_words(ALONE("failure_detector.heartbeat {}", "at('100ms', partition({ 2 }))"),
                  "heartbeat has suspected a node that was up 4 times", true);
+    expect_words(ALONE("failure_detector.heartbeat {}",
+                       "at('100ms', pause(2, { lasts = '500ms' }))"),
+                 "times, first node 2 on node", true);
     expect_words(ALONE("failure_detector.heartbeat {}", "at('100ms', crash(2))"),
                  "wrong suspicions", false);
 }
