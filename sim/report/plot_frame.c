@@ -196,7 +196,8 @@ char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_c
             absent = axis->name;
         } else {
             g_string_append(name, name->len > 0 ? " " : "");
-            if (axis->is_number || strcmp(value, "true") == 0 || strcmp(value, "false") == 0) {
+            const bool is_truth = strcmp(value, "true") == 0 || strcmp(value, "false") == 0;
+            if (axis->is_number || is_truth || axis->name[0] == '-') { /* as in --chaos=all */
                 g_string_append_printf(name, "%s=", axis->name);
             }
             g_string_append(name, value);
