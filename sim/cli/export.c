@@ -143,6 +143,14 @@ static guint count_outputs(const arguments *a)
     return count;
 }
 
+/* `file` is the second argument. With --to html, it can be a trace with an unusual name. */
+static bool is_meant_as_output(const char *file, const char *to)
+{
+    const exporter *as = export_for_file(file);
+    const bool can_be_trace = g_strcmp0(to, "html") == 0 && g_file_test(file, G_FILE_TEST_EXISTS);
+    return as && as != export_find("dtrace") && !can_be_trace;
+}
+
 /* Two traces can only be exported as an HTML page. */
 static int export_two(const arguments *a)
 {
@@ -150,6 +158,11 @@ static int export_two(const arguments *a)
     bool written, good = cli_window(a, &seen);
     int status = EXIT_USAGE;
     const char *name = arguments_value(a, "out"), *to = arguments_value(a, "to");
+    if (good && name == NULL && is_meant_as_output(a->words->pdata[1], to)) {
+        complain("%s is read as a second trace; to write this file, put --out before its name",
+                 (const char *)a->words->pdata[1]);
+        good = false;
+    }
     const exporter *as = good ? cli_exporter(name ? name : "-", to) : NULL;
     if (as && strcmp(as->name, "html") != 0) {
         complain("two traces need --to html; --to %s takes one trace", as->name);

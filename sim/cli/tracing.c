@@ -4,6 +4,7 @@
 #include "cli/tracing.h"
 
 #include "base/hints.h"
+#include "cli/gnuplot.h"
 #include "cli/memory_watch.h"
 #include "run/about.h"
 
@@ -74,10 +75,38 @@ static void append_names(GString *text, bool extensions)
     }
 }
 
+/* `format` can be NULL. Complains if only `dasim plot` writes it. */
+static bool is_left_to_plot(const char *format)
+{
+    const bool is = format && g_strv_contains(gnuplot_formats, format) && !export_find(format);
+    if (is) {
+        complain("only dasim plot writes %s; use dasim plot TRACE --format %s", format, format);
+    }
+    return is;
+}
+
+static const char *extension_of(const char *file)
+{
+    const char *dot = strrchr(file, '.');
+    return dot ? dot + 1 : NULL;
+}
+
+bool cli_can_be_page(const char *file)
+{
+    const exporter *as = export_for_file(file);
+    if (as && as != export_find("html")) {
+        complain(
+            "%s: dasim view writes an HTML page; for %s, use dasim export or dasim run --trace",
+            file, as->extension);
+        return false;
+    }
+    return !is_left_to_plot(extension_of(file));
+}
+
 static const exporter *find_named(const char *name)
 {
     const exporter *found = export_find(name);
-    if (found == NULL) {
+    if (found == NULL && !is_left_to_plot(name)) {
         GPtrArray *names = g_ptr_array_new();
         GString *expected = g_string_new(NULL);
         for (const exporter *const *e = export_all(); *e; e++) {
@@ -103,7 +132,7 @@ const exporter *cli_exporter(const char *file, const char *to)
     if (found == NULL && strchr(name, '.') == NULL) { /* also "-" */
         found = export_find("text");
     }
-    if (found == NULL) {
+    if (found == NULL && !is_left_to_plot(extension_of(name))) {
         GString *expected = g_string_new(NULL);
         append_names(expected, true);
         complain("%s: name the format with --to, or use a file name that ends with %s", file,

@@ -31,6 +31,8 @@ bool cli_window_fits_trace(const window *x, const native_trace *t, const world *
 /* The exporter with the name `to`; if that is NULL, the one for the extension of the file. "-" and
  * names without an extension mean text. Returns NULL after an error, which it has reported. */
 const exporter *cli_exporter(const char *file, const char *to);
+/* Returns false, and reports it, if the extension is that of another format of dasim than HTML. */
+bool cli_can_be_page(const char *file);
 /* Appends a line for each format to a help text. */
 void cli_list_exporters(GString *text);
 

@@ -168,9 +168,9 @@ static int view(const arguments *a)
 {
     window seen;
     const char *out = arguments_value(a, "out");
-    int status = !cli_window(a, &seen) || !fits(a) ? EXIT_USAGE
-                 : out                             ? write_to_out(a, &seen)
-                                                   : write_and_open(a, &seen);
+    int status = !cli_window(a, &seen) || !fits(a) || (out && !cli_can_be_page(out)) ? EXIT_USAGE
+                 : out ? write_to_out(a, &seen)
+                       : write_and_open(a, &seen);
     window_clear(&seen);
     return status;
 }
