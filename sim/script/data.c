@@ -279,14 +279,12 @@ int64_t data_number(const data *d, const cell *c, int64_t unit, const char *expe
 {
     int64_t value;
     units_error error = decimal_parse(c->text, c->size, unit, &value);
-    bool has_e = memchr(c->text, 'e', c->size) || memchr(c->text, 'E', c->size);
     if (error != UNITS_FINE) {
         data_fail(d, c,
                   error == UNITS_TOO_LARGE ? "a smaller number"
                   : error == UNITS_TOO_FINE
                       ? "fewer digits after the point: the smallest steps are 1 ns and 1 ppb"
-                  : error == UNITS_UNKNOWN && has_e ? "a number without an exponent or a unit"
-                                                    : expected);
+                      : expected);
     }
     return value;
 }

@@ -16,6 +16,7 @@ typedef struct unit {
 
 #define DIGITS_MAX UINT64_C(1000000000000000000) /* times 10 still fits */
 enum { DECIMALS_MAX = 18 };
+enum { EXPONENT_MAX = 100 }; /* from here on, every number but 0 is too large or too fine */
 
 #define SECOND INT64_C(1000000000)
 #define MOST ((INT64_C(1) << 62) - 1) /* two of them can be added */
@@ -55,7 +56,7 @@ enum { UNITS = sizeof units / sizeof units[0] };
 typedef struct decimal {
     bool negative;
     uint64_t digits;
-    int decimals; /* number of digits after the point */
+    int decimals; /* number of digits after the point, minus the exponent */
 } decimal;
 
 /* Reads "-12.50" as -125 with 1 decimal, and sets `end` to the next character. */
@@ -90,14 +91,17 @@ static units_error read_decimal(const char *text, const char *stop, decimal *d, 
 static units_error scale(const decimal *d, int64_t multiplier, int64_t divisor, int64_t *value)
 {
     unsigned __int128 product = (unsigned __int128)d->digits * (uint64_t)multiplier;
-    unsigned __int128 by = (uint64_t)divisor;
-    for (int i = 0; i < d->decimals; i++) {
-        by *= 10;
+    int decimals = product > 0 ? d->decimals : 0;
+    for (; decimals > 0 && product % 10 == 0; decimals--) {
+        product /= 10;
     }
-    if (product % by != 0) {
+    if (decimals > 0 || product % (uint64_t)divisor != 0) {
         return UNITS_TOO_FINE;
     }
-    product /= by;
+    product /= (uint64_t)divisor;
+    for (; decimals < 0 && product <= (uint64_t)MOST; decimals++) {
+        product *= 10;
+    }
     if (product > (uint64_t)MOST) {
         return UNITS_TOO_LARGE;
     }
@@ -144,6 +148,22 @@ units_error quantity_parse(const char *text, quantity *q, const char **unit_at)
     return UNITS_UNKNOWN;
 }
 
+/* Applies an exponent such as "e-03" to `d`. Returns the character after it, or `text` if there is
+ * no exponent. */
+static const char *read_exponent(const char *text, const char *stop, decimal *d)
+{
+    if (stop - text < 2 || (*text != 'e' && *text != 'E')) {
+        return text;
+    }
+    const char *first = text + 1 + (text[1] == '+' || text[1] == '-'), *at = first;
+    int exponent = 0;
+    for (; at < stop && *at >= '0' && *at <= '9'; at++) {
+        exponent = exponent < EXPONENT_MAX ? exponent * 10 + (*at - '0') : exponent;
+    }
+    d->decimals += text[1] == '-' ? exponent : -exponent;
+    return at > first ? at : text;
+}
+
 units_error decimal_parse(const char *text, size_t size, int64_t multiplier, int64_t *value)
 {
     const char *stop = text + size, *end;
@@ -155,7 +175,7 @@ units_error decimal_parse(const char *text, size_t size, int64_t multiplier, int
     }
     decimal d;
     units_error error = read_decimal(text, stop, &d, &end);
-    if (end != stop && error != UNITS_NO_NUMBER) {
+    if (error != UNITS_NO_NUMBER && read_exponent(end, stop, &d) != stop) {
         return UNITS_UNKNOWN;
     }
     return error != UNITS_FINE ? error : scale(&d, multiplier, 1, value);
