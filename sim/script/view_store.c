@@ -3,6 +3,7 @@
 #include "script/view_internal.h"
 
 #include "base/plural.h"
+#include "base/service.h"
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 
@@ -74,7 +75,9 @@ int64_t leaf_take(lua_State *L, int index, const char *name, const shape *s, uin
         if (!exact) {
             value_refuse(L, index, name, "", "a whole number");
         }
-        int64_t min = s->type == DASIM_I32 ? INT32_MIN : s->type == DASIM_I64 ? INT64_MIN : 0;
+        /* Lua has a DASIM_U64 from 2^63 on as a negative integer with the same bits. */
+        bool has_64_bits = field_type_size(s->type) == sizeof value;
+        int64_t min = has_64_bits ? INT64_MIN : s->type == DASIM_I32 ? INT32_MIN : 0;
         int64_t max = s->type == DASIM_U8    ? UINT8_MAX
                       : s->type == DASIM_U16 ? UINT16_MAX
                       : s->type == DASIM_U32 ? UINT32_MAX
