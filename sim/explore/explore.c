@@ -77,11 +77,10 @@ static bool check_nodes(const exploration *x, GError **error)
     if (scenario_calls_back(s)) {
         return refuse_at(s, error, scenario_callback_line(s), "it uses on()");
     }
-    if (s->world.late_count > 0 || s->world.network.forwards) {
-        return refuse(s, error, s->world.late_count > 0 ? "late" : "topology",
-                      "nodes that start late and routing are not possible");
+    if (s->world.late_count > 0) {
+        return refuse(s, error, "late", "it has nodes that start late");
     }
-    return true;
+    return !s->world.network.forwards || refuse(s, error, "routing", "it uses `routing`");
 }
 
 /* Returns false and an error if a function of property() or `reach` depends on more than the run

@@ -617,7 +617,10 @@ Test (explore, refuses_what_it_cannot_cover) {
     expect_refused(RUN "workload = lock_clients {}, duration = \"1s\", resources = 2 }",
                    "its `lock_clients` use more than one resource; use processes");
     expect_refused(RUN "workload = lock_clients { entries = 1 }, late = { 2 } }",
-                   "nodes that start late and routing are not possible");
+                   "it has nodes that start late");
+    expect_refused(RUN "workload = lock_clients { entries = 1 }, topology = line(),\n"
+                       "routing = 'shortest' }",
+                   ":2: not all runs can be explored: it uses `routing`");
 }
 
 /* Node 0 sends to a random node again and again. With 2 targets, no draw reaches node 2. */
