@@ -11,6 +11,7 @@
 static const option options[] = {
     {"seed", "N", "seed of all random draws (default: that of the scenario, or 1)"},
     {"set", "NAME=VALUE", "set a param() of the scenario; may be repeated"},
+    CHAOS_OPTION,
     {"quiet", NULL, "print errors only; the exit status has the result"},
     {0},
 };
@@ -87,7 +88,8 @@ static int verify(loading *l, bool one_of_many)
         return l->status;
     }
     scenario_free(s);
-    bool verified = verify_scenario(load, l, l->seed, &cli_signal, &v, &error);
+    const char *chaos = arguments_value(l->arguments, "chaos");
+    bool verified = verify_scenario(load, l, l->seed, chaos, &cli_signal, &v, &error);
     if (!verified) {
         if (error) {
             complain("%s", error->message);
@@ -137,7 +139,7 @@ static int run(int count, char **words)
     uint64_t seed;
     int status = EXIT_USAGE;
     if (arguments_parse(&command_verify, count, words, 1, G_MAXUINT, &a) && !a.help &&
-        arguments_seed(&a, &seed)) {
+        arguments_seed(&a, &seed) && cli_chaos_fits(arguments_value(&a, "chaos"))) {
         cli_catch_signals();
         sandbox_self_test();
         status = verify_all(&a, seed);

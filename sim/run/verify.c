@@ -2,6 +2,7 @@
  * that differs. */
 #include "run/verify.h"
 
+#include "drive/chaos.h"
 #include "observe/text_trace.h"
 #include "script/external.h"
 
@@ -43,6 +44,7 @@ typedef struct verification {
     scenario *(*load)(void *context);
     void *context;
     uint64_t seed;
+    const char *chaos;
     const volatile sig_atomic_t *interrupted;
     verify_result *result;
     /* The first run stays until the next run has ended. Otherwise, that run would get the same
@@ -118,6 +120,7 @@ static bool run_here(verification *v, int way, FILE *trace, GError **error)
         o.observer_count = 1;
     }
     scenario *s = v->load(v->context);
+    o.chaos = s && v->chaos ? chaos_kinds(v->chaos, &s->world) : 0;
     run_result *r = s ? run_scenario(s, v->seed, &o, error) : NULL;
     if (r && r->status == RUN_INTERRUPTED) {
         result->interrupted = true;
@@ -190,10 +193,10 @@ static void find_difference(verification *v)
 }
 
 bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t seed,
-                     const volatile sig_atomic_t *interrupted, verify_result *result,
-                     GError **error)
+                     const char *chaos, const volatile sig_atomic_t *interrupted,
+                     verify_result *result, GError **error)
 {
-    verification v = {{0}, load, context, seed, interrupted, result, {0}};
+    verification v = {{0}, load, context, seed, chaos, interrupted, result, {0}};
     *result = (verify_result){.differing = -1};
     static const int order[VERIFY_WAYS] = {CHECKED, PLAIN, 2, 3};
     for (int i = 0; i < VERIFY_WAYS; i++) {

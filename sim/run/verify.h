@@ -30,11 +30,11 @@ typedef struct verify_result {
 
 /* The ways are: as `dasim run` does it, repeated, without metrics and verdicts, and saved in the
  * middle and restored into another world. `load` must load the scenario again each time, because
- * its callbacks can have a state. Returns false if it returns NULL (without an error), or if the
- * scenario cannot be run (with an error). */
+ * its callbacks can have a state. `chaos`: the value of --chaos, or NULL. Returns false if `load`
+ * returns NULL (without an error), or if the scenario cannot be run (with an error). */
 bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t seed,
-                     const volatile sig_atomic_t *interrupted, verify_result *result,
-                     GError **error);
+                     const char *chaos, const volatile sig_atomic_t *interrupted,
+                     verify_result *result, GError **error);
 void verify_clear(verify_result *result);
 
 #endif

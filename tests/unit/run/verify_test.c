@@ -26,7 +26,7 @@ static scenario *load(void *context)
 static bool verified(const char *const *texts, verify_result *result)
 {
     GError *error = NULL;
-    bool done = verify_scenario(load, &(series){texts, 0}, 1, NULL, result, &error);
+    bool done = verify_scenario(load, &(series){texts, 0}, 1, NULL, NULL, result, &error);
     cr_assert_null(error);
     return done;
 }
