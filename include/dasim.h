@@ -169,7 +169,9 @@ typedef struct dasim_field {
     const char *const *values;
 
     /* The name of the field in the same list that says how many of the values are in use. The
-     * others must be 0; they are not shown. NULL: all values are in use. */
+     * others must be 0; they are not shown. NULL: all values are in use. A body must contain the
+     * values that are in use. Except in a request or an indication, they can be more than `count`:
+     * then only the first ones are shown. */
     const char *used;
 } dasim_field;
 

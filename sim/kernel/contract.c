@@ -3,6 +3,7 @@
 
 #include "base/cut_text.h"
 #include "base/fill_pattern.h"
+#include "base/plural.h"
 #include "base/service.h"
 
 #include <inttypes.h>
@@ -220,6 +221,29 @@ static bool is_unset(dasim_type type, const unsigned char *value)
            (type == DASIM_NODE || memcmp(value, value + sizeof first, sizeof first) == 0);
 }
 
+/* Does the body contain as many values of list number `index` as its length says? A message can
+ * have more of them than its field shows; an argument is read only by its fields. */
+static bool has_whole_list(dasim_node *self, const dasim_message *m, uint32_t index,
+                           const void *body, size_t size, bool is_argument)
+{
+    const world *w = handler_of(self)->world;
+    const uint32_t nodes = w->node_count, resources = w->config.resources;
+    const dasim_field *list = &m->fields[index];
+    const uint64_t length = field_length(body, size, m->fields, index, nodes, resources);
+    const size_t sent = field_room(list, field_offset(m->fields, index, nodes, resources), size);
+    const uint32_t declared = field_count(list, nodes, resources);
+    if (length > declared && (is_argument || length > sent)) {
+        return misuse(self,
+                      "it sent %s with %s = %" PRIu64 ", but the field %s has room for %" PRIu32,
+                      m->name, list->used, length, list->name, declared);
+    }
+    return length <= sent ||
+           misuse(self,
+                  "it sent %s with %s = %" PRIu64 ", but its %zu bytes contain only %zu "
+                  "value%s of the field %s",
+                  m->name, list->used, length, size, sent, plural_s(sent), list->name);
+}
+
 /* Only `dasim verify` takes the time for this. */
 COLD static bool has_set_fields(dasim_node *self, const dasim_message *m, const unsigned char *body,
                                 size_t size)
@@ -227,6 +251,9 @@ COLD static bool has_set_fields(dasim_node *self, const dasim_message *m, const 
     const world *w = handler_of(self)->world;
     for (uint32_t i = 0; m->fields && m->fields[i].name; i++) {
         const dasim_field *f = &m->fields[i];
+        if (f->used && !has_whole_list(self, m, i, body, size, false)) {
+            return false;
+        }
         uint32_t bytes = field_type_size(f->type), stride = f->stride ? f->stride : bytes;
         uint64_t at = field_offset(m->fields, i, w->node_count, w->config.resources);
         for (uint32_t left = field_count(f, w->node_count, w->config.resources);
@@ -518,13 +545,16 @@ static HOT uint64_t api_random(dasim_node *self, uint64_t bound)
 /* ------------------------------------------------------------- requests and indications */
 
 /* Properties and other components read the argument of an operation by its fields. Only lists can
- * lack values. */
+ * lack values, and only those that are not in use. */
 static bool has_all_values(dasim_node *self, const dasim_message *o, const void *arg, size_t size)
 {
     const world *w = handler_of(self)->world;
     const uint32_t nodes = w->node_count, resources = w->config.resources;
     for (uint32_t i = 0; o->fields && o->fields[i].name; i++) {
         const dasim_field *field = &o->fields[i];
+        if (field->used && !has_whole_list(self, o, i, arg, size, true)) {
+            return false;
+        }
         if (size == o->size && field->type != DASIM_BOOL) {
             continue;
         }

@@ -177,17 +177,25 @@ uint64_t fields_extent(const dasim_field *fields, uint32_t nodes, uint32_t resou
     return extent;
 }
 
-/* The number of values of a field that lie within the first `size` bytes. */
-static uint32_t count_within(const dasim_field *field, size_t offset, size_t size, uint32_t nodes,
-                             uint32_t resources)
+size_t field_room(const dasim_field *field, size_t offset, size_t size)
 {
     size_t value_size = field_type_size(field->type);
-    if (size < value_size || offset > size - value_size) {
-        return 0;
+    return size < value_size || offset > size - value_size
+               ? 0
+               : (size - value_size - offset) / field_stride(field) + 1;
+}
+
+uint64_t field_length(const void *block, size_t size, const dasim_field *fields, uint32_t index,
+                      uint32_t nodes, uint32_t resources)
+{
+    for (uint32_t i = 0; fields[index].used && fields[i].name; i++) {
+        if (strcmp(fields[i].name, fields[index].used) == 0) {
+            uint32_t at = field_offset(fields, i, nodes, resources);
+            bool exists = field_room(&fields[i], at, size) > 0;
+            return exists ? (uint64_t)field_value(block, &fields[i], at, 0) : 0;
+        }
     }
-    size_t fit = (size - value_size - offset) / field_stride(field) + 1;
-    uint32_t count = field_count(field, nodes, resources);
-    return count < fit ? count : (uint32_t)fit;
+    return field_count(&fields[index], nodes, resources);
 }
 
 uint32_t field_present(const void *block, size_t size, const dasim_field *fields, uint32_t index,
@@ -195,16 +203,13 @@ uint32_t field_present(const void *block, size_t size, const dasim_field *fields
 {
     const dasim_field *field = &fields[index];
     uint32_t offset = field_offset(fields, index, nodes, resources);
-    uint32_t count = block ? count_within(field, offset, size, nodes, resources) : 0;
-    for (uint32_t i = 0; count > 0 && field->used && fields[i].name; i++) {
-        if (strcmp(fields[i].name, field->used) == 0) {
-            uint32_t at = field_offset(fields, i, nodes, resources);
-            bool exists = count_within(&fields[i], at, size, nodes, resources) > 0;
-            uint64_t used = exists ? (uint64_t)field_value(block, &fields[i], at, 0) : 0;
-            return used < count ? (uint32_t)used : count;
-        }
-    }
-    return count;
+    size_t room = block ? field_room(field, offset, size) : 0;
+    uint32_t count = field_count(field, nodes, resources);
+    count = count < room ? count : (uint32_t)room;
+    uint64_t used = count > 0 && field->used
+                        ? field_length(block, size, fields, index, nodes, resources)
+                        : count;
+    return used < count ? (uint32_t)used : count;
 }
 
 const char *field_value_name(const dasim_field *field, int64_t value)

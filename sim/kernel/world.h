@@ -463,6 +463,13 @@ bool field_is_list(const dasim_field *field);       /* even if it has room for o
 uint32_t field_stride(const dasim_field *field);    /* bytes from one value to the next */
 bool field_is_from_clock(const dasim_field *field); /* DASIM_TIME or DASIM_STAMP */
 uint32_t field_count(const dasim_field *field, uint32_t nodes, uint32_t resources);
+/* The number of values for which a block of `size` bytes has room from `offset` on, even if the
+ * field declares fewer. */
+size_t field_room(const dasim_field *field, size_t offset, size_t size);
+/* The value of the field that `used` of fields[index] names; 0 if the block ends before it. Without
+ * `used`, the declared number of values. */
+uint64_t field_length(const void *block, size_t size, const dasim_field *fields, uint32_t index,
+                      uint32_t nodes, uint32_t resources);
 /* The number of values of fields[index] that a block of `size` bytes contains and that are in use:
  * see `used` in dasim.h. A message can be shorter than its fields. */
 uint32_t field_present(const void *block, size_t size, const dasim_field *fields, uint32_t index,
