@@ -48,7 +48,8 @@ const char *quantity_spelling(const char *text, char buffer[32]);
 bool quantity_fits(quantity q);
 
 /* Reads a number such as "12.5" or "1.25e+01" and multiplies it by `scale`, at least 1. The exact
- * result must be an integer. Spaces around the number are allowed; anything else after it is UNITS_UNKNOWN. */
+ * result must be an integer. Spaces around the number are allowed; anything else after it is
+ * UNITS_UNKNOWN. */
 units_error decimal_parse(const char *text, size_t size, int64_t scale, int64_t *value);
 
 /* "a duration such as \"250ms\"". */
