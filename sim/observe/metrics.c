@@ -507,7 +507,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->waiting = histogram_new();
     m->synchronisation = histogram_new();
     m->holding = histogram_new();
-    m->recovery = recovery_new(w, m->warm_up);
+    m->recovery = recovery_new(w, m->warm_up, &m->demand);
     m->responses = responses_new(w);
     m->early = early_messages_new(config->nodes, m->warm_up);
     m->owner = OWNER_MEASURED;

@@ -74,6 +74,7 @@ typedef struct metrics {
     GArray *own; /* values of the metrics of the scenario, see metric_table.c; NULL: none */
 
     recovery *recovery;
+    lock_demand demand;        /* for `recovery` */
     uint32_t recovery_records; /* the kinds that it always needs */
     bool follows_recovery;     /* it needs the next record, whatever its kind */
     uint32_t service_records;  /* the kinds that need more than to be counted, now */

@@ -123,6 +123,7 @@ static void on_acquire(metrics *m, const record *r, uint32_t resource, int64_t m
         early_messages_request(m->early, r, resource, use->made_at);
         m->waiters[resource]++;
         m->all_waiters++;
+        m->demand.of[resource].waiting++;
     }
 }
 
@@ -232,6 +233,8 @@ static void on_granted(metrics *m, const record *r, uint32_t resource)
     take_wait(m, use, only_client_of(r->node));
     m->waiters[resource] -= !use->is_abandoned;
     m->all_waiters--;
+    m->demand.of[resource].waiting--;
+    m->demand.of[resource].held++;
     count_handover(m);
     m->handed_over_from = m->freed[resource];
     m->handed_over_at = r->at;
@@ -266,6 +269,8 @@ static void cancel(metrics *m, uint32_t node, uint32_t resource)
     m->requests_of[node].held -= held;
     m->requests_of[node].open -= requested;
     m->all_waiters -= requested && !held;
+    m->demand.of[resource].waiting -= requested && !held;
+    m->demand.of[resource].held -= held;
     if (requested && !held && !use.is_abandoned) {
         count_waiters(m, resource, -1);
     }
@@ -309,6 +314,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     }
     const lock_use use = *open;
     map_take(&m->uses, client, NULL);
+    m->demand.of[resource].held--;
     m->freed[resource] = m->waiters[resource] > 0 ? r->at : -1;
     m->freed_by_reader[resource] = use.is_shared;
     node_requests *of_node = &m->requests_of[r->node];
@@ -361,6 +367,7 @@ static void on_client(metrics *m, const record *r)
     }
     uint64_t client = body->client < 0 ? only_client_of(r->node) : (uint64_t)body->client;
     lock_use *use = map_find(&m->uses, client_of(m, r->node, body->resource));
+    m->demand.last = body->resource;
     switch (r->type) {
     case CLIENT_WAITS:
         map_put(m->waits, client, r->at);
@@ -393,6 +400,7 @@ static void on_lock(metrics *m, const record *r, int64_t made_at)
     if (resource >= m->resources) {
         return;
     }
+    m->demand.last = resource;
     if (r->kind == RECORD_INDICATION) {
         if (r->type == DASIM_GRANTED) {
             on_granted(m, r, resource);
@@ -433,6 +441,7 @@ void metrics_lock_begin(metrics *m, const world *w, uint32_t component)
     m->requests_of = g_new0(node_requests, m->nodes);
     m->entries_of = g_new0(uint64_t, m->nodes);
     m->waiters = g_new0(uint32_t, m->resources);
+    m->demand.of = g_new0(resource_demand, m->resources);
     m->handed_over_from = -1;
     m->freed = g_new(int64_t, m->resources);
     m->freed_by_reader = g_new0(bool, m->resources);
@@ -477,6 +486,7 @@ void metrics_lock_free(metrics *m)
     g_free(m->requests_of);
     g_free(m->entries_of);
     g_free(m->waiters);
+    g_free(m->demand.of);
     g_free(m->freed);
     g_free(m->freed_by_reader);
     g_free(m->fences);

@@ -5,6 +5,9 @@
  * is growing at the next fault, the fault is open again.
  * In an election, it is unconfirmed until the next fault or disagreement, which can open it again.
  *
+ * Each watch does this by itself. One follows the whole service. If a lock has several resources,
+ * each of them has a further one.
+ *
  * The origin of an answer is the record after which it was on its way: the SEND of a message from
  * another node, a timer, or a start. A local answer has no origin: a request of a client on the
  * same node caused it. Origins are followed only while a fault is watched.
@@ -48,14 +51,34 @@ typedef enum service_kind {
     SERVICE_LOG /* an election that also answers requests of clients */
 } service_kind;
 
+/* The faults as the clients of the whole service see them, or those of one resource. */
+typedef struct watch {
+    uint64_t waiting;  /* after the last record */
+    bool is_held;      /* the lock, after the last record */
+    bool is_overtaken; /* the last answer was local, and other clients went on waiting */
+    bool has_latent;
+    int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
+    int64_t needed_until;  /* the last time at which a client has waited */
+    GArray *open;          /* fault */
+    GArray *unconfirmed;   /* closed_fault */
+} watch;
+
+/* What the watches have found out about a fault. */
+typedef struct outcome {
+    int64_t took;     /* the longest time of those that have confirmed it; -1: none */
+    uint32_t watches; /* count of those in which it is open or unconfirmed */
+    bool is_missing;  /* only in evaluate() */
+} outcome;
+
 struct recovery {
     int64_t warm_up;
     service_kind service;
     uint32_t component, nodes;
-    uint64_t waiting;      /* after the last record */
-    bool is_held;          /* the lock, after the last record */
-    int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
-    int64_t needed_until;  /* the last time at which a client has waited */
+    watch whole;
+    const lock_demand *demand; /* NULL: there is no lock with several resources */
+    GArray *parts;             /* watch, by resource; empty until the first fault */
+    uint32_t watching_parts;   /* count */
+    map outcomes;              /* record of a fault -> outcome, as long as that can change */
     waiting_requests deferred;
     leadership *election;
     moment_of_run agreed; /* the last agreement on a leader that closed faults */
@@ -63,14 +86,10 @@ struct recovery {
     /* Of an election: the faults that no disagreement has followed yet. */
     map stopped; /* the nodes that they still keep down or paused */
     bool has_link_fault;
-    bool has_latent;
     fault latent;           /* the last fault, also if it is no longer latent */
     int64_t last_fault;     /* time of the last fault; -1: none */
-    GArray *open;           /* fault */
     uint64_t origin;        /* of the running handler, and of the calls that follow from it */
     map own_messages;       /* the origins of messages of nodes to themselves, by their SEND */
-    bool is_overtaken;      /* the last answer was local, and other clients went on waiting */
-    GArray *unconfirmed;    /* closed_fault */
     uint64_t *last_request; /* by node: number of the record; known only after a fault */
     int64_t *resumed_at;    /* by node: the end of its last pause; the same */
     histogram *confirmed;
@@ -106,10 +125,10 @@ static bool is_only_election(const recovery *y, const world *w)
     return service_is(world_config_of(w)->stack[y->component].algorithm->provides, DASIM_ELECTION);
 }
 
-static bool is_needed(const recovery *y)
+static bool is_needed(const recovery *y, const watch *v)
 {
     return y->service == SERVICE_ELECTION ? leadership_agreed(y->election) == NOBODY
-                                          : y->waiting > 0;
+                                          : v->waiting > 0;
 }
 
 /* ---------------------------------------------------------------------------------- origins */
@@ -150,9 +169,26 @@ static bool is_fault(const record *r)
     return r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || (r->kind == RECORD_LINKS && cut);
 }
 
+static bool is_new_fault(const recovery *y, const record *r)
+{
+    return is_fault(r) && r->at >= y->warm_up && r->at != y->last_fault;
+}
+
+/* The time of a fault is final if no watch has it, and none can open it any more. */
+static void count_if_final(recovery *y, uint64_t number)
+{
+    const outcome *known = map_find(&y->outcomes, number);
+    if (known && known->watches == 0 && number != y->latent.record) {
+        if (known->took >= 0) {
+            histogram_add(y->confirmed, known->took);
+        }
+        map_take(&y->outcomes, number, NULL);
+    }
+}
+
 static void on_fault(recovery *y, const record *r)
 {
-    if (!y->has_latent) {
+    if (!y->whole.has_latent) {
         map_clear(&y->stopped);
         map_init(&y->stopped, sizeof(int64_t));
         y->has_link_fault = false;
@@ -162,135 +198,150 @@ static void on_fault(recovery *y, const record *r)
     } else {
         map_put(&y->stopped, r->node, 0);
     }
-    if (r->at >= y->warm_up && r->at != y->last_fault) {
+    if (is_new_fault(y, r)) {
+        const uint64_t before = y->latent.record;
         y->last_fault = r->at;
-        y->has_latent = true;
         y->latent = (fault){r->at, r->number};
+        count_if_final(y, before);
     }
 }
 
+static void open_latent_fault(recovery *y, watch *v, int64_t now)
+{
+    const fault open = {now, y->latent.record};
+    g_array_append_val(v->open, open);
+    v->has_latent = false;
+    if (!map_find(&y->outcomes, open.record)) {
+        *(outcome *)map_at(&y->outcomes, open.record) = (outcome){.took = -1};
+    }
+    ((outcome *)map_at(&y->outcomes, open.record))->watches++;
+}
+
 /* The service works again: closes the faults before record `origin`. */
-static void close_faults(recovery *y, int64_t at, uint64_t origin)
+static void close_faults(recovery *y, watch *v, int64_t at, uint64_t origin)
 {
     guint kept = 0;
-    if (y->open->len == 0) {
+    if (v->open->len == 0) {
         return;
     }
-    for (guint i = 0; i < y->open->len; i++) {
-        fault next = g_array_index(y->open, fault, i);
+    for (guint i = 0; i < v->open->len; i++) {
+        fault next = g_array_index(v->open, fault, i);
         if (next.record < origin) {
             /* A later fault has ended the watch, so no more answers are needed. */
             uint32_t answers = next.record < y->latent.record ? y->nodes : 0;
             closed_fault closed = {next.took > 0 ? next.took : at - next.since, next.record,
                                    answers};
-            g_array_append_val(y->unconfirmed, closed);
+            g_array_append_val(v->unconfirmed, closed);
         } else {
-            g_array_index(y->open, fault, kept++) = next;
+            g_array_index(v->open, fault, kept++) = next;
         }
     }
-    g_array_set_size(y->open, kept);
+    g_array_set_size(v->open, kept);
 }
 
 /* Confirms the closed faults that have at least so many answers. */
-static void confirm_faults(recovery *y, uint32_t answers)
+static void confirm_faults(recovery *y, watch *v, uint32_t answers)
 {
     guint kept = 0;
-    for (guint i = 0; i < y->unconfirmed->len; i++) {
-        closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
+    for (guint i = 0; i < v->unconfirmed->len; i++) {
+        closed_fault next = g_array_index(v->unconfirmed, closed_fault, i);
         if (next.answers < answers) {
-            g_array_index(y->unconfirmed, closed_fault, kept++) = next;
-        } else if (!y->is_unmeasured) {
-            histogram_add(y->confirmed, next.took);
+            g_array_index(v->unconfirmed, closed_fault, kept++) = next;
+        } else {
+            outcome *known = map_at(&y->outcomes, next.record);
+            known->took = y->is_unmeasured ? known->took : MAX(known->took, next.took);
+            known->watches--;
+            count_if_final(y, next.record);
         }
     }
-    g_array_set_size(y->unconfirmed, kept);
+    g_array_set_size(v->unconfirmed, kept);
 }
 
 /* The wait since `stalled_since` ends now with an answer. */
-static void count_wait(recovery *y, int64_t now)
+static void count_wait(watch *v, int64_t now)
 {
-    for (guint i = 0; i < y->unconfirmed->len; i++) {
-        closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
-        closed->took = MAX(closed->took, now - y->stalled_since);
+    for (guint i = 0; i < v->unconfirmed->len; i++) {
+        closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
+        closed->took = MAX(closed->took, now - v->stalled_since);
     }
 }
 
 /* A new fault comes. If the wait since `stalled_since` is already the longest one of a closed
  * fault, that fault can have stopped the service for ever, so only an answer gives it a time. */
-static void reopen_stalled_faults(recovery *y, int64_t now)
+static void reopen_stalled_faults(watch *v, int64_t now)
 {
     guint kept = 0;
-    for (guint i = 0; i < y->unconfirmed->len; i++) {
-        closed_fault next = g_array_index(y->unconfirmed, closed_fault, i);
-        int64_t waited = now - y->stalled_since;
+    for (guint i = 0; i < v->unconfirmed->len; i++) {
+        closed_fault next = g_array_index(v->unconfirmed, closed_fault, i);
+        int64_t waited = now - v->stalled_since;
         if (waited > next.took) {
-            fault open = {y->stalled_since, next.record, next.answers > 0 ? waited : 0};
-            g_array_append_val(y->open, open);
+            fault open = {v->stalled_since, next.record, next.answers > 0 ? waited : 0};
+            g_array_append_val(v->open, open);
         } else {
-            g_array_index(y->unconfirmed, closed_fault, kept++) = next;
+            g_array_index(v->unconfirmed, closed_fault, kept++) = next;
         }
     }
-    g_array_set_size(y->unconfirmed, kept);
+    g_array_set_size(v->unconfirmed, kept);
 }
 
 /* A local answer says nothing about the other nodes. `waiting`: the clients that still wait. */
-static void on_answer(recovery *y, const record *r, uint64_t waiting)
+static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
 {
     bool is_local = y->origin == ORIGIN_LOCAL;
-    y->is_overtaken = is_local && waiting > 0;
-    if (y->is_overtaken) {
+    v->is_overtaken = is_local && waiting > 0;
+    if (v->is_overtaken) {
         return;
     }
-    count_wait(y, r->at);
-    close_faults(y, r->at, waiting == 0 ? r->number : y->origin);
-    for (guint i = 0; !is_local && i < y->unconfirmed->len; i++) {
-        closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
+    count_wait(v, r->at);
+    close_faults(y, v, r->at, waiting == 0 ? r->number : y->origin);
+    for (guint i = 0; !is_local && i < v->unconfirmed->len; i++) {
+        closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
         closed->answers += closed->record < y->last_request[r->node];
     }
-    confirm_faults(y, y->nodes);
-    y->stalled_since = r->at;
+    confirm_faults(y, v, y->nodes);
+    v->stalled_since = r->at;
 }
 
 /* Clients that wait for a holder do not wait because of a fault, unless the holder was paused. */
-static void on_release(recovery *y, const record *r)
+static void on_release(recovery *y, watch *v, const record *r)
 {
-    if (!y->is_overtaken && y->resumed_at[r->node] <= y->stalled_since) {
-        y->stalled_since = r->at;
+    if (!v->is_overtaken && y->resumed_at[r->node] <= v->stalled_since) {
+        v->stalled_since = r->at;
     }
 }
 
 /* Clients wait, and not for a release at which their wait would begin again. */
-static bool is_stalled(const recovery *y)
+static bool is_stalled(const watch *v)
 {
-    return y->waiting > 0 && (!y->is_held || y->is_overtaken);
+    return v->waiting > 0 && (!v->is_held || v->is_overtaken);
 }
 
 /* A time in which no client waits does not count for the open faults. */
-static void skip_idle_time(recovery *y, int64_t now, uint64_t waiting)
+static void skip_idle_time(watch *v, int64_t now, uint64_t waiting)
 {
-    if (y->waiting > 0) {
-        y->needed_until = now;
+    if (v->waiting > 0) {
+        v->needed_until = now;
     } else if (waiting > 0) {
-        for (guint i = 0; i < y->open->len; i++) {
-            g_array_index(y->open, fault, i).since += now - y->needed_until;
+        for (guint i = 0; i < v->open->len; i++) {
+            g_array_index(v->open, fault, i).since += now - v->needed_until;
         }
     }
 }
 
-static bool is_watching(const recovery *y)
+static bool is_watching(const watch *v)
 {
-    return y->has_latent || y->open->len > 0 || y->unconfirmed->len > 0;
+    return v->has_latent || v->open->len > 0 || v->unconfirmed->len > 0;
 }
 
 /* The time of the agreement does not count. */
 static void reopen_faults(recovery *y, int64_t now)
 {
-    for (guint i = 0; i < y->unconfirmed->len; i++) {
-        const closed_fault *closed = &g_array_index(y->unconfirmed, closed_fault, i);
+    for (guint i = 0; i < y->whole.unconfirmed->len; i++) {
+        const closed_fault *closed = &g_array_index(y->whole.unconfirmed, closed_fault, i);
         fault open = {now - closed->took, closed->record};
-        g_array_append_val(y->open, open);
+        g_array_append_val(y->whole.open, open);
     }
-    g_array_set_size(y->unconfirmed, 0);
+    g_array_set_size(y->whole.unconfirmed, 0);
 }
 
 static void note_cut(void *found, uint32_t from, uint32_t to)
@@ -315,7 +366,7 @@ static void forget_ended_faults(recovery *y, const world *w, const record *r)
     } else if (can_disturb_election(y, r) && map_count(&y->stopped) == 0) {
         bool is_cut = world_is_split(w);
         world_each_cut(w, note_cut, &is_cut);
-        y->has_latent = y->has_link_fault && is_cut;
+        y->whole.has_latent = y->has_link_fault && is_cut;
     }
 }
 
@@ -329,27 +380,27 @@ static bool ends_apparent_agreement(const recovery *y, const record *r)
 static void on_election(recovery *y, const world *w, const record *r, int64_t work_ends_at)
 {
     dasim_leader named;
-    if (y->has_latent) {
+    if (y->whole.has_latent) {
         forget_ended_faults(y, w, r);
     }
     if (is_fault(r)) {
-        confirm_faults(y, 0);
+        confirm_faults(y, &y->whole, 0);
     }
     bool begins = leadership_begins(y->election, r);
-    for (guint i = 0; begins && i < y->open->len; i++) {
-        g_array_index(y->open, fault, i).since = r->at;
+    for (guint i = 0; begins && i < y->whole.open->len; i++) {
+        g_array_index(y->whole.open, fault, i).since = r->at;
     }
     if (leadership_record(y->election, r, &named) == LEADER_OTHER) {
         return;
     }
-    if (is_needed(y) && ends_apparent_agreement(y, r)) {
+    if (is_needed(y, &y->whole) && ends_apparent_agreement(y, r)) {
         reopen_faults(y, r->at);
-    } else if (is_needed(y)) {
-        confirm_faults(y, 0);
-    } else if (y->open->len > 0) {
+    } else if (is_needed(y, &y->whole)) {
+        confirm_faults(y, &y->whole, 0);
+    } else if (y->whole.open->len > 0) {
         y->agreed = (moment_of_run){r->number, r->at};
-        y->is_unmeasured = g_array_index(y->open, fault, 0).since > work_ends_at;
-        close_faults(y, r->at, r->number);
+        y->is_unmeasured = g_array_index(y->whole.open, fault, 0).since > work_ends_at;
+        close_faults(y, &y->whole, r->at, r->number);
     }
 }
 
@@ -358,10 +409,89 @@ static void begin_log(recovery *y)
 {
     y->service = SERVICE_LOG;
     y->is_unmeasured = false;
-    y->has_latent = y->last_fault >= 0;
-    g_array_set_size(y->open, 0);
-    g_array_set_size(y->unconfirmed, 0);
+    y->whole.has_latent = y->last_fault >= 0;
+    g_array_set_size(y->whole.open, 0);
+    g_array_set_size(y->whole.unconfirmed, 0);
+    map_clear(&y->outcomes);
+    map_init(&y->outcomes, sizeof(outcome));
     histogram_reset(y->confirmed);
+}
+
+/* ---------------------------------------------------------------------------------- watches */
+
+static watch watch_new(void)
+{
+    return (watch){.open = g_array_new(FALSE, FALSE, sizeof(fault)),
+                   .unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault))};
+}
+
+/* The watch of the whole service is the last one: its index is the number of parts. */
+static const watch *watch_at(const recovery *y, guint index)
+{
+    return index < y->parts->len ? &g_array_index(y->parts, watch, index) : &y->whole;
+}
+
+static void follow_clients(recovery *y, watch *v, const record *r, uint64_t waiting)
+{
+    if (waiting < v->waiting && is_answer(y, r)) {
+        on_answer(y, v, r, waiting);
+    } else if (waiting > v->waiting && (r->kind == RECORD_REQUEST || is_deferred_request(y, r))) {
+        y->last_request[r->node] = r->number;
+        v->stalled_since = v->waiting == 0 ? r->at : v->stalled_since;
+        v->is_overtaken &= v->waiting > 0;
+    } else if (waiting == v->waiting && is_release(y, r)) {
+        on_release(y, v, r);
+    }
+}
+
+/* After on_fault(), if the record is a fault. */
+static void follow_faults(recovery *y, watch *v, const record *r, uint64_t waiting, bool is_held)
+{
+    skip_idle_time(v, r->at, waiting);
+    if (is_fault(r)) {
+        if (is_stalled(v)) {
+            reopen_stalled_faults(v, r->at);
+        }
+        confirm_faults(y, v, 0); /* if the service stops now, this fault can be the reason */
+        v->has_latent |= r->number == y->latent.record;
+    }
+    v->waiting = waiting;
+    v->is_held = is_held;
+    if (v->has_latent && is_needed(y, v)) {
+        open_latent_fault(y, v, r->at);
+    }
+}
+
+static void follow_resource(recovery *y, uint32_t resource, const record *r)
+{
+    watch *v = &g_array_index(y->parts, watch, resource);
+    const resource_demand now = y->demand->of[resource];
+    y->watching_parts -= is_watching(v);
+    follow_clients(y, v, r, now.waiting);
+    follow_faults(y, v, r, now.waiting, now.held > 0);
+    y->watching_parts += is_watching(v);
+}
+
+static void follow_resources(recovery *y, const world *w, const record *r)
+{
+    if (!is_fault(r)) {
+        if (y->parts->len > 0) {
+            follow_resource(y, y->demand->last, r);
+        }
+        return;
+    }
+    for (uint32_t resource = 0; resource < world_config_of(w)->resources; resource++) {
+        if (resource == y->parts->len) {
+            const watch part = watch_new();
+            g_array_append_val(y->parts, part);
+        }
+        follow_resource(y, resource, r);
+    }
+}
+
+static bool has_watch(const recovery *y)
+{
+    return is_watching(&y->whole) || y->watching_parts > 0;
 }
 
 uint32_t recovery_records(const recovery *y)
@@ -376,7 +506,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     if (y->service == SERVICE_NONE) {
         return false;
     }
-    if (is_watching(y)) {
+    if (has_watch(y)) {
         follow_origin(y, w, r);
     } else {
         y->origin = r->number;
@@ -392,39 +522,25 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     if (y->service == SERVICE_ELECTION) {
         waiting = 0; /* such requests are those of another service */
         on_election(y, w, r, work_ends_at);
-    } else if (waiting < y->waiting && is_answer(y, r)) {
-        on_answer(y, r, waiting);
-    } else if (waiting > y->waiting && (r->kind == RECORD_REQUEST || is_deferred_request(y, r))) {
-        y->last_request[r->node] = r->number;
-        y->stalled_since = y->waiting == 0 ? r->at : y->stalled_since;
-        y->is_overtaken &= y->waiting > 0;
-    } else if (waiting == y->waiting && is_release(y, r)) {
-        on_release(y, r);
     } else if (r->kind == RECORD_RESUME) {
         y->resumed_at[r->node] = r->at;
+    } else {
+        follow_clients(y, &y->whole, r, waiting);
     }
-    skip_idle_time(y, r->at, waiting);
     if (is_fault(r)) {
-        if (is_stalled(y)) {
-            reopen_stalled_faults(y, r->at);
-        }
-        confirm_faults(y, 0); /* if the service stops now, this fault can be the reason */
         on_fault(y, r);
     }
-    y->waiting = waiting;
-    y->is_held = is_held;
-    if (y->has_latent && is_needed(y)) {
-        y->latent.since = r->at;
-        g_array_append_val(y->open, y->latent);
-        y->has_latent = false;
+    follow_faults(y, &y->whole, r, waiting, is_held);
+    if (y->demand) {
+        follow_resources(y, w, r);
     }
-    return is_watching(y) || waiting_requests_count(&y->deferred) > 0 ||
+    return has_watch(y) || waiting_requests_count(&y->deferred) > 0 ||
            (y->service == SERVICE_ELECTION && leadership_is_idle(y->election));
 }
 
 /* --------------------------------------------------------------------------------- new, free */
 
-recovery *recovery_new(const world *w, int64_t warm_up)
+recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *demand)
 {
     static const char *const services[] = {
         [SERVICE_LOCK] = DASIM_MUTEX,
@@ -436,8 +552,9 @@ recovery *recovery_new(const world *w, int64_t warm_up)
     y->last_fault = -1;
     map_init(&y->stopped, sizeof(int64_t));
     map_init(&y->own_messages, sizeof(uint64_t));
-    y->open = g_array_new(FALSE, FALSE, sizeof(fault));
-    y->unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault));
+    map_init(&y->outcomes, sizeof(outcome));
+    y->whole = watch_new();
+    y->parts = g_array_new(FALSE, FALSE, sizeof(watch));
     y->nodes = world_config_of(w)->nodes;
     y->last_request = g_new0(uint64_t, y->nodes);
     y->resumed_at = g_new0(int64_t, y->nodes);
@@ -450,6 +567,7 @@ recovery *recovery_new(const world *w, int64_t warm_up)
             y->component = component;
         }
     }
+    y->demand = y->service == SERVICE_LOCK && world_config_of(w)->resources > 1 ? demand : NULL;
     waiting_requests_init(&y->deferred, y->component);
     y->election = y->service == SERVICE_ELECTION ? leadership_new(w) : NULL;
     return y;
@@ -457,8 +575,12 @@ recovery *recovery_new(const world *w, int64_t warm_up)
 
 void recovery_free(recovery *y)
 {
-    g_array_free(y->open, TRUE);
-    g_array_free(y->unconfirmed, TRUE);
+    for (guint i = 0; i <= y->parts->len; i++) {
+        g_array_free(watch_at(y, i)->open, TRUE);
+        g_array_free(watch_at(y, i)->unconfirmed, TRUE);
+    }
+    g_array_free(y->parts, TRUE);
+    map_clear(&y->outcomes);
     map_clear(&y->stopped);
     map_clear(&y->own_messages);
     waiting_requests_clear(&y->deferred);
@@ -470,21 +592,75 @@ void recovery_free(recovery *y)
     g_free(y);
 }
 
-const histogram *recovery_time(const recovery *y)
+/* The outcomes if the run ends now. */
+typedef struct evaluation {
+    const recovery *of;
+    map outcomes;
+    uint64_t missing;
+} evaluation;
+
+static void copy_outcome(void *context, uint64_t number, int64_t unused)
 {
+    (void)unused;
+    evaluation *e = context;
+    *(outcome *)map_at(&e->outcomes, number) = *(outcome *)map_find(&e->of->outcomes, number);
+}
+
+/* If all clients that waited for a resource have crashed, the other watches decide. */
+static void end_watch(evaluation *e, const watch *v)
+{
+    const bool is_deserted = v != &e->of->whole && v->waiting == 0;
+    for (guint i = 0; i < v->open->len; i++) {
+        const fault *open = &g_array_index(v->open, fault, i);
+        outcome *known = map_at(&e->outcomes, open->record);
+        known->is_missing |= open->took == 0 && !is_deserted;
+        known->watches -= is_deserted;
+    }
+    for (guint i = 0; i < v->unconfirmed->len; i++) {
+        const closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
+        outcome *known = map_at(&e->outcomes, closed->record);
+        known->is_missing |= v->waiting > 0;
+        if (v->waiting == 0 && !e->of->is_unmeasured) {
+            known->took = MAX(known->took, closed->took);
+            known->watches--;
+        }
+    }
+}
+
+static void count_outcome(void *context, uint64_t number, int64_t unused)
+{
+    (void)unused;
+    evaluation *e = context;
+    const outcome *known = map_find(&e->outcomes, number);
+    e->missing += known->is_missing;
+    if (known->watches == 0 && known->took >= 0) {
+        histogram_add(e->of->all, known->took);
+    }
+}
+
+/* Puts the times into `all`, and returns the number of faults without recovery. */
+static uint64_t evaluate(const recovery *y)
+{
+    evaluation e = {y};
+    map_init(&e.outcomes, sizeof(outcome));
+    map_each(&y->outcomes, copy_outcome, &e);
+    for (guint i = 0; i <= y->parts->len; i++) {
+        end_watch(&e, watch_at(y, i));
+    }
     histogram_reset(y->all);
     histogram_merge(y->all, y->confirmed);
-    for (guint i = 0; y->waiting == 0 && !y->is_unmeasured && i < y->unconfirmed->len; i++) {
-        histogram_add(y->all, g_array_index(y->unconfirmed, closed_fault, i).took);
-    }
+    map_each(&e.outcomes, count_outcome, &e);
+    map_clear(&e.outcomes);
+    return e.missing;
+}
+
+const histogram *recovery_time(const recovery *y)
+{
+    evaluate(y);
     return y->all;
 }
 
 uint64_t recovery_missing(const recovery *y)
 {
-    uint64_t missing = y->waiting > 0 ? y->unconfirmed->len : 0;
-    for (guint i = 0; i < y->open->len; i++) {
-        missing += g_array_index(y->open, fault, i).took == 0;
-    }
-    return missing;
+    return evaluate(y);
 }

@@ -38,6 +38,10 @@
  * fault is counted as missing. So is the last fault if clients still wait at the end, and its watch
  * has not ended.
  *
+ * If a lock has several resources, these rules also apply to each resource by itself. A fault has
+ * the longest of these times. It has none, or is missing, if that is so for a resource for which a
+ * client waits at the end.
+ *
  * The service is the lock that clients use; without a lock, the shared memory; otherwise the
  * election. If the component of the election receives a request that has an answer, it is a log.
  */
@@ -50,8 +54,18 @@
 
 typedef struct recovery recovery;
 
-/* Faults before `warm_up` (ns) are not counted. Without any of these services, nothing is. */
-recovery *recovery_new(const world *w, int64_t warm_up);
+typedef struct resource_demand {
+    uint32_t waiting, held; /* counts of requests that are not granted, and of granted ones */
+} resource_demand;
+
+typedef struct lock_demand {
+    resource_demand *of; /* by resource */
+    uint32_t last;       /* the resource of the last record of the lock or of a client */
+} lock_demand;
+
+/* Faults before `warm_up` (ns) are not counted. Without any of these services, nothing is.
+ * The caller updates `demand` before each recovery_on_record(), if there is a lock. */
+recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *demand);
 void recovery_free(recovery *y);
 
 /* The kinds of records that recovery_on_record() always needs. */

@@ -185,11 +185,23 @@ Test (recovery, of_a_lock_ends_with_the_next_grant) {
         {"a client waits when a link is cut", "1A1 5C0>1 12G1", 1, 0, 7, 7},
         {"a client waits when a partition begins", "1A1 5Q0 12G1", 1, 0, 7, 7},
         {"the end of a fault is not a fault", "1A1 5U0 5H0 5B0 12G1", 0, 0, 0, 0},
-        {"a grant to any client counts", "1A1 2A2.1 5X0 12G2.1 18G1", 1, 0, 7, 7},
+        {"a grant to any client counts", "1A1 2A2 5X0 12G2 18G1", 1, 0, 7, 7},
         {"a grant without a request does not count", "1A1 5X0 9G2 12G1", 1, 0, 7, 7},
         {"a grant of another resource does not count", "1A1 5X0 9G1.2 12G1", 1, 0, 7, 7},
         {"a holder does not wait", "1A1 2G1 5X0 9R1", 0, 0, 0, 0},
         {"no grant after two faults", "1A1 5X0 9X2", 0, 2, 0, 0},
+    };
+    EXPECT_ALL(&stub_lock, all);
+}
+
+Test (recovery, of_a_lock_is_that_of_its_slowest_resource) {
+    static const expected all[] = {
+        {"both are granted", "1A1 2A2.1 5X0 12G2.1 18G1", 1, 0, 13, 13},
+        {"one is never granted", "1A1 2A2.1 5X0 12G2.1", 0, 1, 0, 0},
+        {"its only client crashes", "1A1 2A2.1 5X0 12G2.1 15X1", 1, 0, 7, 7},
+        {"a fault is missing only once", "1A1 2A2.1 5X0", 0, 1, 0, 0},
+        {"one is requested later", "2A2.1 5X0 7G2.1 20A1 21A3.1 22R2.1 23G3.1 30G1", 1, 0, 10, 10},
+        {"a second fault comes", "1A1 2A2.1 5X0 7G2.1 9P4 18G1", 2, 0, 9, 13},
     };
     EXPECT_ALL(&stub_lock, all);
 }
