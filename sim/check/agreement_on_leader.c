@@ -39,6 +39,9 @@ typedef struct leader_agreement {
     uint32_t highest; /* leadership_highest(), which is too slow for each record */
     agreement_spans spans;
     int64_t agreed_at; /* the last time at which all nodes began to name the right leader */
+    /* The record of that, or of a change of the highest live node that has ended this agreement. If
+     * it ends in another way, a message that was lost while it lasted can be the cause. */
+    uint64_t agreed;
 } leader_agreement;
 
 static void *make(const property *p, const world *w)
@@ -97,6 +100,7 @@ static void on_record(void *state, const world *w, const record *r)
     const uint32_t highest =
         step == LEADER_OTHER ? self->highest : leadership_highest(self->history);
     if (highest != self->highest) {
+        self->agreed = agreed != NOBODY && agreed == self->highest ? r->number : self->agreed;
         self->highest = highest;
         self->last = (moment_of_run){r->number, r->at};
     }
@@ -111,6 +115,7 @@ static void on_record(void *state, const world *w, const record *r)
     } else if (step != LEADER_OTHER && agreed != highest &&
                leadership_agreed(self->history) == highest) {
         self->agreed_at = r->at;
+        self->agreed = r->number;
         agreement_spans_begin(&self->spans, r->at);
     }
     if (step != LEADER_OTHER && (step != LEADER_NAMED || named.leader != before)) {
@@ -356,7 +361,8 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                          self->changed[wrong].last.record,
                          .is_common = true,
                          .is_election = true,
-                         .leader = highest};
+                         .leader = highest,
+                         .agreed = self->agreed};
     closeness closest;
     setbacks_date(self->setbacks, w, &wait, &closest);
     setbacks_begin_reason(self->setbacks, end);

@@ -23,7 +23,7 @@
  * waits for it.
  *
  * In an election, a crash after `since` is remote and follows the other faults, unless it has lost
- * a message of the election.
+ * a message of the election. A lost message is remote if all nodes named the right leader after it.
  *
  * A reason names the fault itself, and a lost message only if the fault has lost no other one. A
  * crash also loses state, so it is named with this message. If no record shows the fault, as with
@@ -56,6 +56,8 @@ typedef struct endless_wait {
      * direct pause. */
     bool is_election;
     uint32_t leader; /* of an election: the one that the node should name */
+    uint64_t
+        agreed; /* of an election: the nodes have agreed despite the losses before this record */
     bool is_unasked; /* it waits for a message or an indication, and has made no request */
     /* The record of the crash or pause of a holder that the wait leads to, if the lock has not
      * granted its resource since then; 0: none. */

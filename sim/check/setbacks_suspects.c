@@ -10,7 +10,7 @@ static closeness closeness_of_loss(const setbacks *s, const endless_wait *wait, 
     request_id request = loss->request;
     bool is_other = s->is_separate ? request.record != wait->since.record
                                    : wait->resource != NOBODY && request.object != wait->resource;
-    if (request.node != NOBODY && is_other) {
+    if ((request.node != NOBODY && is_other) || r->number < wait->agreed) {
         return FAULT_REMOTE;
     }
     if (wait->is_common ? r->peer == wait->node && r->number > wait->served
