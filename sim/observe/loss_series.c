@@ -40,6 +40,7 @@ static void add_loss(series_log *log, open_series *open, const record *lost)
     if (open->series.count++ == 0) {
         open->series.first = *lost;
         open->series.first.body = NULL;
+        open->series.ended_at = INT64_MAX;
     }
     open->arrived = 0;
     if (open->kept > 0) {
@@ -62,17 +63,26 @@ void series_log_add(series_log *log, const record *r)
     } else if (open) {
         open->arrived |= r->node < r->peer ? 1 : 2;
         if (open->arrived == BOTH_DIRECTIONS) {
+            if (open->kept > 0) {
+                g_array_index(log->all, loss_series, open->kept - 1).ended_at = r->at;
+            }
             map_take(&log->open, pair, NULL);
         }
     }
 }
 
-uint32_t series_log_find(const series_log *log, uint64_t until, loss_series *found, uint32_t max)
+static bool fits(const loss_series *series, uint64_t until, int64_t length)
+{
+    return series->first.number < until && series->ended_at - series->first.at >= length;
+}
+
+uint32_t series_log_find(const series_log *log, uint64_t until, int64_t length, loss_series *found,
+                         uint32_t max)
 {
     const loss_series *longest = NULL;
     for (guint i = 0; i < log->all->len; i++) {
         const loss_series *each = &g_array_index(log->all, loss_series, i);
-        if (each->first.number < until && (longest == NULL || each->count >= longest->count)) {
+        if (fits(each, until, length) && (longest == NULL || each->count >= longest->count)) {
             longest = each;
         }
     }
@@ -83,7 +93,7 @@ uint32_t series_log_find(const series_log *log, uint64_t until, loss_series *fou
     found[count++] = *longest;
     for (guint i = log->all->len; i-- > 0;) {
         const loss_series *each = &g_array_index(log->all, loss_series, i);
-        if (each->first.number < until && each != longest && count++ < max) {
+        if (fits(each, until, length) && each != longest && count++ < max) {
             found[count - 1] = *each;
         }
     }

@@ -11,6 +11,7 @@
 typedef struct loss_series {
     record first; /* LOST, without its body */
     uint64_t count;
+    int64_t ended_at; /* INT64_MAX: it has not ended */
 } loss_series;
 
 typedef struct series_log series_log;
@@ -19,9 +20,11 @@ series_log *series_log_new(void);
 void series_log_free(series_log *log);                 /* NULL is allowed */
 void series_log_add(series_log *log, const record *r); /* LOST or RECEIVE */
 
-/* Of the series that begin before the record `until`: stores the longest one in `found`, and then
- * the latest other ones, at most `max` together. Returns the number of all of them. A long run
- * keeps only its first series, and each later one that is the longest so far. */
-uint32_t series_log_find(const series_log *log, uint64_t until, loss_series *found, uint32_t max);
+/* Of the series that begin before the record `until` and last at least `length` ns: stores the one
+ * with most losses in `found`, and then the latest other ones, at most `max` together. Returns the
+ * number of all of them. A long run keeps only its first series, and each later one that has most
+ * losses so far. */
+uint32_t series_log_find(const series_log *log, uint64_t until, int64_t length, loss_series *found,
+                         uint32_t max);
 
 #endif

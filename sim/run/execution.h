@@ -117,6 +117,8 @@ bool has_connected_majority(const world *w); /* can some node do that? */
 bool has_active_majority(const world *w);    /* could it, if all disks worked? */
 /* Does the state of the component show that no such node leads? False if it has no such role. */
 bool shows_no_leader(const world *w, uint32_t component);
+/* The node that leads, if only broken disks keep it from such a majority. Otherwise NOBODY. */
+uint32_t leader_without_disks(const world *w, uint32_t component);
 /* Why the nodes can still complete what is missing, although the rounds of the second phase were
  * quiet. To be freed; NULL: they cannot. */
 char *execution_why_still_at_work(const execution *x);

@@ -4,6 +4,8 @@
 #include "base/duration.h"
 #include "plugin/plugin.h"
 
+typedef bool node_test(const world *w, uint32_t node);
+
 static bool is_active(const world *w, uint32_t node)
 {
     return world_is_up(w, node) && !world_is_paused(w, node);
@@ -27,44 +29,40 @@ static int64_t round_trip(const world *w, uint32_t a, uint32_t b, uint64_t draw)
 }
 
 /* Can a majority answer the node within `patience` (ns on its clock; 0: no limit), with the links
- * and the clock as they are now? */
-static bool reaches_majority(const world *w, uint32_t node, int64_t patience)
+ * and the clock as they are now? `counts`: is_active() or can_vote(). */
+static bool reaches_majority(const world *w, uint32_t node, int64_t patience, node_test *counts)
 {
     int64_t limit = patience > 0 ? world_simulated_duration(w, node, patience) : INT64_MAX;
     uint32_t count = 0;
-    for (uint32_t i = 0; can_vote(w, node) && i < world_nodes(w); i++) {
-        count += can_vote(w, i) && are_connected(w, node, i) && round_trip(w, node, i, 0) <= limit;
+    for (uint32_t i = 0; counts(w, node) && i < world_nodes(w); i++) {
+        count += counts(w, i) && are_connected(w, node, i) && round_trip(w, node, i, 0) <= limit;
     }
     return count > world_nodes(w) / 2;
 }
 
 bool is_in_majority(const world *w, uint32_t node)
 {
-    return reaches_majority(w, node, 0);
+    return reaches_majority(w, node, 0, can_vote);
 }
 
-bool has_connected_majority(const world *w)
+static bool has_majority(const world *w, node_test *counts)
 {
     for (uint32_t node = 0; node < world_nodes(w) && !world_is_interrupted(w); node++) {
-        if (is_in_majority(w, node)) {
+        if (reaches_majority(w, node, 0, counts)) {
             return true;
         }
     }
     return false;
 }
 
+bool has_connected_majority(const world *w)
+{
+    return has_majority(w, can_vote);
+}
+
 bool has_active_majority(const world *w)
 {
-    uint32_t count = 0;
-    const uint32_t half = world_nodes(w) / 2;
-    for (uint32_t node = 0; node < world_nodes(w) && count <= half && !world_is_interrupted(w);
-         node++) {
-        count = 0;
-        for (uint32_t i = 0; is_active(w, node) && i < world_nodes(w); i++) {
-            count += is_active(w, i) && are_connected(w, node, i);
-        }
-    }
-    return count > half;
+    return has_majority(w, is_active);
 }
 
 /* Has it happened in the last half of `settle`? `at`: the last time; 0: never. */
@@ -87,7 +85,7 @@ static bool can_have_leader(const world *w, uint32_t node, int64_t patience, int
 {
     for (uint32_t i = 0; i < world_nodes(w) && !world_is_interrupted(w); i++) {
         if (winners[i] == 0) {
-            winners[i] = reaches_majority(w, i, patience) ? 1 : -1;
+            winners[i] = reaches_majority(w, i, patience, can_vote) ? 1 : -1;
         }
         if (winners[i] > 0 && can_vote(w, node) && are_connected(w, node, i)) {
             return true;
@@ -123,13 +121,27 @@ static bool can_catch_up(const execution *x)
            can_elect(x, 0);
 }
 
+/* The first node with this role that reaches a majority; NOBODY: none. */
+static uint32_t find_leader(const world *w, uint32_t component, node_test *counts)
+{
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (world_plays_role(w, node, component, ROLE_LEADER, 0) &&
+            reaches_majority(w, node, 0, counts)) {
+            return node;
+        }
+    }
+    return NOBODY;
+}
+
 bool shows_no_leader(const world *w, uint32_t component)
 {
-    bool lacks = world_role_values(world_config_of(w), component, ROLE_LEADER) > 0;
-    for (uint32_t node = 0; lacks && node < world_nodes(w); node++) {
-        lacks = !world_plays_role(w, node, component, ROLE_LEADER, 0) || !is_in_majority(w, node);
-    }
-    return lacks;
+    return world_role_values(world_config_of(w), component, ROLE_LEADER) > 0 &&
+           find_leader(w, component, can_vote) == NOBODY;
+}
+
+uint32_t leader_without_disks(const world *w, uint32_t component)
+{
+    return shows_no_leader(w, component) ? find_leader(w, component, is_active) : NOBODY;
 }
 
 static bool log_lacks_leader(const world *w)

@@ -165,24 +165,38 @@ static bool is_short_while_slow(const run_result *r)
     return is_slow;
 }
 
-/* A component such as a log elects a leader after a timeout, but no property checks that it finds
- * one. */
+/* A component such as a log elects a leader, but no property checks that it finds one. */
+static bool has_unchecked_election(const world *w, uint32_t component)
+{
+    return component == world_component(w, DASIM_ELECTION) &&
+           !property_fits(&agreement_on_leader, world_config_of(w)->stack[component].algorithm);
+}
+
 static bool elects_by_itself(const world *w, uint32_t component)
 {
-    const component_config *c = &world_config_of(w)->stack[component];
-    return component == world_component(w, DASIM_ELECTION) &&
-           !property_fits(&agreement_on_leader, c->algorithm) && component_timeout(c) != 0;
+    return has_unchecked_election(w, component) &&
+           component_timeout(&world_config_of(w)->stack[component]) != 0;
+}
+
+/* Without a timeout, it needs a leader only after a request; put_no_requests() names the other
+ * case. */
+static bool lacks_leader(const run_result *r, uint32_t component)
+{
+    const world *w = r->world;
+    return r->breaches && has_unchecked_election(w, component) &&
+           (elects_by_itself(w, component) || breaches_has_request(r->breaches, component)) &&
+           shows_no_leader(w, component) && leader_without_disks(w, component) == NOBODY;
 }
 
 /* Has it been without a leader for many timeouts at the end of the run, although a majority could
  * vote all that time? Its state shows that, even if it indicates nothing when a node gives up its
- * leader. */
+ * leader. If no event is left, it stays without one. */
 static bool fails_to_elect(const run_result *r, uint32_t component)
 {
     enum { TIMEOUTS_MIN = 10 };
     const world *w = r->world;
     const component_config *c = &world_config_of(w)->stack[component];
-    if (r->breaches == NULL || !elects_by_itself(w, component) || !shows_no_leader(w, component)) {
+    if (!lacks_leader(r, component)) {
         return false;
     }
     int64_t since = breaches_disturbances(r->breaches)->changed_at;
@@ -190,8 +204,27 @@ static bool fails_to_elect(const run_result *r, uint32_t component)
         int64_t led_at = breaches_led_at(r->breaches, node);
         since = led_at > since && is_in_majority(w, node) ? led_at : since;
     }
-    int64_t timeout = MAX(component_timeout(c), duration_named(c, "spread"));
-    return (world_now(w) - since) / TIMEOUTS_MIN >= timeout && has_connected_majority(w);
+    int64_t timeout = elects_by_itself(w, component)
+                          ? MAX(component_timeout(c), duration_named(c, "spread"))
+                          : component_longest_duration(c);
+    bool has_waited = timeout > 0 && (world_now(w) - since) / TIMEOUTS_MIN >= timeout;
+    return (has_waited || r->no_events_left) && has_connected_majority(w);
+}
+
+/* The moment up to which a breach of this assumption can explain a violation or a failure. Its
+ * record is 0 if there is nothing to explain, or if `flag` is 0. */
+static moment_of_run relevant_until(const scenario *s, const run_result *r, uint32_t component,
+                                    uint32_t flag)
+{
+    const component_config *c = &s->world.stack[component];
+    bool is_about_time = flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY);
+    bool is_vague = is_about_time && component_timeout(c) == 0;
+    bool needs_cause = has_failed(r) ||
+                       (is_about_time && (is_short_while_slow(r) || fails_to_elect(r, component)));
+    return flag == 0 ? (moment_of_run){0}
+           : needs_cause && !is_vague
+               ? whole_run
+               : last_violation(&s->world, component, r->verdicts, !is_vague);
 }
 
 /* How the run has broken an assumption that can explain a violation or a failure. NULL: it has not.
@@ -199,16 +232,17 @@ static bool fails_to_elect(const run_result *r, uint32_t component)
 static char *relevant_breach(const scenario *s, const run_result *r, uint32_t component,
                              const assumption *kind)
 {
-    const component_config *c = &s->world.stack[component];
-    uint32_t flag = component_assumes(c) & kind->flag;
-    bool is_about_time = flag & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY);
-    bool is_vague = is_about_time && component_timeout(c) == 0;
-    bool needs_cause = has_failed(r) ||
-                       (is_about_time && (is_short_while_slow(r) || fails_to_elect(r, component)));
-    moment_of_run until = needs_cause && !is_vague
-                              ? whole_run
-                              : last_violation(&s->world, component, r->verdicts, !is_vague);
-    return flag && until.record > 0 ? breach_words(r, component, flag, until) : NULL;
+    uint32_t flag = component_assumes(&s->world.stack[component]) & kind->flag;
+    moment_of_run until = relevant_until(s, r, component, flag);
+    return until.record > 0 ? breach_words(r, component, flag, until) : NULL;
+}
+
+/* The same for the parameter `drift`, with the words of this assumption. */
+static char *drift_breach(const scenario *s, const run_result *r, uint32_t component)
+{
+    uint32_t flag = component_assumes(&s->world.stack[component]) & DASIM_TIMELY;
+    moment_of_run until = relevant_until(s, r, component, flag);
+    return until.record > 0 ? drift_words(component, r, until) : NULL;
 }
 
 char *likely_cause(const scenario *s, const run_result *r)
@@ -226,13 +260,14 @@ char *likely_cause(const scenario *s, const run_result *r)
     }
     /* The assumptions of other components are listed, too, but need not be the cause. */
     uint32_t failed = world_failure(r->world)->component;
-    for (size_t k = 0; k < ASSUMPTIONS; k++) {
-        char *breach = relevant_breach(s, r, failed, &assumptions[k]);
-        if (breach) {
-            g_free(breach);
-            return g_strdup_printf("the run has broken an assumption of %s, see below",
-                                   s->world.stack[failed].algorithm->name);
-        }
+    char *breach = drift_breach(s, r, failed);
+    for (size_t k = 0; breach == NULL && k < ASSUMPTIONS; k++) {
+        breach = relevant_breach(s, r, failed, &assumptions[k]);
+    }
+    if (breach) {
+        g_free(breach);
+        return g_strdup_printf("the run has broken an assumption of %s, see below",
+                               s->world.stack[failed].algorithm->name);
     }
     return NULL;
 }
@@ -317,14 +352,18 @@ static uint64_t last_unsafe_record(const scenario *s, const run_result *r, uint3
 
 /* A component that repeats its messages does not assume that they arrive. But its timeouts cannot
  * distinguish a series of losses from a crash. The reason of a liveness property names the losses
- * itself. */
-static void put_loss_series(page *p, const scenario *s, const run_result *r, uint32_t component)
+ * itself. `has_other_cause`: then only a series counts that has lasted for half a timeout, as for
+ * the delay of a message. */
+static void put_loss_series(page *p, const scenario *s, const run_result *r, uint32_t component,
+                            bool has_other_cause)
 {
     enum { NAMED_MAX = 3 };
     loss_series named[NAMED_MAX];
     const series_log *log = r->breaches ? breaches_loss_series(r->breaches, component) : NULL;
+    int64_t length = has_other_cause ? component_timeout(&s->world.stack[component]) / 2 : 0;
     uint32_t count =
-        log ? series_log_find(log, last_unsafe_record(s, r, component), named, NAMED_MAX) : 0;
+        log ? series_log_find(log, last_unsafe_record(s, r, component), length, named, NAMED_MAX)
+            : 0;
     if (count == 0) {
         return;
     }
@@ -343,7 +382,8 @@ static void put_loss_series(page *p, const scenario *s, const run_result *r, uin
 }
 
 /* A timeout can have to be much longer than a message and its answer. Only its help says so:
- * "...; must be longer than two rounds; ...". It matters only if a timer has expired. */
+ * "...; must be longer than two rounds; ...". It matters only if a timer has expired, and if
+ * the run was long enough for this timeout. */
 static void put_timeout_rules(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
     const component_config *c = &s->world.stack[component];
@@ -356,7 +396,7 @@ static void put_timeout_rules(page *p, const scenario *s, const run_result *r, u
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
         int64_t timeout = params[i].timely ? param_duration(c, i) : 0;
         const char *rule = params[i].help ? strstr(params[i].help, "; must ") : NULL;
-        if (timeout > 0 && rule) {
+        if (timeout > 0 && rule && can_have_expired(r, timeout, until.at)) {
             rule += strlen("; ");
             put_remark(p, "timeout_rule", "check the timeout",
                        g_strdup_printf("`%s` of %s is %s, and %.*s", params[i].name,
@@ -398,15 +438,23 @@ static uint32_t count_refusing_disks(const world *w, uint32_t *first)
 static void put_failed_elections(page *p, const scenario *s, const run_result *r,
                                  uint32_t component)
 {
-    if (fails_to_elect(r, component)) {
-        int64_t changed_at = breaches_disturbances(r->breaches)->changed_at;
-        put_remark(p, "no_leader", "no leader",
-                   g_strdup_printf("%s has no leader at the end, or only one without a majority, "
-                                   "although a majority has been connected since %s",
-                                   s->world.stack[component].algorithm->name,
-                                   changed_at > 0 ? duration_format(changed_at).text
-                                                  : "the start"));
+    if (!fails_to_elect(r, component)) {
+        return;
     }
+    int64_t changed_at = breaches_disturbances(r->breaches)->changed_at;
+    GString *text = g_string_new(s->world.stack[component].algorithm->name);
+    g_string_append(text, " has no leader at the end, or only one without a majority, although a "
+                          "majority has been connected ");
+    if (changed_at > 0) {
+        g_string_append_printf(text, "at least since the last fault or repair, at %s",
+                               duration_format(changed_at).text);
+    } else {
+        g_string_append(text, "since the start");
+    }
+    if (!elects_by_itself(r->world, component)) {
+        g_string_append(text, "; it has no timeout that starts an election");
+    }
+    put_remark(p, "no_leader", "no leader", g_string_free(text, FALSE));
 }
 
 /* The same if too few nodes can vote. Other faults show in the lost messages, but a node that
@@ -414,8 +462,7 @@ static void put_failed_elections(page *p, const scenario *s, const run_result *r
 static void put_refusing_disks(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
     uint32_t first, count = count_refusing_disks(r->world, &first);
-    if (count == 0 || !elects_by_itself(r->world, component) ||
-        !shows_no_leader(r->world, component) || has_connected_majority(r->world) ||
+    if (count == 0 || !lacks_leader(r, component) || has_connected_majority(r->world) ||
         !has_active_majority(r->world)) {
         return;
     }
@@ -429,6 +476,24 @@ static void put_refusing_disks(page *p, const scenario *s, const run_result *r, 
     }
     g_string_append(text, count > 1 ? " cannot write to their disks" : " cannot write to its disk");
     put_remark(p, "no_leader", "no leader", g_string_free(text, FALSE));
+}
+
+/* A leader can keep its role without a disk, because its heartbeats store nothing. */
+static void put_leader_without_disks(page *p, const scenario *s, const run_result *r,
+                                     uint32_t component)
+{
+    const world *w = r->world;
+    uint32_t leader =
+        has_unchecked_election(w, component) ? leader_without_disks(w, component) : NOBODY;
+    if (leader != NOBODY) {
+        put_remark(
+            p, "leader_without_disks", "leader cannot store",
+            g_strdup_printf("node %" PRIu32 " leads %s at the end, but %s", leader,
+                            s->world.stack[component].algorithm->name,
+                            world_disk_is_broken(w, leader)
+                                ? "it cannot write to its disk"
+                                : "it reaches no majority of nodes that can write to their disks"));
+    }
 }
 
 /* The same if no leader lasts. A fault can also be the reason of a new leader, so the words are
@@ -962,6 +1027,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         put_overlaps(p, s, a);
         put_failed_elections(p, s, r, i);
         put_refusing_disks(p, s, r, i);
+        put_leader_without_disks(p, s, r, i);
         put_rare_heartbeat(p, s, r, i);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             char *breach = relevant_breach(s, r, i, &assumptions[k]);
@@ -971,9 +1037,12 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
             }
             g_free(breach);
         }
-        if (!is_explained) {
-            put_loss_series(p, s, r, i);
+        char *drift = drift_breach(s, r, i);
+        if (drift) {
+            put_broken(p, s, i, "assumes that", drift);
+            is_explained = true;
         }
+        put_loss_series(p, s, r, i, is_explained);
         put_timeout_rules(p, s, r, i);
         put_short_timeout(p, s, r, i);
         put_disturbances(p, s, r, i);

@@ -54,6 +54,11 @@ void put_missing_measures(page *p, const scenario *s, const run_result *r);
 /* What can have made a timeout of the component wrong until this moment. NULL: nothing. To be
  * freed. */
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until);
+/* A component with a `lease` can have a parameter `drift`. Then timing_words() leaves out the rates
+ * of clocks, and this function returns that assumption with the clocks that have broken it. */
+char *drift_words(uint32_t component, const run_result *r, moment_of_run until);
+/* Can this time have passed on the clock of some node, from the start to the time `until`? */
+bool can_have_expired(const run_result *r, int64_t timeout, int64_t until);
 /* In ns. 0: the component has no such parameter, or it is no duration. */
 int64_t duration_named(const component_config *c, const char *name);
 bool has_duration_named(const component_config *c, const char *name);

@@ -10,6 +10,7 @@
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
+#include "script/units.h"
 #include "observe/breaches.h"
 #include "plugin/plugin.h"
 
@@ -26,16 +27,17 @@ typedef struct timing {
     const char *period;  /* of `slowest`, if the run or its metrics have another maximum */
     int64_t slack;       /* a shorter pause is harmless */
     int64_t clock_slack; /* and so is a smaller error of a clock */
+    int64_t drift;       /* in ppb, that the component allows for; -1: it has no `drift` */
     bool is_monotonic;   /* the component only measures durations */
     bool sees_steps;
     bool was_right; /* a failure detector that has not suspected a running node */
 } timing;
 
-static const int64_t *find_duration(const component_config *c, const char *name)
+static const int64_t *find_param(const component_config *c, uint32_t unit, const char *name)
 {
     const dasim_param *params = c->algorithm->params;
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
-        if (params[i].unit == DASIM_DURATION && g_str_equal(params[i].name, name)) {
+        if (params[i].unit == unit && g_str_equal(params[i].name, name)) {
             return &c->params[i];
         }
     }
@@ -44,18 +46,25 @@ static const int64_t *find_duration(const component_config *c, const char *name)
 
 bool has_duration_named(const component_config *c, const char *name)
 {
-    return find_duration(c, name) != NULL;
+    return find_param(c, DASIM_DURATION, name) != NULL;
 }
 
 int64_t duration_named(const component_config *c, const char *name)
 {
-    const int64_t *found = find_duration(c, name);
+    const int64_t *found = find_param(c, DASIM_DURATION, name);
     return found ? *found : 0;
 }
 
 int64_t timing_interval(const component_config *c)
 {
     return algorithm_sends_heartbeats(c->algorithm) ? duration_named(c, "interval") : 0;
+}
+
+static int64_t allowed_drift(const component_config *c)
+{
+    const int64_t *drift = find_param(c, DASIM_RATIO, "drift");
+    return drift && duration_named(c, "lease") > 0 && component_assumes(c) & DASIM_TIMELY ? *drift
+                                                                                          : -1;
 }
 
 static const char *period_of(const metrics *m, slow_message slowest, int64_t until)
@@ -81,6 +90,7 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     timing t = {.component = component,
                 .timeout = component_timeout(c),
                 .interval = timing_interval(c),
+                .drift = allowed_drift(c),
                 .slowest = slowest.delay,
                 .fastest = metrics_all_delays(r->metrics).min,
                 .period = period_of(r->metrics, slowest, until)};
@@ -119,7 +129,8 @@ static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong
     c->length = (int64_t)MIN(length, INT64_MAX);
     /* A slow clock needs longer to make up what it has lost. */
     c->error = (int64_t)MIN(ABS(gain) * MAX(length, t->timeout) / t->timeout, INT64_MAX);
-    return c->error > 1 && c->error >= t->clock_slack - 1; /* 1 ns comes from rounding */
+    const bool is_allowed = t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / 1000000000;
+    return !is_allowed && c->error > 1 && c->error >= t->clock_slack - 1; /* 1 ns: rounding */
 }
 
 /* A node suspects too early if its own clock is fast, or that of the other node is slow. */
@@ -297,7 +308,8 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
     uint32_t count, found = 0;
     int64_t longest = 0;
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
-    GArray *clocks = wrong_clocks(t, r, until);
+    GArray *clocks =
+        t->drift < 0 ? wrong_clocks(t, r, until) : g_array_new(FALSE, FALSE, sizeof(wrong_clock));
     append_clocks(text, t, clocks, true, &found);
     for (uint32_t i = count; i-- > 0;) {
         const timing_fault *f = &all[i];
@@ -405,6 +417,38 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     return g_string_free(text, text->len == 0);
 }
 
+char *drift_words(uint32_t component, const run_result *r, moment_of_run until)
+{
+    const timing t = timing_of(component, r, until.at);
+    if (t.drift < 0) {
+        return NULL;
+    }
+    uint32_t found = 0;
+    GArray *clocks = wrong_clocks(&t, r, until);
+    GString *text = g_string_new(NULL);
+    char bound[32];
+    g_string_printf(text, "clocks drift by at most `drift`, which is %s; ",
+                    quantity_format((quantity){DIMENSION_RATIO, t.drift}, bound));
+    append_clocks(text, &t, clocks, true, &found);
+    append_clocks(text, &t, clocks, false, &found);
+    g_array_free(clocks, TRUE);
+    g_string_append(text, found > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
+    return g_string_free(text, found == 0);
+}
+
+bool can_have_expired(const run_result *r, int64_t timeout, int64_t until)
+{
+    const clock_history *h = breaches_clocks(r->breaches);
+    const int64_t at = MIN(until, world_now(r->world));
+    uint32_t count;
+    const uint32_t *nodes = clock_history_nodes(h, &count);
+    int64_t gain = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        gain = MAX(gain, clock_history_gain(h, nodes[i], 0, at));
+    }
+    return breaches_disturbances(r->breaches)->has_step || timeout - gain <= at;
+}
+
 bool summary_doubts_timing(const run_result *r, moment_of_run until)
 {
     const world_config *config = world_config_of(r->world);
@@ -412,6 +456,7 @@ bool summary_doubts_timing(const run_result *r, moment_of_run until)
     for (uint32_t i = 0; i < config->stack_size && !doubts; i++) {
         if (component_assumes(&config->stack[i]) & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY)) {
             char *words = timing_words(i, r, until);
+            words = words ? words : drift_words(i, r, until);
             doubts = words != NULL;
             g_free(words);
         }

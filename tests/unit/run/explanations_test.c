@@ -1001,3 +1001,67 @@ Test (explanations, wrong_suspicions_of_a_detector_alone_are_counted) {
     expect_words(ALONE("failure_detector.heartbeat {}", "at('100ms', crash(2))"),
                  "wrong suspicions", false);
 }
+
+#define SPLIT_RING(more)                                                                           \
+    "return scenario { nodes = 4, duration = '400ms', run = mutex.token_ring { acknowledge = "     \
+    "'8ms', regenerate = '5s', recall = true, silence = '300ms' }, workload = lock_clients { "     \
+    "hold = '10ms' }, faults = { at('34500us', partition({ 3 }, { lasts = '300ms' })), " more      \
+    " } }"
+
+Test (explanations, a_pause_does_not_hide_a_long_series_of_losses) {
+    static const char text[] = SPLIT_RING("at('150ms', pause(1, { lasts = '200ms' }))");
+    expect_words(text, "possible cause: node 1 was paused", true);
+    expect_words(text, "messages are lost until a timeout expires", true);
+}
+
+Test (explanations, a_timeout_that_cannot_have_expired_gets_no_advice) {
+    expect_words(SPLIT_RING(""), "`regenerate`", false);
+    expect_words("return scenario { nodes = 3, run = mutex.token_ring { regenerate = '1s' }, "
+                 "workload = lock_clients { hold = '50ms', entries = 2 }, clocks = { monotonic = "
+                 "false }, faults = { at('10ms', step_clock(2, '5s')) } }",
+                 "`regenerate` of token_ring is 1.00 s", true);
+}
+
+#define BOUNDED_DRIFT(drift, faults)                                                               \
+    "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '10ms', lease = "    \
+    "'1s', drift = '" drift "' }, workload = lock_clients { clients = { 1, 2 }, hold = '1990ms', " \
+    "entries = 1 }, faults = { at(0, set_drift(0, '10%')), when('GRANT', cut(1, 0, { both = "      \
+    "true, lasts = '2s' })), " faults " } }"
+
+Test (explanations, a_clock_that_drifts_more_than_allowed_breaks_this_assumption) {
+    expect_words(BOUNDED_DRIFT("1%", ""), "at most `drift`, which is 1%; possible cause: ", true);
+    expect_words(BOUNDED_DRIFT("1%", ""), "less time than the timeouts", false);
+    static const char allowed[] = BOUNDED_DRIFT("10%", "at(0, set_drift(1, '-50%'))");
+    expect_words(allowed, "slow clock of node 1", true);
+    expect_words(allowed, "clock of node 0", false);
+}
+
+Test (explanations, a_loss_after_which_all_nodes_agreed_is_not_the_first_cause) {
+    static const char cause[] = "possible cause: node 2 crashed at 500 ms";
+    expect_words(ALONE("election.bully {}",
+                       "at('10ms', elect(0)), drop('OK', nth(1)), at('500ms', crash(2))"),
+                 cause, true);
+    expect_words(ALONE("election.chang_roberts { patience = '50ms' }",
+                       "at('10ms', elect(0)), drop('ELECTED', nth(3)), at('500ms', crash(2))"),
+                 cause, true);
+}
+
+Test (explanations, a_leader_whose_disk_is_full_still_leads) {
+    static const char text[] =
+        RAFT_ALONE("", "faults = { at('1s', disk(leader(), { full = true })) }");
+    expect_words(text, "leads raft at the end, but it cannot write to its disk", true);
+    expect_words(text, "has no leader", false);
+    expect_words(RAFT_ALONE("timeout = 0", "faults = { at('1ms', elect(0)), at('1s', "
+                                           "disk(1, { full = true }), disk(2, { full = true })) }"),
+                 "node 0 leads raft at the end, but it reaches no majority of nodes that", true);
+}
+
+#define CALLED(more) ALONE("log.raft { timeout = 0 }", "at('1ms', elect(0)), " more)
+
+Test (explanations, a_log_without_a_timeout_can_lose_its_leader) {
+    expect_words(CALLED("at('500ms', crash(0))"),
+                 "at least since the last fault or repair, at 500 ms; it has no timeout", true);
+    expect_words(CALLED("at('500ms', partition({ 0 }))"), "raft has no leader", true);
+    expect_words(CALLED("at('500ms', crash(0)), at('999ms', elect(1))"), "has no leader", false);
+    expect_words(CALLED(""), "has no leader", false);
+}
