@@ -82,16 +82,21 @@ static bool keeps_cause(search *s, const candidate *c)
 }
 
 /* Does the scenario work with one of the first seeds? */
-static bool works_sometimes(search *s, const candidate *c)
+static bool works_with_a_seed(search *s, const candidate *c, uint64_t seeds)
 {
-    enum { SEEDS = 8 };
     char *text = candidate_text(c);
     bool works = false;
-    for (uint64_t seed = 1; text && seed <= SEEDS && !works; seed++) {
+    for (uint64_t seed = 1; text && seed <= seeds && !works; seed++) {
         works = !fails_anyhow(s, text, seed);
     }
     g_free(text);
     return works;
+}
+
+static bool works_sometimes(search *s, const candidate *c)
+{
+    enum { SEEDS = 8 };
+    return works_with_a_seed(s, c, SEEDS);
 }
 
 /* Without requests, some properties are violated because nothing happens: there is no leader if no
@@ -123,18 +128,19 @@ static bool works_with_plain_links(search *s, const candidate *c)
     return works;
 }
 
-/* A property() that counts on all nodes, clients or entries is false in every run of a smaller
- * world, often with the same words. If the failure needs no fault, keeps_cause() cannot notice
- * this. */
+/* A property() or an assertion that counts on all nodes, clients or entries is false in every run
+ * of a smaller world, often with the same words. If the failure needs no fault, keeps_cause()
+ * cannot notice this. */
 static bool can_lack_work(search *s, const candidate *c)
 {
-    return s->trial.own_words && has_less_work(c, &s->best) && !works_without_faults(s, &s->best);
+    return s->trial.is_own && has_less_work(c, &s->best) && !works_without_faults(s, &s->best);
 }
 
 /* If such a failure needs the delays of `links` or certain random draws, it must still do so. The
  * search remembers both needs, because later steps remove `links` and replace the distributions. */
 static bool keeps_timing(search *s, const candidate *c)
 {
+    enum { SEEDS = 32 }; /* a race can show with nine of ten seeds */
     if (!can_lack_work(s, c)) {
         return true;
     }
@@ -143,10 +149,10 @@ static bool keeps_timing(search *s, const candidate *c)
         return works_with_plain_links(s, c);
     }
     if (!s->has_tested_draws) {
-        s->needs_draws = works_sometimes(s, &s->best);
+        s->needs_draws = works_with_a_seed(s, &s->best, SEEDS);
         s->has_tested_draws = true;
     }
-    return !s->needs_draws || works_sometimes(s, c);
+    return !s->needs_draws || works_with_a_seed(s, c, SEEDS);
 }
 
 /* Do the processes work in some order of their steps? With fixed priorities they rarely overlap, so
@@ -619,7 +625,8 @@ static bool is_known_to_work(search *s)
 static const char *doubt_of(const search *s)
 {
     return s->has_doubt ? "the small scenario may fail only because nodes, clients or requests "
-                          "were removed: the property() was false in all runs that were compared. "
+                          "were removed: the property() or assertion was false in all runs that "
+                          "were compared. "
                           "If it expects a fixed number, compute that number from `run`, and "
                           "shrink the original scenario again"
                         : NULL;

@@ -73,6 +73,14 @@ static bool has_process_asserted(const run_result *result)
     return result->status == RUN_CHECK && world_failure(result->world) == NULL;
 }
 
+/* Has an assertion failed in a process, or in an algorithm that the scenario defines? */
+static bool has_scenario_asserted(const run_result *result)
+{
+    const module_failure *f = world_failure(result->world);
+    return result->status == RUN_CHECK &&
+           (f == NULL || scenario_components_in_lua(result->session->scenario) >> f->component & 1);
+}
+
 /* The violation that the run shows first; those without a record, whose number is 0, come last. */
 static const run_verdict *first_violation(const GArray *verdicts, const char *wanted,
                                           bool is_expected)
@@ -290,6 +298,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->has_requests = has_failed || !v->finding.lacks_request;
     g_free(t->own_words);
     t->own_words = !has_failed && scenario_owns(v->property) ? own_words(v->finding.reason) : NULL;
+    t->is_own = has_failed ? has_scenario_asserted(result) : scenario_owns(v->property);
     t->has_error = result->status == RUN_CALLBACK;
     take(t, result, has_failed ? NULL : v);
     return true;

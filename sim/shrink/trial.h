@@ -36,6 +36,7 @@ typedef struct trial {
     module_failure module; /* how it fails, without a property */
     char *reason;          /* what happened, in words */
     char *own_words;       /* that a property() has returned; NULL: the failure is another one */
+    bool is_own;           /* the scenario has made the check: with a property() or an assertion */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
     bool any_reason;       /* drafts can break further assumptions, or lack a request */
     bool is_replay;        /* drafts are meant to repeat the first run up to its failure */
