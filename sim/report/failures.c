@@ -3,6 +3,7 @@
 #include "report/tables.h"
 #include "base/plural.h"
 #include "run/run.h"
+#include "shrink/draft.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -189,6 +190,17 @@ static void find_small_file(failure_group *g, const analysis *a, const analysis_
         file = g_strdup_printf("%.*s.%d.lua", (int)(strlen(first) - strlen(".lua")), first, i);
     }
     g_free(file);
+}
+
+/* `dasim shrink` refuses a file without `scenario { ... }`. A file that cannot be read here can be
+ * in another folder, so it counts as one that it accepts. */
+static bool can_shrink(const char *file)
+{
+    char *text = NULL;
+    bool can = !g_file_test(file, G_FILE_TEST_IS_REGULAR) ||
+               !g_file_get_contents(file, &text, NULL, NULL) || draft_can_set(text, "faults");
+    g_free(text);
+    return can;
 }
 
 /* Only the violation of the group, which need not be the first one of the run. `violated`: the
@@ -405,7 +417,8 @@ bool report_append_failures(store *s, const analysis *a, text_table_style style,
                read_rows(s, a, c, failed, &f, error);
     }
     g_ptr_array_sort(f.groups, by_count);
-    for (guint i = 0; i < f.groups->len; i++) {
+    const bool has_small = f.groups->len > 0 && can_shrink(a->scenario);
+    for (guint i = 0; has_small && i < f.groups->len; i++) {
         failure_group *g = f.groups->pdata[i];
         find_small(g, a, g->cell, g->seed);
     }
