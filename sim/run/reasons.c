@@ -36,6 +36,8 @@ char *stuck_words(const session *s)
         s, "simulated time does not advance: ten million events at the same time");
 }
 
+#define ROUTES_MULTIPLY "each link of a route can duplicate the duplicates again"
+
 /* Typical first mistakes: every message causes several others, or a timer has no time. */
 char *flood_words(const session *s)
 {
@@ -54,11 +56,10 @@ char *flood_words(const session *s)
     bool by_routes = world_route_links(s->world) > 1 && world_duplicate(s->world, f.component, 0);
     const char *hint = by_timer ? "the last handler was on_timer: is the time of a timer too short?"
                                 : "does a node answer each of them with several others?";
-    return g_strdup_printf(
-        "stopped because of a flood: %" PRIu64 " %s messages of %s are in flight; %s%s", f.messages,
-        a->messages[f.type].name, a->name,
-        by_routes ? "each link of a route can duplicate the duplicates again; otherwise, " : "",
-        hint);
+    return g_strdup_printf("stopped because of a flood: %" PRIu64
+                           " %s messages of %s are in flight; %s%s",
+                           f.messages, a->messages[f.type].name, a->name,
+                           by_routes ? ROUTES_MULTIPLY "; otherwise, " : "", hint);
 }
 
 /* What has failed, and where. */
@@ -139,9 +140,19 @@ static char *short_timer_words(const session *s)
     return words;
 }
 
+/* Each message has a record, but its copies have none until they arrive. */
+static bool do_routes_multiply(const world *w)
+{
+    enum { COPIES_MIN = 1000 };
+    return world_route_links(w) > 1 && world_flood(w).messages > world_records(w) + COPIES_MIN;
+}
+
 char *event_limit_words(const session *s, const char *advice)
 {
     uint64_t done = world_events(s->world);
+    if (do_routes_multiply(s->world)) {
+        advice = ", with a flood of copies in flight: " ROUTES_MULTIPLY;
+    }
     /* The limit can come before the kernel gives up. No `duration` helps then. */
     const bool is_stuck = world_events_at_instant(s->world) > MAX(done / 2, 100000);
     char *cause =

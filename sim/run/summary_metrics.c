@@ -399,6 +399,26 @@ static void put_later_delay(page *p, const metrics *m)
     }
 }
 
+/* Without this line, a link that is overloaded would seem to deliver everything. Most runs end with
+ * a few messages in flight. Lost copies of duplicated messages can make the count too small. */
+static void put_undelivered(page *p, const metrics *m)
+{
+    enum { COUNT_MIN = 100, ONE_IN = 10 };
+    const uint64_t count = m->sent - MIN(m->sent, histogram_count(m->delay) + m->lost);
+    if (count >= COUNT_MIN && count >= m->sent / ONE_IN) {
+        GString *words = g_string_new(NULL);
+        append_grouped(words, count);
+        g_string_append(words, " of ");
+        append_grouped(words, m->sent);
+        g_string_append(words, " messages when the measured time ended; the message delay leaves "
+                               "them out");
+        put_label(p, "not yet delivered");
+        put_wrapped(p, words->str, LABEL_WIDTH + 2);
+        g_string_append_c(p->text, '\n');
+        g_string_free(words, TRUE);
+    }
+}
+
 /* Without this line, more messages could seem to be lost than were sent. */
 static void put_duplicates(page *p, const run_result *r)
 {
@@ -539,6 +559,7 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     }
     put_early_waits(p, m);
     put_messages(p, s, m);
+    put_undelivered(p, m);
     put_precision(p, &m->lock_costs, "entry");
     put_precision(p, &m->memory_costs, "access");
     put_later_messages(p, m);

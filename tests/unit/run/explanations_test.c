@@ -134,6 +134,29 @@ Test (explanations, the_longest_delay_is_named_if_it_ends_after_the_duration) {
     expect_words(LATE_ARRIVAL("10s"), "not counted", false);
 }
 
+#define SENDS_AT_BOOT(count, keys)                                                                 \
+    "local a = algorithm { name = 'a', provides = 'p', messages = { M = { 'm', k = 0 } }, "        \
+    "on_message = { M = function() end }, on_boot = function(me) "                                 \
+    "for _ = 1, me.id == 0 and " count " or 0 do me:send(me.nodes - 1, 'M') end end }\n"           \
+    "return scenario { run = a {}, duration = '1s', " keys " }"
+#define SLOW_LINK "nodes = 2, links = { bandwidth = '8kB/s', latency = '500us' }"
+
+Test (explanations, many_messages_that_are_not_delivered_at_the_end_are_counted) {
+    expect_words(SENDS_AT_BOOT("2000", SLOW_LINK), "not yet delivered 1,001 of 2,000 messages",
+                 true);
+    expect_words(SENDS_AT_BOOT("1050", SLOW_LINK), "not yet delivered", false);
+    expect_words(SENDS_AT_BOOT("2000", "nodes = 2, links = { loss = '50%' }"), "not yet delivered",
+                 false);
+}
+
+#define LONG_ROUTE "nodes = 200, topology = line(), routing = 'shortest', events = 30000"
+
+Test (explanations, a_limit_of_events_names_copies_that_multiply_on_a_route) {
+    expect_words(SENDS_AT_BOOT("1", LONG_ROUTE ", links = { duplicate = '20%' }"),
+                 "with a flood of copies in flight: each link of a route", true);
+    expect_words(SENDS_AT_BOOT("2000", LONG_ROUTE), "set a higher limit `events`", true);
+}
+
 Test (explanations, a_module_without_the_roles_of_a_property_gets_no_advice_to_use_c) {
     expect_words("return scenario { nodes = 2, run = memory.write_update {}, duration = '1ms', "
                  "expect = { single_writer_or_readers = 'holds' } }",
