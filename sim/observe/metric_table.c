@@ -70,6 +70,11 @@ static uint64_t bytes_of(const metrics *m)
     return bytes;
 }
 
+static uint64_t lost_by_chance(const metrics *m)
+{
+    return m->lost_by[REASON_LOSS] + m->lost_by[REASON_CORRUPT];
+}
+
 static bool lacks_leader(const leadership *l)
 {
     return leadership_agreed(l) == NOBODY && leadership_highest(l) != NOBODY;
@@ -97,6 +102,10 @@ READ_OF_LOCK(holding, times_of(m->holding))
 READ(messages_sent, true, count_of(m->sent))
 READ(messages_received, true, count_of(m->received))
 READ(messages_lost, true, count_of(m->lost))
+READ(messages_lost_by_chance, true, count_of(lost_by_chance(m)))
+READ(messages_lost_in_queues, true, count_of(m->lost_by[REASON_QUEUE]))
+READ(messages_lost_by_faults, true,
+     count_of(m->lost - lost_by_chance(m) - m->lost_by[REASON_QUEUE]))
 READ(bytes_sent, true, count_of(bytes_of(m)))
 READ(message_delay, true, times_of(m->delay))
 READ_OF_MEMORY(read_requests, count_of(accesses_asked(m->accesses, ACCESS_READ)))
@@ -185,13 +194,22 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"messages_lost", "messages lost",
      "messages that were lost in flight or at a crashed node" WORK_TIME, COUNT, LESS,
      .line = LINE_WITH_OTHERS, .read = messages_lost},
+    {"messages_lost_by_chance", "messages lost by chance",
+     "the part of `messages_lost` that `loss`, `burst` or `corrupt` of a link has caused", COUNT,
+     LESS, .line = LINE_WITH_OTHERS, .read = messages_lost_by_chance},
+    {"messages_lost_in_queues", "messages lost in queues",
+     "the part of `messages_lost` that found the `queue` of a link full", COUNT, LESS,
+     .line = LINE_WITH_OTHERS, .read = messages_lost_in_queues},
+    {"messages_lost_by_faults", "messages lost by faults",
+     "the rest of `messages_lost`: because of a cut, a partition, a `drop`, a node that is down, "
+     "or a missing link",
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost_by_faults},
     {"bytes_sent", "bytes sent",
      "bytes in messages to other nodes, without the `header` of links" WORK_TIME, COUNT, LESS,
      .line = LINE_WITH_OTHERS, .read = bytes_sent},
     {"message_delay_ns", "message delay",
      "from sending a message to handling its first copy, without messages that are in flight at "
-     "the end: the "
-     "mean of a short run is too small",
+     "the end of the measured time, even if the run goes on: the mean of a short run is too small",
      DURATION, LESS, .read = message_delay},
     {"read_requests", "requested reads", "reads that clients requested", COUNT,
      .line = LINE_WITH_OTHERS, .read = read_requests},

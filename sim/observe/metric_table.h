@@ -43,6 +43,10 @@ typedef struct metric_kind {
     metric_value (*read)(const metrics *m); /* NULL: of a scenario; call metric_read() */
 } metric_kind;
 
+/* The names of the metrics whose sum is "messages_lost". */
+#define METRIC_LOSSES                                                                              \
+    "messages_lost_by_chance", "messages_lost_in_queues", "messages_lost_by_faults"
+
 const metric_kind *metric_all(void);              /* ends with an entry without a name */
 const metric_kind *metric_find(const char *name); /* NULL: unknown */
 metric_value metric_read(const metric_kind *kind, const metrics *m);

@@ -161,6 +161,19 @@ static analysis_metric *metric_of(analysis *a, const char *name)
     return NULL;
 }
 
+/* If all messages are lost for the same reason, its metric only repeats the total. */
+static void omit_single_reason(analysis *a)
+{
+    static const char *const names[] = {METRIC_LOSSES};
+    guint reasons = 0;
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        reasons += metric_of(a, names[i])->is_notable;
+    }
+    for (size_t i = 0; reasons == 1 && i < G_N_ELEMENTS(names); i++) {
+        metric_of(a, names[i])->is_notable = false;
+    }
+}
+
 static void take_metric(void *into, guint cell, sqlite3_stmt *row)
 {
     analysis *a = into;
@@ -454,6 +467,7 @@ static analysis *read_sweep(store *s, int64_t sweep, const GArray *cells, GError
                each_row(s, a, i, select_histograms, id, take_histogram, error) &&
                read_quantiles(s, a, i, id, error);
     }
+    omit_single_reason(a);
     analysis_find_differences(a);
     if (!fine) {
         analysis_free(a);

@@ -16,7 +16,7 @@
 typedef struct analysis_gap {
     const char *metric, *words;     /* "3 of 10 runs WORDS" in a figure */
     const char *mark, *explanation; /* of a cell that takes no part in comparisons of `affected` */
-    const char *affected[9];
+    const char *affected[12];
 } analysis_gap;
 enum { ANALYSIS_GAPS = 3 };
 extern const analysis_gap analysis_gaps[ANALYSIS_GAPS];
@@ -68,7 +68,8 @@ typedef struct analysis_values {
 typedef struct analysis_metric {
     const metric_kind *kind;
     analysis_values *cells; /* same indexes as analysis.cells */
-    bool is_notable;        /* a run has a value other than 0, or any value of measure() */
+    bool
+        is_notable; /* a run has a value other than 0, or any value of measure(); but not if the metric only repeats "messages_lost" */
 } analysis_metric;
 
 typedef struct analysis {

@@ -98,7 +98,7 @@ uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m)
                                                               : 0;
 }
 
-#define TOTALS "messages_sent", "messages_received", "messages_lost", "bytes_sent"
+#define TOTALS "messages_sent", "messages_received", "messages_lost", METRIC_LOSSES, "bytes_sent"
 static const char given_up[] = "the cell has given up waits or writes. Values that can look better "
                                "for this reason\ntake no part in comparisons.";
 
