@@ -68,8 +68,9 @@ typedef struct analysis_values {
 typedef struct analysis_metric {
     const metric_kind *kind;
     analysis_values *cells; /* same indexes as analysis.cells */
-    bool
-        is_notable; /* a run has a value other than 0, or any value of measure(); but not if the metric only repeats "messages_lost" */
+    /* A run has a value other than 0, or any value of measure(). False if the metric only repeats
+     * "messages_lost". */
+    bool is_notable;
 } analysis_metric;
 
 typedef struct analysis {

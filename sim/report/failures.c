@@ -3,7 +3,7 @@
 #include "report/tables.h"
 #include "base/plural.h"
 #include "run/run.h"
-#include "shrink/draft.h"
+#include "script/source.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -198,7 +198,8 @@ static bool can_shrink(const char *file)
 {
     char *text = NULL;
     bool can = !g_file_test(file, G_FILE_TEST_IS_REGULAR) ||
-               !g_file_get_contents(file, &text, NULL, NULL) || draft_can_set(text, "faults");
+               !g_file_get_contents(file, &text, NULL, NULL) ||
+               source_table(&(source){text, strlen(text)}, 1, "scenario") != SOURCE_NOWHERE;
     g_free(text);
     return can;
 }
