@@ -9,6 +9,7 @@
 #include <inttypes.h>
 #include <sqlite3.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define MODULE_FAILED "a module failed"
 #define PROCESS_FAILED "a process failed"
@@ -145,16 +146,27 @@ static bool is_of_cell(const char *text, const analysis *a, const analysis_cell 
     return is;
 }
 
+/* The name comes from a database, so it can be that of any file. NULL: it cannot be a scenario. */
+static char *read_scenario(const char *file)
+{
+    char *text = NULL;
+    struct stat facts;
+    if (stat(file, &facts) == 0 && S_ISREG(facts.st_mode) && facts.st_size > 0 &&
+        (size_t)facts.st_size <= scenario_size_max()) {
+        g_file_get_contents(file, &text, NULL, NULL);
+    }
+    return text;
+}
+
 /* The text of the file if `dasim shrink` has written it for this failure, from the version of the
  * scenario that the sweep ran; else NULL. Its first comment begins with the failure. */
 static char *read_small_file(const char *file, const analysis *a, const analysis_cell *c,
                              const char *violated)
 {
-    char *text = NULL;
+    char *text = read_scenario(file);
     char *begin = violated ? g_strdup_printf("-- %s is violated: ", violated)
                            : g_strdup("-- The run ends early: ");
-    if (g_file_get_contents(file, &text, NULL, NULL) &&
-        !(g_str_has_prefix(text, begin) && is_of_cell(text, a, c))) {
+    if (text && !(g_str_has_prefix(text, begin) && is_of_cell(text, a, c))) {
         g_clear_pointer(&text, g_free);
     }
     g_free(begin);
@@ -196,10 +208,9 @@ static void find_small_file(failure_group *g, const analysis *a, const analysis_
  * in another folder, so it counts as one that it accepts. */
 static bool can_shrink(const char *file)
 {
-    char *text = NULL;
-    bool can = !g_file_test(file, G_FILE_TEST_IS_REGULAR) ||
-               !g_file_get_contents(file, &text, NULL, NULL) ||
-               source_table(&(source){text, strlen(text)}, 1, "scenario") != SOURCE_NOWHERE;
+    char *text = read_scenario(file);
+    bool can =
+        !text || source_table(&(source){text, strlen(text)}, 1, "scenario") != SOURCE_NOWHERE;
     g_free(text);
     return can;
 }
