@@ -502,8 +502,10 @@ static void pass_link(transmission *t, const event *head, const void *body, cons
                                       .type = head->type,
                                       .component = head->component});
         transmission copy = *t;
+        /* Each copy has its own random draws, also if another link of the route has made one. */
+        const uint32_t of_link = t->from == head->peer ? 0 : (t->from + 1) * UINT32_C(0x9e3779b1);
         for (uint64_t i = 0; i == 0 || i < by_drivers->duplicate; i++) {
-            copy.n = ~t->n ^ (i << 29); /* each copy has its own random draws */
+            copy.n = ~t->n ^ (i << 29) ^ of_link;
             count_copy(t->w, head->cause, by_drivers->duplicate > 0);
             schedule_arrival(&copy, head, body, duration_after(leaves, by_drivers->copy_delay[i]));
         }

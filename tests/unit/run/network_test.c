@@ -171,6 +171,20 @@ Test (network, a_full_queue_behind_an_uplink_is_named_with_its_own_link) {
     free(trace);
 }
 
+Test (network, all_copies_on_a_route_have_their_own_latency_on_later_links) {
+    char *notes = notes_of(
+        "local a = algorithm { name = 'a', messages = { M = 'm' }, state = { last = 0 }, "
+        "on_message = { M = function(me) local now = me:clock() // ns "
+        "me:note(now == me.last and 'same' or 'new') me.last = now end }, "
+        "on_boot = function(me) if me.id == 0 then me:send(4, 'M') end end } "
+        "return scenario { nodes = 5, run = a {}, topology = line(), routing = 'shortest', "
+        "duration = '9s', links = { latency = '1ms', duplicate = '100%', "
+        "link(3, 4, { latency = uniform('1ms', '1s'), duplicate = '0%' }) } }",
+        0, false);
+    cr_expect(strstr(notes, "new") && !strstr(notes, "same"), "%s", notes);
+    g_free(notes);
+}
+
 /* At each of 40 nodes, the messages 1 and 2 and a timer (3) are due at the same time. */
 Test (network, shuffled_ties_have_every_order_that_a_fifo_link_allows) {
     char *orders = notes_of(
