@@ -172,7 +172,7 @@ Test (network, a_full_queue_behind_an_uplink_is_named_with_its_own_link) {
 }
 
 Test (network, all_copies_on_a_route_have_their_own_latency_on_later_links) {
-    char *notes = notes_of(
+    char *arrivals = notes_of(
         "local a = algorithm { name = 'a', messages = { M = 'm' }, state = { last = 0 }, "
         "on_message = { M = function(me) local now = me:clock() // ns "
         "me:note(now == me.last and 'same' or 'new') me.last = now end }, "
@@ -181,8 +181,8 @@ Test (network, all_copies_on_a_route_have_their_own_latency_on_later_links) {
         "duration = '9s', links = { latency = '1ms', duplicate = '100%', "
         "link(3, 4, { latency = uniform('1ms', '1s'), duplicate = '0%' }) } }",
         0, false);
-    cr_expect(strstr(notes, "new") && !strstr(notes, "same"), "%s", notes);
-    g_free(notes);
+    cr_expect(strstr(arrivals, "new") && !strstr(arrivals, "same"), "%s", arrivals);
+    g_free(arrivals);
 }
 
 /* At each of 40 nodes, the messages 1 and 2 and a timer (3) are due at the same time. */
