@@ -31,11 +31,6 @@ typedef struct derivation {
     GArray *derived; /* memory_precedence, or NULL */
 } derivation;
 
-static void spend(uint64_t *effort, uint64_t units)
-{
-    *effort -= MIN(*effort, units);
-}
-
 /* Returns false if this order was known. */
 static bool requires(memory_order *o, uint32_t later, uint32_t earlier)
 {
@@ -199,7 +194,7 @@ static bool order_later_writes(derivation *d, uint32_t value)
                 is_new |= shows(d, read, next, read);
             }
         }
-        spend(d->effort, 4 + (end - first));
+        memory_spend(o, d->effort, 4 + (end - first));
     }
     return is_new;
 }
@@ -211,7 +206,7 @@ static bool derive_once(derivation *d)
     for (uint32_t i = 0; *d->effort > 0 && i < o->step_count; i++) {
         if (!o->steps[i].is_write) {
             is_new |= order_earlier_writes(d, i);
-            spend(d->effort, 4 * (uint64_t)o->chain_count);
+            memory_spend(o, d->effort, 4 * (uint64_t)o->chain_count);
         }
     }
     for (uint32_t i = 0; i < o->value_count; i++) {
@@ -282,12 +277,12 @@ static bool close_rows(progress *p, uint64_t *effort)
                 if (*effort == 0) {
                     return true;
                 }
-                spend(effort, 2 + (uint64_t)pass(p, c) * (1 + o->chain_count / 8));
+                memory_spend(o, effort, 2 + (uint64_t)pass(p, c) * (1 + o->chain_count / 8));
                 passed++;
                 moved = true;
             }
         }
-        spend(effort, o->chain_count);
+        memory_spend(o, effort, o->chain_count);
     }
     return passed == o->step_count;
 }

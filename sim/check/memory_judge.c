@@ -11,8 +11,8 @@
 
 enum { READS_MIN = 16 };
 
-/* The effort of all attempts after an interrupt. Their preparation counts, too. */
-enum { LATE_EFFORT_MAX = 1 << 24, EFFORT_PER_ACCESS = 64 };
+/* For world_allows_check(): the preparation of an attempt. */
+enum { EFFORT_PER_ACCESS = 16 };
 
 /* ---------------------------------------------------------------------------------- judging */
 
@@ -29,9 +29,8 @@ typedef struct part {
     uint64_t clients;     /* number of clients in the whole history */
     uint64_t *effort;
     const world *world;
-    uint64_t *late_effort; /* that of all attempts since an interrupt */
-    uint32_t explained;    /* at least this many reads can be explained */
-    uint32_t refused;      /* this many reads cannot; UINT32_MAX: not known */
+    uint32_t explained; /* at least this many reads can be explained */
+    uint32_t refused;   /* this many reads cannot; UINT32_MAX: not known */
 } part;
 
 static int by_end(const void *a, const void *b)
@@ -43,20 +42,15 @@ static int by_end(const void *a, const void *b)
 
 static memory_order *order_of(const part *p, uint32_t reads, uint64_t slack, uint64_t effort)
 {
-    return memory_order_new(p->accesses, p->count, p->reads[reads - 1]->done, slack, p->ties,
-                            effort);
+    return memory_order_new(p->world, p->accesses, p->count, p->reads[reads - 1]->done, slack,
+                            p->ties, effort);
 }
 
 /* Uses at most `effort`. */
 static memory_answer attempt(part *p, uint32_t reads, uint64_t slack, uint64_t effort)
 {
-    bool is_late = world_is_interrupted(p->world);
-    if (is_late) {
-        *p->late_effort += (uint64_t)EFFORT_PER_ACCESS * p->count;
-        if (*p->late_effort >= LATE_EFFORT_MAX) {
-            return MEMORY_UNKNOWN;
-        }
-        effort = MIN(effort, LATE_EFFORT_MAX - *p->late_effort);
+    if (!world_allows_check(p->world, (uint64_t)EFFORT_PER_ACCESS * p->count)) {
+        return MEMORY_UNKNOWN;
     }
     uint64_t left = effort;
     memory_answer answer = MEMORY_UNKNOWN;
@@ -71,7 +65,6 @@ static memory_answer attempt(part *p, uint32_t reads, uint64_t slack, uint64_t e
                                                  : MEMORY_CONTRADICTORY;
     memory_order_free(o);
     *p->effort -= effort - left;
-    *p->late_effort += is_late ? effort - left : 0;
     return answer;
 }
 
@@ -178,7 +171,7 @@ typedef struct judgement {
     const memory_history *h;
     const world *world;
     memory_model model;
-    uint64_t effort, late_effort; /* see part */
+    uint64_t effort;
     finding *result;
     uint32_t explained, of; /* reads of the first part without a result */
     bool is_linearizable;   /* all parts so far */
@@ -266,8 +259,7 @@ static void judge_parts(judgement *j, bool by_object, uint64_t slack, memory_tie
                   .last = j->last,
                   .clients = j->h->clients->len,
                   .effort = &j->effort,
-                  .world = j->world,
-                  .late_effort = &j->late_effort};
+                  .world = j->world};
         if (slack == MEMORY_NEVER) {
             omit_repeated_reads(j->h, &p, last);
         }
@@ -353,7 +345,7 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
     result->is_empty = !j.has_read || !has_write(h);
     result->given_up = has_only_uncertain_writes(h) ? "write" : NULL;
     if (result->verdict == VERDICT_INCONCLUSIVE) {
-        result->is_interrupted = j.late_effort >= LATE_EFFORT_MAX;
+        result->is_interrupted = !world_allows_check(w, 0);
         const char *why = result->is_interrupted ? "was interrupted" : "reached its limit";
         result->reason = g_strdup_printf("the search %s: of %" PRIu32 " reads that one order must "
                                          "explain, it explained only the first %" PRIu32,

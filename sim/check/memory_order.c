@@ -206,8 +206,9 @@ static void set_order(memory_order *o, layout *l, uint64_t slack, memory_ties ti
         const step *s = &g_array_index(l->steps, step, i);
         o->steps[o->first[s->chain] + s->index] = *s;
     }
-    for (uint32_t i = 0; i < o->step_count; i++) {
+    for (uint32_t i = 0; i < o->step_count && !o->is_too_large; i++) {
         const step *s = &g_array_index(l->steps, step, i);
+        o->is_too_large = !world_allows_check(o->world, o->chain_count);
         set_direct(o, l, o->first[s->chain] + s->index, g_array_index(l->earlier, uint32_t, i),
                    slack, ties);
     }
@@ -228,8 +229,8 @@ static void find_writers(memory_order *o)
     }
 }
 
-memory_order *memory_order_new(const memory_access *const *accesses, uint32_t count, uint64_t until,
-                               uint64_t slack, memory_ties ties, uint64_t effort)
+memory_order *memory_order_new(const world *w, const memory_access *const *accesses, uint32_t count,
+                               uint64_t until, uint64_t slack, memory_ties ties, uint64_t effort)
 {
     memory_order *o = g_new0(memory_order, 1);
     layout l = {.chains = map_new(),
@@ -237,6 +238,7 @@ memory_order *memory_order_new(const memory_access *const *accesses, uint32_t co
                 .steps = g_array_new(FALSE, FALSE, sizeof(step)),
                 .earlier = g_array_new(FALSE, FALSE, sizeof(uint32_t))};
     GArray *unfinished = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    o->world = w;
     o->contradiction = NO_STEP;
     collect_values(o, accesses, count, until);
     add_steps(&l, o, accesses, count, until, unfinished);

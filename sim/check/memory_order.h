@@ -49,6 +49,7 @@ typedef struct memory_precedence {
 } memory_precedence;
 
 typedef struct memory_order {
+    const world *world; /* for world_allows_check() */
     uint32_t step_count, chain_count, object_count, value_count;
     step *steps;            /* by chain, then index */
     uint32_t *first;        /* chain_count + 1: the first step of each chain */
@@ -58,7 +59,7 @@ typedef struct memory_order {
     uint32_t *initial;      /* by object: index of its initial value */
     uint32_t contradiction; /* a step that must precede itself, or a read whose value was never
                              * written. NO_STEP: there is no contradiction yet */
-    bool is_too_large;      /* then the other members are empty */
+    bool is_too_large;      /* then the other members must not be used */
 } memory_order;
 
 typedef enum memory_answer {
@@ -78,10 +79,17 @@ typedef enum memory_ties {
  * An access that ended more than `slack` records before the request of another one precedes it: 0
  * for real time, MEMORY_NEVER for no such condition. Within a group of clients, real time always
  * counts. `ties` counts only if `slack` is 0. The order
- * is too large if `effort` is clearly not enough to derive it. */
-memory_order *memory_order_new(const memory_access *const *accesses, uint32_t count, uint64_t until,
-                               uint64_t slack, memory_ties ties, uint64_t effort);
+ * is too large if `effort` is clearly not enough to derive it, or if an interrupt ends the
+ * check. */
+memory_order *memory_order_new(const world *w, const memory_access *const *accesses, uint32_t count,
+                               uint64_t until, uint64_t slack, memory_ties ties, uint64_t effort);
 void memory_order_free(memory_order *o);
+
+/* No effort is left if an interrupt ends the check. */
+static inline void memory_spend(const memory_order *o, uint64_t *effort, uint64_t units)
+{
+    *effort -= world_allows_check(o->world, units) ? MIN(*effort, units) : *effort;
+}
 
 static inline uint32_t *memory_row(const memory_order *o, uint32_t *rows, uint32_t index)
 {

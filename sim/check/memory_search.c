@@ -127,7 +127,7 @@ static bool add_state(search *s)
 
 static void spend(search *s, uint64_t units)
 {
-    *s->effort -= MIN(*s->effort, units);
+    memory_spend(s->o, s->effort, units);
 }
 
 static uint32_t next_of(const search *s, uint32_t chain)

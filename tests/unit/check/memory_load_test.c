@@ -4,6 +4,8 @@
 #include "dice.h"
 #include "memory_judging.h"
 
+#include "check/memory_order.h"
+
 #include <glib.h>
 
 enum { NODES_MAX = 128, OBJECTS = 8 };
@@ -271,6 +273,30 @@ Test (memory_load, after_an_interrupt_only_a_small_history_is_decided) {
         finding_clear(&f);
         simulated_free(s);
     }
+}
+
+Test (memory_load, an_interrupt_ends_an_attempt_that_has_begun) {
+    static const volatile sig_atomic_t interrupted = 1;
+    simulated *s = simulated_new(&(load_case){.kind = &central, .nodes = 128, .accesses = 10000});
+    uint32_t count;
+    const memory_access *all = memory_history_accesses(s->h.self, &count);
+    const memory_access **list = g_new(const memory_access *, count);
+    for (uint32_t i = 0; i < count; i++) {
+        list[i] = &all[i];
+    }
+    uint64_t effort = MEMORY_EFFORT;
+    memory_order *o =
+        memory_order_new(s->h.world, list, count, MEMORY_NEVER, 0, TIES_BY_RECORD, effort);
+    cr_assert_not(o->is_too_large);
+    world_set_interrupt(s->h.world, &interrupted);
+    cr_expect(memory_order_derive(o, &effort, NULL));
+    cr_expect_eq(memory_order_search(o, &effort, NULL), MEMORY_UNKNOWN);
+    memory_order_free(o);
+    o = memory_order_new(s->h.world, list, count, MEMORY_NEVER, 0, TIES_BY_RECORD, MEMORY_EFFORT);
+    cr_expect(o->is_too_large, "the preparation ends, too");
+    memory_order_free(o);
+    g_free(list);
+    simulated_free(s);
 }
 
 /* Each of the accesses has its own client, and the last one reads an old value. */
