@@ -211,6 +211,7 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
         mark->in_broadcast = 0;
         world_crash(w, node, a->lose_stable);
     }
+    p->has_missed_loss |= !up && a->lose_stable != STABLE_KEPT && !a->tests_disk;
     last_until(f, w, a, node, up);
 }
 

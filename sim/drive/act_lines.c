@@ -49,6 +49,8 @@ void faults_act(faults *f, world *w, const action *a)
     fault_progress *all = &line->progress;
     all->count++;
     all->requests += now->requests;
+    all->has_missed_loss |= now->has_missed_loss;
+    line->slowness_max = MAX(line->slowness_max, action_slowness(a));
     fault_note_end(all, now->end);
     if (now->effect > all->effect) {
         line->fault.action = *a;

@@ -273,7 +273,8 @@ typedef struct missed_fault {
     fault_effect effect;
     const event_pattern *event; /* that it waited for; NULL: it was planned for the time `at` */
     uint64_t seen;              /* matching events; with EFFECT_WASTED: the lost messages */
-    uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests */
+    uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests, or it
+                                 * is a crash that could not lose the storage of a node */
     uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;
     bool has_no_time;     /* its first period ends after `until` */

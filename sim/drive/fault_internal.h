@@ -60,7 +60,8 @@ typedef struct fault_progress {
     planned_end end;         /* the same of its last occurrence */
     uint64_t first_hit, last_hit; /* of a message rule: SEND records; 0: none */
     uint64_t wasted;              /* messages that the rule has hit, and that were lost anyway */
-    uint64_t has_seen_short;      /* of change(): a matching message has lacked one of its fields */
+    uint64_t has_missed_loss; /* of a crash that loses stable storage: a node was down already */
+    uint64_t has_seen_short;  /* of change(): a matching message has lacked one of its fields */
 } fault_progress;
 
 enum {
@@ -105,10 +106,11 @@ typedef struct kept_request {
 } kept_request;
 
 /* The actions of one kind in one line that functions give to act(), as if they were a fault.
- * They are only for faults_missed(), and so not part of the saved state. */
+ * They are only for the verdicts and remarks, and so not part of the saved state. */
 typedef struct action_line {
     fault fault;
     fault_progress progress;
+    int64_t slowness_max; /* of action_slowness() */
 } action_line;
 
 struct faults {
@@ -151,11 +153,14 @@ int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, ui
 /* A when() or a rule waits for a later record, and one has matched after the time `recently`.
  * `i`: index in `progress`. */
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently);
+/* The time in ns that the action adds to each step of a node or to each sync. */
+int64_t action_slowness(const action *a);
 /* Can the action end an outage that exists now? */
 bool fault_is_needed(const faults *f, const action *a);
 /* For faults_late_repair(). */
 void fault_note_late_action(faults *f, const action *a);
-/* Can a further record trigger an action that ends one of `outages`, or with NULL any action? */
+/* Can a further record trigger an action that ends one of `outages` or repairs the timing, or
+ * with NULL any action? */
 bool fault_can_react(const faults *f, const GArray *outages);
 
 /* ------------------------------------------------------------------------------------ act.c */

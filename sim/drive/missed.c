@@ -55,7 +55,7 @@ static bool fault_is_missed(const world *w, const fault *f, const fault_progress
         return true;
     }
     if (p->effect == EFFECT_DONE) { /* a single request to all nodes means those that are up */
-        return p->count > 1 && p->made < p->requests;
+        return p->has_missed_loss || (p->count > 1 && p->made < p->requests);
     }
     return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1);
 }

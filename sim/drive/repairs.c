@@ -73,7 +73,7 @@ static bool can_end_any(const faults *f, const action *a, const GArray *outages)
     return can;
 }
 
-static int64_t slowness_of(const action *a)
+int64_t action_slowness(const action *a)
 {
     return a->kind == ACTION_SLOW ? a->amount : a->kind == ACTION_DISK ? a->disk.slow : 0;
 }
@@ -84,22 +84,68 @@ static bool can_speed_up(const faults *f, const action *a)
     bool can = false;
     for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
         const action *other = &f->config.faults[i].action;
-        can = other->kind == a->kind && slowness_of(other) > slowness_of(a);
+        can = other->kind == a->kind && action_slowness(other) > action_slowness(a);
+    }
+    for (guint i = 0; i < f->action_lines->len && !can; i++) {
+        const action_line *other = &g_array_index(f->action_lines, action_line, i);
+        can = other->fault.action.kind == a->kind && other->slowness_max > action_slowness(a);
     }
     return can;
 }
 
-static bool changes_timing(const faults *f, const fault *t)
+/* Does it change clocks, latencies or rates for good? */
+static bool sets_timing(const action *a)
 {
-    const action *a = &t->action;
-    bool changes =
-        a->kind == ACTION_SLOW || a->kind == ACTION_DISK
-            ? can_speed_up(f, a)
-            : (a->kind == ACTION_STEP || a->kind == ACTION_DRIFT) && t->trigger != TRIGGER_EVERY;
+    bool sets = a->kind == ACTION_STEP || a->kind == ACTION_DRIFT;
     for (uint32_t key = 0; a->kind == ACTION_QUALITY && key < LINK_KEYS; key++) {
-        changes |= (a->quality_mask & LINK_BIT(key)) && !link_keys[key].is_fault;
+        sets |= (a->quality_mask & LINK_BIT(key)) && !link_keys[key].is_fault;
     }
-    return changes && a->lasts == 0;
+    return sets && a->lasts == 0;
+}
+
+static bool has_changed_timing(const action *a, const fault_progress *p)
+{
+    return p->effect == EFFECT_DONE &&
+           (sets_timing(a) || (action_slowness(a) > 0 && a->lasts == 0));
+}
+
+/* Has a fault changed the timing for good? Then a function can undo this. */
+static bool is_timing_changed(const faults *f)
+{
+    const fault_state *s = fault_state_of(f, f->world);
+    bool is = false;
+    for (uint32_t i = 0; i < f->config.fault_count && !is; i++) {
+        const fault *t = &f->config.faults[i];
+        is = t->line > 0 && has_changed_timing(&t->action, &s->progress[i]);
+    }
+    for (guint i = 0; i < f->action_lines->len && !is; i++) {
+        const action_line *line = &g_array_index(f->action_lines, action_line, i);
+        is = has_changed_timing(&line->fault.action, &line->progress);
+    }
+    return is;
+}
+
+/* `repeats`: the action has happened before. A clock that jumps again is not repaired by this. And
+ * if each further call counted, a periodic function would leave every wait undecided. */
+static bool changes_timing(const faults *f, const action *a, bool repeats)
+{
+    switch (a->kind) {
+    case ACTION_SLOW:
+    case ACTION_DISK:
+        return a->lasts == 0 && can_speed_up(f, a);
+    case ACTION_CALL:
+        return can_act(f, a) && (!repeats || is_timing_changed(f));
+    default:
+        return sets_timing(a) && (a->kind == ACTION_QUALITY || !repeats);
+    }
+}
+
+static bool can_repair(const faults *f, uint32_t i, const GArray *outages)
+{
+    const fault *t = &f->config.faults[i];
+    bool repeats = fault_state_of(f, f->world)->progress[i].effect != EFFECT_NONE &&
+                   (t->trigger == TRIGGER_EVERY || t->action.kind == ACTION_CALL);
+    return can_end_any(f, &t->action, outages) || changes_timing(f, &t->action, repeats);
 }
 
 bool fault_is_needed(const faults *f, const action *a)
@@ -112,8 +158,7 @@ bool fault_is_needed(const faults *f, const action *a)
 
 void fault_note_late_action(faults *f, const action *a)
 {
-    if (f->late_repair.line == 0 &&
-        (fault_is_needed(f, a) || changes_timing(f, &(fault){.action = *a}))) {
+    if (f->late_repair.line == 0 && (fault_is_needed(f, a) || changes_timing(f, a, false))) {
         f->late_repair = (late_action){a->line, world_now(f->world)};
     }
 }
@@ -125,13 +170,14 @@ late_action faults_late_repair(const faults *f)
 
 bool fault_can_react(const faults *f, const GArray *outages)
 {
-    bool can = f->config.on_can_act && (outages == NULL || outages->len > 0);
+    bool can =
+        f->config.on_can_act && (outages == NULL || outages->len > 0 || is_timing_changed(f));
     for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
         const fault *t = &f->config.faults[i];
         uint64_t next = fault_state_of(f, f->world)->progress[i].count + 1;
         can = t->trigger == TRIGGER_WHEN && t->line > 0 &&
               next - MIN(next, t->event.nth) < t->event.times &&
-              (outages ? can_end_any(f, &t->action, outages) : can_act(f, &t->action));
+              (outages ? can_repair(f, i, outages) : can_act(f, &t->action));
     }
     return can;
 }
@@ -147,7 +193,7 @@ const fault *faults_next_repair(const faults *f, int64_t recently)
         bool is_drawn = t->line == 0; /* by --chaos, for the first phase only */
         if (comes && !is_drawn && can_act(f, &t->action)) {
             trigger = t;
-            next = can_end_any(f, &t->action, outages) || changes_timing(f, t) ? t : NULL;
+            next = can_repair(f, i, outages) ? t : NULL;
         }
     }
     next = fault_can_react(f, outages) ? trigger : next;

@@ -130,11 +130,17 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         g_string_append(text, wrong_state(missed->action->kind));
         break;
     case EFFECT_DONE:
+        if (missed->action->kind == ACTION_CRASH) {
+            g_string_append(text,
+                            " completely: a node that was down already lost no stable storage");
+            break;
+        }
         g_string_append(text, " each time: for ");
         append_grouped(text, missed->requests - missed->made);
         g_string_append(text, " of its ");
         append_grouped(text, missed->requests);
-        g_string_append(text, " requests, the node was down, or stayed paused or busy");
+        g_string_append(
+            text, " requests, the node was down, or stayed paused or busy, or the run ended first");
         break;
     case EFFECT_NO_SYNC:
         g_string_append(text, missed->action->kind == ACTION_DISK

@@ -654,6 +654,40 @@ Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pendin
     outcome_clear(&longer);
 }
 
+/* With a delay of 50 ms, each grant comes too late. */
+static void expect_grants(const char *latency, const char *list, verdict wanted)
+{
+    char *text = g_strdup_printf(
+        "local function later(a) return call(function() act(a) end) end "
+        "local slower, faster = set_links { latency = '50ms' }, set_links { latency = '1ms' } "
+        "return scenario { nodes = 2, links = { latency = '%s' }, duration = '200ms', "
+        "run = mutex.coordinator { lease = '30ms', request_timeout = '20ms' }, "
+        "workload = lock_clients { clients = { 1 }, think = '10ms' }, faults = { %s } }",
+        latency, list);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, wanted, "%s", list);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (settle, a_late_repair_of_the_timing_counts_in_each_form) {
+    static const char *const repaired[] = {
+        "at('5ms', slower), at('300ms', later(faster))",
+        "at('5ms', slow(1, '50ms')), at('300ms', later(slow(1, 0)))",
+        "at('5ms', later(slow(1, '50ms'))), at('300ms', slow(1, 0))",
+        "at('5ms', slower), every('90ms', later(step_clock(0, '1ms')))",
+        "at('5ms', slower), every('300ms', step_clock(0, '1ms'))",
+        "at('5ms', slower), at('300ms', crash(0)), when('crash', faster)",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(repaired); i++) {
+        expect_grants("1ms", repaired[i], VERDICT_INCONCLUSIVE);
+    }
+    expect_grants("50ms", "at('300ms', later(faster))", VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "at('300ms', call(function() end))", VERDICT_VIOLATED);
+    expect_grants("50ms", "every('90ms', later(heal()))", VERDICT_VIOLATED);
+    expect_grants("50ms", "every('90ms', step_clock(0, '1ms'))", VERDICT_VIOLATED);
+}
+
 #define DISTURBED_BEATS(fault)                                                                     \
     "local beats = algorithm { name = 'beats', provides = 'election', messages = { BEAT = '' }, "  \
     "stable = { n = 0 }, on_boot = function(me) me:arm('beat', 10 * ms) end, "                     \

@@ -484,6 +484,29 @@ Test (summary, a_fault_that_changes_nothing_is_named) {
                 DID_NOT "it waited for a step that sends at least 2 messages\n");
 }
 
+#define SECOND_CRASH(time, stable)                                                                 \
+    LOCK("faults = { at('1ms', crash(1, { lasts = '1ms' })), "                                     \
+         "at('" time "', crash(1, { lasts = '1ms', stable = '" stable "' })) }")
+
+Test (summary, a_loss_of_storage_at_a_node_that_is_down_is_named) {
+    const char *words = "completely: a node that was down already lost no stable storage";
+    summary_has(SECOND_CRASH("1500us", "lost"), words);
+    summary_has(SECOND_CRASH("2ms", "lost"), words);
+    summary_has(LOCK("faults = { at('1ms', crash(1)), "
+                     "at('2ms', call(function() act(crash(all(), { stable = 'lost' })) end)) }"),
+                words);
+    cr_expect(all_faults_happen(SECOND_CRASH("2001us", "lost")));
+    cr_expect(all_faults_happen(SECOND_CRASH("2ms", "kept")));
+}
+
+Test (summary, the_end_of_the_run_can_be_why_requests_were_not_made) {
+    summary_has("local a = algorithm { name = 'a', provides = 'x', requests = { PUT = {} }, "
+                "on_request = { PUT = function(me) me:check(false) end } } "
+                "on('boot', function(e) act(request(e.node, 'PUT')) end) "
+                "return scenario { nodes = 3, run = a {}, duration = '1s' }",
+                "or the run ended first");
+}
+
 #define REQUEST_AFTER(fault)                                                                       \
     "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s',\n"                  \
     "faults = { at('1ms', " fault "), at('2ms', request(1, 'ACQUIRE')) } }"
