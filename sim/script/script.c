@@ -10,6 +10,7 @@
 
 #include <errno.h>
 #include <lauxlib.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -217,7 +218,7 @@ static int line_in_message(const script *s, const char *message)
 {
     const size_t size = strlen(s->out->file);
     bool names_file = strncmp(message, s->out->file, size) == 0 && message[size] == ':';
-    return names_file ? (int)g_ascii_strtoull(message + size + 1, NULL, 10) : 0;
+    return names_file ? (int)strtol(message + size + 1, NULL, 10) : 0;
 }
 
 static void explain_error(script *s, const char *message, GError **error)
