@@ -52,7 +52,8 @@ static breaches *make_breaches(const execution *x)
  * cuts that remain after a mend(). */
 static char *name_link_fault(const void *context)
 {
-    const action *a = faults_link_action(context);
+    const execution *x = context; /* its session changes when the run is restored */
+    const action *a = faults_link_action(x->session->faults);
     if (a == NULL || a->kind == ACTION_MEND) {
         return NULL;
     }
@@ -72,9 +73,7 @@ void observers_make(execution *x)
 {
     x->digest = digest_new();
     if (!x->options->without_results) {
-        x->hits = x->options->chaos
-                      ? fault_hits_new(x->session->world, name_link_fault, x->session->faults)
-                      : NULL;
+        x->hits = x->options->chaos ? fault_hits_new(x->session->world, name_link_fault, x) : NULL;
         x->result->metrics =
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
         x->result->notes = notes_new();
