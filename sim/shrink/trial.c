@@ -193,11 +193,26 @@ static size_t last_calls_length(const module_failure *f)
     return length + (f->calls[length] ? 1 + strcspn(f->calls + length + 1, ",") : 0);
 }
 
-/* The condition of an assertion identifies it: its line can move. */
-static bool is_same_module_failure(const module_failure *a, const module_failure *b)
+/* "a (line 4) waits for resource 1, which b holds; ...": compares the part before the semicolon,
+ * but not its numbers, which are lines, times and records. */
+static bool is_same_reason(const char *a, const char *b)
 {
+    char *words_a = without_numbers(a, strcspn(a, ";"));
+    char *words_b = without_numbers(b, strcspn(b, ";"));
+    bool is_same = strcmp(words_a, words_b) == 0;
+    g_free(words_b);
+    g_free(words_a);
+    return is_same;
+}
+
+/* The condition of an assertion identifies it: its line can move. In Lua, its words do, which can
+ * contain times and other numbers of the run. */
+static bool is_same_module_failure(const module_failure *a, const trial *t)
+{
+    const module_failure *b = &t->module;
     size_t length = last_calls_length(a);
-    return a->error == b->error && (a->error != MODULE_CHECK || strcmp(a->text, b->text) == 0) &&
+    const bool has_text = t->is_own ? is_same_reason(a->text, b->text) : !strcmp(a->text, b->text);
+    return a->error == b->error && (a->error != MODULE_CHECK || has_text) &&
            length == last_calls_length(b) && strncmp(a->calls, b->calls, length) == 0;
 }
 
@@ -315,18 +330,6 @@ bool trial_take_whole_run(trial *t)
     return true;
 }
 
-/* "a (line 4) waits for resource 1, which b holds; ...": compares the part before the semicolon,
- * but not its numbers, which are lines, times and records. */
-static bool is_same_reason(const char *a, const char *b)
-{
-    char *words_a = without_numbers(a, strcspn(a, ";"));
-    char *words_b = without_numbers(b, strcspn(b, ";"));
-    bool is_same = strcmp(words_a, words_b) == 0;
-    g_free(words_b);
-    g_free(words_a);
-    return is_same;
-}
-
 typedef enum draft_outcome {
     DRAFT_UNKNOWN,
     DRAFT_FAILS,
@@ -364,7 +367,7 @@ static bool has_failure(const trial *t, const run_result *result, const run_verd
         return t->is_of_process ? has_process_asserted(result) &&
                                       is_same_reason(result->explanation, t->reason) &&
                                       (!t->has_race || has_race(result))
-                                : failure && is_same_module_failure(failure, &t->module);
+                                : failure && is_same_module_failure(failure, t);
     }
     for (guint i = 0; i < result->verdicts->len && (!t->has_race || has_race(result)); i++) {
         const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
