@@ -6,7 +6,9 @@
  * In an election, it is unconfirmed until the next fault or disagreement, which can open it again.
  *
  * Each watch does this by itself. One follows the whole service. If a lock has several resources,
- * each of them has a further one.
+ * each of them has its own, which learns of the last fault when a client needs the resource. Then
+ * the whole service is watched only for a request() that waits at its node: no record says yet
+ * which resource it needs.
  *
  * The origin of an answer is the record after which it was on its way: the SEND of a message from
  * another node, a timer, or a start. A local answer has no origin: a request of a client on the
@@ -57,6 +59,8 @@ typedef struct watch {
     bool is_held;      /* the lock, after the last record */
     bool is_overtaken; /* the last answer was local, and other clients went on waiting */
     bool has_latent;
+    bool is_listed;        /* in `needed` */
+    uint64_t known_fault;  /* the record of the last fault of which it has learnt */
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     int64_t needed_until;  /* the last time at which a client has waited */
     GArray *open;          /* fault */
@@ -65,9 +69,9 @@ typedef struct watch {
 
 /* What the watches have found out about a fault. */
 typedef struct outcome {
-    int64_t took;     /* the longest time of those that have confirmed it; -1: none */
-    uint32_t watches; /* count of those in which it is open or unconfirmed */
-    bool is_missing;  /* only in evaluate() */
+    int64_t took;                 /* the longest time of those that have confirmed it; -1: none */
+    uint32_t watches;             /* count of those in which it is open or unconfirmed */
+    bool is_missing, is_deserted; /* only in evaluate() */
 } outcome;
 
 struct recovery {
@@ -76,8 +80,11 @@ struct recovery {
     uint32_t component, nodes;
     watch whole;
     const lock_demand *demand; /* NULL: there is no lock with several resources */
-    GArray *parts;             /* watch, by resource; empty until the first fault */
+    uint32_t resources;        /* count; 0 without `demand` */
+    watch **parts;             /* by resource; NULL until a client needs it after a fault */
+    GArray *needed;            /* uint32_t: the resources with a wait since the last fault */
     uint32_t watching_parts;   /* count */
+    uint32_t unaware_parts;    /* count of those that have not learnt of the last fault */
     map outcomes;              /* record of a fault -> outcome, as long as that can change */
     waiting_requests deferred;
     leadership *election;
@@ -202,8 +209,18 @@ static void on_fault(recovery *y, const record *r)
         const uint64_t before = y->latent.record;
         y->last_fault = r->at;
         y->latent = (fault){r->at, r->number};
+        y->unaware_parts = y->resources;
         count_if_final(y, before);
     }
+}
+
+/* Returns false if the watch knows the last fault already. */
+static bool learn_of_fault(const recovery *y, watch *v)
+{
+    const bool is_new = v->known_fault != y->latent.record;
+    v->known_fault = y->latent.record;
+    v->has_latent |= is_new;
+    return is_new;
 }
 
 static void open_latent_fault(recovery *y, watch *v, int64_t now)
@@ -425,10 +442,10 @@ static watch watch_new(void)
                    .unconfirmed = g_array_new(FALSE, FALSE, sizeof(closed_fault))};
 }
 
-/* The watch of the whole service is the last one: its index is the number of parts. */
-static const watch *watch_at(const recovery *y, guint index)
+static void watch_clear(watch *v)
 {
-    return index < y->parts->len ? &g_array_index(y->parts, watch, index) : &y->whole;
+    g_array_free(v->open, TRUE);
+    g_array_free(v->unconfirmed, TRUE);
 }
 
 static void follow_clients(recovery *y, watch *v, const record *r, uint64_t waiting)
@@ -453,7 +470,6 @@ static void follow_faults(recovery *y, watch *v, const record *r, uint64_t waiti
             reopen_stalled_faults(v, r->at);
         }
         confirm_faults(y, v, 0); /* if the service stops now, this fault can be the reason */
-        v->has_latent |= r->number == y->latent.record;
     }
     v->waiting = waiting;
     v->is_held = is_held;
@@ -464,34 +480,70 @@ static void follow_faults(recovery *y, watch *v, const record *r, uint64_t waiti
 
 static void follow_resource(recovery *y, uint32_t resource, const record *r)
 {
-    watch *v = &g_array_index(y->parts, watch, resource);
     const resource_demand now = y->demand->of[resource];
+    watch *v = y->parts[resource];
+    if (now.waiting == 0 && (v == NULL || !v->is_listed)) {
+        return;
+    }
+    if (v == NULL) {
+        v = y->parts[resource] = g_new(watch, 1);
+        *v = watch_new();
+    }
     y->watching_parts -= is_watching(v);
+    if (now.waiting > 0) {
+        y->unaware_parts -= learn_of_fault(y, v);
+    }
     follow_clients(y, v, r, now.waiting);
     follow_faults(y, v, r, now.waiting, now.held > 0);
     y->watching_parts += is_watching(v);
+    if (!v->is_listed) {
+        v->is_listed = true;
+        g_array_append_val(y->needed, resource);
+    }
 }
 
-static void follow_resources(recovery *y, const world *w, const record *r)
+/* A fault changes nothing for a resource for which no client has waited since the fault before. */
+static void follow_needed_resources(recovery *y, const record *r)
 {
-    if (!is_fault(r)) {
-        if (y->parts->len > 0) {
-            follow_resource(y, y->demand->last, r);
+    guint kept = 0;
+    for (guint i = 0; i < y->needed->len; i++) {
+        const uint32_t resource = g_array_index(y->needed, uint32_t, i);
+        follow_resource(y, resource, r);
+        y->parts[resource]->is_listed = y->parts[resource]->waiting > 0;
+        if (y->parts[resource]->is_listed) {
+            g_array_index(y->needed, uint32_t, kept++) = resource;
         }
+    }
+    g_array_set_size(y->needed, kept);
+}
+
+static bool watches_resources(const recovery *y)
+{
+    return y->watching_parts > 0 || y->unaware_parts > 0;
+}
+
+/* `has_watched`: watches_resources() before this record. If not, `needed` lacks resources. That is
+ * so only at the first fault, and if clients have needed every resource since the fault before. */
+static void follow_resources(recovery *y, const record *r, bool has_watched)
+{
+    if (!watches_resources(y)) {
         return;
     }
-    for (uint32_t resource = 0; resource < world_config_of(w)->resources; resource++) {
-        if (resource == y->parts->len) {
-            const watch part = watch_new();
-            g_array_append_val(y->parts, part);
+    if (!is_fault(r)) {
+        follow_resource(y, y->demand->last, r);
+        return;
+    }
+    follow_needed_resources(y, r);
+    for (uint32_t resource = 0; !has_watched && resource < y->resources; resource++) {
+        if (y->parts[resource] == NULL || !y->parts[resource]->is_listed) {
+            follow_resource(y, resource, r);
         }
-        follow_resource(y, resource, r);
     }
 }
 
 static bool has_watch(const recovery *y)
 {
-    return is_watching(&y->whole) || y->watching_parts > 0;
+    return is_watching(&y->whole) || watches_resources(y);
 }
 
 uint32_t recovery_records(const recovery *y)
@@ -527,13 +579,15 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     } else {
         follow_clients(y, &y->whole, r, waiting);
     }
+    const bool has_watched = watches_resources(y);
     if (is_fault(r)) {
         on_fault(y, r);
     }
-    follow_faults(y, &y->whole, r, waiting, is_held);
-    if (y->demand) {
-        follow_resources(y, w, r);
+    if (y->demand == NULL || waiting_requests_count(&y->deferred) > 0) {
+        learn_of_fault(y, &y->whole);
     }
+    follow_faults(y, &y->whole, r, waiting, is_held);
+    follow_resources(y, r, has_watched);
     return has_watch(y) || waiting_requests_count(&y->deferred) > 0 ||
            (y->service == SERVICE_ELECTION && leadership_is_idle(y->election));
 }
@@ -554,7 +608,7 @@ recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *deman
     map_init(&y->own_messages, sizeof(uint64_t));
     map_init(&y->outcomes, sizeof(outcome));
     y->whole = watch_new();
-    y->parts = g_array_new(FALSE, FALSE, sizeof(watch));
+    y->needed = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     y->nodes = world_config_of(w)->nodes;
     y->last_request = g_new0(uint64_t, y->nodes);
     y->resumed_at = g_new0(int64_t, y->nodes);
@@ -568,6 +622,8 @@ recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *deman
         }
     }
     y->demand = y->service == SERVICE_LOCK && world_config_of(w)->resources > 1 ? demand : NULL;
+    y->resources = y->demand ? world_config_of(w)->resources : 0;
+    y->parts = g_new0(watch *, y->resources);
     waiting_requests_init(&y->deferred, y->component);
     y->election = y->service == SERVICE_ELECTION ? leadership_new(w) : NULL;
     return y;
@@ -575,11 +631,15 @@ recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *deman
 
 void recovery_free(recovery *y)
 {
-    for (guint i = 0; i <= y->parts->len; i++) {
-        g_array_free(watch_at(y, i)->open, TRUE);
-        g_array_free(watch_at(y, i)->unconfirmed, TRUE);
+    for (uint32_t i = 0; i < y->resources; i++) {
+        if (y->parts[i]) {
+            watch_clear(y->parts[i]);
+            g_free(y->parts[i]);
+        }
     }
-    g_array_free(y->parts, TRUE);
+    g_free(y->parts);
+    g_array_free(y->needed, TRUE);
+    watch_clear(&y->whole);
     map_clear(&y->outcomes);
     map_clear(&y->stopped);
     map_clear(&y->own_messages);
@@ -606,14 +666,15 @@ static void copy_outcome(void *context, uint64_t number, int64_t unused)
     *(outcome *)map_at(&e->outcomes, number) = *(outcome *)map_find(&e->of->outcomes, number);
 }
 
-/* If all clients that waited for a resource have crashed, the other watches decide. */
+/* If all clients that waited have crashed, the fault is missing unless another watch has a time. */
 static void end_watch(evaluation *e, const watch *v)
 {
-    const bool is_deserted = v != &e->of->whole && v->waiting == 0;
+    const bool is_deserted = e->of->demand && v->waiting == 0;
     for (guint i = 0; i < v->open->len; i++) {
         const fault *open = &g_array_index(v->open, fault, i);
         outcome *known = map_at(&e->outcomes, open->record);
         known->is_missing |= open->took == 0 && !is_deserted;
+        known->is_deserted |= open->took == 0 && is_deserted;
         known->watches -= is_deserted;
     }
     for (guint i = 0; i < v->unconfirmed->len; i++) {
@@ -632,7 +693,7 @@ static void count_outcome(void *context, uint64_t number, int64_t unused)
     (void)unused;
     evaluation *e = context;
     const outcome *known = map_find(&e->outcomes, number);
-    e->missing += known->is_missing;
+    e->missing += known->is_missing || (known->is_deserted && known->took < 0);
     if (known->watches == 0 && known->took >= 0) {
         histogram_add(e->of->all, known->took);
     }
@@ -644,8 +705,11 @@ static uint64_t evaluate(const recovery *y)
     evaluation e = {y};
     map_init(&e.outcomes, sizeof(outcome));
     map_each(&y->outcomes, copy_outcome, &e);
-    for (guint i = 0; i <= y->parts->len; i++) {
-        end_watch(&e, watch_at(y, i));
+    end_watch(&e, &y->whole);
+    for (uint32_t i = 0; i < y->resources; i++) {
+        if (y->parts[i]) {
+            end_watch(&e, y->parts[i]);
+        }
     }
     histogram_reset(y->all);
     histogram_merge(y->all, y->confirmed);

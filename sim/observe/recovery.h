@@ -38,9 +38,10 @@
  * fault is counted as missing. So is the last fault if clients still wait at the end, and its watch
  * has not ended.
  *
- * If a lock has several resources, these rules also apply to each resource by itself. A fault has
- * the longest of these times. It has none, or is missing, if that is so for a resource for which a
- * client waits at the end.
+ * If a lock has several resources, these rules apply to each resource by itself. A fault has the
+ * longest of these times. It has none, or is missing, if that is so for a resource for which a
+ * client waits at the end. A resource that no client needs before the next fault does not count. If
+ * a request() waits at its node, its resource is unknown, so the lock as a whole counts, too.
  *
  * The service is the lock that clients use; without a lock, the shared memory; otherwise the
  * election. If the component of the election receives a request that has an answer, it is a log.

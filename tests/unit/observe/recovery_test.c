@@ -194,6 +194,10 @@ Test (recovery, of_a_lock_ends_with_the_next_grant) {
     EXPECT_ALL(&stub_lock, all);
 }
 
+#define FIVE_ENTRIES "6A1 7G1 7R1 7A1 8G1 8R1 8A1 9G1 9R1 9A1 10G1 10R1 10A1 11G1 11R1 "
+#define ONE_OF(resource) "20A1." resource " 20G1." resource " 20R1." resource " "
+#define FIVE_OF(r) ONE_OF(r) ONE_OF(r) ONE_OF(r) ONE_OF(r) ONE_OF(r)
+
 Test (recovery, of_a_lock_is_that_of_its_slowest_resource) {
     static const expected all[] = {
         {"both are granted", "1A1 2A2.1 5X0 12G2.1 18G1", 1, 0, 13, 13},
@@ -202,6 +206,14 @@ Test (recovery, of_a_lock_is_that_of_its_slowest_resource) {
         {"a fault is missing only once", "1A1 2A2.1 5X0", 0, 1, 0, 0},
         {"one is requested later", "2A2.1 5X0 7G2.1 20A1 21A3.1 22R2.1 23G3.1 30G1", 1, 0, 10, 10},
         {"a second fault comes", "1A1 2A2.1 5X0 7G2.1 9P4 18G1", 2, 0, 9, 13},
+        {"another grant does not end a wait for a holder",
+         "5P4 6A1 7G1 8A2 50A3.1 51G3.1 51R3.1 90R1 91G2", 1, 0, 1, 1},
+        {"one is idle during two faults", "1A1 2P4 3G1 4R1 5P3 6P2 20A1 27G1", 2, 0, 1, 7},
+        {"one is not needed before the next fault", "1A1 2G1 5X1 6A3.1 8G3.1 9P4 20A2", 1, 1, 2, 2},
+        {"a wait begins when all have recovered",
+         "1A1 1A2.1 1A3.2 2P4 3P0 4G1 4G2.1 4G3.2 5R1 " FIVE_ENTRIES "12R2.1 12R3.2 " FIVE_OF("1")
+             FIVE_OF("2") "30A2.1 40P3 47G2.1",
+         3, 0, 1, 7},
     };
     EXPECT_ALL(&stub_lock, all);
 }
@@ -242,8 +254,6 @@ Test (recovery, does_not_end_with_a_message_that_was_in_flight_at_the_fault) {
         expect_on(&stub_election, &stub_lock, 0, &all[i]);
     }
 }
-
-#define FIVE_ENTRIES "6A1 7G1 7R1 7A1 8G1 8R1 8A1 9G1 9R1 9A1 10G1 10R1 10A1 11G1 11R1 "
 
 Test (recovery, is_the_longest_stop_soon_after_the_fault) {
     static const expected all[] = {

@@ -59,6 +59,7 @@ Test (waiting_requests, count_only_for_their_own_service) {
 
 Test (waiting_requests, count_for_the_time_to_recover) {
     static const char *const cases[][2] = {{LOCK, "ACQUIRE"},
+                                           {LOCK ", resources = 2", "ACQUIRE"},
                                            {MEMORY, "WRITE"},
                                            {"run = log.raft {}", "APPEND"}};
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
