@@ -153,8 +153,8 @@ typedef struct faults_config {
     uint32_t fault_count;
     const message_rule *rules;
     uint32_t rule_count;
-    /* For ACTION_CALL. */
-    void (*call)(void *context, world *w, int function);
+    /* For ACTION_CALL. Returns true if the function has called act(). */
+    bool (*call)(void *context, world *w, int function);
     void *context;
     /* Returns the name of the message, operation or timer of a record. Not to be freed. */
     const char *(*type_name)(const world *w, const record *r);

@@ -61,6 +61,7 @@ typedef struct fault_progress {
     uint64_t first_hit, last_hit; /* of a message rule: SEND records; 0: none */
     uint64_t wasted;              /* messages that the rule has hit, and that were lost anyway */
     uint64_t has_missed_loss; /* of a crash that loses stable storage: a node was down already */
+    uint64_t has_idle_call;   /* of ACTION_CALL: the function has once returned without an act() */
     uint64_t has_seen_short;  /* of change(): a matching message has lacked one of its fields */
 } fault_progress;
 
@@ -92,6 +93,7 @@ typedef struct fault_state {
     uint64_t qualities;         /* number of changes of links so far that have an end */
     uint64_t first;             /* 1 + faults_first(); 0: nothing has happened yet */
     int64_t last_end;           /* time of the last end so far */
+    uint64_t stop_record;       /* the last record before the end of the first faults_stop() */
     uint32_t last;              /* TARGET_LAST: ID + 1; 0: there was none yet */
     uint32_t stopping, stopped; /* see faults_stop() */
     /* Faults, rules, faults_act(). Then the node_mark of each node. Then, for each node and

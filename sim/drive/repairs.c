@@ -125,8 +125,17 @@ static bool is_timing_changed(const faults *f)
     return is;
 }
 
-/* `repeats`: the action has happened before. A clock that jumps again is not repaired by this. And
- * if each further call counted, a periodic function would leave every wait undecided. */
+/* No timing helps nodes that have had no timer, message or sync since the stop. Those that have
+ * become quiet later could have succeeded with an action that the stop has left out. */
+static bool timing_can_matter(const faults *f)
+{
+    const fault_state *s = fault_state_of(f, f->world);
+    return (s->stopped && world_records(f->world) > s->stop_record) ||
+           world_look_ahead(f->world).last_step >= 0;
+}
+
+/* `repeats`: the action has happened before; a function has acted in each call, and so has shown
+ * what it does. A clock that jumps again is not repaired by this. */
 static bool changes_timing(const faults *f, const action *a, bool repeats)
 {
     switch (a->kind) {
@@ -143,9 +152,12 @@ static bool changes_timing(const faults *f, const action *a, bool repeats)
 static bool can_repair(const faults *f, uint32_t i, const GArray *outages)
 {
     const fault *t = &f->config.faults[i];
-    bool repeats = fault_state_of(f, f->world)->progress[i].effect != EFFECT_NONE &&
-                   (t->trigger == TRIGGER_EVERY || t->action.kind == ACTION_CALL);
-    return can_end_any(f, &t->action, outages) || changes_timing(f, &t->action, repeats);
+    const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
+    bool repeats =
+        p->effect != EFFECT_NONE &&
+        (t->action.kind == ACTION_CALL ? !p->has_idle_call : t->trigger == TRIGGER_EVERY);
+    return can_end_any(f, &t->action, outages) ||
+           (changes_timing(f, &t->action, repeats) && timing_can_matter(f));
 }
 
 bool fault_is_needed(const faults *f, const action *a)
@@ -171,7 +183,7 @@ late_action faults_late_repair(const faults *f)
 bool fault_can_react(const faults *f, const GArray *outages)
 {
     bool can =
-        f->config.on_can_act && (outages == NULL || outages->len > 0 || is_timing_changed(f));
+        f->config.on_can_act && (outages == NULL || outages->len > 0 || timing_can_matter(f));
     for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
         const fault *t = &f->config.faults[i];
         uint64_t next = fault_state_of(f, f->world)->progress[i].count + 1;
@@ -298,6 +310,7 @@ void faults_stop(faults *f, world *w)
     }
     world_count_stale(w, alarms->len);
     g_array_free(alarms, TRUE);
+    s->stop_record = s->stopped ? s->stop_record : world_records(w);
     s->stopped = true;
     world_calm(w);
 }

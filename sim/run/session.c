@@ -58,15 +58,16 @@ static void on_post(void *self, world *w, uint64_t data)
 }
 
 /* ACTION_CALL of a fault. The driver of the faults calls this between events. */
-static void on_call(void *context, world *w, int function)
+static bool on_call(void *context, world *w, int function)
 {
     session *s = context;
+    guint before = s->actions->len;
     if (s->failed) {
-        return;
+        return false;
     }
     if (!scenario_call(s->scenario, w, function, s->actions)) {
         fail(s);
-        return;
+        return false;
     }
     if (s->processes) {
         processes_variables_changed(s->processes, w);
@@ -75,6 +76,7 @@ static void on_call(void *context, world *w, int function)
         world_post(w, s->callback_driver, 0);
     }
     reach_after_function(s->reach, w);
+    return s->actions->len > before;
 }
 
 static bool can_act(void *context, int function)

@@ -688,6 +688,43 @@ Test (settle, a_late_repair_of_the_timing_counts_in_each_form) {
     expect_grants("50ms", "every('90ms', step_clock(0, '1ms'))", VERDICT_VIOLATED);
 }
 
+Test (settle, a_periodic_function_can_repair_the_timing_in_a_later_call) {
+    expect_grants("50ms",
+                  "every('90ms', call(function() if now() > 300 * ms then act(faster) end end))",
+                  VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "every('90ms', call(function() end))", VERDICT_VIOLATED);
+}
+
+#define LOST_REPLY(fault)                                                                          \
+    "local function rarely() if now() < 0 then act(heal()) end end "                               \
+    "return scenario { nodes = 3, run = mutex.ricart_agrawala {}, duration = '200ms', "            \
+    "workload = lock_clients { think = '10ms' }, faults = { drop('REPLY', nth(1)), " fault " } }"
+
+/* The only node with a client gives up at 250 ms, after the repair that the stop leaves out. */
+#define GIVES_UP                                                                                   \
+    "local a = algorithm { name = 'a', provides = 'mutex', "                                       \
+    "on_request = { ACQUIRE = function(me) me:arm('end', 250 * ms) end, RELEASE = function() end " \
+    "}, "                                                                                          \
+    "on_timer = { ['end'] = function() end } } "                                                   \
+    "return scenario { nodes = 1, run = a {}, duration = '200ms', "                                \
+    "workload = lock_clients { think = '1ms' }, faults = { at('210ms', set_drift(0, '10ppm')) } }"
+
+Test (settle, timing_matters_only_if_nodes_are_busy_after_the_stop) {
+    static const char *const texts[] = {
+        GIVES_UP,
+        LOST_REPLY("at('2ms', set_drift(1, '10ppm')), every('5ms', call(rarely))"),
+        LOST_REPLY("at('50s', call(rarely))"),
+        LOST_REPLY("every('50s', step_clock(1, '1us'))"),
+        LOST_REPLY("at('50s', set_links { latency = '1us' })"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict,
+                     i == 0 ? VERDICT_INCONCLUSIVE : VERDICT_VIOLATED, "%s", texts[i]);
+        outcome_clear(&o);
+    }
+}
+
 #define DISTURBED_BEATS(fault)                                                                     \
     "local beats = algorithm { name = 'beats', provides = 'election', messages = { BEAT = '' }, "  \
     "stable = { n = 0 }, on_boot = function(me) me:arm('beat', 10 * ms) end, "                     \
