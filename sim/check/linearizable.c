@@ -13,7 +13,7 @@
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     (void)end;
-    memory_history_judge(state, w, MEMORY_LINEARIZABLE, MEMORY_EFFORT, NULL, result);
+    memory_history_decide(state, w, MEMORY_LINEARIZABLE, MEMORY_EFFORT, result);
 }
 
 const property linearizable = {

@@ -97,8 +97,9 @@ const memory_access *memory_history_accesses(const memory_history *h, uint32_t *
  */
 void memory_history_judge(const memory_history *h, const world *w, memory_model model,
                           uint64_t effort, uint64_t *spent, finding *result);
-/* The same for a model that linearizability implies. If the search reaches its limit, a second one
- * with the same effort looks for an order that keeps real time, which leaves fewer choices. */
+/* The same for the properties. If the search for a weaker model than linearizability reaches its
+ * limit, a second one with the same effort looks for an order that keeps real time, which leaves
+ * fewer choices. After an interrupt, a violation among the first accesses is still found. */
 void memory_history_decide(const memory_history *h, const world *w, memory_model model,
                            uint64_t effort, finding *result);
 

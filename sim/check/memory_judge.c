@@ -9,7 +9,7 @@
 
 #include <stdlib.h>
 
-enum { READS_MIN = 16 };
+enum { READS_MIN = 16, BEGINNING_MIN = 256 /* accesses */ };
 
 /* For world_allows_check(): the preparation of an attempt. */
 enum { EFFORT_PER_ACCESS = 16 };
@@ -363,11 +363,12 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
     }
 }
 
-void memory_history_decide(const memory_history *h, const world *w, memory_model model,
-                           uint64_t effort, finding *result)
+static void decide(const memory_history *h, const world *w, memory_model model, uint64_t effort,
+                   finding *result)
 {
     memory_history_judge(h, w, model, effort, NULL, result);
-    if (result->verdict == VERDICT_INCONCLUSIVE && !h->is_full && h->clash == NULL) {
+    if (result->verdict == VERDICT_INCONCLUSIVE && model != MEMORY_LINEARIZABLE && !h->is_full &&
+        h->clash == NULL) {
         finding stronger;
         memory_history_judge(h, w, MEMORY_LINEARIZABLE, effort, NULL, &stronger);
         if (stronger.verdict == VERDICT_HOLDS) {
@@ -381,5 +382,77 @@ void memory_history_decide(const memory_history *h, const world *w, memory_model
         memory_history_judge(h, w, MEMORY_COHERENT, effort, NULL, &weaker);
         finding_clear(weaker.verdict == VERDICT_VIOLATED ? result : &weaker);
         *result = weaker.verdict == VERDICT_VIOLATED ? weaker : *result;
+    }
+}
+
+/* ----------------------------------------------------------------------- after an interrupt */
+
+/* If two values have the same key, beginning_of() only omits more reads. */
+static uint64_t key_of(const memory_access *a)
+{
+    return a->value ^ (uint64_t)a->object << 40;
+}
+
+/* The first `count` accesses, without the reads that a later write could explain. So an order that
+ * explains the whole history also explains these. `count` is less than the number of accesses. */
+static GArray *beginning_of(const memory_history *h, memory_model model, uint32_t count)
+{
+    uint32_t total;
+    const memory_access *all = memory_history_accesses(h, &total);
+    GArray *kept = g_array_new(FALSE, FALSE, sizeof *all);
+    map *written_later = map_new(); /* the values of the first accesses -> 0 or 1 */
+    int64_t is_written;
+    for (uint32_t i = 0; i < count; i++) {
+        map_put(written_later, key_of(&all[i]), false);
+    }
+    for (uint32_t i = count; i < total; i++) {
+        if (all[i].is_write && map_get(written_later, key_of(&all[i]), &is_written)) {
+            map_put(written_later, key_of(&all[i]), true);
+        }
+    }
+    for (const memory_access *a = all; a < all + count; a++) {
+        bool is_before = model == MEMORY_LINEARIZABLE && a->done_at < all[count].asked_at;
+        map_get(written_later, key_of(a), &is_written);
+        if (a->is_write || is_before || !is_written) {
+            g_array_append_vals(kept, a, 1);
+        }
+    }
+    map_free(written_later);
+    return kept;
+}
+
+/* The whole history can use up the effort before any read is judged. So longer and longer
+ * beginnings get their own effort. Replaces *result only by an earlier violation. */
+static void find_early_violation(const memory_history *h, const world *w, memory_model model,
+                                 uint64_t effort, finding *result)
+{
+    finding early = {.verdict = VERDICT_HOLDS};
+    memory_history beginning = *h;
+    world_begin_check(w);
+    for (uint32_t count = BEGINNING_MIN;
+         count < h->accesses->len && early.verdict != VERDICT_VIOLATED && world_allows_check(w, 0);
+         count *= 4) {
+        finding_clear(&early);
+        beginning.accesses = beginning_of(h, model, count);
+        decide(&beginning, w, model, effort, &early);
+        g_array_free(beginning.accesses, TRUE);
+    }
+    bool is_earlier = early.verdict == VERDICT_VIOLATED &&
+                      (result->verdict != VERDICT_VIOLATED || early.record < result->record);
+    finding_clear(is_earlier ? result : &early);
+    *result = is_earlier ? early : *result;
+}
+
+void memory_history_decide(const memory_history *h, const world *w, memory_model model,
+                           uint64_t effort, finding *result)
+{
+    decide(h, w, model, effort, result);
+    if (result->verdict != VERDICT_HOLDS && !world_allows_check(w, 0)) {
+        find_early_violation(h, w, model, effort, result);
+        if (result->verdict != VERDICT_VIOLATED) {
+            finding_interrupt(result);
+        }
+        result->is_interrupted = true; /* a violation is certain, but need not be the earliest */
+        world_begin_check(w);          /* so the caller keeps the result */
     }
 }

@@ -35,7 +35,7 @@ typedef struct finding {
     bool is_ambiguous;         /* inconclusive, because an answer can belong to several requests */
     bool lacks_request;        /* violated, because no client has made the request that is needed */
     bool is_final;             /* a property() was false at a record that its `at` selects */
-    bool is_interrupted;       /* inconclusive, because an interrupt has ended the check */
+    bool is_interrupted;       /* an interrupt has ended the check: inconclusive, or violated */
     /* "write": such requests were given up, and no answer shows the result of any. A
      * property that holds was then never tested. NULL: the run is not like that. */
     const char *given_up;

@@ -275,6 +275,28 @@ Test (memory_load, after_an_interrupt_only_a_small_history_is_decided) {
     }
 }
 
+Test (memory_load, after_an_interrupt_an_early_violation_is_still_found) {
+    static const volatile sig_atomic_t interrupted = 1;
+    const load_case cases[] = {
+        {.kind = &pipelined, .nodes = 8, .accesses = 300000},
+        {.kind = &sequenced, .nodes = 8, .accesses = 100000, .values = 3}, /* not linearizable */
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        simulated *s = simulated_new(&cases[i]);
+        world_set_interrupt(s->h.world, &interrupted);
+        for (memory_model model = MEMORY_COHERENT; model <= MEMORY_LINEARIZABLE; model++) {
+            finding f;
+            world_begin_check(s->h.world);
+            memory_history_decide(s->h.self, s->h.world, model, MEMORY_EFFORT, &f);
+            cr_expect_eq(f.verdict == VERDICT_VIOLATED, i == 0 || model == MEMORY_LINEARIZABLE,
+                         "case %zu, model %d: %s", i, model, f.reason);
+            cr_expect(f.is_interrupted && world_allows_check(s->h.world, 0));
+            finding_clear(&f);
+        }
+        simulated_free(s);
+    }
+}
+
 Test (memory_load, an_interrupt_ends_an_attempt_that_has_begun) {
     static const volatile sig_atomic_t interrupted = 1;
     simulated *s = simulated_new(&(load_case){.kind = &central, .nodes = 128, .accesses = 10000});
