@@ -45,18 +45,63 @@ static void fill_verdicts(result *r, const run_result *run)
     }
 }
 
-/* Compares the first members of two result_metric or two result_histogram: their names. The order
- * is that of metric_all(); metrics of scenarios, and of other versions, come last. */
+/* The checksum of a run depends on the order of its metrics, so each version of dasim must find the
+ * same order, whatever metrics it knows. Never change this list, not even for a new metric. */
+static const char *const first_metrics[] = {
+    "requests",
+    "entries",
+    "entries_lost",
+    "waits_given_up",
+    "messages_per_entry",
+    "entries_per_second",
+    "fairness",
+    "waiting_ns",
+    "synchronisation_delay_ns",
+    "holding_ns",
+    "messages_sent",
+    "messages_received",
+    "messages_lost",
+    "messages_lost_by_chance",
+    "messages_lost_in_queues",
+    "messages_lost_by_faults",
+    "bytes_sent",
+    "message_delay_ns",
+    "read_requests",
+    "write_requests",
+    "reads",
+    "writes",
+    "writes_given_up",
+    "accesses_per_second",
+    "messages_per_access",
+    "messages_per_read",
+    "messages_per_write",
+    "read_ns",
+    "write_ns",
+    "time_to_recover_ns",
+    "not_recovered",
+    "leaders_declared",
+    "time_to_agree_ns",
+    "not_agreed",
+    "response_ns",
+    "unanswered",
+    "long_early_waits",
+};
+
+static size_t rank_of(const char *name)
+{
+    size_t rank = 0;
+    while (rank < G_N_ELEMENTS(first_metrics) && strcmp(first_metrics[rank], name) != 0) {
+        rank++;
+    }
+    return rank;
+}
+
+/* Compares the first members of two result_metric or two result_histogram: their names. */
 static gint by_metric(gconstpointer a, gconstpointer b)
 {
     const char *left = *(const char *const *)a, *right = *(const char *const *)b;
-    const metric_kind *x = metric_find(left), *y = metric_find(right);
-    x = x && metric_is_own(x) ? NULL : x;
-    y = y && metric_is_own(y) ? NULL : y;
-    if (x == NULL || y == NULL) {
-        return x ? -1 : y ? 1 : strcmp(left, right);
-    }
-    return (x > y) - (x < y);
+    size_t x = rank_of(left), y = rank_of(right);
+    return x != y ? (x > y) - (x < y) : strcmp(left, right);
 }
 
 void result_sort_metrics(result *r)
@@ -90,9 +135,7 @@ static void fill_metrics(result *r, const metrics *m, GByteArray *bytes)
         h->packed = next;
         next += h->size;
     }
-    if (m->own) {
-        result_sort_metrics(r);
-    }
+    result_sort_metrics(r);
 }
 
 void result_pack_run(GByteArray *out, const run_result *run)

@@ -35,14 +35,14 @@ typedef struct result_histogram {
 typedef struct result {
     run_result run;     /* only the seed and the fields of run_field_all() */
     GArray *verdicts;   /* result_verdict, sorted by name */
-    GArray *metrics;    /* result_metric, in the order of metric_all(); without those that the run
-                         * does not have */
+    GArray *metrics;    /* result_metric, see result_sort_metrics(); only those that the run has */
     GArray *histograms; /* result_histogram, in the same order */
 } result;
 
 void result_init(result *r);
 void result_clear(result *r);
 void result_reset(result *r); /* for the next run: empties the arrays */
+/* The order depends only on the names: a fixed list, then all others by name. */
 void result_sort_metrics(result *r);
 
 /* Packs the result of a run. The bytes depend on the result only. */

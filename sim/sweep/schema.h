@@ -9,7 +9,8 @@
 
 enum {
     SCHEMA_APPLICATION = 0x64617369, /* "dasi"; the command `file` shows it */
-    SCHEMA_VERSION = 12              /* increase it after every change of the tables */
+    SCHEMA_VERSION = 13,    /* increase it after every change of the tables or of a checksum */
+    SCHEMA_VERSION_MIN = 12 /* the oldest one with the same tables and checksums */
 };
 
 /* Appends the statements that create everything. */

@@ -334,7 +334,7 @@ static bool check_file(store *s, store_mode mode, GError **error)
     if (!read_header(s, "PRAGMA user_version", &version, error)) {
         return false;
     }
-    if (version != SCHEMA_VERSION) {
+    if (version < SCHEMA_VERSION_MIN || version > SCHEMA_VERSION) {
         g_set_error(error, STORE_ERROR, STORE_ERROR_FOREIGN,
                     "%s: found schema %d, expected %d: another version of dasim wrote this file",
                     s->file, (int)version, SCHEMA_VERSION);
@@ -391,6 +391,17 @@ static bool add_names(store *s, GError **error)
     return fine && store_commit(s, error);
 }
 
+/* A dasim of the older version would take the new rows for damage. */
+static bool raise_version(store *s, GError **error)
+{
+    int64_t version;
+    char *sql = g_strdup_printf("PRAGMA user_version = %d", SCHEMA_VERSION);
+    bool fine = read_header(s, "PRAGMA user_version", &version, error) &&
+                (version == SCHEMA_VERSION || execute_all(s, sql, error));
+    g_free(sql);
+    return fine;
+}
+
 /* The busy handler. Returns whether to try again. */
 static int wait_for_lock(void *self, int tries)
 {
@@ -442,7 +453,7 @@ static bool prepare(store *s, store_mode mode, GError **error)
         return true;
     }
     return execute_all(s, "PRAGMA synchronous = NORMAL", error) && begin_log(s, error) &&
-           add_names(s, error) &&
+           raise_version(s, error) && add_names(s, error) &&
            read_names(s, "SELECT id, name FROM properties", s->properties, error) &&
            read_names(s, "SELECT id, name FROM metrics", s->metrics, error);
 }

@@ -279,8 +279,7 @@ static const char *own_unit(const result *r, const char *name)
     return "";
 }
 
-/* A mean of durations and numbers would mean nothing. The metrics of the scenario are the last
- * ones of a result. */
+/* A mean of durations and numbers would mean nothing. */
 static bool has_known_units(store *s, const result *r, GError **error)
 {
     static const char sql[] = "SELECT count(*) FROM metrics WHERE name = ?1 AND unit <> ?2";
@@ -288,7 +287,7 @@ static bool has_known_units(store *s, const result *r, GError **error)
         const char *name = g_array_index(r->metrics, result_metric, i).name;
         const metric_kind *kind = metric_find(name);
         if (kind && !metric_is_own(kind)) {
-            break;
+            continue;
         }
         const char *unit = own_unit(r, name);
         sqlite3_stmt *find = store_statement(s, sql);

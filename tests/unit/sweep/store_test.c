@@ -1,5 +1,7 @@
 #include "sweep/store.h"
 
+#include "sweep/result.h"
+
 #include <criterion/criterion.h>
 #include <errno.h>
 #include <glib/gstdio.h>
@@ -279,4 +281,27 @@ Test (store, an_interrupt_during_the_wait_for_a_lock_says_nothing_about_the_file
     g_rmdir(folder);
     g_free(file);
     g_free(folder);
+}
+
+/* The checksums in existing files depend on this order. */
+Test (store, the_order_of_metrics_is_fixed) {
+    static const char *const names[] = {"requests",
+                                        "entries",
+                                        "messages_lost",
+                                        "messages_lost_in_queues",
+                                        "messages_lost_by_faults",
+                                        "bytes_sent",
+                                        "long_early_waits",
+                                        "a_later_metric",
+                                        "one_of_a_scenario"};
+    result r;
+    result_init(&r);
+    for (size_t i = G_N_ELEMENTS(names); i-- > 0;) {
+        g_array_append_vals(r.metrics, &(result_metric){.name = names[i]}, 1);
+    }
+    result_sort_metrics(&r);
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        cr_expect_str_eq(g_array_index(r.metrics, result_metric, i).name, names[i]);
+    }
+    result_clear(&r);
 }
