@@ -104,10 +104,24 @@ static gint by_metric(gconstpointer a, gconstpointer b)
     return x != y ? (x > y) - (x < y) : strcmp(left, right);
 }
 
+/* Most results are in the order of the list already, and a sweep has millions of them. */
+static void sort_by_metric(GArray *all)
+{
+    const guint size = g_array_get_element_size(all);
+    guint sorted = 0;
+    for (size_t rank = 0; rank < G_N_ELEMENTS(first_metrics) && sorted < all->len; rank++) {
+        const char *const *name = (const void *)(all->data + (size_t)sorted * size);
+        sorted += strcmp(*name, first_metrics[rank]) == 0;
+    }
+    if (sorted < all->len) {
+        g_array_sort(all, by_metric);
+    }
+}
+
 void result_sort_metrics(result *r)
 {
-    g_array_sort(r->metrics, by_metric);
-    g_array_sort(r->histograms, by_metric);
+    sort_by_metric(r->metrics);
+    sort_by_metric(r->histograms);
 }
 
 /* Packed histograms are appended to `bytes`. */
