@@ -15,7 +15,7 @@ enum { DELAYS_MAX = 10000 }; /* of one access; after so many, the timers count a
 void access_sequence_init(access_sequence *s, const dasim_algorithm *a, uint32_t nodes,
                           uint32_t objects)
 {
-    *s = (access_sequence){.algorithm = a, .nodes = nodes, .objects = objects};
+    *s = (access_sequence){.algorithm = a, .nodes = nodes, .objects = objects, .seed = 1};
     for (size_t i = 0; a->params && a->params[i].name; i++) {
         assert(i < ACCESS_PARAMS_MAX);
         s->params[i] = a->params[i].value;
@@ -112,8 +112,8 @@ static const char *error_of(const access_sequence *s)
 const char *access_sequence_run(access_sequence *s)
 {
     const char *error;
-    world *w =
-        cost_world_new(s->algorithm, s->params, s->nodes, s->objects, s->interrupted, &error);
+    world *w = cost_world_new(s->algorithm, s->params, s->nodes, s->objects, s->seed,
+                              s->interrupted, &error);
     if (w == NULL) {
         return error;
     }

@@ -30,6 +30,7 @@ typedef struct access_step {
 typedef struct access_sequence {
     const dasim_algorithm *algorithm;
     uint32_t nodes, objects;
+    uint64_t seed;
     int64_t params[ACCESS_PARAMS_MAX];
     access_step steps[ACCESS_STEPS_MAX];
     uint32_t count, driver;

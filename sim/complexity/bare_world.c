@@ -6,10 +6,10 @@
 enum { EVENTS_MAX = 100000000, PENDING_MAX = 4000000, PENDING_BYTES_MAX = 256 << 20 };
 
 world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
-                      uint32_t resources, const volatile sig_atomic_t *interrupted,
+                      uint32_t resources, uint64_t seed, const volatile sig_atomic_t *interrupted,
                       const char **error)
 {
-    world_config config = {.nodes = nodes, .resources = resources, .seed = 1, .stack_size = 1};
+    world_config config = {.nodes = nodes, .resources = resources, .seed = seed, .stack_size = 1};
     config.stack[0] = (component_config){.algorithm = a, .params = params};
     config.network.usual.delay =
         (distribution){.kind = DISTRIBUTION_FIXED, .a = COST_DELAY, .min = 0, .max = INT64_MAX};

@@ -63,10 +63,21 @@ static const cost_method *const all_methods[] = {cost_methods_of_deadlocks,
                                                  cost_methods_of_memories,
                                                  cost_methods_of_transports};
 
-static bool is_isolated_handover(const dasim_cost *cost)
+/* Why the experiment cannot produce the load that a formula names; NULL if it can. */
+static const char *missing_load(const cost_method *m, const char *when)
 {
-    return g_str_has_prefix(cost->metric, "synchronisation delay") &&
-           g_str_equal(cost->when, "isolated");
+    if (g_str_equal(when, "isolated") && m->load == LOAD_SATURATED) {
+        return "with isolated requests, no client waits at a release; write \"saturated\", "
+               "\"best\" or \"worst\"";
+    }
+    if (g_str_equal(when, "saturated") && m->load == LOAD_ISOLATED) {
+        return "not measured: the experiment has one operation at a time, so it cannot check "
+               "\"saturated\"";
+    }
+    if (g_str_equal(when, "saturated") && m->load == LOAD_NONE) {
+        return "not measured: the experiment has no load, so it cannot check \"saturated\"";
+    }
+    return NULL;
 }
 
 /* Why there is no method for a metric. */
@@ -168,14 +179,13 @@ static bool needs_all_orders(const char *when, cost_finding result)
 typedef enum progress { CONTINUE, STOP, INTERRUPTED } progress;
 
 /* `runs`: see cost_method.runs. */
-static bool is_enough(const evidence *v, const char *when, uint64_t runs, bool has_orders)
+static bool is_enough(const evidence *v, const dasim_cost *cost, uint64_t runs, bool has_orders)
 {
     uint64_t done = v->moments.count;
     if (has_orders && (done < RING_ORDERS || done * runs < RING_RUNS)) {
         return false;
     }
-    bool is_mean = strcmp(when, "mean") == 0 || strcmp(when, "isolated") == 0;
-    if (runs > 0 && (v->is_exact || !is_mean)) {
+    if (runs > 0 && (v->is_exact || cost_is_of_each(cost))) {
         return done > 0;
     }
     if (v->is_exact && done >= EXACT_RUNS) {
@@ -237,7 +247,7 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
     evidence v = {.formula = expected};
     cost_point p = {.n = n, .formula = expected, .finding = COST_FAILED};
     uint64_t runs = m->runs ? m->runs(e, n) : 1;
-    for (uint64_t round = 0; !is_enough(&v, e->cost->when, runs, varies_order(e, n)); round++) {
+    for (uint64_t round = 0; !is_enough(&v, e->cost, runs, varies_order(e, n)); round++) {
         cost_sample s = {0};
         char *error = NULL;
         bool fine = measure_round(e, m, n, runs, round, &s, &error);
@@ -334,18 +344,16 @@ static cost_row *row_new(const dasim_algorithm *a, const dasim_cost *cost, const
     row->cost = cost;
     row->points = g_array_new(FALSE, TRUE, sizeof(cost_point));
     row->holds = true;
-    if (m) {
+    row->error = m ? g_strdup(missing_load(m, cost->when)) : unknown_metric(a, cost->metric);
+    if (m && row->error == NULL) {
         row->is_time = m->is_time;
-        row->load = !m->depends_on_load ? NULL : is_saturated ? "saturated" : "idle";
+        row->load = m->load != LOAD_BOTH ? NULL : is_saturated ? "saturated" : "idle";
+        row->omits_overlap = m->load == LOAD_ISOLATED && !g_str_equal(cost->when, "isolated") &&
+                             !g_str_has_suffix(cost->metric, "if isolated");
         if (!is_saturated && g_str_equal(cost->metric, "synchronisation delay") &&
             !cost_is_of_each(cost)) {
             row->load = "saturated"; /* a mean needs a load; with few clients it can be longer */
         }
-    } else if (is_isolated_handover(cost)) {
-        row->error = g_strdup("with isolated requests, no client waits at a release; write "
-                              "\"saturated\", \"best\" or \"worst\"");
-    } else {
-        row->error = unknown_metric(a, cost->metric);
     }
     return row;
 }
@@ -377,8 +385,8 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
     traffic seen = {0};
     progress state = CONTINUE;
     for (const dasim_cost *cost = a->costs; cost && cost->metric; cost++) {
-        const cost_method *m = is_isolated_handover(cost) ? NULL : method_of(a, cost->metric);
-        bool has_two_loads = m && m->depends_on_load && cost_is_of_each(cost);
+        const cost_method *m = method_of(a, cost->metric);
+        bool has_two_loads = m && m->load == LOAD_BOTH && cost_is_of_each(cost);
         bool is_saturated = strcmp(cost->when, "saturated") == 0;
         for (int load = 0; load <= has_two_loads && state != INTERRUPTED && !cause; load++) {
             experiment e = {modules,     a,     cost, is_saturated || load == 1,
@@ -386,10 +394,11 @@ complexity *complexity_measure(catalogue *modules, const char *name, const uint3
                             &seen};
             cost_row *row = row_new(a, cost, m, e.is_saturated);
             g_ptr_array_add(c->rows, row);
-            state = m ? measure_row(&e, m, row, nodes, count, &cause) : CONTINUE;
+            bool is_known = row->error == NULL;
+            state = is_known ? measure_row(&e, m, row, nodes, count, &cause) : CONTINUE;
             c->holds &= row->holds;
             c->has_points |= row->points->len > 0;
-            c->has_unknown_metric |= m == NULL;
+            c->has_unknown_metric |= !is_known;
             g_prefix_error(&cause, "the cost '%s' is \"%s\": ", cost->metric, cost->formula);
         }
     }

@@ -42,6 +42,7 @@ typedef struct cost_row {
     GArray *points;     /* cost_point, ascending by n */
     char *error;        /* why it could not be measured; else NULL */
     bool has_one_order; /* the formula is about all orders of a ring, but only one was tried */
+    bool omits_overlap; /* the formula is also about operations that overlap, but none did */
     bool holds;         /* no point is wrong or failed */
     bool lacks_unit;    /* a time that was not met has a term without T or E */
     /* Possible reasons why a wrong point is below the formula: */
@@ -54,7 +55,7 @@ typedef struct complexity {
     GPtrArray *rows;         /* cost_row * */
     bool holds;              /* all rows hold */
     bool has_points;         /* something was measured */
-    bool has_unknown_metric; /* or one that does not exist under its load */
+    bool has_unknown_metric; /* or one that cannot be measured under its load */
     bool has_two_holders;    /* a lock has violated mutual_exclusion, which it does not promise */
 } complexity;
 

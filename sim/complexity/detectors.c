@@ -53,6 +53,6 @@ static bool measure_heartbeats(const experiment *e, uint32_t n, uint64_t run, co
 }
 
 const cost_method cost_methods_of_detectors[] = {
-    {DASIM_DETECTOR, "messages per interval", false, false, 2, NULL, measure_heartbeats},
+    {DASIM_DETECTOR, "messages per interval", false, LOAD_NONE, 2, NULL, measure_heartbeats},
     {0},
 };

@@ -303,17 +303,17 @@ static bool measure_message_of_all(const experiment *e, uint32_t n, uint64_t run
 }
 
 const cost_method cost_methods_of_elections[] = {
-    {DASIM_ELECTION, "messages if one node detects a crashed leader", false, false, 2,
+    {DASIM_ELECTION, "messages if one node detects a crashed leader", false, LOAD_NONE, 2,
      election_runs, measure_election},
-    {DASIM_ELECTION, "messages if one node suspects a live leader", false, false, 2,
+    {DASIM_ELECTION, "messages if one node suspects a live leader", false, LOAD_NONE, 2,
      runs_of_starters, measure_suspicion_of_one},
-    {DASIM_ELECTION, "messages if all nodes suspect a live leader", false, false, 2, NULL,
+    {DASIM_ELECTION, "messages if all nodes suspect a live leader", false, LOAD_NONE, 2, NULL,
      measure_suspicion_of_all},
-    {DASIM_ELECTION, "messages if the highest node recovers", false, false, 2, NULL,
+    {DASIM_ELECTION, "messages if the highest node recovers", false, LOAD_NONE, 2, NULL,
      measure_recovery},
-    {DASIM_ELECTION, "* messages if one node starts", false, false, 2, runs_of_starters,
+    {DASIM_ELECTION, "* messages if one node starts", false, LOAD_NONE, 2, runs_of_starters,
      measure_message_of_one},
-    {DASIM_ELECTION, "* messages if all nodes start", false, false, 2, NULL,
+    {DASIM_ELECTION, "* messages if all nodes start", false, LOAD_NONE, 2, NULL,
      measure_message_of_all},
     {0},
 };

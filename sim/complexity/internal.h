@@ -48,12 +48,20 @@ typedef struct cost_sample {
     int64_t min, max; /* of a single operation */
 } cost_sample;
 
+/* The loads that the experiment of a method can produce. */
+typedef enum cost_load {
+    LOAD_NONE,      /* it has no clients */
+    LOAD_ISOLATED,  /* one operation at a time */
+    LOAD_SATURATED, /* clients request again immediately */
+    LOAD_BOTH       /* "always", "best" and "worst" are measured with each of the two */
+} cost_load;
+
 /* How a metric of a service is measured. */
 typedef struct cost_method {
     const char *service;
     const char *metric; /* as in dasim_cost; a '*' at the start stands for the name of a message */
     bool is_time;
-    bool depends_on_load; /* "always", "best" and "worst" are measured both idle and saturated */
+    cost_load load;
     uint32_t min_nodes;
     /* The number of different runs; 0: random runs, as many as needed. NULL: one run. */
     uint64_t (*runs)(const experiment *e, uint32_t n);
@@ -90,7 +98,7 @@ char *cost_unexpected_verdict(const GArray *verdicts);
 /* For experiments without a scenario: a world with only this algorithm, and links with the delay T.
  * Returns NULL and a static text if that is not possible. `interrupted` may be NULL. */
 world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t nodes,
-                      uint32_t resources, const volatile sig_atomic_t *interrupted,
+                      uint32_t resources, uint64_t seed, const volatile sig_atomic_t *interrupted,
                       const char **error);
 /* Starts it, runs it, checks the promises of the algorithm, and frees it. Returns NULL, or a static
  * text that says what failed. */

@@ -15,7 +15,7 @@ enum {
 
 enum { ALL_CLIENTS = 0 };
 
-/* A saturated run has fixed delays and no think time, so one run is enough. */
+/* A saturated run has fixed delays and no think time, so a round needs only one run. */
 static uint64_t runs_of(const experiment *e, uint32_t n)
 {
     (void)n;
@@ -79,9 +79,10 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uin
     measured_run run;
     char *start = scenario_start(e, n, partner);
     char *text = g_strdup_printf("%s think = 0, entries = %u } }", start, entries);
-    const totals *known = g_hash_table_lookup(e->cache, text);
+    char *key = g_strdup_printf("%" G_GUINT64_FORMAT " %s", e->seed, text);
+    const totals *known = g_hash_table_lookup(e->cache, key);
     uint64_t clients = partner == ALL_CLIENTS ? n : 2;
-    bool fine = known || run_entries(e, text, 1, NULL, clients * entries, &run, error);
+    bool fine = known || run_entries(e, text, e->seed, NULL, clients * entries, &run, error);
     if (known) {
         *t = *known;
     } else if (fine) {
@@ -98,9 +99,10 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uin
             .waited_min = histogram_min(m->waiting),
             .waited_max = histogram_max(m->waiting),
         };
-        g_hash_table_insert(e->cache, g_strdup(text), g_memdup2(t, sizeof *t));
+        g_hash_table_insert(e->cache, g_strdup(key), g_memdup2(t, sizeof *t));
         measured_run_clear(&run);
     }
+    g_free(key);
     g_free(text);
     g_free(start);
     return fine;
@@ -242,14 +244,15 @@ static bool measure_synchronisation(const experiment *e, uint32_t n, uint64_t ru
 }
 
 const cost_method cost_methods_of_locks[] = {
-    {DASIM_MUTEX, "messages per entry", false, true, 2, runs_of, measure_messages},
-    {DASIM_MUTEX, "waiting time", true, true, 2, runs_of, measure_waiting},
+    {DASIM_MUTEX, "messages per entry", false, LOAD_BOTH, 2, runs_of, measure_messages},
+    {DASIM_MUTEX, "waiting time", true, LOAD_BOTH, 2, runs_of, measure_waiting},
     /* for "best" and "worst" */
-    {DASIM_MUTEX, "messages per entry if isolated", false, false, 2, runs_of, measure_messages},
-    {DASIM_MUTEX, "waiting time if isolated", true, false, 2, runs_of, measure_waiting},
-    {DASIM_MUTEX, "synchronisation delay", true, false, 2, synchronisation_runs,
+    {DASIM_MUTEX, "messages per entry if isolated", false, LOAD_ISOLATED, 2, runs_of,
+     measure_messages},
+    {DASIM_MUTEX, "waiting time if isolated", true, LOAD_ISOLATED, 2, runs_of, measure_waiting},
+    {DASIM_MUTEX, "synchronisation delay", true, LOAD_SATURATED, 2, synchronisation_runs,
      measure_synchronisation},
-    {DASIM_MUTEX, "synchronisation delay if saturated", true, false, 2, NULL,
+    {DASIM_MUTEX, "synchronisation delay if saturated", true, LOAD_SATURATED, 2, NULL,
      measure_synchronisation}, /* for "worst" */
     {0},
 };

@@ -16,6 +16,7 @@ enum { PLACEMENTS = 9, SEQUENCES = 20, ACCESSES = 200 };
 static bool run_accesses(const experiment *e, access_sequence *a, char **error)
 {
     a->interrupted = e->interrupted;
+    a->seed = e->seed;
     *error = g_strdup(access_sequence_run(a));
     e->traffic->has_self_messages |= a->has_self_messages;
     return *error == NULL;
@@ -192,19 +193,19 @@ static bool measure_access(const experiment *e, uint32_t n, uint64_t run, cost_s
 }
 
 const cost_method cost_methods_of_memories[] = {
-    {DASIM_MEMORY, "messages per read", false, false, 2, access_runs, measure_access},
-    {DASIM_MEMORY, "messages per write", false, false, 2, access_runs, measure_access},
-    {DASIM_MEMORY, "messages per write, acknowledged", false, false, 2, access_runs,
+    {DASIM_MEMORY, "messages per read", false, LOAD_ISOLATED, 2, access_runs, measure_access},
+    {DASIM_MEMORY, "messages per write", false, LOAD_ISOLATED, 2, access_runs, measure_access},
+    {DASIM_MEMORY, "messages per write, acknowledged", false, LOAD_ISOLATED, 2, access_runs,
      measure_access},
-    {DASIM_MEMORY, "messages per write, with a sequencer", false, false, 2, access_runs,
+    {DASIM_MEMORY, "messages per write, with a sequencer", false, LOAD_ISOLATED, 2, access_runs,
      measure_access},
-    {DASIM_MEMORY, "messages per read fault", false, false, 3, fault_runs, measure_fault},
-    {DASIM_MEMORY, "messages per read fault if isolated", false, false, 3, fault_runs,
+    {DASIM_MEMORY, "messages per read fault", false, LOAD_ISOLATED, 3, fault_runs, measure_fault},
+    {DASIM_MEMORY, "messages per read fault if isolated", false, LOAD_ISOLATED, 3, fault_runs,
      measure_fault}, /* for "worst" */
-    {DASIM_MEMORY, "messages per write fault", false, false, 3, fault_runs, measure_fault},
-    {DASIM_MEMORY, "messages per write fault if all read", false, false, 3, fault_runs,
+    {DASIM_MEMORY, "messages per write fault", false, LOAD_ISOLATED, 3, fault_runs, measure_fault},
+    {DASIM_MEMORY, "messages per write fault if all read", false, LOAD_ISOLATED, 3, fault_runs,
      measure_fault},
-    {DASIM_MEMORY, "time of a read fault", true, false, 3, fault_runs, measure_fault},
-    {DASIM_MEMORY, "time of a write fault", true, false, 3, fault_runs, measure_fault},
+    {DASIM_MEMORY, "time of a read fault", true, LOAD_ISOLATED, 3, fault_runs, measure_fault},
+    {DASIM_MEMORY, "time of a write fault", true, LOAD_ISOLATED, 3, fault_runs, measure_fault},
     {0},
 };

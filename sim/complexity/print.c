@@ -102,6 +102,10 @@ static void append_row(const cost_row *row, GString *text)
                                g_str_equal(row->load, "idle") ? "isolated requests"
                                                               : "saturated clients");
     }
+    if (row->omits_overlap && row->points->len > 0) {
+        g_string_append(text, "  measured only with one operation at a time; operations that "
+                              "overlap were not checked\n");
+    }
     if (row->has_one_order) {
         g_string_append(text, "  only one order of the ring was tried; for others, the module must "
                               "use dasim_ring_node()\n");

@@ -64,7 +64,7 @@ static const char *send_all(const experiment *e, sender *s)
         g_assert(i < G_N_ELEMENTS(params));
         params[i] = e->algorithm->params[i].value;
     }
-    world *w = cost_world_new(e->algorithm, params, s->nodes, 1, e->interrupted, &error);
+    world *w = cost_world_new(e->algorithm, params, s->nodes, 1, e->seed, e->interrupted, &error);
     if (w == NULL) {
         return error;
     }
@@ -103,6 +103,6 @@ static bool measure_frames(const experiment *e, uint32_t n, uint64_t run, cost_s
 }
 
 const cost_method cost_methods_of_transports[] = {
-    {DASIM_TRANSPORT, "messages per frame", false, false, 2, NULL, measure_frames},
+    {DASIM_TRANSPORT, "messages per frame", false, LOAD_ISOLATED, 2, NULL, measure_frames},
     {0},
 };
