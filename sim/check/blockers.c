@@ -296,6 +296,8 @@ static void add_blockers(blocker_sets *sets, const caller *c, int32_t descriptor
             out->is_taken = true;
             out->taken_at = taken->taken_at;
             out->taker = taken->owner ? taken->owner->index : NOBODY;
+            out->owner = taken->index;
+            out->ended_at = taken->ended.at;
         }
     } else if (end && end->users == USERS_OF_NODE) {
         scope = BLOCKED_BY_NODE;

@@ -55,7 +55,7 @@ typedef struct blocked_call {
     blocker_scope scope;
     const blocker_set *processes; /* NODE: those that have opened the object; NULL: unknown */
     bool is_abandoned;            /* OWNERS: an owner has ended without unlocking ... */
-    uint32_t owner;               /* ... which had this index on the node */
+    uint32_t owner;               /* ... which had this index on the node; also an ended taker */
     int64_t ended_at;
     bool is_taken;       /* NODE: a semaphore that is used as a lock ... */
     uint32_t taker;      /* ... and the index of the process that has it; NOBODY: it has ended */

@@ -386,8 +386,8 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     if (stuck > 0 && since.record > 0 && since.record == g->crashed.end.record) {
         ended_cycle_append(&g->crashed, g_string_append(text, "; before that, "));
     }
-    guint unfinished = list_other_processes(g, text, false);
-    list_other_processes(g, text, true);
+    guint unfinished = list_other_processes(g, text, false, false);
+    list_other_processes(g, text, true, stuck > 0);
     const bool awaits_message = first && first->body.awaits == AWAITS_ANSWER;
     if (stuck > 0 && !name_fault(g, w, text) &&
         !setbacks_name_crash(g->setbacks, w, since.record, awaits_message, text)) {

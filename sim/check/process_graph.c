@@ -295,7 +295,9 @@ const process *ended_holder(const process_graph *g, const process *p)
     if (p->body.awaits == AWAITS_RESOURCE) {
         return find(g->ended, &g->ended_by_number, p->body.holder);
     }
-    for (guint i = 0; p->blocked.is_abandoned && i < g->ended->len; i++) {
+    const bool has_ended =
+        p->blocked.is_taken ? p->blocked.taker == NOBODY : p->blocked.is_abandoned;
+    for (guint i = 0; has_ended && i < g->ended->len; i++) {
         const process *each = &g_array_index(g->ended, process, i); /* an index is used again */
         if (each->node == p->node && each->body.index == p->blocked.owner &&
             each->body.since == p->blocked.ended_at) {

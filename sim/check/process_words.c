@@ -89,6 +89,12 @@ static void append_taker(const process_graph *g, GString *text, const process *p
                         taker ? ", which it has taken itself"
                               : ", which has had no post since a wait of a process that has ended");
     }
+    const process *ended = ended_holder(g, p);
+    if (ended) {
+        g_string_append(text, " (");
+        append_name(g, text, ended);
+        g_string_append_c(text, ')');
+    }
 }
 
 /* ", whose other end b has open" */
@@ -334,7 +340,7 @@ GString *list_stuck_processes(const process_graph *g, bool is_certain)
     return text;
 }
 
-guint list_other_processes(const process_graph *g, GString *text, bool serving)
+guint list_other_processes(const process_graph *g, GString *text, bool serving, bool names_takers)
 {
     const char *title = serving ? "serving: " : "not ended: ";
     guint count = 0;
@@ -350,6 +356,9 @@ guint list_other_processes(const process_graph *g, GString *text, bool serving)
             }
             g_string_append_printf(text, " (line %" PRIu32 ") ", p->body.line);
             append_place(text, p);
+            if (names_takers && p->step == PROCESS_WAITS && p->blocked.is_taken) {
+                append_taker(g, text, p);
+            }
             if (is_on_paused_node(g, p)) {
                 g_string_append(text, g->paused[p->node].record > 0
                                           ? " on a paused node"

@@ -8,8 +8,9 @@
  * same time stand together. */
 GString *list_stuck_processes(const process_graph *g, bool is_certain);
 
-/* "serving: server (line 7) in p:accept(socket 3)"; returns the number of these processes. */
-guint list_other_processes(const process_graph *g, GString *text, bool serving);
+/* "serving: server (line 7) in p:accept(socket 3)"; returns the number of these processes.
+ * `names_takers`: also says which process has taken a semaphore for which one of them waits. */
+guint list_other_processes(const process_graph *g, GString *text, bool serving, bool names_takers);
 /* "b (line 7) waited in p:receive() from 2.00 ms" */
 GString *describe_ended_wait(const process_graph *g, const process *p);
 

@@ -347,6 +347,15 @@ Test (servers, a_semaphore_that_starts_at_zero_can_be_a_lock) {
                    VERDICT_INCONCLUSIVE, "no post since a wait of a process that has ended");
 }
 
+Test (servers, a_violation_names_the_ended_process_that_keeps_a_server_waiting) {
+    expect_verdict("",
+                   ON(0, "p:wait(p:semaphore('m', 1))")
+                       ON(0, "p:serve() p:sleep('1ms') p:wait(p:semaphore('m', 1))" POSTS) WAITS,
+                   VERDICT_VIOLATED,
+                   "in p:wait(semaphore m), which has had no post since a wait of a process that "
+                   "has ended (p1)");
+}
+
 Test (servers, a_cycle_of_semaphores_is_no_success_if_another_user_goes_on) {
     expect_verdict(SHORT,
                    SERVES("p:wait(x) p:sleep('1ms') p:wait(y)")
