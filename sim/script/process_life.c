@@ -33,7 +33,8 @@ static int fail_to_fork(lua_State *L, int64_t error)
     }
     process_failure f = {.call = "p:fork", .error = error, .is_mistake = true};
     return fail_call(L, f, "",
-                     ": the node has too many processes; set `processes` of each channel");
+                     ": the processes of the scenario count even after their end, and "
+                     "the node has too many processes; set `processes` of each channel");
 }
 
 static int forked(lua_State *L, int status, lua_KContext unused)

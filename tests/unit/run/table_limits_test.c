@@ -112,6 +112,16 @@ Test (table_limits, a_text_for_a_process_beyond_the_limit_and_a_fork_of_it_are_r
     outcome_clear(&o);
 }
 
+Test (table_limits, the_advice_says_that_an_ended_process_counts) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.pipe { processes = 1 },\n"
+                        "processes = { process(0, function(p) end),\n"
+                        "  process(0, function(p) p:sleep('1ms') p:pipe() end) } }",
+                        1, NULL);
+    const char *words = scenario_process_failure(o.scenario, 1, true, 0);
+    cr_expect(words && strstr(words, "count even after their end"));
+    outcome_clear(&o);
+}
+
 Test (table_limits, a_server_selects_among_99_clients) {
     expect_notes_of(
         "local all = { process(0, function(p)\n"
