@@ -42,8 +42,8 @@ static void say_what_is_added(const arguments *a, guint failed, GError *error)
     }
 }
 
-/* Another merge can begin to use OUT as soon as it exists. So a wrong first
- * input must not create OUT and remove it again. */
+/* Another merge can begin to use OUT as soon as it exists. So a wrong first input must not create
+ * OUT and remove it again. Nor may it raise the version of an older OUT. */
 static bool can_begin(const arguments *a, GError **error)
 {
     store *s = store_open(a->words->pdata[1], STORE_READ, error);
@@ -69,7 +69,7 @@ static int merge(const arguments *a)
     }
     bool is_new = !g_file_test(path, G_FILE_TEST_EXISTS);
     g_free(path);
-    if (is_new && !can_begin(a, &error)) {
+    if (!can_begin(a, &error)) {
         return status_of(error);
     }
     cli_catch_signals(); /* until OUT is closed, its new results are in OUT-wal */
