@@ -366,6 +366,10 @@ static bool resize_in_place(head *h, size_t size)
 
 void *realloc(void *p, size_t size)
 {
+    if (p && size == 0) { /* as in glibc; some libraries free their memory in this way */
+        free(p);
+        return NULL;
+    }
     const size_t before = malloc_usable_size(p);
     if (p && resize_in_place(head_of(p, "realloc"), size)) {
         return p;

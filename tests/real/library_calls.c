@@ -89,6 +89,8 @@ static void check_memory(void)
     }
     free(buffer);
     buffer = malloc(900000);
+    assert(realloc(buffer, 0) == NULL);
+    buffer = malloc(900000); /* there is room only if realloc() has freed the block */
     free(buffer);
 }
 
