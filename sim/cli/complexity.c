@@ -129,7 +129,8 @@ static bool measure(task *t, catalogue *modules, const char *name)
     GError *error = NULL;
     if (g_str_has_suffix(name, ".lua") || g_str_has_suffix(name, ".so") || strchr(name, '/')) {
         complain("dasim complexity needs the name of a module, such as raymond, not a file. Add "
-                 "--plugin-path FOLDER for a module of your own; use dasim sweep for a scenario");
+                 "--plugin-path FOLDER for a module of your own; use dasim sweep for a scenario. "
+                 "The `costs` of an algorithm in Lua are not checked or drawn");
         t->status = EXIT_USAGE;
         return false;
     }
