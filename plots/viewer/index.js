@@ -255,9 +255,9 @@ function indexLinks(run, i, begin, end, open) {
         begin(cut, i, { what: 'cut', node: from, peer: to });
     } else if (reason === 'quality' && !run.linkChanges.has(`${from},${to}`)) {
         run.linkChanges.set(`${from},${to}`, i);
-    } else if (reason === 'join') {
+    } else if (reason === 'partition_ends') {
         end('partition', i);
-    } else if (reason === 'mend' || (reason === 'heal' && (from >= 0 || to >= 0))) {
+    } else if (reason === 'mend') {
         end(cut, i);
     } else if (reason === 'heal') {
         [...open.keys()].filter((key) => key.startsWith('cut') || key === 'partition')

@@ -81,19 +81,19 @@ function linksInWords(run, index) {
     if (reason === 'partition' && isSplit(run, index)) {
         return { who: 'The network', text: `is split into ${listWords(groupsInWords(run, JSON.parse(bodyOf(run, index)).group))}`, tone: 'lost' };
     }
-    if (reason === 'partition' || reason === 'join') {
+    if (reason === 'partition' || reason === 'partition_ends') {
         const wasSplit = run.faults.some((fault) => fault.what === 'partition' && fault.to === index);
         const why = reason === 'partition' ? ': the partition has all nodes in one group' : '';
         return { who: 'The network', text: `is ${wasSplit ? 'no longer' : 'not'} split${why}`, tone: wasSplit ? 'good' : 'quiet' };
     }
-    if (reason === 'mend') {
+    const isNetwork = from < 0 && to < 0, isMany = !isNetwork && (from < 0 || to < 0);
+    if (reason === 'mend' && isNetwork) {
         return { who: 'The cut of all links', text: 'ends, but other faults of the network remain', tone: 'good' };
     }
-    const isNetwork = from < 0 && to < 0, isMany = !isNetwork && (from < 0 || to < 0);
     if (reason === 'quality' && isNetwork && run.number[index] === run.about.faultsStop?.[1]) {
         return { who: 'The network', text: 'has no random faults from now on, so that the run can settle', tone: 'quiet' };
     }
-    if (reason === 'heal' && !isNetwork) { /* a partition or another cut can still block the link */
+    if (reason === 'mend') { /* a partition or another cut can still block the link */
         return { who: `The cut of ${linkInWords(from, to, nameOfNode)}`, text: 'ends', tone: 'good' };
     }
     const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : 'changes', isMany);

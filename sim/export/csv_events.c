@@ -25,7 +25,7 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     csv_node(c, r->peer);
     csv_word(c, record_component_name(w, r));
     csv_word(c, record_type_name(w, r));
-    csv_word(c, r->reason == REASON_NONE ? NULL : record_reason_name(r->reason));
+    csv_word(c, r->reason == REASON_NONE ? NULL : record_reason_name(record_shown_reason(r)));
     csv_record(c, r->cause);
     g_string_truncate(c->scratch, 0);
     record_append_body(w, r, c->scratch);

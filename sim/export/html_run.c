@@ -125,8 +125,9 @@ static uint32_t what_of(html_run *h, const world *w, const record *r)
 {
     html_collector *c = h->collector;
     uint32_t type = has_type(r) ? r->type : 0;
+    uint8_t reason = (uint8_t)record_shown_reason(r);
     uint64_t key =
-        (uint64_t)type << 32 | (uint64_t)r->kind << 16 | (uint64_t)r->component << 8 | r->reason;
+        (uint64_t)type << 32 | (uint64_t)r->kind << 16 | (uint64_t)r->component << 8 | reason;
     route_hop hop = record_has_hop(r) ? r->hop : (route_hop){0};
     /* The type of a message has 16 bits, and the ID of a node on a route has 12. */
     key ^=
@@ -140,7 +141,7 @@ static uint32_t what_of(html_run *h, const world *w, const record *r)
         html_what what = {.type = type,
                           .kind = r->kind,
                           .component = r->component,
-                          .reason = r->reason,
+                          .reason = reason,
                           .hop = hop,
                           .name = record_type_name(w, r),
                           .words = message ? message->help : NULL,

@@ -191,7 +191,7 @@ static void append_links(sequence *s, const world *w, const record *r)
         append_end_of_link(s, " from ", r->node);
         append_end_of_link(s, " to ", r->peer);
     }
-    g_string_append_printf(s->out.text, ": %s", record_reason_name(r->reason));
+    g_string_append_printf(s->out.text, ": %s", record_reason_name(record_shown_reason(r)));
     append_type(s, w, r);
 }
 

@@ -397,17 +397,33 @@ const char *record_type_name(const world *w, const record *r)
     return message ? message->name : "?";
 }
 
+record_reason record_shown_reason(const record *r)
+{
+    bool has_nodes = r->node != NOBODY || r->peer != NOBODY;
+    return r->reason == REASON_HEAL && has_nodes ? REASON_MEND : (record_reason)r->reason;
+}
+
 const char *record_component_name(const world *w, const record *r)
 {
     const dasim_algorithm *algorithm = algorithm_of(w, r);
     return algorithm ? algorithm->name : NULL;
 }
 
-bool record_passes_service(const world *w, const record *r)
+static bool is_of_programs(const world *w, const record *r, const char *message)
 {
     const char *algorithm = record_component_name(w, r);
     return algorithm && strcmp(algorithm, PROGRAMS_ALGORITHM) == 0 &&
-           strcmp(record_type_name(w, r), PROGRAMS_SERVICE_MESSAGE) == 0;
+           strcmp(record_type_name(w, r), message) == 0;
+}
+
+bool record_is_line(const world *w, const record *r)
+{
+    return is_of_programs(w, r, PROGRAMS_LINE_MESSAGE);
+}
+
+bool record_passes_service(const world *w, const record *r)
+{
+    return is_of_programs(w, r, PROGRAMS_SERVICE_MESSAGE);
 }
 
 const dasim_field *const record_fields_of_dasim[] = {slow_fields, clock_fields,  partition_fields,

@@ -6,12 +6,14 @@
 
 #include <glib.h>
 
-/* The algorithm whose nodes are programs, and its message that passes a service such as lin-kv (see
- * service_ticket). Lines to the own client are notes, not messages. */
+/* The algorithm whose nodes are programs, its message with a line of JSON, and its message that
+ * passes a service such as lin-kv (see service_ticket). Lines to the own client are notes, not messages. */
 #define PROGRAMS_ALGORITHM "external"
+#define PROGRAMS_LINE_MESSAGE "LINE"
 #define PROGRAMS_SERVICE_MESSAGE "SERVICE"
 
 /* Is it the SEND, RECEIVE or LOST of such a message? */
+bool record_is_line(const world *w, const record *r);
 bool record_passes_service(const world *w, const record *r);
 
 /* The type of a record: the name of a message ("REQUEST"), a request ("ACQUIRE"), an indication
@@ -20,6 +22,10 @@ bool record_passes_service(const world *w, const record *r);
 const char *record_type_name(const world *w, const record *r);
 /* Is this the type of a record of a client or a process, such as "WAITS"? */
 bool record_is_step_name(const char *name);
+
+/* The reason under which a record is shown. The kernel records the end of one cut as REASON_HEAL
+ * with nodes, but scenarios call this mend(). */
+record_reason record_shown_reason(const record *r);
 
 /* The name of the algorithm; NULL for records about a node or links. */
 const char *record_component_name(const world *w, const record *r);

@@ -41,7 +41,7 @@ static void append_subject(const world *w, const record *r, GString *text)
 {
     const char *type = record_type_name(w, r), *component = record_component_name(w, r);
     if (r->kind == RECORD_LINKS) {
-        type = record_reason_name(r->reason);
+        type = record_reason_name(record_shown_reason(r));
     }
     if (component && world_config_of(w)->stack_size > 1) {
         g_string_append(text, component);
@@ -156,7 +156,7 @@ static void append_object(text_trace *t, const world *w, const record *r)
     g_string_append(text, ",\"body\":");
     record_append_json(w, r, text);
     if (r->reason != REASON_NONE) {
-        append_name(text, "reason", record_reason_name(r->reason));
+        append_name(text, "reason", record_reason_name(record_shown_reason(r)));
     }
     if (record_has_hop(r)) {
         g_string_append_printf(text, ",\"link\":[%u,%u]", r->hop.from, r->hop.to);

@@ -145,11 +145,25 @@ static bool is_type_of_algorithm(const char *word, const world_config *config)
     return found;
 }
 
+/* The actions of scenarios whose records have a name that is not similar to their own. */
+static const struct {
+    const char *action, *name;
+} records_of_actions[] = {
+    {"join", "BOOT"},        {"recover", "RECOVERING"}, {"set_links", "quality"},
+    {"step_clock", "CLOCK"}, {"set_drift", "CLOCK"},
+};
+
 static char *error_of_type(const char *found, const GPtrArray *names)
 {
     for (guint i = 0; i < names->len; i++) {
         if (strcmp(found, names->pdata[i]) == 0) {
             return NULL;
+        }
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(records_of_actions); i++) {
+        if (strcmp(found, records_of_actions[i].action) == 0) {
+            return g_strdup_printf("--type '%s' is an action; its records have the name %s", found,
+                                   records_of_actions[i].name);
         }
     }
     const char *near = nearest_name(found, (const char *const *)names->pdata, names->len);
@@ -209,8 +223,8 @@ static bool has_type(const window *x, const world *w, const record *r)
     if (x->types->len == 0) { /* usual, and names take time */
         return true;
     }
-    const char *type =
-        r->kind == RECORD_LINKS ? record_reason_name(r->reason) : record_type_name(w, r);
+    const char *type = r->kind == RECORD_LINKS ? record_reason_name(record_shown_reason(r))
+                                               : record_type_name(w, r);
     const char *kind = record_kind_name(r->kind), *algorithm = record_component_name(w, r);
     for (guint i = 0; i < x->types->len; i++) {
         const char *word = x->types->pdata[i];

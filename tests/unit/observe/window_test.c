@@ -47,6 +47,15 @@ static const selection selections[] = {
     {"3", NULL, 0, 9, {.kind = RECORD_LINKS, .at = 5, .node = 1, .peer = 3}, true},
     {"3", NULL, 0, 9, {.kind = RECORD_LINKS, .at = 5, .node = 1, .peer = NOBODY}, true},
     {"3", NULL, 0, 9, {.kind = RECORD_LINKS, .at = 5, .node = 1, .peer = 2}, false},
+    {NULL, "mend", 0, 9, {.kind = RECORD_LINKS, .reason = REASON_HEAL, .peer = 1}, true},
+    {NULL, "heal", 0, 9, {.kind = RECORD_LINKS, .reason = REASON_HEAL, .peer = 1}, false},
+    {NULL,
+     "heal",
+     0,
+     9,
+     {.kind = RECORD_LINKS, .reason = REASON_HEAL, .node = NOBODY, .peer = NOBODY},
+     true},
+    {NULL, "partition_ends", 0, 9, {.kind = RECORD_LINKS, .reason = REASON_JOIN}, true},
 };
 
 Test (window, selects_by_time_node_and_type) {
@@ -96,6 +105,7 @@ Test (window, unknown_nodes_and_types_are_errors) {
     expect_error("0..3", "ASK,ANSWER,ACQUIRE,GRANTED,retry,CRASH,WAITS", NULL);
     expect_error("0..4", NULL, "--node 4: the nodes of this run are 0 to 3");
     expect_error(NULL, "ASK,ANSWRE", "did you mean 'ANSWER'?");
+    expect_error(NULL, "join", "--type 'join' is an action; its records have the name BOOT");
     expect_error(NULL, "", "--type '' is not a message");
 }
 
