@@ -105,12 +105,18 @@ typedef enum trigger_kind {
 
 /* The records that a trigger or a rule waits for. */
 typedef struct event_pattern {
-    record_kind kind; /* RECORD_RECEIVE, RECORD_SEND, RECORD_INDICATION, ... */
-    const char *type; /* name of the message, operation or timer; NULL: any */
-    target from, to;  /* TARGET_NODE or TARGET_ANY: sender (or node) and receiver */
-    uint64_t nth;     /* the first matching record that counts; 1: the first of all */
-    uint64_t times;   /* how many records count from there; UINT64_MAX: all */
+    record_kind kind;      /* RECORD_RECEIVE, RECORD_SEND, RECORD_INDICATION, ... */
+    const char *type;      /* name of the message, operation or timer; NULL: any */
+    target from, to;       /* TARGET_NODE or TARGET_ANY: sender (or node) and receiver */
+    uint64_t nth;          /* the first matching record that counts; 1: the first of all */
+    uint64_t times;        /* how many records count from there; UINT64_MAX: all */
+    const char *line_type; /* of a message of a program: `type` in its JSON body; NULL: any */
 } event_pattern;
+
+enum { LINE_TYPE_SIZE = 128 }; /* bytes of a line_type, with its zero byte */
+
+/* Returns true if the pattern has no line_type, or if the message has this one. */
+bool pattern_fits_line(const event_pattern *event, const record *r);
 
 typedef struct fault {
     trigger_kind trigger;

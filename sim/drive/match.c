@@ -4,6 +4,8 @@
  */
 #include "drive/fault_internal.h"
 
+#include "text/json.h"
+
 #include <string.h>
 
 enum { TYPES_STORED = 64 };
@@ -50,6 +52,21 @@ static bool has_type(matcher *m, const faults_config *config, const world *w, co
     return (m->matching[r->component] & bit) != 0;
 }
 
+/* A link can damage a line, so it need not be JSON any more. */
+static bool has_line_type(const record *r, const char *wanted)
+{
+    const char *line = r->body;
+    char type[LINE_TYPE_SIZE];
+    return line && memchr(line, '\0', r->size) && json_is_object(line) &&
+           json_string(json_member(json_member(line, "body"), "type"), type, sizeof type) &&
+           strcmp(type, wanted) == 0;
+}
+
+bool pattern_fits_line(const event_pattern *event, const record *r)
+{
+    return event->line_type == NULL || has_line_type(r, event->line_type);
+}
+
 static bool is_target(const target *t, uint32_t node)
 {
     return t->kind == TARGET_ANY || t->number == node;
@@ -59,7 +76,8 @@ bool matcher_matches(matcher *m, const faults_config *config, const world *w, co
 {
     bool arrives = r->kind == RECORD_RECEIVE;
     return is_target(&m->event.from, arrives ? r->peer : r->node) &&
-           is_target(&m->event.to, arrives ? r->node : r->peer) && has_type(m, config, w, r);
+           is_target(&m->event.to, arrives ? r->node : r->peer) && has_type(m, config, w, r) &&
+           pattern_fits_line(&m->event, r);
 }
 
 bool matcher_counts(matcher *m, const faults_config *config, const world *w, const record *r,

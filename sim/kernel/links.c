@@ -454,10 +454,11 @@ static interception intercept(world *w, const event *head, const void *body)
     return all;
 }
 
-COLD static void report_wasted(world *w, const event *head)
+COLD static void report_wasted(world *w, const event *head, const void *body)
 {
     record send = event_send_record(head);
     send.size = head->size;
+    send.body = body;
     for (uint32_t i = 0; i < w->driver_count; i++) {
         if (w->drivers[i].on_wasted) {
             w->drivers[i].on_wasted(w->drivers[i].self, w, &send);
@@ -474,7 +475,7 @@ static void pass_link(transmission *t, const event *head, const void *body, cons
     record_reason reason = try_to_send(t, head->size, by_drivers->drop, &leaves);
     if (reason != REASON_NONE &&
         (by_drivers->delay > 0 || by_drivers->duplicate || by_drivers->changed)) {
-        report_wasted(t->w, head);
+        report_wasted(t->w, head, unchanged);
     }
     if (reason == REASON_QUEUE && leaves > t->w->g.now) { /* it passes the uplink first */
         event later = *head;

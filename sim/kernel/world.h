@@ -84,7 +84,7 @@ typedef struct driver {
     /* A message is being sent; `send` is its SEND record. */
     void (*on_send)(void *self, world *w, const record *send, interception *result);
     /* A message that on_send() has delayed, duplicated or changed is lost as it enters its first
-     * link, so this had no effect. `send` is its SEND record, without times and body. */
+     * link, so this had no effect. `send` is its SEND record, without times. */
     void (*on_wasted)(void *self, world *w, const record *send);
 } driver;
 

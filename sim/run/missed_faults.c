@@ -66,8 +66,13 @@ static void append_pattern(GString *text, const event_pattern *event)
     const record_kind kind = event->kind;
     const bool has_peer = kind == RECORD_SEND || kind == RECORD_RECEIVE || kind == RECORD_LOST ||
                           kind == RECORD_LINKS;
-    g_string_append_printf(text, "%s%s number ", event->type && kinds[kind] ? kinds[kind] : "",
+    g_string_append_printf(text, "%s%s", event->type && kinds[kind] ? kinds[kind] : "",
                            event->type ? event->type : record_kind_name(kind));
+    if (event->line_type) {
+        g_string_append(text, " of the type ");
+        append_lua_string(text, event->line_type);
+    }
+    g_string_append(text, " number ");
     append_grouped(text, event->nth);
     append_end(text, has_peer ? "from" : "at", &event->from);
     append_end(text, "to", &event->to);

@@ -17,7 +17,8 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { OPEN_MAX = 64, STRAY_MAX = 16, AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
+enum { OPEN_MAX = 64, SENT_MAX = 16, STRAY_MAX = 16 };
+enum { AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
     TIMER_WAKE    /* the program has slept */
@@ -29,7 +30,7 @@ static const int64_t repeat_after = 10000000; /* ns */
 int external_launcher = -1;
 static const volatile sig_atomic_t *run_interrupted;
 
-/* An answer that fits no open request of its client. Perhaps it was meant for another client. */
+/* An answer that cannot be meant for the client that has received it. */
 typedef struct stray_answer {
     uint64_t number; /* its in_reply_to */
     char type[TYPE_SIZE];
@@ -37,6 +38,7 @@ typedef struct stray_answer {
 
 typedef struct state {
     open_request open[OPEN_MAX];
+    open_request sent[SENT_MAX];    /* the last ones, each at its number modulo SENT_MAX */
     stray_answer strays[STRAY_MAX]; /* a ring of the last ones */
     uint64_t stray_count;
     uint64_t init, topology;   /* the numbers of these requests; 0: there was none */
@@ -219,6 +221,14 @@ static void ignore_answer(state *my, uint64_t number, const char *type)
     }
 }
 
+/* All clients number their requests alike. So a late or repeated answer often has the number that
+ * another client waits for, and only the client's own request shows that an answer is a stray. */
+static bool is_stray(const state *my, uint64_t number, const char *body)
+{
+    const open_request *own = &my->sent[number % SENT_MAX];
+    return own->number == number && !reply_fits(own, body);
+}
+
 static bool has_number(const open_request *r, uint64_t number)
 {
     return number <= r->number && r->number - number < MAX(r->attempts, 1);
@@ -256,9 +266,11 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r++;
     }
     if (r == my->open + OPEN_MAX) {
-        stray_answer *stray = &my->strays[my->stray_count++ % STRAY_MAX];
-        stray->number = number;
-        g_strlcpy(stray->type, type, sizeof stray->type);
+        if (is_stray(my, number, body)) {
+            stray_answer *stray = &my->strays[my->stray_count++ % STRAY_MAX];
+            stray->number = number;
+            g_strlcpy(stray->type, type, sizeof stray->type);
+        }
         ignore_answer(my, number, type);
         return;
     }
@@ -373,6 +385,7 @@ static void send_request(dasim_node *self, open_request *r)
     }
     r->number = number;
     r->is_refused = false;
+    ((state *)self->state)->sent[number % SENT_MAX] = *r;
     request_write(r, body, sizeof body);
     tell_for_client(self, body);
 }
@@ -605,7 +618,7 @@ static const dasim_field ticket_fields[] = {
 };
 
 static const dasim_message messages[] = {
-    [MESSAGE_LINE] = {"LINE", LINE_MAX_SIZE},
+    [MESSAGE_LINE] = {PROGRAMS_LINE_MESSAGE, LINE_MAX_SIZE},
     [MESSAGE_SERVICE] = {PROGRAMS_SERVICE_MESSAGE, sizeof(service_ticket), ticket_fields},
     {0},
 };
@@ -668,7 +681,7 @@ char *external_warning(const scenario *s, const world *w)
     return NULL;
 }
 
-/* The first node whose client has ignored an answer that fits this request; NOBODY: none. */
+/* The first node whose client has ignored a stray that fits this request; NOBODY: none. */
 static uint32_t find_stray(const scenario *s, const world *w, const open_request *r)
 {
     for (uint32_t node = 0; node < world_nodes(w); node++) {

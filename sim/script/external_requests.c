@@ -539,3 +539,12 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         reject(a, "an answer", result_words(k), k->result);
     }
 }
+
+bool reply_fits(const open_request *r, const char *body)
+{
+    program_reply reply;
+    char type[TYPE_SIZE] = "";
+    json_string(json_member(body, "type"), type, sizeof type);
+    reply_read(r, body, &reply);
+    return reply_has_type_for(r, type) && reply.remark[0] == '\0';
+}

@@ -75,6 +75,8 @@ void request_write(const open_request *r, char *text, size_t size);
 
 /* Is this the type of a good answer to the request? */
 bool reply_has_type_for(const open_request *r, const char *type);
+/* Could this be a good answer to the request? An echo must also have its text. */
+bool reply_fits(const open_request *r, const char *body);
 /* Sets the indication NAME_UNCERTAIN and its argument. The request must have one. */
 void reply_uncertain(const open_request *r, program_reply *reply);
 /* Reads the body of an answer. */

@@ -126,7 +126,7 @@ static void need_nth(lua_State *L, const char *name, pattern_plan *pattern)
     pattern->event.times = nth->times;
 }
 
-static const char *const end_keys[] = {"from", "to", NULL};
+static const char *const narrowing_keys[] = {"from", "to", "type", NULL};
 
 /* when("GRANT", [nth(3),] [{ from =, to = },] action, ...); without nth() the first */
 static int make_when(lua_State *L)
@@ -140,8 +140,8 @@ static int make_when(lua_State *L)
         first++;
     }
     if (lua_type(L, first) == LUA_TTABLE) {
-        reader r = reader_of_argument(L, first, "when", end_keys, false);
-        pattern_ends(&r, &plan.pattern);
+        reader r = reader_of_argument(L, first, "when", narrowing_keys, false);
+        pattern_narrow(&r, &plan.pattern);
         first++;
     }
     if (first == 2 && last > 1 && !handle_at(L, 2, HANDLE_ACTION)) {
@@ -165,8 +165,8 @@ static rule_plan *make_rule(lua_State *L, const char *name, int min)
     }
     need_nth(L, name, &h->rules->pattern);
     if (given > min) {
-        reader r = reader_of_argument(L, given, name, end_keys, false);
-        pattern_ends(&r, &h->rules->pattern);
+        reader r = reader_of_argument(L, given, name, narrowing_keys, false);
+        pattern_narrow(&r, &h->rules->pattern);
     }
     return h->rules;
 }

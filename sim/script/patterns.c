@@ -29,7 +29,7 @@ static const struct {
 static const char *const table_keys[] = {"received", "sent",  "lost",  "request", "indication",
                                          "timer",    "boot",  "crash", "pause",   "resume",
                                          "slow",     "clock", "links", "note",    "from",
-                                         "to",       "node",  NULL};
+                                         "to",       "node",  "type",  NULL};
 static const char *const words[] = {"received", "sent",  "lost",  "request", "indication",
                                     "timer",    "boot",  "crash", "pause",   "resume",
                                     "slow",     "clock", "links", "note",    NULL};
@@ -54,7 +54,7 @@ static void take_end(lua_State *L, const location *p, target *end)
     *end = plan.target;
 }
 
-void pattern_ends(const reader *r, pattern_plan *plan)
+void pattern_narrow(const reader *r, pattern_plan *plan)
 {
     location p;
     if (reader_get(r, "from", &p)) {
@@ -68,6 +68,17 @@ void pattern_ends(const reader *r, pattern_plan *plan)
             fail_at(r->L, r->line,
                     "`to` is only for messages and links; write `node` in the pattern");
         }
+        lua_pop(r->L, 1);
+    }
+    if (reader_get(r, "type", &p)) {
+        const char *type = take_text(r->L, -1, &p);
+        if (plan->event.line_type && strcmp(plan->event.line_type, type) != 0) {
+            fail_value(r->L, -1, &p, "", "left out, because the pattern already has a type");
+        }
+        if (strlen(type) >= LINE_TYPE_SIZE) {
+            fail_value(r->L, -1, &p, "", "at most %d bytes long", LINE_TYPE_SIZE - 1);
+        }
+        plan->event.line_type = script_keep(r->L, type);
         lua_pop(r->L, 1);
     }
 }
@@ -107,7 +118,7 @@ static void table_take(lua_State *L, int index, const location *p, pattern_plan 
         fail_at(L, r.line, "a pattern must name one kind of record, for example %s",
                 "{ received = \"GRANT\" }");
     }
-    pattern_ends(&r, plan);
+    pattern_narrow(&r, plan);
     node_read(&r, plan);
 }
 

@@ -208,10 +208,10 @@ void record_push(lua_State *L, const world *w, const record *r)
         set_node(L, "to", arrives ? r->node : r->peer);
     }
     if (r->reason != REASON_NONE) {
-        set_text(L, "reason", record_reason_name((record_reason)r->reason));
+        set_text(L, "reason", record_reason_name(record_shown_reason(r)));
     }
-    if (r->kind == RECORD_NOTE) {
-        lua_pushlstring(L, r->body, r->size);
+    if (r->kind == RECORD_NOTE || (r->body && record_is_line(w, r))) {
+        lua_pushlstring(L, r->body, r->size - (r->kind != RECORD_NOTE)); /* a line ends with 0 */
         lua_setfield(L, -2, "text");
     }
     set_body(L, w, r);

@@ -4,7 +4,9 @@
 
 #include "base/access_tags.h"
 #include "base/service.h"
+#include "observe/names.h"
 #include "observe/stack_name.h"
+#include "script/external.h"
 
 #include <dasim_channel.h>
 #include <inttypes.h>
@@ -524,6 +526,12 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
     *out = plan->event;
     resolve_end(L, plan, &plan->event.from);
     resolve_end(L, plan, &plan->event.to);
+    if (out->line_type && (plan->named != NAMED_MESSAGE || !external_is_used(script_of(L)->out) ||
+                           strcmp(plan->type, PROGRAMS_LINE_MESSAGE) != 0)) {
+        fail_at(L, plan->line,
+                "`type` is only for the message LINE of nodes that are programs, for example { "
+                "sent = \"LINE\", type = \"vote\" }");
+    }
     if (plan->named == NAMED_NOTHING || plan->type[0] == '\0') {
         return;
     }

@@ -464,8 +464,8 @@ bool action_is_name(const char *name);
 int find_mistakes(lua_State *L);
 void pattern_take(lua_State *L, int index, const location *p, record_kind usual,
                   pattern_plan *plan);
-/* Reads the options `from` and `to`. */
-void pattern_ends(const reader *r, pattern_plan *plan);
+/* Reads the options `from`, `to` and `type`. */
+void pattern_narrow(const reader *r, pattern_plan *plan);
 
 /* The result of lock_clients {}, ...; `check` runs when the scenario is complete. */
 typedef struct workload_handle workload_handle;

@@ -301,6 +301,14 @@ static void write_nth(GString *out, const event_pattern *event)
     }
 }
 
+static void write_narrowing(options *o, const event_pattern *event)
+{
+    write_ends(o, &event->from, &event->to);
+    if (event->line_type) {
+        append_lua_string(key(o, "type"), event->line_type);
+    }
+}
+
 static bool write_every(GString *out, const fault *f, const world_config *config)
 {
     options o = {out, false};
@@ -331,7 +339,7 @@ static bool write_when(GString *out, const fault *f, const world_config *config)
         g_string_append(out, ", ");
         write_nth(out, event);
     }
-    write_ends(&o, &event->from, &event->to);
+    write_narrowing(&o, event);
     g_string_append(out, o.is_open ? " }, " : ", ");
     bool fine = write_action(out, &f->action, config);
     g_string_append_c(out, ')');
@@ -367,7 +375,7 @@ bool write_rule(GString *out, const message_rule *rule)
         g_string_append(out, ", ");
         write_quantity(out, DIMENSION_DURATION, delay);
     }
-    write_ends(&o, &rule->event.from, &rule->event.to);
+    write_narrowing(&o, &rule->event);
     options_end(&o);
     return rule->change.value == NULL;
 }
