@@ -7,7 +7,8 @@
 #include <glib.h>
 
 /* The algorithm whose nodes are programs, its message with a line of JSON, and its message that
- * passes a service such as lin-kv (see service_ticket). Lines to the own client are notes, not messages. */
+ * passes a service such as lin-kv (see service_ticket). Lines to the own client are notes, not
+ * messages. */
 #define PROGRAMS_ALGORITHM "external"
 #define PROGRAMS_LINE_MESSAGE "LINE"
 #define PROGRAMS_SERVICE_MESSAGE "SERVICE"
