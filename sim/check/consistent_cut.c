@@ -212,12 +212,18 @@ static void doubt_missed(cuts *self, uint32_t sender, uint32_t receiver)
           sender, receiver);
 }
 
+/* A message that was sent after the cut of its sender has arrived. */
+static bool has_carried_future(const snapshot *s, const cut_channel *c)
+{
+    return s->at[c->sender].cut > 0 && c->newest > s->at[c->sender].cut;
+}
+
 /* The lowest node whose message from after its cut has reached `node`; NOBODY: there is none. */
 static uint32_t find_future(const cuts *self, const snapshot *s, uint32_t node)
 {
     uint32_t found = NOBODY;
     for (const cut_channel *c = self->of[node].in; c; c = c->next_in) {
-        if (s->at[c->sender].cut > 0 && c->newest > s->at[c->sender].cut) {
+        if (has_carried_future(s, c)) {
             found = MIN(found, c->sender);
         }
     }
@@ -391,7 +397,8 @@ static bool on_recorded(cuts *self, snapshot *s, const record *r, finding *v)
     own->recorded = r->number;
     own->may_confuse = false;
     for (cut_channel *c = self->of[r->node].in; own->cut > 0 && c; c = c->next_in) {
-        if (c->has_markers && c->last_receive > own->cut && !is_marked(self, s, c)) {
+        bool needs_marker = c->has_markers || has_carried_future(s, c);
+        if (needs_marker && c->last_receive > own->cut && !is_marked(self, s, c)) {
             doubt(self,
                   "node %" PRIu32 " has RECORDED at %s without the MARKER of node %" PRIu32
                   ", so it is not known which messages of that node count as in flight",
@@ -517,8 +524,9 @@ const property consistent_cut = {
         "the verdict inconclusive. So it is if the order does not decide: a node delays its\n"
         "MARKER and has other messages meanwhile, or repeats it after messages that follow the\n"
         "cut; RECORDED comes before a message in flight, or before the MARKER that ends such\n"
-        "messages; a duplicate of such a message follows the MARKER; or a node can have taken a\n"
-        "MARKER of another snapshot for the right one.",
+        "messages; a duplicate of such a message follows the MARKER; a message from after its\n"
+        "sender's cut arrives before RECORDED, on a channel without a MARKER; or a node can\n"
+        "have taken a MARKER of another snapshot for the right one.",
     .reference = "K. M. Chandy, L. Lamport, \"Distributed Snapshots: Determining Global States of "
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .outlives_clients = true,

@@ -179,6 +179,24 @@ Test (snapshots, do_not_hold_if_a_part_is_complete_without_the_marker_after_a_me
                "without the MARKER");
 }
 
+/* Node 1 has its cut at 12 ms, and sends no MARKER back. Node 0 has RECORDED at 20 ms. */
+#define ONE_WAY                                                                                    \
+    "begin = function(me) cut(me) me:arm('t', '10ms') end "                                        \
+    "marker = function(me) if me.id == 1 then me:indicate('RECORDED') me:arm('t', '20ms') end "    \
+    "end "                                                                                         \
+    "timer = function(me) if me.id == 0 then me:indicate('RECORDED') end end "
+
+Test (snapshots, do_not_hold_if_a_channel_without_a_marker_brings_a_message_from_the_future) {
+    expect_cut(ONE_WAY, PAYS("13ms", 1), VERDICT_INCONCLUSIVE, "without the MARKER of node 1");
+    expect_cut(ONE_WAY "local t = timer timer = function(me) t(me) cut(me) end", PAYS("13ms", 1),
+               VERDICT_INCONCLUSIVE, "without the MARKER of node 1");
+}
+
+Test (snapshots, a_channel_needs_no_marker_if_the_order_shows_which_messages_were_in_flight) {
+    expect_cut(ONE_WAY, PAYS("11ms", 1) PAYS("19ms", 1), VERDICT_HOLDS, NULL);
+    expect_cut(ONE_WAY, PAYS("13ms", 1) LATE("MARKER"), VERDICT_HOLDS, NULL);
+}
+
 /* Two snapshots. A duplicate of the first MARKER reaches node 1 at 45 ms. `is_new`: the condition
  * under which a node takes a MARKER for that of the current snapshot. */
 static void expect_second_cut(const char *is_new, const char *plan, verdict expected)
