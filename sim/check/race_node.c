@@ -17,8 +17,19 @@
 /* Calls with larger values are ignored. */
 enum { PROCESSES_MAX = 1 << 20, DESCRIPTORS_MAX = 1 << 16 };
 
-/* A segment, file, semaphore or mutex. The clocks are objects of the process order; ORDER_NONE
- * until they are needed. */
+/* What an ATTACH of a file creates, and a fork does not copy. Here and below, the clocks are objects
+ * of the process order; ORDER_NONE until they are needed. */
+typedef struct open_file {
+    uint32_t references; /* descriptors; 0: the entry is free */
+    bool is_locked;      /* it holds a lock of the file ... */
+    bool is_shared;      /* ... which others may share */
+    /* Clocks as in `object`, for releases while it has several descriptors. They order only the
+     * locks of other open files. */
+    uint32_t released, shared_released;
+    uint32_t closed; /* clock of the processes that have closed one of several descriptors */
+} open_file;
+
+/* A segment, file, semaphore or mutex. */
 typedef struct object {
     char *name;
     uint32_t kind;
@@ -26,13 +37,13 @@ typedef struct object {
     uint32_t shared_released; /* clock: the same for shared locks of a file */
     uint32_t owner;           /* of a mutex: a process of the order; ORDER_NONE: it is free */
     map *words;               /* word -> clock of its atomic accesses; NULL: there are none */
+    GArray *open_files;       /* NULL: it is no file */
 } object;
 
 typedef struct descriptor {
     uint32_t object; /* index + 1; 0: the descriptor is free */
+    uint32_t file;   /* index in its `open_files` */
     bool is_atomic;
-    bool is_locked; /* it holds a lock of the file ... */
-    bool is_shared; /* ... which others may share */
 } descriptor;
 
 typedef struct process {
@@ -102,10 +113,33 @@ static descriptor *descriptor_at(const process *p, int32_t index)
     return d && d->object ? d : NULL;
 }
 
-static void release(race_node *n, const process *p, uint32_t *clock)
+/* NULL: `d` is NULL, or not the descriptor of a file. */
+static open_file *file_of(const race_node *n, const descriptor *d)
+{
+    GArray *files = d ? object_at(n, d->object - 1)->open_files : NULL;
+    return files ? &g_array_index(files, open_file, d->file) : NULL;
+}
+
+static uint32_t needed_clock(race_node *n, uint32_t *clock)
 {
     *clock = *clock == ORDER_NONE ? process_order_object(n->order) : *clock;
-    process_order_release(n->order, p->id, *clock);
+    return *clock;
+}
+
+static void release(race_node *n, const process *p, uint32_t *clock)
+{
+    process_order_release(n->order, p->id, needed_clock(n, clock));
+}
+
+/* Adds a clock to another one (NULL: to none), and sets it to zero. */
+static void move_clock(race_node *n, uint32_t from, uint32_t *to)
+{
+    if (from != ORDER_NONE && to) {
+        process_order_pass(n->order, from, needed_clock(n, to));
+    }
+    if (from != ORDER_NONE) {
+        process_order_clear(n->order, from);
+    }
 }
 
 static void acquire(race_node *n, const process *p, uint32_t clock)
@@ -137,6 +171,9 @@ void race_node_free(race_node *n)
     for (guint i = 0; i < n->objects->len; i++) {
         g_free(object_at(n, i)->name);
         map_free(object_at(n, i)->words);
+        if (object_at(n, i)->open_files) {
+            g_array_free(object_at(n, i)->open_files, TRUE);
+        }
     }
     process_order_free(n->order);
     g_array_free(n->processes, TRUE);
@@ -155,36 +192,81 @@ static uint32_t find_or_add_object(race_node *n, uint32_t kind, const char *name
         g_free(key);
         return index - 1;
     }
-    object new = {g_strdup(name), kind, ORDER_NONE, ORDER_NONE, ORDER_NONE, NULL};
+    object new = {g_strdup(name), kind, ORDER_NONE, ORDER_NONE, ORDER_NONE, NULL, NULL};
+    if (kind == DASIM_ATTACH_FILE) {
+        new.open_files = g_array_new(FALSE, FALSE, sizeof(open_file));
+    }
     g_array_append_val(n->objects, new);
     g_hash_table_insert(n->indexes, key, GUINT_TO_POINTER(n->objects->len));
     return n->objects->len - 1;
 }
 
+/* Returns its index. A free entry is used again, with its clocks. */
+static uint32_t add_open_file(GArray *files)
+{
+    guint i = 0;
+    while (i < files->len && g_array_index(files, open_file, i).references > 0) {
+        i++;
+    }
+    if (i == files->len) {
+        open_file new = {.released = ORDER_NONE,
+                         .shared_released = ORDER_NONE,
+                         .closed = ORDER_NONE};
+        g_array_append_val(files, new);
+    }
+    g_array_index(files, open_file, i).references = 1;
+    return i;
+}
+
 static void attach(race_node *n, process *p, int32_t index)
 {
     uint32_t flags = p->call.flags;
+    uint32_t found = find_or_add_object(n, flags & DASIM_ATTACH_KIND, p->text);
+    GArray *files = object_at(n, found)->open_files;
     if (p->descriptors->len <= (guint)index) {
         g_array_set_size(p->descriptors, (guint)index + 1);
     }
     g_array_index(p->descriptors, descriptor, index) =
-        (descriptor){.object = find_or_add_object(n, flags & DASIM_ATTACH_KIND, p->text) + 1,
+        (descriptor){.object = found + 1,
+                     .file = files ? add_open_file(files) : 0,
                      .is_atomic = (flags & DASIM_ATTACH_ATOMIC) != 0};
 }
 
-static void unlock_file(race_node *n, const process *p, descriptor *d)
+static void unlock_file(race_node *n, const process *p, object *o, open_file *f)
+{
+    if (f->is_locked && f->references > 1) {
+        release(n, p, f->is_shared ? &f->shared_released : &f->released);
+    } else if (f->is_locked) {
+        release(n, p, f->is_shared ? &o->shared_released : &o->released);
+    }
+    f->is_locked = false;
+}
+
+/* Only the last descriptor releases the lock, so the next lock waits for all that have closed. */
+static void detach(race_node *n, const process *p, descriptor *d)
 {
     object *o = object_at(n, d->object - 1);
-    if (d->is_locked) {
-        release(n, p, d->is_shared ? &o->shared_released : &o->released);
-        d->is_locked = false;
+    open_file *f = file_of(n, d);
+    d->object = 0;
+    if (f && --f->references > 0) {
+        release(n, p, &f->closed);
+    } else if (f) {
+        uint32_t *of_lock = f->is_shared ? &o->shared_released : &o->released;
+        move_clock(n, f->closed, f->is_locked ? of_lock : NULL);
+        move_clock(n, f->released, &o->released);
+        move_clock(n, f->shared_released, &o->shared_released);
+        unlock_file(n, p, o, f);
     }
 }
 
-static void detach(race_node *n, const process *p, descriptor *d)
+static void detach_all(race_node *n, const process *p)
 {
-    unlock_file(n, p, d);
-    d->object = 0;
+    for (guint i = 0; i < p->descriptors->len; i++) {
+        descriptor *d = descriptor_at(p, (int32_t)i);
+        if (d) {
+            detach(n, p, d);
+        }
+    }
 }
 
 /* ---------------------------------------------------------------------------- wait and post */
@@ -197,6 +279,25 @@ static void unlock_mutex(race_node *n, const process *p, object *o)
     }
 }
 
+static bool wants_shared(const process *p)
+{
+    return (p->call.flags & DASIM_WAIT_SHARED) != 0;
+}
+
+static void lock_file(race_node *n, const process *p, const object *o, open_file *f)
+{
+    f->is_locked = true;
+    f->is_shared = wants_shared(p);
+    acquire(n, p, f->is_shared ? ORDER_NONE : o->shared_released);
+    for (guint i = 0; i < o->open_files->len; i++) {
+        const open_file *other = &g_array_index(o->open_files, open_file, i);
+        if (other != f && other->references > 0) {
+            acquire(n, p, other->released);
+            acquire(n, p, f->is_shared ? ORDER_NONE : other->shared_released);
+        }
+    }
+}
+
 static void on_wait(race_node *n, process *p, descriptor *d)
 {
     object *o = object_at(n, d->object - 1);
@@ -205,9 +306,7 @@ static void on_wait(race_node *n, process *p, descriptor *d)
     if (o->kind == DASIM_ATTACH_MUTEX) {
         o->owner = p->id;
     } else if (o->kind == DASIM_ATTACH_FILE) {
-        d->is_locked = true;
-        d->is_shared = (p->call.flags & DASIM_WAIT_SHARED) != 0;
-        acquire(n, p, d->is_shared ? ORDER_NONE : o->shared_released);
+        lock_file(n, p, o, file_of(n, d));
     }
 }
 
@@ -218,7 +317,7 @@ static void on_post(race_node *n, const process *p, descriptor *d, int64_t depth
     if (o->kind == DASIM_ATTACH_SEMAPHORE) {
         release(n, p, &o->released);
     } else if (o->kind == DASIM_ATTACH_FILE) {
-        unlock_file(n, p, d);
+        unlock_file(n, p, o, file_of(n, d));
     } else if (p->call.size == 0 && depth == 0) { /* with a text, it signals a condition */
         unlock_mutex(n, p, o);
     }
@@ -269,17 +368,18 @@ static void fork_process(race_node *n, uint32_t parent, uint32_t child)
     to->id = process_order_fork(n->order, from->id);
     g_array_set_size(to->descriptors, 0);
     g_array_append_vals(to->descriptors, from->descriptors->data, from->descriptors->len);
+    for (guint i = 0; i < to->descriptors->len; i++) {
+        open_file *f = file_of(n, descriptor_at(to, (int32_t)i));
+        if (f) {
+            f->references++;
+        }
+    }
 }
 
 static void end_process(race_node *n, uint32_t index)
 {
     process *p = live_process_at(n, index);
-    for (guint i = 0; i < p->descriptors->len; i++) {
-        descriptor *d = descriptor_at(p, (int32_t)i);
-        if (d) {
-            detach(n, p, d);
-        }
-    }
+    detach_all(n, p);
     for (uint32_t i = 0; i < n->objects->len; i++) {
         unlock_mutex(n, p, object_at(n, i));
     }
@@ -310,7 +410,7 @@ void race_node_crash(race_node *n)
         p->is_alive = false;
         p->op = 0;
         p->turn = 0;
-        g_array_set_size(p->descriptors, 0);
+        detach_all(n, p);
     }
     for (guint i = 0; i < n->objects->len; i++) {
         object_at(n, i)->owner = ORDER_NONE;
@@ -335,10 +435,12 @@ static void on_request(race_node *n, process *p, const record *r, const dasim_ca
     if (r->type == DASIM_EXIT) {
         end_process(n, call->process);
     } else if (r->type == DASIM_WAIT && d) {
+        object *o = object_at(n, d->object - 1);
+        open_file *f = file_of(n, d);
         if (call->size > 0) { /* it waits for a condition, and releases the mutex */
-            unlock_mutex(n, p, object_at(n, d->object - 1));
-        } else {
-            unlock_file(n, p, d);
+            unlock_mutex(n, p, o);
+        } else if (f && f->is_shared != wants_shared(p)) {
+            unlock_file(n, p, o, f);
         }
     }
 }

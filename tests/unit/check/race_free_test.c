@@ -76,6 +76,13 @@ static const racing_case cases[] = {
     {"the end of a child alone says nothing", "0k1 1wx 1e. 0wx", 4, 2},
     {"another process of the same number", "0k1 1wx 1e. 0k1 1wx", 5, 2},
     {"a child has the file locks of its parent", "0Ef 0k1 0e. 1wx 1e. 2Ef 2wx", 0, 0},
+    {"... and holds them together with it", "0Ef 0k1 0wx 0e. 1e. 2Ef 2wx", 0, 0},
+    {"... so its end releases nothing", "0Ef 0k1 1wx 1e. 0Uf 2Ef 2wx", 7, 3},
+    {"... and it can unlock a later lock", "0k1 0Ef 1wx 1Uf 2Ef 2wx", 0, 0},
+    {"an inherited open file excludes nothing", "0k1 0Ef 0wx 0Uf 1Ef 1wx", 6, 3},
+    {"... but other open files", "0k1 1Ef 1wx 1Uf 2Ef 2wx 2Uf 0Ef 0wx", 0, 0},
+    {"... also as a reader", "0k1 1Sf 1rx 1Uf 2Ef 2wx", 0, 0},
+    {"... and after it is closed", "0k1 1Ef 1wx 1Uf 1e. 0e. 2Ef 2wx", 0, 0},
 
     {"what comes through a pipe", "0wx 0o. 1i. 1rx", 0, 0},
     {"what was read before", "1i. 0wx 0o. 1rx", 4, 2},
