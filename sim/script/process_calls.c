@@ -334,10 +334,8 @@ typedef struct table_limit {
     const char *parameter, *words;
 } table_limit;
 
-static const table_limit too_many_processes =
-    {.parameter = "processes",
-     .words = "the processes of the scenario count even after their end, and "
-              "the node has too many processes"};
+static const table_limit too_many_processes = {.parameter = "processes",
+                                               .words = TOO_MANY_PROCESSES};
 
 static const table_limit table_limits[] = {
     {"pipe", -DASIM_EMFILE, "descriptors", "the process has too many open descriptors"},

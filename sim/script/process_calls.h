@@ -13,6 +13,9 @@
 #include <dasim_channel.h>
 #include <lauxlib.h>
 
+#define TOO_MANY_PROCESSES                                                                         \
+    "the node has too many processes (a process of the scenario still counts after it has ended)"
+
 /* The script. Raises an error if argument 1 is not the process that runs now. */
 script *method_script(lua_State *L, const char *method);
 /* Location of argument `number` of the method; the process itself is not counted. */

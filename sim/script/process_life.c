@@ -32,9 +32,7 @@ static int fail_to_fork(lua_State *L, int64_t error)
         return call_push_error(L, error);
     }
     process_failure f = {.call = "p:fork", .error = error, .is_mistake = true};
-    return fail_call(L, f, "",
-                     ": the processes of the scenario count even after their end, and "
-                     "the node has too many processes; set `processes` of each channel");
+    return fail_call(L, f, "", ": " TOO_MANY_PROCESSES "; set `processes` of each channel");
 }
 
 static int forked(lua_State *L, int status, lua_KContext unused)

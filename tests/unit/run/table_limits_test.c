@@ -107,7 +107,8 @@ Test (table_limits, a_text_for_a_process_beyond_the_limit_and_a_fork_of_it_are_r
                         1, NULL);
     for (uint32_t i = 0; i < 2; i++) {
         const char *words = scenario_process_failure(o.scenario, i, true, 0);
-        cr_expect(words && strstr(words, "too many processes; set `processes`"), "%u", i);
+        cr_expect(words && strstr(words, "too many processes"), "%u", i);
+        cr_expect(words && strstr(words, "; set `processes`"), "%u", i);
     }
     outcome_clear(&o);
 }
@@ -118,7 +119,7 @@ Test (table_limits, the_advice_says_that_an_ended_process_counts) {
                         "  process(0, function(p) p:sleep('1ms') p:pipe() end) } }",
                         1, NULL);
     const char *words = scenario_process_failure(o.scenario, 1, true, 0);
-    cr_expect(words && strstr(words, "count even after their end"));
+    cr_expect(words && strstr(words, "a process of the scenario still counts after it has ended"));
     outcome_clear(&o);
 }
 
