@@ -145,6 +145,7 @@ enum {
     DASIM_OPTION_ERROR = 3,     /* a socket: the answer is its pending error, which is cleared */
     DASIM_OPTION_NAME = 4,      /* a socket: the answer is its own address, or the text its name */
     DASIM_OPTION_REUSE = 5,     /* a socket: `value` is SO_REUSEADDR, 0 or 1 */
+    DASIM_OPTION_PEER = 6,      /* a socket: as NAME, for the other end of its connection */
     DASIM_OPTION_CONSISTENT = 3 /* a mutex whose owner has ended: its data are consistent again */
 };
 

@@ -313,6 +313,35 @@ static int64_t name_of(dasim_node *self, const socket *s)
     return reply->size;
 }
 
+/* Returns the address of the other end, or the size of its name, which is added to the reply. */
+static int64_t peer_of(dasim_node *self, const socket *s)
+{
+    state *my = self->state;
+    if (s->domain == DASIM_SOCKET_INTERNET) {
+        return (int64_t)s->node << 16 | s->far;
+    }
+    uint32_t id = s->far ? my->named[s->far - 1].socket : s->remote;
+    uint32_t size = name_text(self, id, socket_region(self, REPLY) + my->reply.size);
+    my->reply.flags |= DASIM_CALL_ADDRESS;
+    my->reply.size += size;
+    return size;
+}
+
+/* The result of an INPUT of a stream. The sender, if the call asks for it, is the other end. */
+static int64_t with_sender(dasim_node *self, const dasim_call *c, const socket *s, int64_t result)
+{
+    if (result < 0 || !(c->flags & DASIM_CALL_ADDRESS)) {
+        return result;
+    }
+    dasim_call *reply = &socket_state(self)->reply;
+    int64_t address = peer_of(self, s);
+    if (s->domain == DASIM_SOCKET_INTERNET) {
+        __builtin_memcpy(socket_region(self, REPLY) + reply->size, &address, sizeof address);
+        reply->size += sizeof address;
+    }
+    return result;
+}
+
 static int64_t unread(dasim_node *self, const socket *s)
 {
     return s->type == DASIM_SOCKET_STREAM ? s->used : datagram_first_size(self, s);
@@ -330,6 +359,8 @@ static int64_t option(dasim_node *self, const dasim_call *c, socket *s)
         return s->phase == LISTENING ? -DASIM_EINVAL : unread(self, s);
     case DASIM_OPTION_NAME:
         return name_of(self, s);
+    case DASIM_OPTION_PEER:
+        return s->phase == CONNECTED ? peer_of(self, s) : -DASIM_ENOTCONN;
     case DASIM_OPTION_REUSE:
         s->reuses = c->value != 0;
         return 0;
@@ -371,7 +402,8 @@ static int64_t attempt_on(dasim_node *self, wait *w, socket *s, const uint8_t *t
     case DASIM_OUTPUT:
         return stream ? stream_send(self, w, s, text) : datagram_send(self, w, s, text);
     case DASIM_INPUT:
-        return stream ? stream_receive(self, c, s) : datagram_receive(self, c, s);
+        return stream ? with_sender(self, c, s, stream_receive(self, c, s))
+                      : datagram_receive(self, c, s);
     case DASIM_SHUTDOWN:
         return socket_shut(self, c, s);
     default:

@@ -562,6 +562,7 @@ const FAILED_CALLS = {
 const FAILED_OPTIONS = {
     1: 'set whether calls wait for {object}', 2: 'count the bytes in {object}', 3: 'read the error of {object}',
     4: 'read the address of {object}', 5: 'set whether {object} reuses an address',
+    6: 'read the address of the other end of {object}',
 };
 const OPTION_CONSISTENT = 3; /* of shared memory */
 

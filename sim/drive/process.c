@@ -190,8 +190,9 @@ static void request(const processes *self, world *w, uint32_t id, const operatio
 /* A step after which nothing is different for others. */
 static bool only_looks(const operation *o)
 {
-    bool asks = o->call == DASIM_OPTION &&
-                (o->flags == DASIM_OPTION_AVAILABLE || o->flags == DASIM_OPTION_NAME);
+    bool asks =
+        o->call == DASIM_OPTION && (o->flags == DASIM_OPTION_AVAILABLE ||
+                                    o->flags == DASIM_OPTION_NAME || o->flags == DASIM_OPTION_PEER);
     return o->kind == OPERATION_READ || o->kind == OPERATION_LEADER ||
            (o->kind == OPERATION_CALL &&
             (o->call == DASIM_LOAD || o->call == DASIM_SELECT || asks));

@@ -120,8 +120,8 @@ static int push_address(lua_State *L, int64_t address, const char *name, size_t 
     return 2;
 }
 
-static int push_own_address(lua_State *L, const call_asked *asked, const dasim_call *reply,
-                            const char *text)
+static int push_asked_address(lua_State *L, const call_asked *asked, const dasim_call *reply,
+                              const char *text)
 {
     (void)asked;
     bool is_name = reply->flags & DASIM_CALL_ADDRESS;
@@ -161,7 +161,7 @@ static int push_waiting_error(lua_State *L, const call_asked *asked, const dasim
 const call_form socket_methods[] = {
     {"p:accept", "p:accept(s) or p:accept(s, { timeout = \"1s\" })", 1, 2, DASIM_ACCEPT,
      FIRST_DESCRIPTOR, call_push_opened, .timeout = 2},
-    {"p:address", "p:address(s)", 1, 1, DASIM_OPTION, FIRST_DESCRIPTOR, push_own_address,
+    {"p:address", "p:address(s)", 1, 1, DASIM_OPTION, FIRST_DESCRIPTOR, push_asked_address,
      .flags = DASIM_OPTION_NAME},
     {"p:bind", "p:bind(s, 80), p:bind(s, \"name\") or p:bind(s)", 1, 2, DASIM_BIND,
      FIRST_DESCRIPTOR, call_push_true, .take = take_own_address},
@@ -171,6 +171,8 @@ const call_form socket_methods[] = {
      .flags = DASIM_OPTION_ERROR},
     {"p:listen", "p:listen(s) or p:listen(s, 8)", 1, 2, DASIM_LISTEN, FIRST_DESCRIPTOR,
      call_push_true, .take = take_backlog},
+    {"p:peer_address", "p:peer_address(s)", 1, 1, DASIM_OPTION, FIRST_DESCRIPTOR,
+     push_asked_address, .flags = DASIM_OPTION_PEER},
     {"p:receive_from", "p:receive_from(s) or p:receive_from(s, 100)", 1, 3, DASIM_INPUT,
      FIRST_DESCRIPTOR, push_received_from, .flags = DASIM_CALL_ADDRESS, .timeout = 3,
      .take = call_take_count},

@@ -372,6 +372,35 @@ cases.raw = {
   end,
 }
 
+-- Each end of a connection learns the address of the other one.
+cases.peer_address = {
+  server = function(p)
+    local l = listener(p, 80)
+    expect_error("ENOTCONN", p:peer_address(l))
+    local s = p:accept(l)
+    assert(table.concat({ p:peer_address(s) }, ":") == "0:5000")
+    for _, expected in ipairs { "a", "" } do
+      local text, node, port, cut = p:receive_from(s)
+      assert(text == expected and node == 0 and port == 5000 and cut == false)
+    end
+  end,
+  client = function(p)
+    local s = stream(p)
+    assert(p:bind(s, 5000) and p:connect(s, 1, 80))
+    assert(table.concat({ p:peer_address(s) }, ":") == "1:80")
+    assert(p:write(s, "a") and p:close(s))
+
+    local l, c = p:socket("unix", "stream"), p:socket("unix", "stream")
+    assert(p:bind(l, "server") and p:listen(l) and p:connect(c, "server"))
+    s = p:accept(l)
+    assert(p:peer_address(c) == "server" and p:peer_address(s) == "")
+    assert(p:bind(c, "client") and p:peer_address(s) == "client" and p:write(s, "b"))
+    local text, name, cut = p:receive_from(c)
+    assert(text == "b" and name == "server" and cut == false)
+    p:sleep("1s")
+  end,
+}
+
 -- The results are those of Linux.
 cases.after_shutdown = {
   server = function() end,

@@ -58,6 +58,7 @@ static const struct {
     {"p:socket('internet', 'stream')", 1, "client"},
     {"p:connect(v.client, 0, 80)", 1},
     {"p:accept(v.server)", 1},
+    {"p:peer_address(v.client)", 2},
     {"p:error(v.client)", 1},
     {"p:shutdown(v.client, 'write')", 1},
     {"p:socket('internet', 'stream', { nonblock = true })", 1, "refused"},
