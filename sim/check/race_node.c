@@ -17,8 +17,8 @@
 /* Calls with larger values are ignored. */
 enum { PROCESSES_MAX = 1 << 20, DESCRIPTORS_MAX = 1 << 16 };
 
-/* What an ATTACH of a file creates, and a fork does not copy. Here and below, the clocks are objects
- * of the process order; ORDER_NONE until they are needed. */
+/* What an ATTACH of a file creates, and a fork does not copy. Here and below, the clocks are
+ * objects of the process order; ORDER_NONE until they are needed. */
 typedef struct open_file {
     uint32_t references; /* descriptors; 0: the entry is free */
     bool is_locked;      /* it holds a lock of the file ... */

@@ -8,8 +8,8 @@
  *   POST, by waiting for a condition, or by its end;
  * - a signal, and the end of each wait that it ends. With `spurious` this is not so, because the
  *   wait could also have ended before the signal;
- * - the release of a file lock, and the next lock that excludes it. A lock belongs to the open file,
- *   which a child shares with its parent, so locks through the same open file exclude nothing;
+ * - the release of a file lock, and the next lock that excludes it. A lock belongs to the open
+ *   file, which a child shares with its parent: locks through the same one exclude nothing;
  * - an atomic store, and each atomic load of the same word before its next store, as in C11. An
  *   update (test-and-set, ...) is a load and a store, but a compare-and-swap that fails is only a
  *   load;
