@@ -59,11 +59,14 @@ function isInFuture(run, future, index) {
     return isEvent(run, index) && index >= future.from[run.node[index]];
 }
 
+/* The time at which the process of a PROCESS record began to wait, or ended. */
+const sinceOf = (run, index) => Math.round(parseFloat(fieldOf(run, index, 'since')) * 1e9);
+
 /* A process can begin to wait without a record. Then the cause of its PROCESS record is only the last record before,
  * and belongs to it only if node and time are the same. Returns -1 if the step is not known. `dasim show --why` has the
  * same rule (sim/observe/why.c). */
 function stepOfProcess(run, index) {
-    const since = Math.round(parseFloat(fieldOf(run, index, 'since')) * 1e9), cause = run.cause[index];
+    const since = sinceOf(run, index), cause = run.cause[index];
     const hasEnded = run.what[run.whatOf[index]].label === 'ENDED';
     return hasEnded || (cause >= 0 && run.node[cause] === run.node[index] && run.at[cause] === since) ? cause : -1;
 }

@@ -45,7 +45,8 @@ const lostText = (run, index) => (run.kind[index] === KIND.LOST && run.firstMess
 /* The name of a message, or the text of a process that it carries. */
 function flightLabel(run, sent) {
     const text = serviceOf(run, sent) === 'channel' ? /text="(.*?)"/.exec(bodyOf(run, sent))?.[1] : undefined;
-    return text ? `“${text.slice(0, 24)}”` : carriedText(run, sent) ?? run.what[run.whatOf[sent]].label;
+    return text ? `“${shorten(text, 24)}”`
+        : carriedText(run, sent) ?? run.what[run.whatOf[sent]].label;
 }
 
 const GAP = 6; /* pixels between two texts beside each other */

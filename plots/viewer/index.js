@@ -21,11 +21,11 @@ function indexRun(run) {
     indexClocks(run);
     indexFaults(run);
     indexClients(run);
-    indexSpans(run);
     indexNames(run);
-    indexNotes(run);
     indexSystemCalls(run);
-    indexRowsOfSteps(run);
+    const owners = ownersOfRecords(run);
+    indexSpans(run, owners);
+    indexRowsOfRecords(run, owners);
     indexPositions(run);
     indexMoments(run);
     run.violations = run.about.verdicts
@@ -267,11 +267,11 @@ function indexLinks(run, i, begin, end, open) {
 
 /* The row of each bar within its lane. Each process has a row for its calls. Other bars use the first
  * free row below; the bar for holding a resource continues the one for waiting. */
-function indexSpans(run) {
+function indexSpans(run, owners) {
     const spans = run.spans;
     spans.row = new Uint8Array(spans.count);
     run.rows = new Uint8Array(run.nodes).fill(1);
-    run.processes = indexCalls(run);
+    run.processes = indexCalls(run, owners);
     const lanes = new Map();
     for (let i = 0; i < spans.count; i++) {
         if (['leads', 'call'].includes(run.about.spanKinds[spans.kind[i]])) {
@@ -290,21 +290,23 @@ function indexSpans(run) {
     }
 }
 
-/* In the order of the processes; the last ones share a row if there are too many. */
-function rowsOfCallers(run) {
+/* In the order of the processes; the last ones share a row if there are too many. If a node has
+ * such rows, a process with other records needs one, too: the centre line can be a row. */
+function rowsOfCallers(run, owners) {
     const { spans } = run, callers = new Map();
     for (let i = 0; i < spans.count; i++) {
         if (run.about.spanKinds[spans.kind[i]] === 'call') {
             (callers.get(spans.node[i]) ?? callers.set(spans.node[i], new Set()).get(spans.node[i])).add(spans.client[i]);
         }
     }
+    owners.forEach((process, index) => callers.get(run.node[index])?.add(process));
     return new Map([...callers].map(([node, all]) => [node, new Map([...all].sort((a, b) => a - b).map((process, i) => [process, Math.min(i, ROWS_MAX - 1)]))]));
 }
 
 /* The rows of processes that make calls: node -> process -> row. eventRow: index -> row, for the
  * records that belong to a process. callEnds: the records at which the bar of a call begins or ends. */
-function indexCalls(run) {
-    const spans = run.spans, processes = rowsOfCallers(run);
+function indexCalls(run, owners) {
+    const spans = run.spans, processes = rowsOfCallers(run, owners);
     run.eventRow = new Map();
     for (let i = 0; i < spans.count; i++) {
         if (run.about.spanKinds[spans.kind[i]] === 'call') {
@@ -321,26 +323,51 @@ function indexCalls(run) {
     return processes;
 }
 
-/* A note of a process begins with its name, and stands in its row. A process without calls has no row. */
-function indexNotes(run) {
-    const named = new Map([...run.processes].map(([node, rows]) => [node, new Map([...rows].flatMap(([process, row]) =>
-        (run.processNames.get(`${node},${process}`) ?? []).map(({ name }) => [name, row])))]));
-    for (let i = run.kind.indexOf(KIND.NOTE); i >= 0; i = run.kind.indexOf(KIND.NOTE, i + 1)) {
-        const text = bodyOf(run, i), own = [...named.get(run.node[i]) ?? []].find(([name]) => text.startsWith(`${name}: `));
-        if (own) {
-            run.eventRow.set(i, own[1]);
+/* index -> process, for the records that name their process. */
+function ownersOfRecords(run) {
+    const owners = new Map(), names = Array.from({ length: run.nodes }, () => []);
+    run.about.names?.forEach((name) => names[name.node].push(name));
+    const ownerOfRecord = (i) => {
+        const { kind, label } = run.what[run.whatOf[i]], node = run.node[i];
+        if (kind === 'NOTE') {
+            const text = bodyOf(run, i);
+            return names[node]?.findLast(({ name, since }) =>
+                since <= run.number[i] && text.startsWith(`${name}: `))?.process;
+        }
+        if (kind === 'PROCESS') {
+            return indexOfClient(run, node, Number(fieldOf(run, i, 'process')), i);
+        }
+        const isCall = (kind === 'REQUEST' || kind === 'INDICATION') &&
+            serviceOf(run, i) === 'channel';
+        return isCall || (kind === 'CLIENT' && label === 'JOINS')
+            ? run.calls.get(i)?.process ?? Number(fieldOf(run, i, 'process')) : undefined;
+    };
+    for (let i = 0; i < run.count; i++) {
+        const process = ownerOfRecord(i);
+        if (process >= 0) {
+            owners.set(i, process);
         }
     }
+    return owners;
 }
 
-/* Each record of a channel stands in the row of its process, also if it is no end of a bar: WAKE, EXIT. The timer with which
- * a component completes a call, and the last record of a process, stand in the row of their cause. */
-function indexRowsOfSteps(run) {
+/* A record with which a client begins or ends a bar stands on that bar, and other records of a
+ * process in its row. The timer with which a component completes a call follows its cause. */
+function indexRowsOfRecords(run, owners) {
+    const { spans } = run, kinds = [KIND.REQUEST, KIND.INDICATION, KIND.CLIENT];
+    for (let s = 0; s < spans.count; s++) {
+        const node = spans.node[s];
+        const place = (i, at) => run.node[i] === node && run.at[i] === at &&
+            kinds.includes(run.kind[i]) && run.eventRow.set(i, spans.row[s]);
+        if (spans.client[s] >= 0 && run.rows[node] > 1) {
+            place(spans.from[s], spans.fromAt[s]);
+            place(spans.lasts[s] ? -1 : spans.to[s], spans.toAt[s]);
+        }
+    }
     for (let i = 0; i < run.count && run.callEnds.size > 0; i++) {
-        const { kind, label } = run.what[run.whatOf[i]];
-        const isCall = (kind === 'REQUEST' || kind === 'INDICATION') && serviceOf(run, i) === 'channel';
-        const row = isCall ? run.processes.get(run.node[i])?.get(run.calls.get(i)?.process ?? Number(fieldOf(run, i, 'process')))
-            : kind === 'PROCESS' || (kind === 'TIMER' && label === 'step') ? run.eventRow.get(run.cause[i]) : undefined;
+        const isStep = run.kind[i] === KIND.TIMER && run.what[run.whatOf[i]].label === 'step';
+        const row = isStep ? run.eventRow.get(run.cause[i])
+            : run.processes.get(run.node[i])?.get(owners.get(i));
         if (row !== undefined) {
             run.eventRow.set(i, row);
         }

@@ -76,7 +76,8 @@ function nameEvents(chart) {
             node < 0 || chart.laneOf[node] < 0 || run.show[run.whatOf[i]] === 0 || run.callEnds.has(i)) {
             continue;
         }
-        const text = kind === KIND.NOTE ? bodyOf(run, i).slice(0, 40) : what.label || what.kind.toLowerCase();
+        const text = kind === KIND.NOTE ? shorten(bodyOf(run, i), 40)
+            : what.label || what.kind.toLowerCase();
         const x = chart.x(positionOf(run, i)), width = pen.measureText(text).width;
         const y = eventY(chart, i) - (kind === KIND.CRASH ? Math.min(lane * 0.38, 22) : Math.min(lane * 0.3, 14));
         if (x + width < chart.width && takeRoom(chart, x - 2, y - 6, width + 6, 12)) {

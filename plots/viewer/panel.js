@@ -47,7 +47,8 @@ function eventHead(run, index) {
             h('span.where', node >= 0 ? `n${node} ` : '', peerOf(run, index))),
         words && h('p.words', words),
         body && h('p.body.mono', body),
-        violated.map((v) => h('p.warn', `✕ ${v.property}: ${v.reason || 'violated'}`)),
+        violated.map((v) => h('p.warn', `✕ ${v.property}`, recordOfVerdict(run, v),
+            `: ${v.reason || 'violated'}`)),
         h('p.steps', end));
 }
 
@@ -278,9 +279,15 @@ function caseLine(run, c) {
 
 const VERDICT_SIGNS = { holds: '✓', violated: '✕', inconclusive: '?' };
 
+/* The record that the summary names, for `show --why`. The page can explain the violation at a
+ * later one, see indexOfViolation(). */
+function recordOfVerdict(run, { record }) {
+    const index = record > 0 ? indexOfRecord(run, record) : -1;
+    return record > 0 && [' at ', index >= 0 ? recordLink(run, index) : `#${record}`];
+}
+
 function verdictLine(run, v) {
-    const index = v.record > 0 ? indexOfViolation(run, v) : -1;
     return h('p.verdict', h('b', { class: v.asExpected ? '' : 'warn' }, `${VERDICT_SIGNS[v.verdict]} ${v.property} ${v.verdict}`),
-    `, ${v.expectation}`, index >= 0 && [' at ', recordLink(run, index)],
+    `, ${v.expectation}`, recordOfVerdict(run, v),
     v.reason && h('span.quiet', `: ${v.reason}`));
 }

@@ -156,7 +156,7 @@ function lastSteps(run) {
         const end = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS); /* earlier records are from crashes and kills */
         const found = [...run.kind.keys()].slice(end + 1);
         run.lastSteps = new Map(found.map((i) => [`${run.node[i]},${nameIn(run, i)}`,
-            { step: run.what[run.whatOf[i]].label, since: Math.round(parseFloat(fieldOf(run, i, 'since')) * 1e9) }]));
+            { step: run.what[run.whatOf[i]].label, since: sinceOf(run, i) }]));
     }
     return run.lastSteps;
 }

@@ -543,14 +543,28 @@ function withRecovery(run, scene, reasons) {
     return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
 }
 
+/* The summary can name a possible cause without blaming its record, also for another violation
+ * with the same record. Between two faults, its choice counts. The other gets `isAlternative`. */
+function withChoiceOfSummary(run, violation, reasons) {
+    const [best] = reasons, { cause } = [violation, ...run.violations]
+        .find((v) => v.cause && v.record === violation.record) ?? {};
+    const words = cause?.replace(/^possible cause: /, '').replace(/ us$/, ' µs');
+    const chosen = words && best?.fault && best.weight < WEIGHTS.named &&
+        reasons.slice(1).find(({ fault, text }) => fault && text.startsWith(words));
+    const rest = reasons.slice(1).filter((reason) => reason !== chosen);
+    return chosen ? [chosen, { ...best, isAlternative: true }, ...rest] : reasons;
+}
+
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    return withRecovery(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted))).slice(0, 8 * REASONS_MAX)
+    const ordered = withLongerFirst(run, scene, withLossFirst(run, scene, sorted));
+    const told = withRecovery(run, scene, ordered).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
-        .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i).slice(0, REASONS_MAX);
+        .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i);
+    return withChoiceOfSummary(run, violation, told).slice(0, REASONS_MAX);
 }
 
 /* ---------------------------------------------------------------------------------- in words */

@@ -212,7 +212,8 @@ function processInWords(run, index) {
     const [, resource] = /^p:lock\((\d+)\)$/.exec(call) ?? []; /* records name p:try_lock(0) like p:lock(0) */
     const { label } = run.what[run.whatOf[index]], last = resource ? `a request for resource ${resource}` : call;
     if (label === 'ENDED') {
-        return { who: name, text: 'has ended', tone: 'quiet' };
+        const since = sinceOf(run, index), ago = since < run.at[index] ? 'already ' : '';
+        return { who: name, text: `${ago}ended ${timeInWords(since)}`, tone: 'quiet' };
     }
     const text = fieldOf(run, index, 'line') === '0' ? `has not started ${when}` : !call ? `has not ended ${when}`
         : label === 'CONTINUES' ? `has not ended ${when}; its last call is ${last}` /* that call can be over */

@@ -32,7 +32,11 @@ function breakLines(pen, text, width) {
 function writeLines(pen, text, y, colour, font, maxLines) {
     const size = Number(/(\d+)px/.exec(font)[1]);
     pen.font = font;
-    breakLines(pen, text, SLIDE.width - 60).slice(0, maxLines).forEach((line, i) =>
+    const lines = breakLines(pen, text, SLIDE.width - 60);
+    if (lines.length > maxLines) {
+        lines.splice(maxLines - 1, Infinity, `${lines[maxLines - 1]}…`);
+    }
+    lines.forEach((line, i) =>
         write(pen, line, SLIDE.width / 2, y + i * size * 1.3, colour, font, 'center'));
 }
 

@@ -57,6 +57,30 @@ async function remarksAreInTheHead(browser, name) {
     await page.close();
 }
 
+/* The holder ends without a record, so the page explains the violation at a later one. */
+async function verdictsNameTheirRecord(browser, name) {
+    const base = path.join(work, `record-${browser.name}`), note = 'x'.repeat(50);
+    fs.writeFileSync(`${base}.lua`, `return scenario { nodes = 3, run = mutex.coordinator {},
+        processes = { process(1, function(p) p:lock(0) p:note("${note}") p:sleep("1s") end),
+            process(2, function(p) p:sleep("5ms") p:lock(0, { timeout = "20ms" }) end) } }`);
+    const page = await open(browser, writePage(`${base}.lua`, `${base}.html`));
+    const record = await page.evaluate('viewer.app.run.violations[0].record');
+    for (const [key, tab] of [['4', '#run'], ['1', '#event']]) {
+        await page.press('v', key);
+        const text = await page.text(tab), [, found] = /granted[^#]*? at #(\d+)/.exec(text) ?? [];
+        equal(Number(found), record, `${name}: ${tab} names the record of the summary`);
+    }
+    const texts = await page.evaluate(`(() => {
+        const pen = document.createElement('canvas').getContext('2d'), texts = [];
+        pen.fillText = (text) => texts.push(text);
+        viewer.app.run.show.set(viewer.app.run.what.map(({ kind }) => Number(kind === 'NOTE')));
+        viewer.drawChart(pen, viewer.layOut(viewer.app.run, 1200, 400));
+        return texts;
+    })()`);
+    claim(texts.some((text) => /xx…$/.test(text)), `${name}: a cut note has an ellipsis`, texts);
+    await page.close();
+}
+
 async function cutPageHasVerdicts(browser, name) {
     const base = path.join(work, `cut-${browser.name}`);
     fs.writeFileSync(`${base}.lua`, `return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { duplicate = "30%", latency = exponential("1ms") },
@@ -88,4 +112,5 @@ async function gapsAreMarked(browser, name) {
     await whole.close();
 }
 
-module.exports = { gapsAreMarked, emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts };
+module.exports = { gapsAreMarked, emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead,
+    cutPageHasVerdicts, verdictsNameTheirRecord };

@@ -261,6 +261,37 @@ function recordsStandInTheRowOfTheirProcess() {
     const run = withCalls('pipe', 'local r, w = p:pipe() p:fork(function(c) c:sleep("2ms") c:write(w, "x") end) p:fork(function(c) c:read(r, 1) end)');
     const rowsOf = (label) => [...Array(run.count).keys()].filter((i) => run.what[run.whatOf[i]].label === label).map((i) => run.eventRow.get(i));
     equal([rowsOf('WAKE'), rowsOf('EXIT')], [[2, 2], [0, 1, 2]], 'a process wakes and ends in its own row');
+    const rowsIn = (other, kind) => [...other.kind.keys()]
+        .filter((i) => other.what[other.whatOf[i]].kind === kind).map((i) => other.eventRow.get(i));
+    const joins = withCalls('pipe', `p:fork(function(c) c:sleep("1ms") end)
+        p:fork(function(c) c:sleep("2ms") end) p:wait() p:wait()`);
+    equal(rowsIn(joins, 'CLIENT'), [0, 0], 'a parent waits for its children in its own row');
+    const stuck = withCalls('pipe', `local r, w = p:pipe()
+        p:fork(function(c) c:note("x") c:read(r, 1) end) p:fork(function(c) end)
+        p:wait() p:wait()`);
+    equal([rowsIn(stuck, 'NOTE'), rowsIn(stuck, 'PROCESS')], [[1], [0, 1, 2]],
+        'so do its note and its last record');
+    const three = (stack, body) => runOfText('rows', `local function f(p) ${body} end
+        return scenario { nodes = 2, run = ${stack},
+            processes = { process(1, f), process(1, f), process(1, f) } }`);
+    const locks = three('mutex.coordinator {}', 'p:lock(0) p:sleep("1ms") p:unlock(0)');
+    equal(rowsIn(locks, 'CLIENT'), [0, 1, 2, 0, 1, 2], 'a client waits and holds on its own bar');
+}
+
+function endsHaveTheirOwnTime() {
+    const run = runOfText('ended', `return scenario { nodes = 3, run = mutex.coordinator {},
+        processes = { process(1, { name = "holder" }, function(p) p:lock(0) end),
+            process(2, function(p) p:sleep("1s") p:lock(0) end) } }`);
+    equal(storyOf(run).filter((text) => text.includes('ended')),
+        ['holder already ended at 2.01 ms'], 'the record of an end is later than the end');
+}
+
+function electionsHaveTheCauseOfTheSummary() {
+    const run = runOfText('split', `return scenario { nodes = 4, run = election.bully {},
+        duration = "1s", faults = { at("10ms", cut(0, 1)), at("30ms", elect(0)),
+            at("20ms", partition({ 0, 1 }, { 2, 3 }, { lasts = "100ms" })) } }`);
+    equal(run.violations.map((v) => viewer.explain(run, v).before.split(' at ')[0]),
+        ['the network was split', 'the network was split'], 'a harmless cut does not come first');
 }
 
 const reasonsOf = (run) => explanationOf(run).reasons.map(({ text }) => text);
@@ -356,6 +387,7 @@ function servicesAreNotWithinNodes() {
 module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
+    endsHaveTheirOwnTime, electionsHaveTheCauseOfTheSummary,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };

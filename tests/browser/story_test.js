@@ -188,7 +188,8 @@ function processesHaveTheirNames() {
     const waits = runOfText('names', `local function wait(p) p:wait(p:semaphore(p.name, 0)) end
         return scenario { nodes = 1, run = channel.shared_memory {}, processes = {
             process(0, function(p) p:sleep("1ms") end), process(0, wait), process(0, { name = "carl" }, wait) } }`);
-    equal([...viewer.rowNames(waits, 0).values()], ['p2', 'carl'], 'lanes have the names of their processes');
+    equal([...viewer.rowNames(waits, 0).values()], ['p1', 'p2', 'carl'],
+        'lanes have the names of their processes');
     const locks = runOfText('locks', `local function lock(a, b) return function(p) p:lock(a) p:sleep("5ms") p:lock(b) end end
         return scenario { nodes = 2, resources = 2, run = mutex.coordinator {}, preempt = false, processes = {
             process(0, function(p) end), process(1, lock(0, 1)), process(1, { name = "bob" }, lock(1, 0)) } }`);
