@@ -552,14 +552,22 @@ char *draft_calls(const char *text, const char *code)
     source file = source_of(text), s = source_of(code);
     size_t table = scenario_table(&file), copied = 0, size;
     GString *out = g_string_new(NULL);
+    /* name -> whether a variable hides it; a long list of faults calls few functions */
+    GHashTable *known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t at = 0; (size = source_next_call(&s, &at)) > 0; at += size) {
         char *name = g_strndup(code + at, size);
-        if (!g_str_equal(name, "function") && source_has_local(&file, table, name)) {
+        void *is_hidden;
+        if (!g_hash_table_lookup_extended(known, name, NULL, &is_hidden)) {
+            is_hidden = GINT_TO_POINTER(!g_str_equal(name, "function") &&
+                                        source_has_local(&file, table, name));
+        }
+        g_hash_table_insert(known, name, is_hidden);
+        if (is_hidden) {
             g_string_append_printf(out, "%.*s_G.", (int)(at - copied), code + copied);
             copied = at;
         }
-        g_free(name);
     }
+    g_hash_table_destroy(known);
     return g_string_free(g_string_append(out, code + copied), FALSE);
 }
 
