@@ -59,7 +59,8 @@ static const struct {
     {"node", "id"},         {"node_id", "id"},           {"rank", "id"},
     {"restart", "recover"}, {"reboot", "recover"},       {"timers", "on_timer"},
     {"rate", "bandwidth"},  {"speed", "bandwidth"},      {"acquire", "lock"},
-    {"release", "unlock"},  {"try_acquire", "try_lock"},
+    {"release", "unlock"},  {"try_acquire", "try_lock"}, {"recover", "boot"},
+    {"restart", "boot"},    {"reboot", "boot"},          {"join", "boot"},
 };
 
 const char *did_you_mean(const char *found, const char *const *names, char buffer[96])

@@ -175,6 +175,20 @@ void time_use(lua_State *L, int index, time_purpose purpose)
 
 /* ------------------------------------------------------------------------------- arithmetic */
 
+/* How to write a value that fits the operand at `index`. */
+static const char *example_like(lua_State *L, int index)
+{
+    static const char *const examples[DIMENSIONS] = {
+        [DIMENSION_NUMBER] = "5 * ms",
+        [DIMENSION_DURATION] = "5 * ms",
+        [DIMENSION_RATIO] = "5 * percent; ratio / (100 * percent) is a number without a unit",
+        [DIMENSION_BYTES] = "4 * KiB",
+        [DIMENSION_RATE] = "\"10Mbit/s\"",
+    };
+    const quantity_handle *h = handle_at(L, index, HANDLE_QUANTITY);
+    return examples[h ? h->quantity.dimension : DIMENSION_NUMBER];
+}
+
 /* The operand as a quantity: a handle or a string with a unit; else an error. */
 static quantity operand(lua_State *L, int index)
 {
@@ -203,8 +217,8 @@ static quantity operand(lua_State *L, int index)
                 describe(L, 3 - index, found));
     }
     if (!(lua_type(L, index) == LUA_TNUMBER && lua_tonumber(L, index) == 0)) {
-        fail_at(L, line_of_caller(L), "%s %s; write for example 5 * ms", describe(L, index, found),
-                mistakes[error]);
+        fail_at(L, line_of_caller(L), "%s %s; write for example %s", describe(L, index, found),
+                mistakes[error], example_like(L, 3 - index));
     }
     return q;
 }
@@ -286,6 +300,17 @@ static int64_t nearest_whole(double value)
     return fits ? (int64_t)(value < 0 ? value - 0.5 : value + 0.5) : INT64_MAX;
 }
 
+/* The factor or divisor at `index`, which must be a Lua number. */
+static double number_operand(lua_State *L, int index)
+{
+    const double number = lua_tonumber(L, index);
+    if (number != number) {
+        fail_at(L, line_of_caller(L),
+                "a value with a unit cannot be multiplied or divided by nan, the result of 0/0");
+    }
+    return number;
+}
+
 /* Multiplies by a number. With an integer, also one such as 2.0, the result is exact. */
 static int scale(lua_State *L, quantity q, int factor)
 {
@@ -303,8 +328,9 @@ static int scale(lua_State *L, quantity q, int factor)
         bool over = __builtin_mul_overflow(q.value, integer, &product);
         return push_multiple(L, other, q, (double)integer, over ? INT64_MAX : product);
     }
-    volatile double product = (double)q.value * lua_tonumber(L, factor); /* no fused rounding */
-    return push_multiple(L, other, q, lua_tonumber(L, factor), nearest_whole(product));
+    const double number = number_operand(L, factor);
+    volatile double product = (double)q.value * number; /* no fused rounding */
+    return push_multiple(L, other, q, number, nearest_whole(product));
 }
 
 static int multiply(lua_State *L)
@@ -370,9 +396,11 @@ static int divide(lua_State *L)
         if (integer != 0) {
             return push_multiple(L, 1, a, 1 / (double)integer, nearest_quotient(a.value, integer));
         }
-        double quotient = lua_tonumber(L, 2) == 0 ? 1e300 : (double)a.value / lua_tonumber(L, 2);
-        double factor = lua_tonumber(L, 2) == 0 ? 0 : 1 / lua_tonumber(L, 2);
-        return push_multiple(L, 1, a, factor, nearest_whole(quotient));
+        const double divisor = number_operand(L, 2);
+        if (divisor == 0) {
+            fail_at(L, line_of_caller(L), "division by 0");
+        }
+        return push_multiple(L, 1, a, 1 / divisor, nearest_whole((double)a.value / divisor));
     }
     if (lua_type(L, 1) == LUA_TNUMBER && lua_tonumber(L, 1) != 0) {
         fail_at(L, line_of_caller(L),
@@ -394,6 +422,10 @@ static int64_t floored(int64_t a, int64_t b)
 /* As for integers: 7ms // 3ms is 2, and 7ms % 3ms is 1ms. */
 static int divide_whole(lua_State *L)
 {
+    if (lua_type(L, 2) == LUA_TNUMBER && lua_tonumber(L, 2) != 0) {
+        fail_at(L, line_of_caller(L),
+                "`//` needs two values with a unit; to divide by a number, write `/`");
+    }
     quantity a, b;
     division_operands(L, &a, &b);
     lua_pushinteger(L, floored(a.value, b.value));

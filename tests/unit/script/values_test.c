@@ -135,9 +135,17 @@ static const struct {
     {"5 * ms * ms",
      "case.lua:2: a value with a unit cannot be multiplied by 1ms, only by a number"},
     {"1e300 * s", "case.lua:2: the result is too large; a duration can be at most 100 years"},
-    {"(0/0) * s", "case.lua:2: the result is too large; a duration can be at most 100 years"},
+    {"(0/0) * s", "case.lua:2: a value with a unit cannot be multiplied or divided by nan, the "
+                  "result of 0/0"},
+    {"s / (0/0)", "case.lua:2: a value with a unit cannot be multiplied or divided by nan, the "
+                  "result of 0/0"},
+    {"s // 3", "case.lua:2: `//` needs two values with a unit; to divide by a number, write `/`"},
+    {"0.5 < 10 * percent", "case.lua:2: 0.5 has no unit; write for example 5 * percent; ratio / "
+                           "(100 * percent) is a number without a unit"},
+    {"KiB + 1", "case.lua:2: 1 has no unit; write for example 4 * KiB"},
     {"(1 << 40) * s", "case.lua:2: the result is too large; a duration can be at most 100 years"},
-    {"s / 0", "case.lua:2: the result is too large; a duration can be at most 100 years"},
+    {"s / 0", "case.lua:2: division by 0"},
+    {"s // 0", "case.lua:2: division by 0"},
     {"s / (0 * ms)", "case.lua:2: division by 0"},
     {"3000000000 * s + 3000000000 * s",
      "case.lua:2: the result is too large; a duration can be at most 100 years"},
