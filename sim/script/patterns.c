@@ -147,7 +147,11 @@ void pattern_take(lua_State *L, int index, const location *p, record_kind usual,
         }
     }
     char hint[96];
-    fail_value(L, index, p, did_you_mean(text, words, hint),
+    const bool has_programs = source_mentions(&script_of(L)->text, "external");
+    fail_value(L, index, p,
+               has_programs && usual != RECORD_INDICATION
+                   ? "; to select the lines of a program, write \"LINE\" and { type = \"NAME\" }"
+                   : did_you_mean(text, words, hint),
                "%s, a kind of record such as \"crash\", or a table such as "
                "{ received = \"GRANT\", to = 3 }",
                usual == RECORD_INDICATION ? "an operation such as \"GRANTED\""

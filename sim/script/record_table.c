@@ -235,6 +235,19 @@ static void check_kind(lua_State *L, const fact *f)
     }
 }
 
+static void check_reason(lua_State *L, const fact *f)
+{
+    name_set reasons = {.wanted = f->text};
+    char words[200];
+    for (uint32_t reason = REASON_NONE + 1; reason < REASON_KINDS; reason++) {
+        name_set_add(&reasons, record_reason_name((record_reason)reason));
+    }
+    if (reasons.found == NULL) {
+        fail_at(L, f->line, "%s.reason is never \"%.60s\"; the reasons are %s", f->path->root,
+                f->text, name_set_words(&reasons, words));
+    }
+}
+
 static void add_name_of(name_set *names, const dasim_message *m)
 {
     name_set_add(names, m->name);
@@ -292,6 +305,8 @@ static void check_comparison(void *context, const fact *f)
     }
     if (strcmp(f->name, "kind") == 0) {
         check_kind(L, f);
+    } else if (strcmp(f->name, "reason") == 0) {
+        check_reason(L, f);
     } else if (strcmp(f->name, "name") == 0) {
         check_name(L, f);
     } else if (g_strv_contains(numbers, f->name)) {
