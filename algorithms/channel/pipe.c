@@ -598,6 +598,9 @@ static int64_t call_option(dasim_node *self, const dasim_call *call, file *f)
         f->nonblock = call->value != 0;
         return 0;
     }
+    if (call->flags >= DASIM_OPTION_ERROR && call->flags <= DASIM_OPTION_PEER) {
+        return -DASIM_ENOTSOCK;
+    }
     return call->flags == DASIM_OPTION_AVAILABLE ? (int64_t)pipes_of(self)[f->pipe].bytes
                                                  : -DASIM_EINVAL;
 }

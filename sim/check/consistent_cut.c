@@ -519,6 +519,7 @@ const property consistent_cut = {
         "Only the order of messages is judged, not the values that nodes record. The cut of\n"
         "a node is the first message with the name MARKER that it sends, or else its\n"
         "RECORDED. A channel counts until its MARKER arrives, as Chandy and Lamport have it.\n"
+        "Messages of a node to itself are not judged.\n"
         "If SNAPSHOT, MARKER and RECORDED all have a field `index`, it names the snapshot, and\n"
         "snapshots may overlap. Otherwise only the first one is judged, and a further one makes\n"
         "the verdict inconclusive. So it is if the order does not decide: a node delays its\n"

@@ -146,6 +146,8 @@ Test (process_reasons, an_address_of_the_other_domain_is_a_mistake) {
 Test (process_reasons, a_pipe_has_no_addresses) {
     expect_mistake("local _, w = p:pipe() p:send_to(w, 'name', 'text')", "failed with ENOTSOCK");
     expect_mistake("local r, w = p:pipe() p:write(w, 'x') p:receive_from(r)", "with ENOTSOCK");
+    expect_mistake("p:address((p:pipe()))", "failed with ENOTSOCK");
+    expect_mistake("p:peer_address((p:pipe()))", "failed with ENOTSOCK");
 }
 
 Test (process_reasons, a_monitor_without_conditions_is_no_mutex) {
