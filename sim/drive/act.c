@@ -446,7 +446,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         break;
     case ACTION_CALL:
         fault_had_effect(p, EFFECT_DONE);
-        p->has_idle_call |= !f->config.call(f->config.context, w, a->function);
+        f->config.call(f->config.context, w, a->function);
         return; /* its own actions are counted separately */
     case ACTION_KILL: {
         bool found = f->config.kill(f->config.context, w, a->process) > 0;

@@ -97,6 +97,9 @@ typedef struct action {
     int line; /* in the scenario */
 } action;
 
+/* Does it set clocks, latencies, rates, or the speed of a node or a disk for good? */
+bool action_sets_timing(const action *a);
+
 typedef enum trigger_kind {
     TRIGGER_AT,    /* once, at `at` */
     TRIGGER_EVERY, /* at `at`, then again after each `every`, until `until`, at most `times` */
@@ -159,8 +162,7 @@ typedef struct faults_config {
     uint32_t fault_count;
     const message_rule *rules;
     uint32_t rule_count;
-    /* For ACTION_CALL. Returns true if the function has called act(). */
-    bool (*call)(void *context, world *w, int function);
+    void (*call)(void *context, world *w, int function); /* for ACTION_CALL */
     void *context;
     /* Returns the name of the message, operation or timer of a record. Not to be freed. */
     const char *(*type_name)(const world *w, const record *r);
@@ -170,6 +172,7 @@ typedef struct faults_config {
     bool has_functions;                           /* of the scenario, which can call faults_act() */
     bool on_can_act;                              /* a function for on() can reach act() */
     bool (*can_act)(void *context, int function); /* of an ACTION_CALL; NULL: none can */
+    bool (*can_set_timing)(void *context, int function); /* the same; see action_sets_timing() */
     int64_t stop_before; /* faults_stop() comes before this time; 0: it is not known */
 } faults_config;
 

@@ -61,7 +61,6 @@ typedef struct fault_progress {
     uint64_t first_hit, last_hit; /* of a message rule: SEND records; 0: none */
     uint64_t wasted;              /* messages that the rule has hit, and that were lost anyway */
     uint64_t has_missed_loss; /* of a crash that loses stable storage: a node was down already */
-    uint64_t has_idle_call;   /* of ACTION_CALL: the function has once returned without an act() */
     uint64_t has_seen_short;  /* of change(): a matching message has lacked one of its fields */
 } fault_progress;
 

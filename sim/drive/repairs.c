@@ -93,36 +93,14 @@ static bool can_speed_up(const faults *f, const action *a)
     return can;
 }
 
-/* Does it change clocks, latencies or rates for good? */
-static bool sets_timing(const action *a)
+bool action_sets_timing(const action *a)
 {
-    bool sets = a->kind == ACTION_STEP || a->kind == ACTION_DRIFT;
+    bool sets = a->kind == ACTION_STEP || a->kind == ACTION_DRIFT || a->kind == ACTION_SLOW ||
+                a->kind == ACTION_DISK;
     for (uint32_t key = 0; a->kind == ACTION_QUALITY && key < LINK_KEYS; key++) {
         sets |= (a->quality_mask & LINK_BIT(key)) && !link_keys[key].is_fault;
     }
     return sets && a->lasts == 0;
-}
-
-static bool has_changed_timing(const action *a, const fault_progress *p)
-{
-    return p->effect == EFFECT_DONE &&
-           (sets_timing(a) || (action_slowness(a) > 0 && a->lasts == 0));
-}
-
-/* Has a fault changed the timing for good? Then a function can undo this. */
-static bool is_timing_changed(const faults *f)
-{
-    const fault_state *s = fault_state_of(f, f->world);
-    bool is = false;
-    for (uint32_t i = 0; i < f->config.fault_count && !is; i++) {
-        const fault *t = &f->config.faults[i];
-        is = t->line > 0 && has_changed_timing(&t->action, &s->progress[i]);
-    }
-    for (guint i = 0; i < f->action_lines->len && !is; i++) {
-        const action_line *line = &g_array_index(f->action_lines, action_line, i);
-        is = has_changed_timing(&line->fault.action, &line->progress);
-    }
-    return is;
 }
 
 /* No timing helps nodes that have had no timer, message or sync since the stop. Those that have
@@ -134,18 +112,17 @@ static bool timing_can_matter(const faults *f)
            world_look_ahead(f->world).last_step >= 0;
 }
 
-/* `repeats`: the action has happened before; a function has acted in each call, and so has shown
- * what it does. A clock that jumps again is not repaired by this. */
+/* `repeats`: the action has happened before. A clock that jumps again is not repaired by this. */
 static bool changes_timing(const faults *f, const action *a, bool repeats)
 {
     switch (a->kind) {
     case ACTION_SLOW:
     case ACTION_DISK:
-        return a->lasts == 0 && can_speed_up(f, a);
+        return action_sets_timing(a) && can_speed_up(f, a);
     case ACTION_CALL:
-        return can_act(f, a) && (!repeats || is_timing_changed(f));
+        return f->config.can_set_timing && f->config.can_set_timing(f->config.context, a->function);
     default:
-        return sets_timing(a) && (a->kind == ACTION_QUALITY || !repeats);
+        return action_sets_timing(a) && (a->kind == ACTION_QUALITY || !repeats);
     }
 }
 
@@ -153,9 +130,7 @@ static bool can_repair(const faults *f, uint32_t i, const GArray *outages)
 {
     const fault *t = &f->config.faults[i];
     const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
-    bool repeats =
-        p->effect != EFFECT_NONE &&
-        (t->action.kind == ACTION_CALL ? !p->has_idle_call : t->trigger == TRIGGER_EVERY);
+    bool repeats = p->effect != EFFECT_NONE && t->trigger == TRIGGER_EVERY;
     return can_end_any(f, &t->action, outages) ||
            (changes_timing(f, &t->action, repeats) && timing_can_matter(f));
 }

@@ -58,16 +58,15 @@ static void on_post(void *self, world *w, uint64_t data)
 }
 
 /* ACTION_CALL of a fault. The driver of the faults calls this between events. */
-static bool on_call(void *context, world *w, int function)
+static void on_call(void *context, world *w, int function)
 {
     session *s = context;
-    guint before = s->actions->len;
     if (s->failed) {
-        return false;
+        return;
     }
     if (!scenario_call(s->scenario, w, function, s->actions)) {
         fail(s);
-        return false;
+        return;
     }
     if (s->processes) {
         processes_variables_changed(s->processes, w);
@@ -76,12 +75,16 @@ static bool on_call(void *context, world *w, int function)
         world_post(w, s->callback_driver, 0);
     }
     reach_after_function(s->reach, w);
-    return s->actions->len > before;
 }
 
 static bool can_act(void *context, int function)
 {
     return scenario_call_can_act(((session *)context)->scenario, function);
+}
+
+static bool can_set_timing(void *context, int function)
+{
+    return scenario_call_can_set_timing(((session *)context)->scenario, function);
 }
 
 /* ACTION_KILL of a fault. */
@@ -210,6 +213,7 @@ static void add_drivers(session *s)
         .call = on_call,
         .on_can_act = scenario_acting_line(of, s->world, NULL) > 0,
         .can_act = can_act,
+        .can_set_timing = can_set_timing,
         .kill = on_kill,
         .context = s,
         .type_name = record_type_name,

@@ -70,14 +70,52 @@ void callbacks_resolve(lua_State *L)
     }
 }
 
+static const char *const act_names[] = {"act", NULL};
+static const char *const timing_names[] = {"set_links",  "slow",      "disk",
+                                           "step_clock", "set_drift", NULL};
+
 /* A search does not follow the global names of the language. */
-static void look_for_act(data_search *search, const fact *f)
+static bool can_read_one_of(const fact *f, const char *const *names)
 {
-    search->has_reached_goal |=
-        fact_uses_all_globals(f) || (f->kind == FACT_READS_GLOBAL && strcmp(f->name, "act") == 0);
+    return fact_uses_all_globals(f) ||
+           (f->kind == FACT_READS_GLOBAL && g_strv_contains(names, f->name));
 }
 
-static bool reaches_act(data_search *search, int function)
+/* Is the value a function of the language with one of these names? */
+static bool is_one_of(lua_State *L, int index, const char *const *names)
+{
+    bool is = false;
+    for (; lua_iscfunction(L, index) && *names && !is; names++) {
+        lua_getglobal(L, *names);
+        is = lua_rawequal(L, index, -1);
+        lua_pop(L, 1);
+    }
+    return is;
+}
+
+static void look_for_act(data_search *search, const fact *f)
+{
+    search->has_reached_goal |= can_read_one_of(f, act_names);
+}
+
+static bool is_act(lua_State *L, int index)
+{
+    return is_one_of(L, index, act_names);
+}
+
+static void look_for_timing(data_search *search, const fact *f)
+{
+    search->has_reached_goal |= can_read_one_of(f, timing_names);
+}
+
+/* An action that sets the timing, or a function that makes such actions. */
+static bool is_timing(lua_State *L, int index)
+{
+    const action_handle *h = handle_at(L, index, HANDLE_ACTION);
+    return h ? action_sets_timing(&h->plan.action) : is_one_of(L, index, timing_names);
+}
+
+static bool reaches_goal(data_search *search, int function)
 {
     data_search_visit(search, function);
     bool reaches = search->has_reached_goal;
@@ -118,20 +156,25 @@ int callbacks_find_acting(lua_State *L)
 {
     GArray *all = script_of(L)->record_callbacks;
     script_of(L)->on_steers_processes = shares_with_processes(L);
-    lua_getglobal(L, "act");
-    data_search search = {L, look_for_act, .follows_fields = true, .goal = lua_topointer(L, -1)};
+    data_search search = {L, look_for_act, .follows_fields = true, .is_goal = is_act};
     data_search_begin(&search);
     for (guint i = 0; i < all->len; i++) {
         record_callback *callback = &g_array_index(all, record_callback, i);
         sandbox_works_for(L, callback->plan.line);
         record_check_comparisons(L, callback->function);
-        callback->can_act = reaches_act(&search, callback->function);
+        callback->can_act = reaches_goal(&search, callback->function);
         script_of(L)->on_steers_processes |= callback->can_act;
     }
     GArray *calls = script_of(L)->functions;
     for (guint i = 0; i < calls->len; i++) {
         planned_call *call = &g_array_index(calls, planned_call, i);
-        call->can_act = reaches_act(&search, call->function);
+        call->can_act = reaches_goal(&search, call->function);
+    }
+    search = (data_search){L, look_for_timing, .follows_fields = true, .is_goal = is_timing};
+    data_search_begin(&search);
+    for (guint i = 0; i < calls->len; i++) {
+        planned_call *call = &g_array_index(calls, planned_call, i);
+        call->can_set_timing = call->can_act && reaches_goal(&search, call->function);
     }
     return 0;
 }
@@ -389,6 +432,11 @@ int scenario_acting_line(const scenario *of, const world *w, const record *r)
 bool scenario_call_can_act(const scenario *s, int function)
 {
     return g_array_index(s->script->functions, planned_call, function).can_act;
+}
+
+bool scenario_call_can_set_timing(const scenario *s, int function)
+{
+    return g_array_index(s->script->functions, planned_call, function).can_set_timing;
 }
 
 bool scenario_watches(const scenario *s)

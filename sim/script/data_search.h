@@ -26,7 +26,8 @@ struct data_search {
     /* A function that only writes helpers.double does not reach the other fields of `helpers`. Then
      * on_table can be called more than once for a table. */
     bool follows_fields;
-    const void *goal; /* a search ends when it reaches the value with this address; NULL: none */
+    /* A search ends when it reaches a value for which this is true; NULL: there is none. */
+    bool (*is_goal)(lua_State *L, int index);
     bool has_reached_goal;
     int object;
     GHashTable *seen; /* addresses of the functions and tables so far; it belongs to the script */

@@ -172,6 +172,8 @@ int scenario_callback_line(const scenario *s); /* of the first on(); there must 
 /* The line of an on() for this record (NULL: any) whose function can call act(); 0: none. */
 int scenario_acting_line(const scenario *s, const world *w, const record *r);
 bool scenario_call_can_act(const scenario *s, int function); /* of an ACTION_CALL */
+/* Can it act with an action for which action_sets_timing() is true? */
+bool scenario_call_can_set_timing(const scenario *s, int function);
 /* The scenario calls back, or a property is checked during the run. The run then calls
  * scenario_show() after each record, and carries out the actions with faults_act(). If a
  * function fails, the run ends; the error is scenario_callback_error(). */

@@ -40,7 +40,7 @@ static const char *name_of(const world *w, const record *r)
 uint32_t calls, called;
 bool call_acts;
 
-static bool call(void *context, world *w, int function)
+static void call(void *context, world *w, int function)
 {
     cr_assert_eq(context, &calls);
     calls++;
@@ -49,7 +49,6 @@ static bool call(void *context, world *w, int function)
         action crash = {.kind = ACTION_CRASH, .who = {TARGET_NODE, 2, NULL}};
         faults_act(active_faults, w, &crash);
     }
-    return call_acts;
 }
 
 world_config ticking(uint32_t nodes)

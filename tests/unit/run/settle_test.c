@@ -695,6 +695,23 @@ Test (settle, a_periodic_function_can_repair_the_timing_in_a_later_call) {
     expect_grants("50ms", "every('90ms', call(function() end))", VERDICT_VIOLATED);
 }
 
+#define LATE_OR_HEAL(action)                                                                       \
+    "every('90ms', call(function() act(now() > 300 * ms and " action " or heal()) end))"
+
+Test (settle, a_function_changes_the_timing_only_with_actions_that_it_can_reach) {
+    expect_grants("50ms", LATE_OR_HEAL("faster"), VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", LATE_OR_HEAL("set_links { latency = '1ms' }"), VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", LATE_OR_HEAL("_G['set_' .. 'links'] { latency = '1ms' }"),
+                  VERDICT_INCONCLUSIVE);
+    expect_grants("50ms",
+                  "(function(make) return " LATE_OR_HEAL(
+                      "make { latency = '1ms' }") " end)(set_links)",
+                  VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "every('90ms', call(function() if now() > s then act(heal()) end end))",
+                  VERDICT_VIOLATED);
+    expect_grants("50ms", "at('300ms', later(set_links { loss = '1%' }))", VERDICT_VIOLATED);
+}
+
 #define LOST_REPLY(fault)                                                                          \
     "local function rarely() if now() < 0 then act(heal()) end end "                               \
     "return scenario { nodes = 3, run = mutex.ricart_agrawala {}, duration = '200ms', "            \
