@@ -130,6 +130,8 @@ async function schemesDiffer(browser, name, run) {
         const page = await open(browser, run.html, { scheme });
         const pixel = await page.evaluate(`[...viewer.app.charts[0].canvas.getContext('2d').getImageData(5, 5, 1, 1).data].slice(0, 3)`);
         const body = await page.evaluate('getComputedStyle(document.body).backgroundColor');
+        equal(await page.evaluate('viewer.toggleScheme(), document.getAnimations().length'), 0,
+            `${name}: leaving the ${scheme} scheme starts no animation`);
         await page.close();
         return [pixel, body];
     };
