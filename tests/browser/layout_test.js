@@ -18,6 +18,9 @@ const SIZES = [[1440, 900], [1024, 768], [390, 844]];
 const SHARES = [0, 0.35, 0.7, 1]; /* of the story: the moments that are looked at */
 const DARK_AFTER = 0.35; /* the page is light up to this moment, and dark after it */
 
+/* The checks read the layout and the canvases. Only pictures need the pixels of the window. */
+const NO_PAINTING = 'document.documentElement.style.clipPath = "inset(50%)"';
+
 async function takePicture(page, file) {
     if (file) {
         await page.nextFrame();
@@ -29,6 +32,9 @@ async function takePicture(page, file) {
 async function faultsOf(page, name, shots) {
     const found = new Map();
     const note = (where, faults) => faults.forEach((fault) => found.set(fault, [...found.get(fault) ?? [], where]));
+    if (!shots) {
+        await page.evaluate(NO_PAINTING);
+    }
     for (const [width, height] of SIZES) {
         await page.resize(width, height);
         await page.nextFrame();

@@ -35,46 +35,53 @@ function noteTexts() {
     };
 }
 
+/* Calls `find` only once for each key. */
+function remembering(find) {
+    const found = new Map();
+    return (key) => found.get(key) ?? found.set(key, find(key)).get(key);
+}
+
+const partsOf = remembering((colour) =>
+    (/^rgba?\((.*)\)$/.exec(colour)?.[1] ?? '0, 0, 0, 0').split(/[ ,/]+/).map(Number));
+const lightOf = remembering((colour) => partsOf(colour).slice(0, 3)
+    .map((c) => (c / 255 <= 0.04045 ? c / 255 / 12.92 : ((c / 255 + 0.055) / 1.055) ** 2.4))
+    .reduce((sum, c, i) => sum + c * [0.2126, 0.7152, 0.0722][i], 0));
+
 /* What a reader would complain of, in words. */
 function findFaults() {
     const faults = [], round = (box) => [box.left, box.top, box.right, box.bottom].map(Math.round).join(' ');
+    const styleOf = remembering(getComputedStyle);
 
     /* The part of the window in which an element can be seen, and whether one can scroll to the rest. */
     const page = document.scrollingElement, bottom = Math.max(innerHeight, page.scrollHeight - page.scrollTop);
-    const windows = new Map([[document.body, { left: 0, top: -page.scrollTop, right: innerWidth, bottom, scrolls: false }]]);
-    function windowOf(element) {
-        if (windows.has(element)) {
-            return windows.get(element);
+    const windowOf = remembering((element) => {
+        if (element === document.body) {
+            return { left: 0, top: -page.scrollTop, right: innerWidth, bottom, scrolls: false };
         }
-        const style = getComputedStyle(element), box = element.getBoundingClientRect();
+        const style = styleOf(element);
         const seen = { ...windowOf(style.position === 'fixed' ? document.body : element.parentElement) };
         for (const [overflow, near, far] of [[style.overflowX, 'left', 'right'], [style.overflowY, 'top', 'bottom']]) {
             if (overflow !== 'visible') {
+                const box = element.getBoundingClientRect();
                 seen[near] = Math.max(seen[near], box[near]);
                 seen[far] = Math.min(seen[far], box[far]);
                 seen.scrolls ||= /auto|scroll/.test(overflow);
             }
         }
-        windows.set(element, seen);
         return seen;
-    }
+    });
+
+    const colourBehind = remembering((element) => {
+        const colour = styleOf(element).backgroundColor;
+        return element.parentElement && (partsOf(colour)[3] ?? 1) < 0.9
+            ? colourBehind(element.parentElement) : colour;
+    });
 
     /* The colour of the text against that behind it, as WCAG defines it: 1 to 21. */
-    const contrasts = new Map();
-    function contrastOf(element) {
-        const partsOf = (colour) => (/^rgba?\((.*)\)$/.exec(colour)?.[1] ?? '0, 0, 0, 0').split(/[ ,/]+/).map(Number);
-        const lightOf = (parts) => parts.slice(0, 3).map((c) => (c / 255 <= 0.04045 ? c / 255 / 12.92 : ((c / 255 + 0.055) / 1.055) ** 2.4))
-            .reduce((sum, c, i) => sum + c * [0.2126, 0.7152, 0.0722][i], 0);
-        if (!contrasts.has(element)) {
-            let behind = element;
-            while (behind.parentElement && (partsOf(getComputedStyle(behind).backgroundColor)[3] ?? 1) < 0.9) {
-                behind = behind.parentElement;
-            }
-            const [a, b] = [getComputedStyle(element).color, getComputedStyle(behind).backgroundColor].map((colour) => lightOf(partsOf(colour)));
-            contrasts.set(element, (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05));
-        }
-        return contrasts.get(element);
-    }
+    const contrastOf = remembering((element) => {
+        const a = lightOf(styleOf(element).color), b = lightOf(colourBehind(element));
+        return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
+    });
 
     function textsOfElements() {
         const texts = [], walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = document.createRange();
@@ -85,9 +92,9 @@ function findFaults() {
                 continue;
             }
             range.selectNodeContents(node);
-            const seen = windowOf(element), hasTitle = !!element.closest('[title]');
+            const seen = windowOf(element);
             if (contrastOf(element) < 2) {
-                faults.push(`hardly visible: "${node.data.trim().slice(0, 40)}", ${getComputedStyle(element).color}`);
+                faults.push(`hardly visible: "${node.data.trim().slice(0, 40)}", ${styleOf(element).color}`);
             }
             for (const { left, top, right, bottom } of range.getClientRects()) {
                 const inset = (bottom - top) * 0.15, box = { left, top: top + inset, right, bottom: bottom - inset };
@@ -100,7 +107,7 @@ function findFaults() {
                     continue;
                 }
                 const lost = Math.max(shown.left - left, right - shown.right, shown.top - box.top, box.bottom - shown.bottom);
-                if (lost > 2 && !seen.scrolls && !hasTitle) {
+                if (lost > 2 && !seen.scrolls && !element.closest('[title]')) {
                     faults.push(`cut off: "${node.data.trim().slice(0, 40)}" at ${round(box)}, seen ${round(shown)}`);
                 }
                 texts.push({ text: node.data.trim().slice(0, 40), node, ...shown });
