@@ -172,7 +172,7 @@ typedef struct faults_config {
     bool has_functions;                           /* of the scenario, which can call faults_act() */
     bool on_can_act;                              /* a function for on() can reach act() */
     bool (*can_act)(void *context, int function); /* of an ACTION_CALL; NULL: none can */
-    bool (*can_set_timing)(void *context, int function); /* the same; see action_sets_timing() */
+    bool calls_can_set_timing;                    /* those that can act: see action_sets_timing() */
     int64_t stop_before; /* faults_stop() comes before this time; 0: it is not known */
 } faults_config;
 

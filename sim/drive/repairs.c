@@ -120,7 +120,7 @@ static bool changes_timing(const faults *f, const action *a, bool repeats)
     case ACTION_DISK:
         return action_sets_timing(a) && can_speed_up(f, a);
     case ACTION_CALL:
-        return f->config.can_set_timing && f->config.can_set_timing(f->config.context, a->function);
+        return f->config.calls_can_set_timing && can_act(f, a);
     default:
         return action_sets_timing(a) && (a->kind == ACTION_QUALITY || !repeats);
     }

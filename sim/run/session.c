@@ -82,11 +82,6 @@ static bool can_act(void *context, int function)
     return scenario_call_can_act(((session *)context)->scenario, function);
 }
 
-static bool can_set_timing(void *context, int function)
-{
-    return scenario_call_can_set_timing(((session *)context)->scenario, function);
-}
-
 /* ACTION_KILL of a fault. */
 static uint32_t on_kill(void *context, world *w, const char *name)
 {
@@ -213,7 +208,7 @@ static void add_drivers(session *s)
         .call = on_call,
         .on_can_act = scenario_acting_line(of, s->world, NULL) > 0,
         .can_act = can_act,
-        .can_set_timing = can_set_timing,
+        .calls_can_set_timing = of->calls_can_set_timing,
         .kill = on_kill,
         .context = s,
         .type_name = record_type_name,

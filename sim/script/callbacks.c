@@ -115,7 +115,7 @@ static bool is_timing(lua_State *L, int index)
     return h ? action_sets_timing(&h->plan.action) : is_one_of(L, index, timing_names);
 }
 
-static bool reaches_goal(data_search *search, int function)
+static bool reaches_act(data_search *search, int function)
 {
     data_search_visit(search, function);
     bool reaches = search->has_reached_goal;
@@ -152,6 +152,19 @@ static bool shares_with_processes(lua_State *L)
                               acting_functions(L, ACTING_PROCESS | ACTING_CALL));
 }
 
+/* All functions count, because one of them can store an action for another one. */
+static bool reaches_timing(lua_State *L)
+{
+    const int *function = acting_functions(L, ACTING_ON | ACTING_CALL | ACTING_PROCESS);
+    data_search search = {L, look_for_timing, .follows_fields = true, .is_goal = is_timing};
+    data_search_begin(&search);
+    for (; *function != LUA_NOREF && !search.has_reached_goal; function++) {
+        data_search_visit(&search, *function);
+    }
+    lua_pop(L, 1);
+    return search.has_reached_goal;
+}
+
 int callbacks_find_acting(lua_State *L)
 {
     GArray *all = script_of(L)->record_callbacks;
@@ -162,20 +175,15 @@ int callbacks_find_acting(lua_State *L)
         record_callback *callback = &g_array_index(all, record_callback, i);
         sandbox_works_for(L, callback->plan.line);
         record_check_comparisons(L, callback->function);
-        callback->can_act = reaches_goal(&search, callback->function);
+        callback->can_act = reaches_act(&search, callback->function);
         script_of(L)->on_steers_processes |= callback->can_act;
     }
     GArray *calls = script_of(L)->functions;
     for (guint i = 0; i < calls->len; i++) {
         planned_call *call = &g_array_index(calls, planned_call, i);
-        call->can_act = reaches_goal(&search, call->function);
+        call->can_act = reaches_act(&search, call->function);
     }
-    search = (data_search){L, look_for_timing, .follows_fields = true, .is_goal = is_timing};
-    data_search_begin(&search);
-    for (guint i = 0; i < calls->len; i++) {
-        planned_call *call = &g_array_index(calls, planned_call, i);
-        call->can_set_timing = call->can_act && reaches_goal(&search, call->function);
-    }
+    script_of(L)->out->calls_can_set_timing = calls->len > 0 && reaches_timing(L);
     return 0;
 }
 
@@ -432,11 +440,6 @@ int scenario_acting_line(const scenario *of, const world *w, const record *r)
 bool scenario_call_can_act(const scenario *s, int function)
 {
     return g_array_index(s->script->functions, planned_call, function).can_act;
-}
-
-bool scenario_call_can_set_timing(const scenario *s, int function)
-{
-    return g_array_index(s->script->functions, planned_call, function).can_set_timing;
 }
 
 bool scenario_watches(const scenario *s)

@@ -102,6 +102,8 @@ typedef struct scenario {
      * random numbers, and the run calls no functions of it. */
     bool serves_all_seeds;
     bool has_drawn; /* the file used random numbers while it was read */
+    /* It has a call(), and its functions can reach an action for which action_sets_timing() is true. */
+    bool calls_can_set_timing;
 
     struct script *script; /* the Lua state for functions that the run calls; private */
 } scenario;
@@ -172,8 +174,6 @@ int scenario_callback_line(const scenario *s); /* of the first on(); there must 
 /* The line of an on() for this record (NULL: any) whose function can call act(); 0: none. */
 int scenario_acting_line(const scenario *s, const world *w, const record *r);
 bool scenario_call_can_act(const scenario *s, int function); /* of an ACTION_CALL */
-/* Can it act with an action for which action_sets_timing() is true? */
-bool scenario_call_can_set_timing(const scenario *s, int function);
 /* The scenario calls back, or a property is checked during the run. The run then calls
  * scenario_show() after each record, and carries out the actions with faults_act(). If a
  * function fails, the run ends; the error is scenario_callback_error(). */

@@ -221,8 +221,7 @@ typedef struct child_name {
 typedef struct planned_call {
     int function; /* reference in Lua's registry */
     sandbox_stream random;
-    bool can_act;        /* the function can reach act() */
-    bool can_set_timing; /* ... and an action that sets the timing, or a function that makes one */
+    bool can_act; /* the function can reach act() */
 } planned_call;
 
 typedef struct named_objects named_objects;

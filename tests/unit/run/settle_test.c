@@ -698,7 +698,7 @@ Test (settle, a_periodic_function_can_repair_the_timing_in_a_later_call) {
 #define LATE_OR_HEAL(action)                                                                       \
     "every('90ms', call(function() act(now() > 300 * ms and " action " or heal()) end))"
 
-Test (settle, a_function_changes_the_timing_only_with_actions_that_it_can_reach) {
+Test (settle, functions_change_the_timing_only_with_actions_that_they_can_reach) {
     expect_grants("50ms", LATE_OR_HEAL("faster"), VERDICT_INCONCLUSIVE);
     expect_grants("50ms", LATE_OR_HEAL("set_links { latency = '1ms' }"), VERDICT_INCONCLUSIVE);
     expect_grants("50ms", LATE_OR_HEAL("_G['set_' .. 'links'] { latency = '1ms' }"),
@@ -709,6 +709,10 @@ Test (settle, a_function_changes_the_timing_only_with_actions_that_it_can_reach)
                   VERDICT_INCONCLUSIVE);
     expect_grants("50ms", "every('90ms', call(function() if now() > s then act(heal()) end end))",
                   VERDICT_VIOLATED);
+    expect_grants("50ms",
+                  "at('250ms', call(function() planned = faster end)), "
+                  "at('300ms', call(function() act(planned) end))",
+                  VERDICT_INCONCLUSIVE);
     expect_grants("50ms", "at('300ms', later(set_links { loss = '1%' }))", VERDICT_VIOLATED);
 }
 
