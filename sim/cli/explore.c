@@ -168,6 +168,11 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
         complain("%s", x->property_error);
         return EXIT_USAGE;
     }
+    if (run == NULL && !explore_check_failure(x, &error)) {
+        complain("%s", error->message);
+        g_error_free(error);
+        return EXIT_USAGE;
+    }
     explore_confirm_cases(x, modules);
     x->seconds_of_runs = now() - begin;
     GString *text = g_string_new(NULL);

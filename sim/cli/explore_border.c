@@ -100,12 +100,15 @@ static bool explore_value(border_run *r, scenario *s, int64_t value, border_verd
         r->error = g_error_copy(scenario_callback_error(s));
         fine = false;
     }
+    if (fine) {
+        g_free(explore_confirm(&x, r->modules));
+        fine = explore_check_failure(&x, &r->error);
+    }
     if (fine && explore_mistake(&x)) {
         g_set_error(&r->error, SCENARIO_ERROR, SCENARIO_ERROR_CALLBACK, "%s", explore_mistake(&x));
         fine = false;
     }
     if (fine) {
-        g_free(explore_confirm(&x, r->modules));
         *judgement = verdict_of(&x);
         r->tick = x.options.times.tick;
         r->has_other_size |= r->searches++ > 0 && r->states != x.result.states;

@@ -414,6 +414,16 @@ static bool adapt_times(exploration *x, GError **error)
     return apply_times(x, error);
 }
 
+bool explore_check_failure(exploration *x, GError **error)
+{
+    search_result *r = &x->result;
+    if (r->end != SEARCH_FAILED || r->failure_doubt == STEP_FINE || x->doubt[0] == '\0') {
+        return true;
+    }
+    r->problem = r->failure_doubt;
+    return adapt_times(x, error); /* no times solve such a problem */
+}
+
 bool explore_bound(exploration *x, const char *text, GError **error)
 {
     if (x->bounds == NULL) {

@@ -99,6 +99,9 @@ bool explore_prepare(exploration *x, scenario *s, GError **error);
 bool explore_bound(exploration *x, const char *text, GError **error);
 /* Returns false and an error if the search finds out that the scenario cannot be explored. */
 bool explore_run(exploration *x, GError **error);
+/* After explore_confirm(): the same if a step has failed with a clock that is not that of a run,
+ * and no run repeats the failure. */
+bool explore_check_failure(exploration *x, GError **error);
 void explore_clear(exploration *x);
 
 explore_verdict explore_verdict_of(const exploration *x);

@@ -184,12 +184,20 @@ void node_steps_load(node_steps *s, uint32_t node)
     steps_load_node(s->world, s->client.id, bytes + node_steps_head(s));
 }
 
+void node_steps_use_world(node_steps *s, world *w)
+{
+    s->world = w;
+    world_drive(w, &(driver){.self = s, .on_indication = on_indication, .on_record = on_record});
+    world_check_calls(w, operation_check);
+    world_set_chooser(w, choices_draw, &s->choices);
+    steps_begin(w, s->times.tick > 0);
+}
+
 node_steps *node_steps_new(world *w, uint32_t component, const client_program *clients,
                            const step_times *times, property_judge *judge)
 {
     node_steps *s = g_new0(node_steps, 1);
-    *s = (node_steps){.world = w,
-                      .component = component,
+    *s = (node_steps){.component = component,
                       .election = STACK_MAX,
                       .clients = clients,
                       .size = sizeof(client) + steps_node_size(w),
@@ -229,10 +237,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
     for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
         s->is_selective |= world_config_of(w)->stack[i].algorithm->accepts != NULL;
     }
-    world_drive(w, &(driver){.self = s, .on_indication = on_indication, .on_record = on_record});
-    world_check_calls(w, operation_check);
-    world_set_chooser(w, choices_draw, &s->choices);
-    steps_begin(w, times->tick > 0);
+    node_steps_use_world(s, w);
     return s;
 }
 
@@ -452,6 +457,9 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
         *answer = node_steps_step_message(s, message, true) ? 2 : 1;
         s->readers_in_c |= steps_clock_readers(s->world) & s->times.in_c;
         const time_watch seen = node_steps_watch_times(s, false);
+        if (world_failure(s->world) && s->problem == STEP_FINE) {
+            node_steps_doubt_failure(s, &seen);
+        }
         if (seen.ties > 0) { /* a message has only one answer */
             node_steps_omit(s, OMITS_TIES);
             *answer = 1; /* its step could not reverse them */
@@ -670,6 +678,11 @@ step_problem node_steps_problem(const node_steps *s, int64_t *need, const char *
     *need = s->need;
     *text = s->text;
     return s->problem;
+}
+
+step_problem node_steps_failure_doubt(const node_steps *s)
+{
+    return s->failure_doubt;
 }
 
 uint64_t node_steps_memory(const node_steps *s)

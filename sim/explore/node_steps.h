@@ -299,6 +299,9 @@ typedef enum step_problem {
 
 /* Why a step is not possible. `need`: see STEP_NEEDS_TICK; `text`: where the time is stored. */
 step_problem node_steps_problem(const node_steps *s, int64_t *need, const char **text);
+/* After STEP_FAILED: how the step has used a time that is not that of a run. This can be the only
+ * reason for the failure. `need` and `text` belong to this problem. STEP_FINE: it has not. */
+step_problem node_steps_failure_doubt(const node_steps *s);
 
 /* A bit for each component that has handled or indicated something in the steps until now. */
 uint32_t node_steps_used(const node_steps *s);

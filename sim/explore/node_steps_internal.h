@@ -93,10 +93,13 @@ struct node_steps {
     bool (*must_stop)(void *context); /* see node_steps_limit() */
     void *stop_context;
     step_problem problem;
+    step_problem failure_doubt; /* see node_steps_failure_doubt() */
     int64_t need;
     char text[160];
 };
 
+/* The next steps happen in this world, which must be new. */
+void node_steps_use_world(node_steps *s, world *w);
 /* The first problem counts. */
 void node_steps_refuse(node_steps *s, step_problem problem);
 const client_program *node_steps_program(const node_steps *s); /* of the present client */
@@ -159,6 +162,8 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
 /* A handler of the node has failed. If it could measure a duration that the search does not know,
  * the problem is this duration, and not the failure. */
 void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool has_read_clock);
+/* Sets `failure_doubt`. `seen`: what handlers in Lua have done with times before the failure. */
+void node_steps_doubt_failure(node_steps *s, const time_watch *seen);
 /* Notes whether the result would be another one with other large random numbers. Returns false if
  * the module then fails. */
 bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node_result *r);

@@ -735,6 +735,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     result->has_extra_grants = node_steps_have_extra_grants(nodes);
     result->problem = node_steps_problem(nodes, &result->need, &text);
     g_strlcpy(result->text, text, sizeof result->text);
+    result->failure_doubt = node_steps_failure_doubt(nodes);
     result->property = x->steps.violated;
     result->stops_clients = x->stops_clients;
     result->end = must_begin_again(x)                                          ? SEARCH_AGAIN

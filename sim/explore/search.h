@@ -172,7 +172,8 @@ typedef struct search_result {
     search_end end;
     const struct property *property; /* SEARCH_JUDGED */
     step_problem problem;
-    int64_t need; /* see node_steps_problem() */
+    step_problem failure_doubt; /* see node_steps_failure_doubt() */
+    int64_t need;               /* see node_steps_problem() */
     char text[160];
     bool may_repeat; /* some runs may never end: SEARCH_COMPLETE does not say who waits in them */
     bool is_bounded; /* states beyond a bound were left out */

@@ -412,20 +412,29 @@ static bool knows_ages(node_steps *s, const time_watch *seen)
     return s->problem == STEP_FINE;
 }
 
+/* STEP_FINE, or how a handler in Lua has compared or used a time since the start. */
+static step_problem start_problem(node_steps *s, const time_watch *seen)
+{
+    if (seen->fixed > 0) {
+        s->need = seen->fixed;
+        return STEP_NEEDS_FIXED;
+    }
+    if (seen->start_line > 0) {
+        g_snprintf(s->text, sizeof s->text, " (line %d)", seen->start_line);
+        return STEP_USES_START;
+    }
+    return STEP_FINE;
+}
+
 bool node_steps_check_start(node_steps *s, const time_watch *seen)
 {
     s->omissions |= (seen->meets_start ? OMITS_START : 0) | (seen->backdates ? OMITS_BACKDATED : 0);
     if (seen->divides_time) { /* the caller refuses that, which is the better reason */
         return true;
     }
-    if (seen->fixed > 0) {
-        s->need = seen->fixed;
-        s->problem = STEP_NEEDS_FIXED;
-    } else if (seen->start_line > 0) {
-        g_snprintf(s->text, sizeof s->text, " (line %d)", seen->start_line);
-        s->problem = STEP_USES_START;
-    }
-    return seen->fixed == 0 && seen->start_line == 0;
+    const step_problem problem = start_problem(s, seen);
+    s->problem = problem != STEP_FINE ? problem : s->problem;
+    return problem == STEP_FINE;
 }
 
 /* Can a comparison or a division change its result only at a whole tick? A difference as large as
@@ -489,16 +498,61 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
            (!can_see_start || ignores_start(s, node, input, r));
 }
 
+static bool can_have_times(const node_steps *s)
+{
+    return !s->times.is_free && s->processes == NULL;
+}
+
+void node_steps_doubt_failure(node_steps *s, const time_watch *seen)
+{
+    s->failure_doubt = seen->divides_time ? STEP_DIVIDES_TIME : start_problem(s, seen);
+    if (s->failure_doubt == STEP_FINE && seen->needs_age && !can_have_times(s)) {
+        s->failure_doubt = STEP_NEEDS_TIME;
+    }
+}
+
+/* Does a step that has failed succeed at the start of a run? Its world can no longer be used, so
+ * this trial has a new one. */
+static bool succeeds_at_start(node_steps *s, uint32_t node, uint32_t input)
+{
+    const char *message;
+    world *failed = s->world, *w = world_new(world_config_of(failed), &message);
+    if (w == NULL) {
+        return false;
+    }
+    if (steps_node_size(w) != steps_node_size(failed)) {
+        steps_add_disks(w);
+    }
+    node_steps_use_world(s, w);
+    s->max_age = max_age(s, node, input);
+    moves_to_start(s, node, input, &(node_result){.node = node}, 0);
+    const bool succeeds = world_failure(w) == NULL;
+    s->world = failed;
+    world_free(w);
+    return succeeds;
+}
+
 void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool has_read_clock)
 {
-    const bool can_have_times = !s->times.is_free && s->processes == NULL;
+    const time_watch seen = node_steps_watch_times(s, false);
+    const module_error error = world_failure(s->world) ? world_failure(s->world)->error : 0;
     const bool can_measure =
         old_times(s, node, input) > 0 &&
         times_until(s, node, INT64_MAX) + message_times(s, input, INT64_MAX) + has_read_clock >= 2;
-    if (can_have_times && can_measure && world_failure(s->world)->error == MODULE_CHECK) {
+    if (can_have_times(s) && can_measure && error == MODULE_CHECK) {
         node_steps_refuse(s, s->times.tick > 0 ? STEP_NEEDS_MEMORY : STEP_NEEDS_TIME);
     }
     node_steps_refuse(s, STEP_FAILED);
+    if (s->problem != STEP_FAILED || s->failure_doubt != STEP_FINE) {
+        return;
+    }
+    node_steps_doubt_failure(s, &seen);
+    /* After other errors, it is not safe to run the module again. */
+    const bool can_repeat = (error == MODULE_CHECK || error == MODULE_MISUSE) && !s->processes;
+    if (s->failure_doubt == STEP_FINE && s->readers_in_c != 0 && can_repeat &&
+        succeeds_at_start(s, node, input)) {
+        s->failure_doubt = STEP_NEEDS_EARLY;
+    }
 }
 
 /* Tries other values of the large random numbers. If the step sends the same, and each number

@@ -1,11 +1,19 @@
 /* Node 0 should decide only once. `when` says at which times it decides again. */
 #include <dasim.h>
 
-enum when { NEVER, AT_START, AFTER_ZERO, IN_WINDOW, AT_AGE, SENT_AT_START, FAILS_AT_START };
+enum when {
+    NEVER,
+    AT_START,
+    AFTER_ZERO,
+    IN_WINDOW,
+    AT_AGE,
+    SENT_AT_START,
+    FAILS_AT_START,
+    FAILS_LATE
+};
 enum { PROPOSE = DASIM_OWN, DECIDE = DASIM_OWN };
 
-static const dasim_param params[] = {{"when", DASIM_COUNT, NEVER, NEVER, FAILS_AT_START,
-                                      "the mistake"},
+static const dasim_param params[] = {{"when", DASIM_COUNT, NEVER, NEVER, FAILS_LATE, "the mistake"},
                                      {0}};
 
 /* A request has no limit of size in a search. */
@@ -73,6 +81,9 @@ static bool decides_again(dasim_node *self, const state *my, const proposal *p)
         return p->sent < 500000;
     case FAILS_AT_START:
         DASIM_CHECK(self, dasim_clock(self) > 2100000);
+        return false;
+    case FAILS_LATE:
+        DASIM_CHECK(self, dasim_clock(self) < 500 * DASIM_MS);
         return false;
     default:
         return false;
