@@ -25,6 +25,7 @@ uint64_t choices_draw(void *self, uint32_t purpose, uint64_t subject, uint64_t n
     if (bound == 0 || bound > CHOICE_BOUND_MAX || c->drawn == CHOICES_MAX ||
         c->combinations * bound > COMBINATIONS_MAX) {
         uint64_t before = c->large_values, count = MIN(bound - 1, UINT32_MAX - 1) + 1;
+        c->large_line = c->has_large || !c->line ? c->large_line : *c->line;
         c->has_large = true;
         c->large_count++;
         c->large_values = MIN(before * count, UINT32_MAX);

@@ -25,6 +25,8 @@ typedef struct choices {
     bool has_drawn;        /* the algorithm has; what a crash loses is a choice, too */
     bool has_large;        /* the step draws a large number */
     uint32_t large_count;  /* large numbers that it has drawn so far */
+    const int *line;       /* of the present draw, or 0; NULL: no line is known */
+    int large_line;        /* of the first large number of the step */
     int64_t drawn_timer;   /* see node_steps_drawn_timer() */
     bool is_sampled;       /* some step has drawn a large number, and not all values were tried */
     bool is_partial;       /* other values were not tried, but matter */

@@ -577,8 +577,23 @@ void explore_confirm_cases(exploration *x, catalogue *modules)
 
 static const char requests_left_out[] = "some requests or functions in `faults` are left out";
 
-/* Why a search that has seen all its states is no proof. */
-static const char *gap_of(const exploration *x)
+static const char *words_of_large_draw(const large_draw *d, GString *text)
+{
+    g_string_assign(text, "not all random numbers were tried, but they matter");
+    if (d->timer) {
+        g_string_append_printf(text, ": the timer '%s' has a random duration", d->timer);
+    }
+    if (d->line > 0) {
+        g_string_append_printf(text, " (line %d)", d->line);
+    }
+    g_string_append(text, !d->timer     ? "; draw fewer numbers, with at most 256 values each"
+                          : d->line > 0 ? "; " EXPLORE_FEW_DURATIONS
+                                        : "; draw one of a few durations, or try --untimed");
+    return text->str;
+}
+
+/* Why a search that has seen all its states is no proof. The result can be in `text`. */
+static const char *gap_of(const exploration *x, GString *text)
 {
     const search_result *r = &x->result;
     return r->starts == 0 ? "the state in which the nodes start is beyond the bound"
@@ -619,7 +634,7 @@ static const char *gap_of(const exploration *x)
            : r->omissions & OMITS_CONVERSION
                ? "a process waits in p:flock() to change the kind of its lock, and the runs in "
                  "which others overtake it then were not searched; unlock the file first"
-           : r->is_partial ? "not all random numbers were tried, but they matter"
+           : r->is_partial ? words_of_large_draw(&r->large_draw, text)
            : x->rests_on_ties
                ? "a handler compares times that are equal in the search, but can differ a little "
                  "in a run, and the search cannot exclude a violation then; add a margin to the "
@@ -805,7 +820,8 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     x->case_seeds = g_new0(uint64_t, x->scenario->cases->len);
     char *detail = NULL, *words = violating_run(x, modules, NULL, false, &detail);
     char *earlier = g_strdup(x->doubt); /* the search itself can have left something open */
-    const char *gap = earlier[0] ? earlier : gap_of(x);
+    GString *text = g_string_new(NULL);
+    const char *gap = earlier[0] ? earlier : gap_of(x, text);
     if (words && gap) { /* the search can contain this run, and be unable to judge it */
         g_snprintf(x->doubt, sizeof x->doubt, "%s%s%s; %s", words, detail ? ": " : "",
                    detail ? detail : "", gap);
@@ -815,6 +831,7 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     } else if (gap) {
         doubt(x, gap);
     }
+    g_string_free(text, TRUE);
     g_free(earlier);
     g_free(detail);
     g_free(words);

@@ -293,7 +293,7 @@ static bool apply_times(exploration *x, GError **error)
     static const char fraction[] = "; no step is short enough for a fraction of a measured time, "
                                    "so use dasim sweep if a handler calculates one";
     static const char drawn[] = "; a search cannot try all durations of a timer that is drawn from "
-                                "a distribution, so give it a fixed one, or use dasim sweep";
+                                "a distribution, so use dasim sweep, or " EXPLORE_FEW_DURATIONS;
     const step_problem problem = x->result.problem;
     char text[360];
     if (problem == STEP_COMPARES) {
@@ -308,7 +308,8 @@ static bool apply_times(exploration *x, GError **error)
                    : problem == STEP_NEEDS_TICK || problem == STEP_DIVIDES_AGE ? fraction
                                                                                : "");
     }
-    return refuse_at(x->scenario, error, 0, text);
+    const int line = problem == STEP_NEEDS_DRAWN ? x->result.large_draw.line : 0;
+    return refuse_at(x->scenario, error, line, text);
 }
 
 static bool has_foreign_module(const exploration *x)

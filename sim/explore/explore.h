@@ -33,6 +33,10 @@ typedef struct lock_search {
 
 enum { LOCK_SEARCHES = 3 };
 
+/* The remedy for a timer in Lua whose duration is drawn from a distribution. */
+#define EXPLORE_FEW_DURATIONS                                                                      \
+    "draw one of a few durations, such as (9 + me:random(11)) * ms for 10 to 20 ms"
+
 typedef struct exploration {
     scenario *scenario;
     uint32_t entries;       /* of each client of `lock_clients`; 0: as in the scenario */

@@ -222,6 +222,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .buffer = g_byte_array_new(),
                       .packed = g_byte_array_new(),
                       .times = *times};
+    s->choices.line = times->watch ? &times->watch->draw_line : NULL;
     int64_t oldest = STEPS_NOW - times->memory;
     s->after = (time_shift){.oldest = oldest, .floor = oldest};
     g_array_set_size(s->views, 1);
@@ -711,6 +712,11 @@ bool node_steps_are_sampled(const node_steps *s)
 bool node_steps_fail_at_random(const node_steps *s)
 {
     return s->fails_at_random;
+}
+
+large_draw node_steps_large_draw(const node_steps *s)
+{
+    return s->large_draw;
 }
 
 bool node_steps_are_partial(const node_steps *s)

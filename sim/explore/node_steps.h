@@ -271,6 +271,12 @@ uint64_t node_steps_memory(const node_steps *s); /* bytes */
 /* Only 0 was tried for some random numbers, but their value matters: they can have more than 256
  * values, or a handler draws more than 32 of them. */
 bool node_steps_are_partial(const node_steps *s);
+/* The first such number, or that of STEP_NEEDS_DRAWN. */
+typedef struct large_draw {
+    int line;          /* 0: it is drawn in C */
+    const char *timer; /* whose duration it is; NULL: none is known */
+} large_draw;
+large_draw node_steps_large_draw(const node_steps *s);
 /* If each large number seems to be only the duration of a timer: a typical value of
  * the longest such timer, ns. Otherwise 0 or less. */
 int64_t node_steps_drawn_timer(const node_steps *s);

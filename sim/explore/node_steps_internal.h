@@ -83,6 +83,7 @@ struct node_steps {
     GByteArray *buffer, *packed;
     char *unpacked[2]; /* a node, see node_steps_bytes() */
     choices choices;   /* of the step */
+    large_draw large_draw;
     bool hides_senders, is_selective;
     bool restarts; /* nodes can start again */
     step_times times;

@@ -751,6 +751,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     result->readers_in_c = node_steps_readers_in_c(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
+    result->large_draw = node_steps_large_draw(nodes);
     result->drawn_timer = node_steps_drawn_timer(nodes);
     tell_cases(x, &source, result);
 }

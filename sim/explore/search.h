@@ -185,6 +185,7 @@ typedef struct search_result {
     bool stops_clients;    /* the run that violates the property ends although they have requests */
     bool postpones_timer;  /* its steps that repeat do: see starvation_postpones_timer() */
     bool needs_draws;      /* they do: see starvation_needs_draws() */
+    large_draw large_draw; /* see node_steps_large_draw() */
     int64_t drawn_timer;   /* see node_steps_drawn_timer() */
     uint64_t states, transitions; /* since all nodes have started */
     uint64_t starts;              /* those of the states in which they have just started */

@@ -470,6 +470,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
         has_declared_times(s, node, input, r, has_read_clock);
         s->need = need;
         s->problem = s->problem == STEP_NEEDS_TICK && is_drawn ? STEP_NEEDS_DRAWN : s->problem;
+        s->large_draw = (large_draw){.line = is_drawn ? s->choices.large_line : 0};
         return false;
     }
     if (s->problem != STEP_FINE) {
@@ -556,8 +557,10 @@ void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool 
 }
 
 /* Tries other values of the large random numbers. If the step sends the same, and each number
- * changes a timer, returns the longest of these timers; otherwise -1. */
-static int64_t drawn_timer_of(node_steps *s, uint32_t node, uint32_t input, const node_result *r)
+ * changes a timer, returns the longest of these timers; otherwise -1. `name`: gets the
+ * name of a timer that has changed. */
+static int64_t drawn_timer_of(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
+                              const char **name)
 {
     static const time_shift none = {0};
     int64_t left[64], longest = 0;
@@ -577,6 +580,7 @@ static int64_t drawn_timer_of(node_steps *s, uint32_t node, uint32_t input, cons
             is_timed ? steps_timer_left(s->world, s->client.id, i) : node_steps_duration(s, r, i);
         if (left[i] != usual && MIN(left[i], usual) >= 0) {
             longest = MAX(longest, MAX(left[i], usual));
+            *name = steps_timer_name(s->world, i);
             changed++;
         }
     }
@@ -596,9 +600,11 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node
         return s->problem == STEP_FINE;
     }
     const uint64_t values = c->large_values;
+    const bool has_one = c->large_count == 1;
+    const char *name = NULL;
     bool same = s->times.tick == 0; /* else timers have these durations */
     if ((s->times.tick > 0 || s->times.is_free) && c->drawn_timer >= 0) {
-        const int64_t timer = drawn_timer_of(s, node, input, r);
+        const int64_t timer = drawn_timer_of(s, node, input, r, &name);
         c->drawn_timer = timer < 0 ? timer : MAX(c->drawn_timer, timer);
     }
     c->tries_all = values <= ALL_VALUES_MAX && s->tried_numbers < ALL_VALUES_RUNS;
@@ -615,6 +621,9 @@ bool node_steps_check_numbers(node_steps *s, uint32_t node, uint32_t input, node
     c->sample = 0;
     r->is_sampled = !is_complete;
     c->is_sampled |= !is_complete;
+    if (!same && !c->is_partial) {
+        s->large_draw = (large_draw){c->large_line, has_one && s->times.tick > 0 ? name : NULL};
+    }
     c->is_partial |= !same;
     if (world_failure(s->world)) {
         node_steps_refuse(s, STEP_FAILED);

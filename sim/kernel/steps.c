@@ -316,12 +316,28 @@ int64_t steps_timer_duration(const world *w, uint32_t node, uint32_t timer)
     return slot->armed != TIMER_IDLE && left > 0 ? left : 0;
 }
 
-bool steps_expire(world *w, uint32_t node, uint32_t timer, message_taker take, void *context)
+static uint32_t component_of_timer(const world *w, uint32_t timer)
 {
     uint32_t component = 0;
     while (timer >= w->stack[component].timer_first + w->stack[component].timer_count) {
         component++;
     }
+    return component;
+}
+
+const char *steps_timer_name(const world *w, uint32_t timer)
+{
+    const component_info *c = &w->stack[component_of_timer(w, timer)];
+    const char *const *names = c->algorithm->timers, *name = NULL;
+    for (uint32_t i = 0; names && names[i] && i <= timer - c->timer_first; i++) {
+        name = names[i]; /* further timers have the last name */
+    }
+    return name;
+}
+
+bool steps_expire(world *w, uint32_t node, uint32_t timer, message_taker take, void *context)
+{
+    const uint32_t component = component_of_timer(w, timer);
     const event e = {.node = node,
                      .peer = NOBODY,
                      .generation = timers_of(w, core_of(w, node))[timer].generation,

@@ -60,6 +60,7 @@ bool steps_accept(world *w, uint32_t node, uint32_t from, const sent_message *m)
 bool steps_expire(world *w, uint32_t node, uint32_t timer, message_taker take, void *context);
 
 uint32_t steps_timers(const world *w);
+const char *steps_timer_name(const world *w, uint32_t timer); /* NULL: it has none */
 /* Time until the timer expires, ns; 0 if that does not matter; -1: it is not armed. */
 int64_t steps_timer_left(const world *w, uint32_t node, uint32_t timer);
 /* If it does not matter: the duration with which the timer was armed since the node was loaded, ns;

@@ -165,6 +165,16 @@ static int me_broadcast(lua_State *L)
     return 0;
 }
 
+/* A search names the line of a draw whose values it cannot try. */
+static uint64_t draw(lua_State *L, const lua_component *c, uint64_t bound)
+{
+    time_watch *w = &c->script->time_watch;
+    w->draw_line = w->is_on ? line_of_caller(L) : 0;
+    const uint64_t value = dasim_random(c->self, bound);
+    w->draw_line = 0;
+    return value;
+}
+
 static int me_arm(lua_State *L)
 {
     lua_component *c = component_at(L, 2, "me:arm(\"retry\", \"50ms\")");
@@ -175,9 +185,8 @@ static int me_arm(lua_State *L)
     time_use(L, 3, TIME_FOR_TIMER);
     effect *e = add(L, c, EFFECT_ARM);
     e->type = timer;
-    e->after = after.kind == DISTRIBUTION_FIXED
-                   ? after.a
-                   : distribution_sample(&after, dasim_random(c->self, 0));
+    e->after =
+        after.kind == DISTRIBUTION_FIXED ? after.a : distribution_sample(&after, draw(L, c, 0));
     return 0;
 }
 
@@ -426,7 +435,7 @@ static int me_random(lua_State *L)
                     "me:random(b - a + 1)");
         }
         int64_t bound = take_integer(L, 2, &p, 1, INT64_MAX);
-        lua_pushinteger(L, (lua_Integer)dasim_random(c->self, (uint64_t)bound) + 1);
+        lua_pushinteger(L, (lua_Integer)draw(L, c, (uint64_t)bound) + 1);
         return 1;
     }
     if (lua_type(L, 2) != LUA_TTABLE && lua_type(L, 2) != LUA_TUSERDATA) {
@@ -447,7 +456,7 @@ static int me_random(lua_State *L)
     }
     lua_createtable(L, (int)wanted, 0); /* 5: those that were chosen */
     for (lua_Integer i = 1; i <= wanted; i++, count--) {
-        lua_Integer chosen = (lua_Integer)dasim_random(c->self, (uint64_t)count) + 1;
+        lua_Integer chosen = (lua_Integer)draw(L, c, (uint64_t)count) + 1;
         lua_rawgeti(L, 4, chosen);
         lua_rawseti(L, 5, i);
         lua_rawgeti(L, 4, count);

@@ -64,6 +64,7 @@ typedef struct time_watch {
     int64_t tick;        /* ns; 0: the search has no times */
     int64_t oldest;      /* a stored time up to this one is old: it can be any earlier time, too */
     bool ignores_timers; /* they expire at any moment, whatever their durations are */
+    int draw_line;       /* while a handler draws a random number; otherwise 0 */
     uint32_t reversed;   /* bit i: tie i gets the other result, see time_watch_decide() */
 
     /* What handlers have done since the search has set the members above: */
