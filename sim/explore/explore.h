@@ -33,6 +33,10 @@ typedef struct lock_search {
 
 enum { LOCK_SEARCHES = 3 };
 
+/* The remedy for a timer in Lua whose duration is drawn from a distribution. */
+#define EXPLORE_FEW_DURATIONS                                                                      \
+    "draw one of a few durations, such as (9 + me:random(11)) * ms for 10 to 20 ms"
+
 typedef struct exploration {
     scenario *scenario;
     uint32_t entries;       /* of each client of `lock_clients`; 0: as in the scenario */
@@ -99,6 +103,9 @@ bool explore_prepare(exploration *x, scenario *s, GError **error);
 bool explore_bound(exploration *x, const char *text, GError **error);
 /* Returns false and an error if the search finds out that the scenario cannot be explored. */
 bool explore_run(exploration *x, GError **error);
+/* After explore_confirm(): the same if a step has failed with a clock that is not that of a run,
+ * and no run repeats the failure. */
+bool explore_check_failure(exploration *x, GError **error);
 void explore_clear(exploration *x);
 
 explore_verdict explore_verdict_of(const exploration *x);

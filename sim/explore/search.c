@@ -735,6 +735,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     result->has_extra_grants = node_steps_have_extra_grants(nodes);
     result->problem = node_steps_problem(nodes, &result->need, &text);
     g_strlcpy(result->text, text, sizeof result->text);
+    result->failure_doubt = node_steps_failure_doubt(nodes);
     result->property = x->steps.violated;
     result->stops_clients = x->stops_clients;
     result->end = must_begin_again(x)                                          ? SEARCH_AGAIN
@@ -750,6 +751,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     result->readers_in_c = node_steps_readers_in_c(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);
     result->is_partial = node_steps_are_partial(nodes);
+    result->large_draw = node_steps_large_draw(nodes);
     result->drawn_timer = node_steps_drawn_timer(nodes);
     tell_cases(x, &source, result);
 }
