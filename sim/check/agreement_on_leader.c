@@ -234,12 +234,13 @@ static void judge_young_agreement(const leader_agreement *self, const world *w, 
 static void note_separation(void *leader, outage found)
 {
     uint32_t *id = leader;
-    bool is_its = found.kind != OUTAGE_DOWN && found.kind != OUTAGE_DISK &&
+    bool is_its = (found.kind == OUTAGE_PAUSE || found.kind == OUTAGE_CUT) &&
                   (found.node == *id || found.node == NOBODY);
     *id = is_its || found.kind == OUTAGE_SPLIT ? NOBODY : *id;
 }
 
-/* Is the leader paused, or does a fault of the network last that can separate it from others? */
+/* Is the leader paused, or does a cut or partition last that can separate it from others? A trace
+ * does not show which links lose all messages, so they do not count here. */
 static bool is_separated(const world *w, uint32_t leader)
 {
     world_each_outage(w, note_separation, &leader);
@@ -271,9 +272,10 @@ static bool judge_late_breach(const leader_agreement *self, const world *w, run_
 }
 
 /* The run has ended before a pending timeout, which can show a node that it has lost its leader. */
-static void judge_unnoticed(const world *w, uint32_t leader, finding *result)
+static void judge_unnoticed(const world *w, run_end end, uint32_t leader, finding *result)
 {
-    if (is_separated(w, leader) && result->verdict == VERDICT_HOLDS) {
+    bool has_fault = is_separated(w, leader) || end.unrecorded.messages_fail_for_ever;
+    if (has_fault && result->verdict == VERDICT_HOLDS) {
         *result = (finding){.verdict = VERDICT_INCONCLUSIVE, .at = world_now(w)};
         result->reason = g_strdup_printf("all live nodes name node %" PRIu32 ", but they can still "
                                          "notice a pause or a fault of the network that lasts",
@@ -346,7 +348,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
             judge_young_agreement(self, w, end, result);
         }
         if (end.is_short && highest != NOBODY) {
-            judge_unnoticed(w, highest, result);
+            judge_unnoticed(w, end, highest, result);
         }
         return;
     }

@@ -276,7 +276,7 @@ void world_partition(world *w, const uint16_t *group)
          w->node_count <= ARGUMENT_MAX / 2 ? w->node_count * 2 : ARGUMENT_MAX, REASON_PARTITION);
 }
 
-static void end_partition(world *w)
+void partition_end(world *w)
 {
     for (uint32_t i = 0; w->g.partitioned && i < w->node_count; i++) {
         core_of(w, i)->group = 0;
@@ -287,7 +287,7 @@ static void end_partition(world *w)
 void world_join(world *w)
 {
     if (w->g.partitioned) {
-        end_partition(w);
+        partition_end(w);
         links_changed(w, NOBODY, NOBODY, w->g.cuts > 0 ? REASON_JOIN : REASON_HEAL);
     }
 }
@@ -295,7 +295,7 @@ void world_join(world *w)
 void world_heal(world *w)
 {
     if (w->g.cuts > 0 || w->g.partitioned) {
-        end_partition(w);
+        partition_end(w);
         map_clear(&w->cuts);
         w->g.cuts = 0;
         links_changed(w, NOBODY, NOBODY, REASON_HEAL);

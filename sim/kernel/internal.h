@@ -204,6 +204,7 @@ void rules_free(world *w);
 void rules_without_faults(world *w);
 void rules_reserve(world *w, uint32_t count); /* room for so many rules */
 void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); /* emits LINKS */
+void partition_end(world *w); /* without a record */
 /* The component whose handler runs has sent a message to a node that it cannot reach: this ends the
  * run if it assumes that every message arrives. */
 void handler_needs_link(world *w, uint32_t to);

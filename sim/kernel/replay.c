@@ -36,11 +36,11 @@ static void follow_links(world *w, const record *r)
         }
         w->g.partitioned = 1;
     } else if (r->reason == REASON_JOIN) {
-        w->g.partitioned = 0;
+        partition_end(w);
     } else if (r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY) {
         map_clear(&w->cuts);
         w->g.cuts = 0;
-        w->g.partitioned = 0;
+        partition_end(w);
     } else if (r->reason == REASON_HEAL || r->reason == REASON_MEND) {
         follow_cut(w, r, false);
     }
