@@ -125,7 +125,8 @@ function readRecords(run, columns) {
     };
     run.number = addUp(readNumbers(columns.number, new Uint32Array(n)));
     run.at = addUp(readNumbers(columns.at, new Float64Array(n)));
-    run.whatOf = readNumbers(columns.what, new Uint16Array(n));
+    const Entries = run.about.what.length > 2 ** 16 ? Uint32Array : Uint16Array;
+    run.whatOf = readNumbers(columns.what, new Entries(n));
     run.node = minusOne(readNumbers(columns.node, new Int32Array(n)));
     run.peer = minusOne(readNumbers(columns.peer, new Int32Array(n)));
     run.causeNumber = readNumbers(columns.cause, new Uint32Array(n));

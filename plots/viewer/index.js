@@ -308,11 +308,11 @@ function rowsOfCallers(run, owners) {
 function indexCalls(run, owners) {
     const spans = run.spans, processes = rowsOfCallers(run, owners);
     run.eventRow = new Map();
+    processes.forEach((rows, node) => { run.rows[node] = Math.min(rows.size, ROWS_MAX); });
     for (let i = 0; i < spans.count; i++) {
         if (run.about.spanKinds[spans.kind[i]] === 'call') {
             const node = spans.node[i], row = processes.get(node).get(spans.client[i]);
             spans.row[i] = row;
-            run.rows[node] = Math.max(run.rows[node], row + 1);
             run.eventRow.set(spans.from[i], row);
             if (!spans.lasts[i]) {
                 run.eventRow.set(spans.to[i], row);
@@ -325,17 +325,17 @@ function indexCalls(run, owners) {
 
 /* index -> process, for the records that name their process. */
 function ownersOfRecords(run) {
-    const owners = new Map(), names = Array.from({ length: run.nodes }, () => []);
-    run.about.names?.forEach((name) => names[name.node].push(name));
+    const owners = new Map();
     const ownerOfRecord = (i) => {
-        const { kind, label } = run.what[run.whatOf[i]], node = run.node[i];
-        if (kind === 'NOTE') {
-            const text = bodyOf(run, i);
-            return names[node]?.findLast(({ name, since }) =>
-                since <= run.number[i] && text.startsWith(`${name}: `))?.process;
+        const { kind, label, client } = run.what[run.whatOf[i]], node = run.node[i];
+        if (kind === 'NOTE' && client !== undefined) {
+            /* The note about a kill() of an unknown name has client 0, but begins with no name. */
+            const process = indexOfClient(run, node, client, i);
+            const isOwn = bodyOf(run, i).startsWith(`${nameOfProcess(run, node, process, i)}: `);
+            return isOwn ? process : undefined;
         }
         if (kind === 'PROCESS') {
-            return indexOfClient(run, node, Number(fieldOf(run, i, 'process')), i);
+            return processOfRecord(run, i);
         }
         const isCall = (kind === 'REQUEST' || kind === 'INDICATION') &&
             serviceOf(run, i) === 'channel';

@@ -27,6 +27,10 @@ function indexOfClient(run, node, number, index) {
     return all[number]?.process ?? (all.length > 0 ? all.filter((name) => name.node === node).length + number - all.length : number);
 }
 
+/* The index of the process of a PROCESS record. Its name can be that of another process, too. */
+const processOfRecord = (run, index) =>
+    indexOfClient(run, run.node[index], Number(fieldOf(run, index, 'process')), index);
+
 /* From here on, all spans of processes have their index. */
 function indexClients(run) {
     const { spans } = run;

@@ -150,12 +150,13 @@ function drawLock(pen, run, area, lock, box, index) {
 
 /* ---------------------------------------------------------------------------------- processes */
 
-/* What processes do at the end of the run, also without a call, for example wait for a child: "node,name" -> { step, since }. */
+/* What processes do at the end of the run, also without a call, for example wait for a child:
+ * "node,process" -> { step, since }. */
 function lastSteps(run) {
     if (!run.lastSteps) {
         const end = run.kind.findLastIndex((kind) => kind !== KIND.PROCESS); /* earlier records are from crashes and kills */
         const found = [...run.kind.keys()].slice(end + 1);
-        run.lastSteps = new Map(found.map((i) => [`${run.node[i]},${nameIn(run, i)}`,
+        run.lastSteps = new Map(found.map((i) => [`${run.node[i]},${processOfRecord(run, i)}`,
             { step: run.what[run.whatOf[i]].label, since: sinceOf(run, i) }]));
     }
     return run.lastSteps;
@@ -206,7 +207,7 @@ function hasEndedInCrash(run, node, process, index) {
 
 function drawProcess(pen, run, area, process, state, isBad, index) {
     const { x, y, radius } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
-    const last = lastSteps(run).get(`${area.node},${nameOfProcess(run, area.node, process, index)}`);
+    const last = lastSteps(run).get(`${area.node},${process}`);
     const step = run.at[index] >= last?.since && !callsAgain(run, area.node, process, index) ? last.step : '';
     const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || step === 'ENDED' || (state ? state.hasEnded : hasEndedInCrash(run, area.node, process, index));
     const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : (call && wordOfCall(call)) || (step === 'WAITS' ? 'waits' : '');

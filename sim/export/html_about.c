@@ -169,6 +169,9 @@ static void add_what(GString *json, const html_run *h)
         if (is_operation && what->type >= DASIM_OWN) {
             g_string_append(json, ",\"declared\":true");
         }
+        if (what->kind == RECORD_NOTE && what->type != NOBODY) {
+            g_string_append_printf(json, ",\"client\":%" PRIu32, what->type);
+        }
         if (what->hop.from != what->hop.to) {
             g_string_append_printf(json, ",\"link\":[%u,%u]", what->hop.from, what->hop.to);
         }

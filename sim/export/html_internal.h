@@ -39,7 +39,7 @@ typedef enum html_column {
 
 /* Kind, type, component and reason of records: few combinations occur, so they are listed once. */
 typedef struct html_what {
-    uint32_t type;
+    uint32_t type; /* of a note: the number of its process, or NOBODY */
     uint16_t kind;
     uint8_t component, reason;
     route_hop hop;

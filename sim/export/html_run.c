@@ -114,11 +114,11 @@ static const dasim_message *message_of(const world *w, const record *r)
     return NULL;
 }
 
-/* The type of the others is not a name, but for example a line of source code. */
+/* The type of a note is its process. That of the others is for example a line of source code. */
 static bool has_type(const record *r)
 {
-    return r->kind != RECORD_NOTE && r->kind != RECORD_CHECK && r->kind != RECORD_SLOW &&
-           r->kind != RECORD_CLOCK && r->kind != RECORD_LINKS;
+    return r->kind != RECORD_CHECK && r->kind != RECORD_SLOW && r->kind != RECORD_CLOCK &&
+           r->kind != RECORD_LINKS;
 }
 
 static uint32_t what_of(html_run *h, const world *w, const record *r)

@@ -7,7 +7,8 @@ const { loadViewer } = require('./viewer');
 
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
-    'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost');
+    'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost',
+    'lastSteps');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -278,6 +279,32 @@ function recordsStandInTheRowOfTheirProcess() {
     equal(rowsIn(locks, 'CLIENT'), [0, 1, 2, 0, 1, 2], 'a client waits and holds on its own bar');
 }
 
+/* A lane is divided into run.rows[node] rows; a further row would lie on the next lane. */
+function rowsLieInTheirLane() {
+    for (const [callers, others] of [[1, 1], [2, 2], [1, 12], [12, 1]]) {
+        const run = runOfText('lanes', `local function calls(p) p:lock(p:mutex(p.name)) end
+            local all = { process(1, calls) }
+            for i = 1, ${callers} do all[#all + 1] = process(0, calls) end
+            for i = 1, ${others} do all[#all + 1] = process(0, function(p) p:note("x") end) end
+            return scenario { nodes = 2, run = channel.shared_memory {}, processes = all }`);
+        const places = [...[...run.eventRow].map(([i, row]) => [run.node[i], row]),
+            ...[...run.spans.row].map((row, i) => [run.spans.node[i], row]),
+            ...[...run.processes].flatMap(([node, rows]) => [...rows].map(([, r]) => [node, r]))];
+        equal(places.filter(([node, row]) => row >= run.rows[node]), [],
+            `${callers} processes with calls and ${others} without: each row lies in its lane`);
+    }
+}
+
+function equalNamesAreToldApart() {
+    const run = withCalls('pipe', `local r, w = p:pipe()
+        p:fork({ name = "w" }, function(c) c:sleep("1ms") c:note("x") c:read(r, 1) end)
+        p:fork({ name = "w" }, function(c) c:sleep("2ms") c:note("x") end) p:wait() p:wait()`);
+    const notes = [...run.kind.keys()].filter((i) => run.what[run.whatOf[i]].kind === 'NOTE');
+    equal(notes.map((i) => run.eventRow.get(i)), [1, 2], 'a note stands in the row of its process');
+    equal(['0,1', '0,2'].map((key) => viewer.lastSteps(run).get(key)?.step), ['WAITS', 'ENDED'],
+        'each process has its own last step');
+}
+
 function endsHaveTheirOwnTime() {
     const run = runOfText('ended', `return scenario { nodes = 3, run = mutex.coordinator {},
         processes = { process(1, { name = "holder" }, function(p) p:lock(0) end),
@@ -387,6 +414,7 @@ function servicesAreNotWithinNodes() {
 module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
+    rowsLieInTheirLane, equalNamesAreToldApart,
     endsHaveTheirOwnTime, electionsHaveTheCauseOfTheSummary,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,

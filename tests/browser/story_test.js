@@ -225,7 +225,9 @@ function locksAreFollowed() {
     const [monitor, condition] = viewer.systemAt(run, run.count - 1).objects;
     equal([viewer.nameOfObject(monitor), monitor.owners], ['monitor m', [1]], 'a monitor has the owner that is in it');
     equal([viewer.nameOfObject(condition), condition.waiting.map(({ process }) => process)], ['condition full of monitor m', [0]], 'a process waits for a condition, not for the monitor');
-    equal([...viewer.lastSteps(run)].map(([key, { step }]) => `${key} ${step}`), ['0,waits WAITS', '0,holds WAITS', '0,ends ENDED'], 'the stage knows what processes without a call do');
+    equal([...viewer.lastSteps(run)].map(([key, { step }]) => `${key} ${step}`),
+        ['0,0 WAITS', '0,1 WAITS', '0,2 ENDED'],
+        'the stage knows what processes without a call do');
     const late = runOfText('late', `return scenario { nodes = 2, run = channel.mailbox {}, processes = {
         process(0, function(p) p:receive() end), process(1, function(p) p:sleep("5ms") end) } }`);
     claim(late.at[late.violations[0].index] >= 5e6, 'a violation is shown when it has become certain');
