@@ -299,22 +299,41 @@ function otherCauses(reasons, best) {
     return [...new Set([...alternative, ...(all[0] === best ? all.slice(1) : [])])].slice(0, CAUSES_MAX - 1).map(({ text }) => text);
 }
 
-/* The fault that the property names, in its own words, if the page has not found it: a part of a run can lack its records. */
-function missingCause(run, { blamed, cause }, best) {
-    const isFound = indexOfRecord(run, blamed) >= 0 && best?.weight >= WEIGHTS.named;
-    return blamed > 0 && cause && !isFound ? { text: cause.replace(/^possible cause: /, ''), number: blamed } : undefined;
+/* The simulator names crashes, pauses, faults of the network and messages that have not arrived. */
+const isUnknownToSimulator = (run, { fault, m }) =>
+    !fault && (m === undefined || run.kind[run.messageEnd[m]] === KIND.RECEIVE);
+
+/* [best, others]: all causes that the property names, in its order; without any, those of the page.
+ * `found` is the best reason of the page. If it is about the record `blamed`, it tells the first
+ * cause in more words. If no record is blamed, it can come before the causes, but only if it is of
+ * a kind that they never have. */
+function causesOf(run, { blamed, cause, others = '' }, reasons) {
+    const found = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20);
+    if (!cause) {
+        return [found, otherCauses(reasons, found)];
+    }
+    const text = cause.replace(/^possible cause: /, '');
+    const rest = others.split(/(?:^|; )also possible: /).filter(Boolean);
+    if (!blamed && found && isUnknownToSimulator(run, found)) {
+        return [found, [text, ...rest]];
+    }
+    const isFound = blamed > 0 && indexOfRecord(run, blamed) >= 0 && found?.weight >= WEIGHTS.named;
+    return [isFound ? found : { text, number: blamed ?? 0 }, rest];
 }
 
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
-    const near = isDeadlock ? [] : reasonsOf(run, violation, happened), isGuess = hasNoRecord(run, violation);
-    const reasons = isGuess && near.length === 0 ? reasonsOf(run, violation, { nodes: [...Array(run.nodes).keys()], anchors: [] }) : near;
-    const found = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20), lasting = violation.lasting ?? '';
-    const missing = isDeadlock ? undefined : missingCause(run, violation, found), best = missing ?? found;
+    const near = isDeadlock ? [] : reasonsOf(run, violation, happened);
+    const isAtEnd = hasNoRecord(run, violation);
+    const own = !isAtEnd || near.length > 0 ? near
+        : reasonsOf(run, violation, { nodes: [...Array(run.nodes).keys()], anchors: [] });
+    const [best, others] = causesOf(run, violation, own), lasting = violation.lasting ?? '';
+    const isQuoted = best?.number !== undefined, reasons = isQuoted ? [best, ...own] : own;
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
-    const others = best && violation.blamed && violation.others ? violation.others.split(/(?:^|; )also possible: /).filter(Boolean) : otherCauses(reasons, best);
-    const isLater = !isSafety(violation) && best !== undefined &&
-        (missing ? missing.number > run.number[violation.index] : timeOfReason(run, best) > run.at[violation.index]);
+    const isGuess = isAtEnd || best?.number === 0;
+    const isLater = !isSafety(violation) && best !== undefined && (isQuoted
+        ? best.number > run.number[violation.index]
+        : timeOfReason(run, best) > run.at[violation.index]);
     return { violation, isLater, isGuess, what: happened.text, whatAtEnd: happened.textAtEnd,
         because: happened.because ?? '', fact: violation.unrequested?.replace(/^node/, 'Node') ?? '',
         before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };

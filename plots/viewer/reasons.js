@@ -543,28 +543,16 @@ function withRecovery(run, scene, reasons) {
     return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
 }
 
-/* The summary can name a possible cause without blaming its record, also for another violation
- * with the same record. Between two faults, its choice counts. The other gets `isAlternative`. */
-function withChoiceOfSummary(run, violation, reasons) {
-    const [best] = reasons, { cause } = [violation, ...run.violations]
-        .find((v) => v.cause && v.record === violation.record) ?? {};
-    const words = cause?.replace(/^possible cause: /, '').replace(/ us$/, ' µs');
-    const chosen = words && best?.fault && best.weight < WEIGHTS.named &&
-        reasons.slice(1).find(({ fault, text }) => fault && text.startsWith(words));
-    const rest = reasons.slice(1).filter((reason) => reason !== chosen);
-    return chosen ? [chosen, { ...best, isAlternative: true }, ...rest] : reasons;
-}
-
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
     const ordered = withLongerFirst(run, scene, withLossFirst(run, scene, sorted));
-    const told = withRecovery(run, scene, ordered).slice(0, 8 * REASONS_MAX)
+    return withRecovery(run, scene, ordered).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
-        .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i);
-    return withChoiceOfSummary(run, violation, told).slice(0, REASONS_MAX);
+        .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
+        .slice(0, REASONS_MAX);
 }
 
 /* ---------------------------------------------------------------------------------- in words */
@@ -659,6 +647,17 @@ function leadersReason(run, reason, violation) {
     return `${who} ${periodInWords(violation, ['were both leaders', 'have both been leaders'], reason.at, end)}`;
 }
 
+/* A cut in both directions has two records. */
+function cutLinksInWords(run, { node, peer, fromAt }) {
+    const isBack = (f) => f.what === 'cut' && f.node === peer && f.peer === node;
+    if (node < 0 || peer < 0) {
+        return `${linkInWords(node, peer)} were cut`;
+    }
+    return run.faults.some((fault) => isBack(fault) && fault.fromAt === fromAt)
+        ? `the link between nodes ${Math.min(node, peer)} and ${Math.max(node, peer)} was cut`
+        : `${linkInWords(node, peer)} was cut`;
+}
+
 function reasonText(run, reason, violation) {
     const { fault } = reason, at = timeInWords(reason.at);
     switch (reason.kind) {
@@ -671,7 +670,7 @@ function reasonText(run, reason, violation) {
     }
     case 'pause': return `node ${fault.node} was paused ${fault.lasts ? `from ${formatDuration(fault.fromAt)} on` : `from ${formatDuration(fault.fromAt)} to ${formatDuration(fault.toAt)}`}`;
     case 'partition': return `the network was split ${at} into ${listWords(groupsInWords(run, fault.groups))}`;
-    case 'cut': return `${linkInWords(fault.node, fault.peer)} ${fault.node < 0 || fault.peer < 0 ? 'were' : 'was'} cut ${at}`;
+    case 'cut': return `${cutLinksInWords(run, fault)} ${at}`;
     case 'suspicion': return `node ${run.node[reason.index]} began to suspect node ${reason.peer} ${at}, although node ${reason.peer} had not crashed`;
     case 'clock': return clockReason(run, reason, violation);
     case 'violation': return leadersReason(run, reason, violation);
@@ -684,9 +683,12 @@ function groupsInWords(run, groups) {
     return [...new Set(groups)].map((group) => nodesInWords(run, groups.flatMap((g, node) => (g === group ? [node] : []))));
 }
 
-/* The record of the crash, pause or lost message that the property names first; or else that of the violation itself,
- * which can be one, too. -1: there is neither. */
+/* The record of the fault that the property names first; or else the earlier one that another
+ * violation with the same record names; or else that of the violation itself, which can be a fault,
+ * too. -1: there is none of these. */
 function namedRecord(run, violation) {
-    const found = violation.blamed > 0 ? indexOfRecord(run, violation.blamed) : -1;
+    const isShared = ({ record, blamed }) => record === violation.record && blamed <= record;
+    const { blamed } = violation.cause ? violation : run.violations.find(isShared) ?? violation;
+    const found = blamed > 0 ? indexOfRecord(run, blamed) : -1;
     return found >= 0 || hasNoRecord(run, violation) ? found : violation.index;
 }

@@ -288,12 +288,12 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
         }
         g_string_prepend(text, i > 0 ? ALSO_POSSIBLE : is_uncertain ? POSSIBLE_CAUSE : "");
         reason_notes_add(s->notes, i > 0 ? PART_OTHERS : PART_CAUSE, text, text->len - before);
-        /* Nearly every election follows a fault, so a remote one says little. A page finds out
-         * itself what a split or a cut has done to an election. */
-        if ((!wait->is_common || found->closest[i].closeness > FAULT_REMOTE) &&
-            !(wait->is_election && r->kind == RECORD_LINKS)) {
-            blame(s, r);
-        }
+    }
+    /* Nearly every election follows a crash or a loss, so a remote one says little. */
+    const record *first = &found->closest[0].record;
+    bool says_little = wait->is_common && found->closest[0].closeness <= FAULT_REMOTE;
+    if (found->count > 0 && (!says_little || first->kind == RECORD_LINKS)) {
+        blame(s, first);
     }
 }
 

@@ -305,6 +305,28 @@ function equalNamesAreToldApart() {
         'each process has its own last step');
 }
 
+function causesAreThoseOfTheSummary() {
+    const told = (algorithm, faults) => {
+        const run = runOfText('listed', `return scenario { nodes = 4, duration = "100ms",
+            run = election.${algorithm} {}, links = { latency = "1ms" }, faults = { ${faults} } }`);
+        const violation = run.violations.find((v) => v.property === 'agreement_on_leader');
+        const { before, others } = viewer.explain(run, violation);
+        return [before, ...others];
+    };
+    const bully = (cut) =>
+        told('bully', `at("7ms", ${cut}), at("37ms", crash(2, { lasts = "19ms" }))`);
+    equal(told('chang_roberts', `at("25ms", cut(2, 3)), at("26ms", elect(0)),
+        at("39ms", crash(3, { lasts = "19ms" }))`),
+    ['the link from node 2 to node 3 was cut at 25.0 ms', 'node 3 crashed at 39.0 ms'],
+    'the page names each cause of the summary once, in that order');
+    equal(bully('cut(2, 3, { both = true })'),
+        ['the link between nodes 2 and 3 was cut at 7.00 ms', 'node 2 crashed at 37.0 ms'],
+        '... also a cut in both directions');
+    equal(bully('cut(any(), 3)'),
+        ['all links to node 3 were cut at 7.00 ms', 'node 2 crashed at 37.0 ms'],
+        '... and a cut of several links');
+}
+
 function endsHaveTheirOwnTime() {
     const run = runOfText('ended', `return scenario { nodes = 3, run = mutex.coordinator {},
         processes = { process(1, { name = "holder" }, function(p) p:lock(0) end),
@@ -414,7 +436,7 @@ function servicesAreNotWithinNodes() {
 module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
-    rowsLieInTheirLane, equalNamesAreToldApart,
+    rowsLieInTheirLane, equalNamesAreToldApart, causesAreThoseOfTheSummary,
     endsHaveTheirOwnTime, electionsHaveTheCauseOfTheSummary,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,

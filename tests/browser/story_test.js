@@ -38,7 +38,7 @@ const EXPLANATIONS = {
     'faults/maekawa_reorder': /at the same time\. Before that, INQUIRE from node 4 overtook its VOTE .* on the way to node 3\.$/,
     'faults/naimi_trehel_loss': /never get it\. Before that, REQUEST .* from node 0 to node 1 was lost at 11\.0 ms\.$/,
     'faults/token_ring_duplicate': /at the same time\. Before that, TOKEN .* from node 0 reached node 1 twice, the second time at 21\.0 ms\.$/,
-    'faults/bully_reorder': /^Node 0 names node 1, but the highest live node is 2; .* Before that, COORDINATOR .* from node 1 was delayed by 50\.0 ms on its way to node 0\. Another possible cause: node 2, the leader, crashed at 10\.0 ms and recovered at 50\.0 ms without its volatile state\.$/,
+    'faults/bully_reorder': /^Node 0 names node 1, but the highest live node is 2; .* Before that, COORDINATOR .* from node 1 was delayed by 50\.0 ms on its way to node 0\. Another possible cause: node 2 crashed at 10\.0 ms, and the ELECTION .* was lost at 21\.0 ms, because its receiver was down\.$/,
     'faults/chang_roberts_loss': /^No node names a leader, but the highest live node is 4\. Before that, ELECTION .* from node 2 to node 3 was lost at 13\.0 ms\.$/,
     'textbook/blocked_commit': /uncertain for ever\. A possible cause: node 0 crashed at 1\.50 s\.$/,
     'textbook/causal_order': /^Node 2 delivers 2 before 1\. Before that, DATA .* from node 0 was delayed by 9\.00 s on its way to node 2\.$/,
@@ -126,8 +126,11 @@ function copyHidesNoRecovery() {
 
 function oldRecoveryIsNoCause() {
     const run = runOf('../tests/browser/causes/old_recovery');
-    const words = viewer.explanationInWords(viewer.explain(run, run.violations.find(({ property }) => property === 'agreement_on_leader')));
+    const [words, listed] = ['one_leader_per_term', 'agreement_on_leader'].map((name) => viewer
+        .explanationInWords(viewer.explain(run, run.violations.find((v) => v.property === name))));
     claim(words.includes('split') && !words.includes('crashed'), 'an old recovery does not stand beside a partition', words);
+    claim(/Before that, the network was split .* Another possible cause: node 2 crashed/
+        .test(listed), '... and comes after it if the summary names both', listed);
 }
 
 /* One property was expected to hold and is violated later; the other one has no expectation. */
