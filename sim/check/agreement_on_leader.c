@@ -336,6 +336,8 @@ static moment_of_run last_change(const leader_agreement *self, const world *w, u
     return since;
 }
 
+enum { SLOW_MESSAGES_MIN = 12 }; /* in a row; an election on a ring of four nodes needs as many */
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const leader_agreement *self = state;
@@ -382,6 +384,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                                duration_format(since.at).text);
         append_missing_call(reason, self, w, wrong, since.record);
     }
+    /* A message in flight can complete the election, if there was time for only a few like it. */
+    end.is_short |=
+        setbacks_has_overdue(self->setbacks, w, (world_now(w) - calm_since(w)) / SLOW_MESSAGES_MIN);
     *result = finding_at_end(end, since.record, since.at, reason);
     result->lacks_request = note == 0 && lacks_call(self, wrong);
 }

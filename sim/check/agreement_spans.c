@@ -64,6 +64,9 @@ void agreement_spans_record(agreement_spans *s, const record *r, uint32_t leader
     int64_t sent;
     if (r->kind == RECORD_SLOW || r->kind == RECORD_CLOCK) {
         agreement_spans_begin(s, r->at);
+    } else if (r->kind == RECORD_LINKS && r->reason == REASON_QUALITY) {
+        map_clear(s->sent);
+        map_clear(s->fastest);
     } else if (r->kind == RECORD_SEND && (r->node == leader || r->peer == leader)) {
         map_put(s->sent, r->number, r->at);
     } else if (r->kind == RECORD_RECEIVE && map_take(s->sent, r->cause, &sent)) {

@@ -5,8 +5,9 @@
  * A span begins with the agreement, and begins again with each event that can explain its end: a
  * fault, a call of an election, or a lost message of the leader. A span does not count if, at its
  * end, a message from or to the leader has been in flight for longer than the fastest one on its
- * way. Then a random delay can be the cause. But if messages fail for ever, a lost or late message
- * explains nothing, because it can happen again. Only the end of the run shows which case applies.
+ * way since the last change of links. Then a random delay can be the cause. But if messages fail
+ * for ever, a lost or late message explains nothing, because it can happen again. Only the end of
+ * the run shows which case applies.
  */
 #ifndef DASIM_CHECK_AGREEMENT_SPANS_H
 #define DASIM_CHECK_AGREEMENT_SPANS_H

@@ -299,7 +299,7 @@ record followups_deferred(const followups *f, uint32_t node, uint64_t arrival)
                : (record){0};
 }
 
-record followups_overdue(const followups *f, int64_t now, const bool *is_paused)
+record followups_overdue(const followups *f, int64_t now, int64_t slow, const bool *is_paused)
 {
     const uint64_t added = f->backlog.added;
     map *ends = map_new(); /* record of a SEND -> time of its arrival; -1: it was lost */
@@ -318,5 +318,5 @@ record followups_overdue(const followups *f, int64_t now, const bool *is_paused)
         }
     }
     map_free(ends);
-    return (now - oldest.at) / 2 > longest ? oldest : (record){0};
+    return (now - oldest.at) / 2 > longest || longest > slow ? oldest : (record){0};
 }

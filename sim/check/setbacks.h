@@ -117,6 +117,9 @@ void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node);
 moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wait *wait,
                             GString *text);
 
+/* Is there a message as for followups_overdue()? */
+bool setbacks_has_overdue(const setbacks *s, const world *w, int64_t slow);
+
 /* Was a message to or from this node lost after the record `since`, and has no other one of its
  * type arrived on its way since then? */
 bool setbacks_has_lost(const setbacks *s, uint32_t node, uint64_t since);

@@ -977,3 +977,46 @@ Test (settle, a_fault_after_the_duration_changes_no_verdict) {
         g_free(text);
     }
 }
+
+static void expect_agreement(const char *keys, const char *settle, verdict wanted)
+{
+    char *text =
+        g_strdup_printf("return scenario { duration = '1s', settle = '%s', %s }", settle, keys);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, "agreement_on_leader")->finding.verdict, wanted, "%s", text);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (settle, an_election_has_not_failed_while_a_delayed_message_can_complete_it) {
+    static const char keys[] =
+        "nodes = 4, links = { fifo = true, latency = uniform('1ms', '20ms') }, "
+        "run = election.chang_roberts { failure_detector = failure_detector.heartbeat {} }, "
+        "faults = { delay('ELECTED', each(), '700ms', { to = 1 }), "
+        "at('300ms', cut(3, 2, { lasts = '5s' })) }";
+    expect_agreement(keys, "700ms", VERDICT_INCONCLUSIVE);
+    expect_agreement(keys, "10s", VERDICT_HOLDS);
+}
+
+Test (settle, an_election_needs_time_for_several_slow_messages) {
+    static const char keys[] =
+        "nodes = 4, links = { fifo = true, latency = '1ms' }, run = election.chang_roberts { "
+        "failure_detector = failure_detector.heartbeat {}, patience = '300ms' }, "
+        "faults = { at('980ms', slow(3, '300ms', { lasts = '5s' })), "
+        "at('999ms', set_links({ loss = '100%' }, { to = 3, lasts = '50ms' })), "
+        "delay('ELECTION', each(), '700ms', { to = 1 }), "
+        "delay('ELECTION', each(), '700ms', { from = 1 }) }";
+    expect_agreement(keys, "1500ms", VERDICT_INCONCLUSIVE);
+    expect_agreement(keys, "10s", VERDICT_HOLDS);
+}
+
+Test (settle, a_link_that_stays_slow_does_not_excuse_a_change_of_the_leader) {
+    static const char keys[] =
+        "nodes = 3, links = { fifo = true, latency = '10ms' }, "
+        "run = mutex.coordinator { request_timeout = '100ms', lease = '300ms', epochs = true, "
+        "election = election.bully { announce_every = '200ms', contest = true } }, "
+        "workload = lock_clients { think = exponential('100ms'), hold = '80ms' }, "
+        "faults = { at('700ms', set_links({ latency = '400ms' }, { from = 0 })) }";
+    expect_agreement(keys, "2s", VERDICT_INCONCLUSIVE);
+    expect_agreement(keys, "10s", VERDICT_VIOLATED);
+}
