@@ -90,6 +90,20 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
     g_string_free(text, TRUE);
 }
 
+static void print_error(border_run *r, int64_t value)
+{
+    char buffer[32];
+    GString *text = g_string_new(NULL);
+    g_string_append_printf(text, "  %-10s cannot be searched\n      ",
+                           value_text(r, value, buffer));
+    gsize from = text->len;
+    append_visible(text, r->error->message);
+    mark_false_verdicts(text, from);
+    g_string_append_c(text, '\n');
+    print(r, text->str);
+    g_string_free(text, TRUE);
+}
+
 /* Searches all runs of the scenario. Returns false, and r->error, if that is not possible. */
 static bool explore_value(border_run *r, scenario *s, int64_t value, border_verdict *judgement)
 {
@@ -154,6 +168,9 @@ static border_verdict judge(void *context, int64_t value)
     scenario *s = load_with(r, value, &r->error);
     if (s) {
         explore_value(r, s, value, &judgement);
+    }
+    if (r->error && r->has_begun) { /* an error at the first value ends the command */
+        print_error(r, value);
     }
     r->has_unknown |= judgement == BORDER_UNKNOWN;
     scenario_free(s);

@@ -22,7 +22,7 @@ static void append_failure(const exploration *x, GString *text)
                            x->config.stack[f->component].algorithm->name,
                            module_error_words(f->error), module_function_name(f->function),
                            f->node);
-    append_visible(text, f->text);
+    append_visible(text, explore_failure_text(x));
     mark_false_verdicts(text, from);
     if (f->error == MODULE_CHECK && f->line > 0) {
         g_string_append_printf(text, " (line %d)", (int)f->line);

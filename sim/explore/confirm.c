@@ -59,11 +59,16 @@ static bool repeats_draws(const exploration *x)
            (x->result.needs_draws || x->result.is_partial || repeats_samples(x));
 }
 
+static char *original_text(const scenario *s)
+{
+    const source_file *file = &g_array_index(s->sources, source_file, 0);
+    return g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
+}
+
 /* The error names lines of `draft`, which the user never sees. */
 static char *with_original_line(const scenario *s, const char *error, const char *draft)
 {
-    const source_file *file = &g_array_index(s->sources, source_file, 0);
-    char *original = g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
+    char *original = original_text(s);
     char *words = draft_original_error(draft, error, s->file, original);
     g_free(original);
     return words;
@@ -209,13 +214,78 @@ static uint64_t seeds_of(const exploration *x, uint32_t attempt)
     return draws_order || has_random_steps(x) ? most : 1;
 }
 
+/* Skips a number and its unit. */
+static const char *after_number(const char *text)
+{
+    const bool is_number = g_ascii_isdigit(text[*text == '-']);
+    text += is_number;
+    while (is_number && (g_ascii_isalnum(*text) || *text == '.')) {
+        text++;
+    }
+    return text;
+}
+
+static bool has_same_words(const char *a, const char *b)
+{
+    while (*(a = after_number(a)) == *(b = after_number(b)) && *a != '\0') {
+        a++, b++;
+    }
+    return *a == *b;
+}
+
+/* Has the run of `draft` failed at the same place as the search? The texts can differ, because they
+ * can contain the clock. But their words distinguish two assertions in one line. */
+static bool fails_at_same_place(const exploration *x, const trial *t, const char *draft)
+{
+    const module_failure *run = &t->found, *search = &t->module;
+    if (run->component != search->component || !has_same_words(run->text, search->text)) {
+        return false;
+    }
+    char *original = original_text(x->scenario);
+    const bool same = run->line == search->line || /* for example in another file */
+                      draft_original_line(draft, (int)run->line, original) == (int)search->line;
+    g_free(original);
+    return same;
+}
+
+/* When the step happens, in a search with times. */
+static int64_t time_of(const exploration *x, guint step)
+{
+    return step_at(x, step)->at * x->options.times.tick;
+}
+
+/* Compares what the trial does not. If the clock can be the reason, the time matters, too:
+ * some attempts make the steps late, and a run goes on after them. */
+static bool has_same_failure(const exploration *x, const trial *t, const char *draft)
+{
+    const bool doubts = explore_doubts_failure(x);
+    const guint steps = x->result.steps->len;
+    if (doubts && x->options.times.tick > 0 && steps > 0 && t->found.at != time_of(x, steps - 1)) {
+        return false;
+    }
+    const bool needs_place = x->result.end == SEARCH_FAILED && t->module.error == MODULE_CHECK &&
+                             (doubts || !t->is_of_function);
+    return !needs_place || g_str_equal(t->found.text, t->module.text) ||
+           fails_at_same_place(x, t, draft);
+}
+
+/* The text of the search can contain its clock, which no run has. */
+static void keep_failure(exploration *x, const trial *t, const char *draft)
+{
+    if (x->result.end == SEARCH_FAILED && fails_at_same_place(x, t, draft)) {
+        x->result.reason = t->is_of_function ? with_original_line(x->scenario, t->found.text, draft)
+                                             : g_strdup(t->found.text);
+    }
+}
+
 /* Does the draft fail as the search says? `text` can be NULL. */
 static bool fails_alike(const exploration *x, trial *t, const char *text)
 {
     answers *a = x->result.answers;
     const run_observer compares = answers_observer(a);
     const run_options options = {.observers = &compares, .observer_count = a != NULL};
-    return text && trial_fails(t, text, &options) && (!a || answers_are_repeated(a));
+    return text && trial_fails(t, text, &options) && (!a || answers_are_repeated(a)) &&
+           has_same_failure(x, t, text);
 }
 
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
@@ -238,6 +308,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
                .events = REPEATED_EVENTS,
                .loss = LOSS_PERMANENT, /* any loss is allowed */
                .property = explore_violated(x),
+               .any_text = true,
                .is_of_function = x->result.end == SEARCH_RAISES || explore_mistake(x)};
     const module_failure *failure = world_failure(x->world);
     t.module = failure ? *failure : t.module;
@@ -257,6 +328,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
     }
     if (same) {
         keep_reason(x, t.reason);
+        keep_failure(x, &t, text);
         keep_warning(x, &t, text);
     } else if (text && t.error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
@@ -658,12 +730,6 @@ static bool can_lack_requests(exploration *x, catalogue *modules)
     return can;
 }
 
-/* When the step happens, in a search with times. */
-static int64_t time_of(const exploration *x, guint step)
-{
-    return step_at(x, step)->at * x->options.times.tick;
-}
-
 /* No run of the scenario goes on after this time. */
 static int64_t end_of_runs(const exploration *x)
 {
@@ -795,7 +861,11 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         const bool ends = x->result.repeats == x->result.steps->len;
         const bool needs_run =
             ends || x->result.postpones_timer || repeats_draws(x) || schedule_can_pass_message(x);
-        char *words = violating_run(x, modules, violated ? violated : a_failure, false, &reason);
+        /* Another run does not show that these steps also fail with the clock of a run. */
+        char *words =
+            explore_doubts_failure(x)
+                ? NULL
+                : violating_run(x, modules, violated ? violated : a_failure, false, &reason);
         if (ends) {
             keep_reason(x, reason);
         }
@@ -858,7 +928,8 @@ const char *explore_mistake(const exploration *x)
         /* Only errors of handlers in Lua, and assertions of foreign modules, have no line. */
         const module_failure *f = world_failure(x->world);
         bool is_foreign = x->config.stack[f->component].algorithm->foreign;
-        return f->error == MODULE_CHECK && f->line == 0 && !is_foreign ? f->text : NULL;
+        return f->error == MODULE_CHECK && f->line == 0 && !is_foreign ? explore_failure_text(x)
+                                                                       : NULL;
     }
     const process_steps *p = x->options.processes;
     return x->result.end == SEARCH_RAISES && process_steps_view(p, x->result.raised)->is_mistake

@@ -384,6 +384,12 @@ static bool adapt_times(exploration *x, GError **error)
                    "never, test that first",
                    depends_on_start, duration_format(r->need).text);
         return refuse(x->scenario, error, "run", text);
+    case STEP_FAILS_LATE:
+        g_snprintf(text, sizeof text,
+                   "%s: a handler in C fails with the late clock of a search, but not at the "
+                   "start; if a stored time of 0 means never, test that first",
+                   depends_on_start);
+        return refuse(x->scenario, error, "run", text);
     case STEP_DIVIDES_TIME:
         return refuse(
             x->scenario, error, "run",
@@ -415,10 +421,20 @@ static bool adapt_times(exploration *x, GError **error)
     return apply_times(x, error);
 }
 
+const char *explore_failure_text(const exploration *x)
+{
+    return x->result.reason ? x->result.reason : world_failure(x->world)->text;
+}
+
+bool explore_doubts_failure(const exploration *x)
+{
+    return x->result.end == SEARCH_FAILED && x->result.failure_doubt != STEP_FINE;
+}
+
 bool explore_check_failure(exploration *x, GError **error)
 {
     search_result *r = &x->result;
-    if (r->end != SEARCH_FAILED || r->failure_doubt == STEP_FINE || x->doubt[0] == '\0') {
+    if (!explore_doubts_failure(x) || x->doubt[0] == '\0') {
         return true;
     }
     r->problem = r->failure_doubt;

@@ -103,9 +103,13 @@ bool explore_prepare(exploration *x, scenario *s, GError **error);
 bool explore_bound(exploration *x, const char *text, GError **error);
 /* Returns false and an error if the search finds out that the scenario cannot be explored. */
 bool explore_run(exploration *x, GError **error);
-/* After explore_confirm(): the same if a step has failed with a clock that is not that of a run,
- * and no run repeats the failure. */
+/* After explore_confirm(): the same if explore_doubts_failure(), and no run repeats the steps with
+ * this failure. */
 bool explore_check_failure(exploration *x, GError **error);
+/* Has a step failed, and can the clock of the search be the only reason? */
+bool explore_doubts_failure(const exploration *x);
+/* After SEARCH_FAILED: the text of the failure; that of the run, if one has repeated it. */
+const char *explore_failure_text(const exploration *x);
 void explore_clear(exploration *x);
 
 explore_verdict explore_verdict_of(const exploration *x);

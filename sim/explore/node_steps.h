@@ -296,6 +296,7 @@ typedef enum step_problem {
     STEP_NEEDS_FIXED,  /* a handler compares its clock with `need`, a time since the start */
     STEP_USES_START,   /* a handler uses a time as a duration; `text` names the line */
     STEP_NEEDS_EARLY,  /* a handler does something else if its clock shows `need` ns */
+    STEP_FAILS_LATE,   /* a handler fails with the clock of the search, but not at the start */
     STEP_DIVIDES_TIME, /* a handler divides a time since the start */
     STEP_ENDLESS,      /* the node sends messages to itself without end */
     STEP_LOSES,        /* a process loses a resource, and would react to that */

@@ -202,7 +202,8 @@ typedef struct search_result {
     GByteArray *bodies;
     GArray *timers;          /* search_timer */
     struct answers *answers; /* that a repetition of this run must have; NULL: any */
-    char *reason;       /* why a property of the scenario is false in this run; NULL: not known */
+    char *reason;       /* why a property of the scenario is false in this run, or the text of its
+                         * failure; NULL: not known */
     uint32_t omissions; /* OMITS_... */
     uint32_t used;      /* see node_steps_used() */
     const char *uncertain_answer; /* see node_steps_uncertain_answer() */

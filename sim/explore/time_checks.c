@@ -552,7 +552,7 @@ void node_steps_note_failure(node_steps *s, uint32_t node, uint32_t input, bool 
     const bool can_repeat = (error == MODULE_CHECK || error == MODULE_MISUSE) && !s->processes;
     if (s->failure_doubt == STEP_FINE && s->readers_in_c != 0 && can_repeat &&
         succeeds_at_start(s, node, input)) {
-        s->failure_doubt = STEP_NEEDS_EARLY;
+        s->failure_doubt = STEP_FAILS_LATE;
     }
 }
 

@@ -1,5 +1,6 @@
 #include "shrink/trial.h"
 
+#include "base/cut_text.h"
 #include "observe/breaches.h"
 #include "run/session.h"
 #include "run/summary.h"
@@ -212,7 +213,7 @@ static bool is_same_module_failure(const module_failure *a, const trial *t)
     const module_failure *b = &t->module;
     size_t length = last_calls_length(a);
     const bool has_text = t->is_own ? is_same_reason(a->text, b->text) : !strcmp(a->text, b->text);
-    return a->error == b->error && (a->error != MODULE_CHECK || has_text) &&
+    return a->error == b->error && (a->error != MODULE_CHECK || t->any_text || has_text) &&
            length == last_calls_length(b) && strncmp(a->calls, b->calls, length) == 0;
 }
 
@@ -403,6 +404,24 @@ static bool counts_as_failure(const trial *t, draft_outcome outcome)
     return outcome == DRAFT_FAILS || (outcome == DRAFT_HAS_NEW_REASON && t->any_reason);
 }
 
+/* As in a search, the error of a handler in Lua is a failure without a line. Its text lacks the
+ * final "(ping in on_message on node 0 ...)". */
+static module_failure failure_in(const run_result *result)
+{
+    module_failure f = {0};
+    const char *end = result->status == RUN_CALLBACK ? g_strrstr(result->explanation, " (") : NULL;
+    if (world_failure(result->world)) {
+        f = *world_failure(result->world);
+    } else if (end) {
+        world_last_handler(result->world, &f);
+        f.at = world_now(result->world);
+        const int length = (int)(end - result->explanation);
+        g_snprintf(f.text, sizeof f.text, "%.*s", length, result->explanation);
+        mark_cut(f.text, sizeof f.text, length);
+    }
+    return f;
+}
+
 bool trial_fails(trial *t, const char *text, const run_options *options)
 {
     run_options choices = options ? *options : (run_options){0};
@@ -427,6 +446,7 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     }
     draft_outcome outcome = result ? outcome_of(t, result) : DRAFT_WORKS;
     bool fails = counts_as_failure(t, outcome);
+    t->found = result ? failure_in(result) : (module_failure){0};
     t->runs += result != NULL;
     t->all_events += result ? result->events : 0;
     g_free(t->error);

@@ -38,6 +38,7 @@ typedef struct trial {
     char *own_words;       /* that a property() has returned; NULL: the failure is another one */
     bool is_own;           /* the scenario has made the check: with a property() or an assertion */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
+    bool any_text;         /* the caller compares the text of a failed module, in `found` */
     bool any_reason;       /* drafts can break further assumptions, or lack a request */
     bool is_replay;        /* drafts are meant to repeat the first run up to its failure */
     bool has_error;        /* a function of the scenario fails in the first run, too */
@@ -65,6 +66,7 @@ typedef struct trial {
     int missed_requests; /* that no node has received, for example because it was down */
     act_count acts;
 
+    module_failure found; /* in the last run; all 0 if no module has failed */
     char *error; /* the last run was refused because a function of the scenario failed with this
                   * message; NULL: it was not */
 

@@ -6,7 +6,7 @@
 -- explore --set when=4 | 1 | node 0 receives PROPOSAL value=8
 -- explore --set when=5 | 2 | depends on the time since the start of the run
 -- explore --set when=6 | 2 | depends on the time since the start of the run
--- explore --set when=7 | 2 | start of the run: it does something else if its clock shows
+-- explore --set when=7 | 2 | start of the run: a handler in C fails with the late clock of a search
 return scenario {
   nodes = 3, run = consensus.modules_in_c { when = param("when", 0) }, duration = "1s",
   links = { latency = uniform("1ms", "50ms") },
