@@ -102,7 +102,7 @@ typedef struct scenario {
      * random numbers, and the run calls no functions of it. */
     bool serves_all_seeds;
     bool has_drawn; /* the file used random numbers while it was read */
-    /* It has a call(), and its functions can reach an action for which action_sets_timing() is true. */
+    /* It has a call(), and its functions can reach an action that sets the timing for good. */
     bool calls_can_set_timing;
 
     struct script *script; /* the Lua state for functions that the run calls; private */
