@@ -336,8 +336,6 @@ static moment_of_run last_change(const leader_agreement *self, const world *w, u
     return since;
 }
 
-enum { SLOW_MESSAGES_MIN = 12 }; /* in a row; an election on a ring of four nodes needs as many */
-
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const leader_agreement *self = state;
@@ -385,8 +383,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         append_missing_call(reason, self, w, wrong, since.record);
     }
     /* A message in flight can complete the election, if there was time for only a few like it. */
-    end.is_short |=
-        setbacks_has_overdue(self->setbacks, w, (world_now(w) - calm_since(w)) / SLOW_MESSAGES_MIN);
+    end.is_short |= setbacks_has_overdue(self->setbacks, w, calm_since(w));
     *result = finding_at_end(end, since.record, since.at, reason);
     result->lacks_request = note == 0 && lacks_call(self, wrong);
 }

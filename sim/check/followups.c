@@ -299,12 +299,13 @@ record followups_deferred(const followups *f, uint32_t node, uint64_t arrival)
                : (record){0};
 }
 
-record followups_overdue(const followups *f, int64_t now, int64_t slow, const bool *is_paused)
+record followups_overdue(const followups *f, int64_t now, int64_t since, const bool *is_paused)
 {
+    enum { MESSAGES_MIN = 12 }; /* in a row; an election on a ring of four nodes needs as many */
     const uint64_t added = f->backlog.added;
     map *ends = map_new(); /* record of a SEND -> time of its arrival; -1: it was lost */
     record oldest = {0};
-    int64_t longest = 0, end;
+    int64_t longest = 0, longest_since = 0, end;
     for (uint64_t i = added; i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
         record r = backlog_at(f, i);
         if ((r.kind == RECORD_RECEIVE || r.kind == RECORD_LOST) && r.cause > 0) {
@@ -312,11 +313,13 @@ record followups_overdue(const followups *f, int64_t now, int64_t slow, const bo
         } else if (r.kind == RECORD_SEND && f->components >> r.component & 1) {
             if (map_take(ends, r.number, &end)) {
                 longest = MAX(longest, end - r.at);
+                longest_since = MAX(longest_since, end - MAX(r.at, since));
             } else if (!is_paused[r.peer]) {
                 oldest = r;
             }
         }
     }
     map_free(ends);
-    return (now - oldest.at) / 2 > longest || longest > slow ? oldest : (record){0};
+    bool are_slow = longest_since > (now - since) / MESSAGES_MIN;
+    return (now - oldest.at) / 2 > longest || are_slow ? oldest : (record){0};
 }

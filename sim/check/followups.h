@@ -69,8 +69,8 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
  * there, after which `node` sent nothing either. Number 0: none. */
 record followups_deferred(const followups *f, uint32_t node, uint64_t arrival);
 /* The oldest message that is still in flight at the time `now`, if it has taken more than twice as
- * long as any other, or if another one has taken longer than `slow`. Messages to paused nodes do
- * not count. It has no body. Number 0: none. */
-record followups_overdue(const followups *f, int64_t now, int64_t slow, const bool *is_paused);
+ * long as any other, or if another one has been in flight for more than a twelfth of the time after
+ * `since`. Messages to paused nodes do not count. It has no body. Number 0: none. */
+record followups_overdue(const followups *f, int64_t now, int64_t since, const bool *is_paused);
 
 #endif

@@ -118,7 +118,7 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
                             GString *text);
 
 /* Is there a message as for followups_overdue()? */
-bool setbacks_has_overdue(const setbacks *s, const world *w, int64_t slow);
+bool setbacks_has_overdue(const setbacks *s, const world *w, int64_t since);
 
 /* Was a message to or from this node lost after the record `since`, and has no other one of its
  * type arrived on its way since then? */

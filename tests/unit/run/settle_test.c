@@ -1010,6 +1010,14 @@ Test (settle, an_election_needs_time_for_several_slow_messages) {
     expect_agreement(keys, "10s", VERDICT_HOLDS);
 }
 
+Test (settle, messages_that_were_slow_before_faults_stopped_do_not_postpone_a_verdict) {
+    expect_agreement("nodes = 4, links = { latency = '10ms' }, "
+                     "run = election.bully { announce_every = '10ms', timeout = '50ms' }, "
+                     "faults = { at(0, elect(0)), at('100ms', pause(1, { lasts = '500ms' })), "
+                     "at('900ms', partition { 0 }), at('950ms', elect(0)) }",
+                     "2s", VERDICT_VIOLATED);
+}
+
 Test (settle, a_link_that_stays_slow_does_not_excuse_a_change_of_the_leader) {
     static const char keys[] =
         "nodes = 3, links = { fifo = true, latency = '10ms' }, "
