@@ -320,6 +320,6 @@ record followups_overdue(const followups *f, int64_t now, int64_t since, const b
         }
     }
     map_free(ends);
-    bool are_slow = longest_since > (now - since) / MESSAGES_MIN;
+    bool are_slow = since < now && longest_since > (now - since) / MESSAGES_MIN;
     return (now - oldest.at) / 2 > longest || are_slow ? oldest : (record){0};
 }
