@@ -26,6 +26,7 @@ function indexRun(run) {
     const owners = ownersOfRecords(run);
     indexSpans(run, owners);
     indexRowsOfRecords(run, owners);
+    moveEntriesToGrants(run); /* the record HOLDS has its row now */
     indexPositions(run);
     indexMoments(run);
     run.violations = run.about.verdicts
@@ -287,6 +288,27 @@ function indexSpans(run, owners) {
             to: spans.lasts[i] ? Infinity : spans.to[i] };
         spans.row[i] = above + which;
         run.rows[node] = Math.max(run.rows[node], above + which + 1);
+    }
+}
+
+/* A process records that it holds a resource after the grant to its node. Properties and the story
+ * name the grant, so the wait ends there, too. */
+function moveEntriesToGrants(run) {
+    const { spans } = run, grants = new Map(); /* record HOLDS -> record GRANTED */
+    const is = (i, kind) => run.about.spanKinds[spans.kind[i]] === kind && spans.client[i] >= 0;
+    const labelOf = (index) => run.what[run.whatOf[index]]?.label;
+    for (let i = 0; i < spans.count; i++) {
+        const end = spans.to[i], grant = run.cause[end];
+        if (is(i, 'waits') && !spans.lasts[i] && spans.toAt[i] === run.at[grant] &&
+            labelOf(end) === 'HOLDS' && labelOf(grant) === 'GRANTED') {
+            grants.set(end, grant);
+            spans.to[i] = Math.max(grant, spans.from[i]);
+        }
+    }
+    for (let i = 0; i < spans.count; i++) {
+        if (is(i, 'holds')) {
+            spans.from[i] = grants.get(spans.from[i]) ?? spans.from[i];
+        }
     }
 }
 

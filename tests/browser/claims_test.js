@@ -433,6 +433,21 @@ function servicesAreNotWithinNodes() {
     equal(['external', 'a'].map(wordsOf), ['1 message and 1 to services', '1 message and 1 within nodes'], 'requests of programs to services are counted separately');
 }
 
+function processesHoldFromTheirGrant() {
+    const run = runOfText('second_holder', `local function worker(p) p:lock(0) p:sleep("50ms") end
+        return scenario { nodes = 3, links = { latency = "1ms" }, duration = "40ms",
+            run = mutex.coordinator { coordinator = 0, request_timeout = "10ms",
+                alive_timeout = "5ms" },
+            processes = { process(1, { name = "a" }, worker), process(2, { name = "b" }, worker),
+                process(2, function(p) end) },
+            faults = { delay("HOLD", nth(1), "20ms") } }`);
+    const { index } = viewer.mainViolation(run), holders = viewer.spansAt(run, 'holds', index);
+    equal([index - 1, index].map((i) => viewer.situationInWords(run, i)),
+        ['n1 holds the resource; b waits.', 'n1 and b hold the resource.'],
+        'a process holds the resource from the grant to its node');
+    equal(viewer.wrongAt(run, index, holders).rivals.sort(), [1, 2], 'both holders are marked');
+}
+
 module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
@@ -440,4 +455,5 @@ module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     endsHaveTheirOwnTime, electionsHaveTheCauseOfTheSummary,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
-    editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted };
+    editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
+    processesHoldFromTheirGrant };
