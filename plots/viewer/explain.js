@@ -170,6 +170,9 @@ const nodesOfProcess = (run, name) => [...run.processNames].filter(([, names]) =
 
 const beginsWithProcess = (run, reason) => [...run.processNames.values()].some((names) => names.some(({ name }) => reason.startsWith(`${name} `)));
 
+const asSentence = (run, clause) =>
+    (beginsWithProcess(run, clause) ? `Process ${clause}` : capitalised(clause));
+
 /* "node 2 has not", "only node 1 does": such a reason takes its verb from the statement of the property. */
 const ELLIPSIS = /(?:\b(?:not|cannot|never|do|does|did|has|have|had|is|are|was|were|can|will)|n't)(?: yet| either| too| so)?$/;
 
@@ -184,7 +187,7 @@ function reasonInWords(run, violation) {
     if (property && ELLIPSIS.test(reason)) {
         return `${capitalised(property[1])}, but ${reason}`;
     }
-    const isClause = reason.split(' ').length > 2, begins = beginsWithProcess(run, reason) ? `Process ${reason}` : capitalised(reason);
+    const isClause = reason.split(' ').length > 2, begins = asSentence(run, reason);
     return oldValueInWords(run, violation, reason) ?? raceInWords(reason) ?? overtakingInWords(reason) ?? (isClause ? begins
         : `It is not true that ${property?.[1] ?? `the run keeps ${inWords(violation.property)}`}${reason ? `: ${reason}` : ''}`);
 }
@@ -225,12 +228,37 @@ function endlessWaitsInWords(run, spans) {
     return `${clientsInWords(run, spans)} ${isOne ? 'waits' : 'wait'} for ${what} and never ${isOne ? 'gets' : 'get'} ${areMany ? 'them' : 'it'}`;
 }
 
+/* The endless waits that the words about a holder do not explain: they are not for its resource,
+ * and not for one whose holder waits for it, directly or through others. */
+function waitsNotBehind(run, holder) {
+    const { holders } = waitsAt(run, run.count - 1), waits = endlessWaits(run);
+    const blocked = new Set(numbersAfter('resource', holder).map(Number));
+    for (const resource of blocked) { /* also visits those that it adds */
+        for (const { node, client } of waits.filter((span) => span.resource === resource)) {
+            holders.filter((span) => span.node === node && span.client === client)
+                .forEach((span) => blocked.add(span.resource));
+        }
+    }
+    return waits.filter((span) => !blocked.has(span.resource));
+}
+
+/* What the property says about a holder is the cause only if it explains all waits. Otherwise it
+ * is a fact, and the page also looks for the reasons of the other waits. */
+function blameHolder(run, { holder, unrequested }) {
+    const words = holder ?? unrequested, others = waitsNotBehind(run, words);
+    const nodes = [...new Set([...nodesNamed(run, words),
+        ...nodesOfProcess(run, words.split(' ')[0]), ...others.map(({ node }) => node)])];
+    return holder && others.length === 0 ? { nodes, because: holder }
+        : { nodes, fact: asSentence(run, words) };
+}
+
 /* Was a property() false at the end of the run, without naming a record? It then has the last one, which has no part in it. */
 function hasNoRecord(run, { reason, record, at }) {
     return /^".*?" is false at the end of the run/.test(reason ?? '') && record === run.about.records && at === run.about.ended;
 }
 
-/* { text, nodes, anchors, because, textAtEnd, leaders }: anchors are the events from which the nodes concluded that they may act.
+/* { text, nodes, anchors, because, fact, textAtEnd, leaders }: anchors are the events from which
+ * the nodes concluded that they may act.
  * textAtEnd also names the clients that begin to wait in vain later. */
 function whatHappened(run, violation) {
     const { property, index } = violation;
@@ -255,9 +283,9 @@ function whatHappened(run, violation) {
     } else if (property === 'every_request_granted') {
         const spans = endlessWaits(run).filter((span) => span.since <= index || (span.at <= run.about.until && !isServedAfter(run, span, index)));
         if (spans.length > 0) {
-            const { holder: because, unrequested } = violation, holder = because ?? unrequested;
             const happened = { ...of(endlessWaitsInWords(run, spans), spans), textAtEnd: endlessWaitsInWords(run, endlessWaits(run)) };
-            return holder ? { ...happened, because, nodes: [...nodesNamed(run, holder), ...nodesOfProcess(run, holder.split(' ')[0])] } : happened; /* the rest is about the holder */
+            const hasHolder = violation.holder ?? violation.unrequested;
+            return hasHolder ? { ...happened, ...blameHolder(run, violation) } : happened;
         }
     }
     if (property === 'every_access_completed') {
@@ -277,7 +305,8 @@ function whatHappened(run, violation) {
 }
 
 /* { what, because, fact, before, isLater, isGuess, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation
- * consists of, such as the waits of a deadlock, or ''. fact: a grant without a request, which need not be the cause, or ''.
+ * consists of, such as the waits of a deadlock, or ''.
+ * fact: a grant without a request, or a holder, which need not be the cause of all waits, or ''.
  * before: the most unusual event before the violation, or ''. isLater: that event came only
  * after an endless wait had begun. isGuess: no record leads from the violation to that event.
  * others: a list of the other possible causes. lasting: the faults that last until the end, or ''.
@@ -335,6 +364,7 @@ function makeExplanation(run, violation) {
         ? best.number > run.number[violation.index]
         : timeOfReason(run, best) > run.at[violation.index]);
     return { violation, isLater, isGuess, what: happened.text, whatAtEnd: happened.textAtEnd,
-        because: happened.because ?? '', fact: violation.unrequested?.replace(/^node/, 'Node') ?? '',
+        because: happened.because ?? '',
+        fact: happened.fact ?? capitalised(violation.unrequested ?? ''),
         before: best?.text ?? '', others, lasting: isTold ? '' : lasting, nodes: happened.nodes, reasons };
 }

@@ -448,6 +448,23 @@ function processesHoldFromTheirGrant() {
     equal(viewer.wrongAt(run, index, holders).rivals.sort(), [1, 2], 'both holders are marked');
 }
 
+function holdersExplainOnlyTheirWaits() {
+    const told = (first, faults) => {
+        const run = runOfText('two_causes', `return scenario { nodes = 4, resources = 2,
+            run = mutex.coordinator { coordinator = 0 }, links = { latency = "1ms" },
+            processes = { process(1, function(p) p:lock(0) end),
+                process(2, function(p) ${first} p:sleep("5ms") p:lock(0) end),
+                process(3, function(p) p:sleep("10ms") p:lock(1) end) }, faults = { ${faults} } }`);
+        const violation = run.violations.find((v) => v.property === 'every_request_granted');
+        return viewer.explanationInWords(viewer.explain(run, violation));
+    };
+    const lost = told('', 'drop("GRANT", nth(1), { to = 3 })'), chain = told('p:lock(1)', '');
+    claim(/get them\. Node 1 has held resource 0 .* GRANT .* to node 3 was lost/.test(lost),
+        'a holder is not the cause of a wait for another resource', lost);
+    claim(chain.includes('get them, because node 1 has held resource 0'),
+        '... unless the holder of that resource waits for it', chain);
+}
+
 module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
@@ -456,4 +473,5 @@ module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
+    holdersExplainOnlyTheirWaits,
     processesHoldFromTheirGrant };
