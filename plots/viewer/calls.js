@@ -502,7 +502,7 @@ function callInWords(run, index) {
         return null;
     }
     const request = call.isRequest ? call : run.calls.get(call.partner) ?? call, answer = call.isRequest ? null : call;
-    const who = nameOfProcess(run, call.node, call.process, index);
+    const who = processInSentence(run, call.node, call.process, index);
     const object = objectName(run, call.isRequest ? index : Math.max(call.partner, 0), request);
     if (answer && isFailure(answer)) {
         const error = ERRORS[-answer.value];
@@ -576,7 +576,7 @@ function failedCall({ name, module, flags }) {
 /* The receiver: a node, and 2^32 times the number of the process + 1 if it is a certain one. */
 function receiverOf(run, request, index) {
     const node = request.value % 2 ** 32, process = Math.floor(request.value / 2 ** 32);
-    return process > 0 ? nameOfProcess(run, node, process - 1, index) : `n${node}`;
+    return process > 0 ? processInSentence(run, node, process - 1, index) : `n${node}`;
 }
 
 const MAILBOX_WORDS = {

@@ -166,7 +166,7 @@ function raceInWords(reason) {
 /* The reason without its parts about faults (sim/observe/verdict.h), which are told as what was unusual. */
 const ownReason = ({ reason, cause, others, lasting }) => [cause, others, lasting].filter(Boolean).reduce((text, part) => text.replace(`${part}; `, ''), reason ?? '');
 
-const nodesOfProcess = (run, name) => [...run.processNames].filter(([, names]) => names.some((own) => own.name === name)).map(([key]) => Number(key.split(',')[0]));
+const nodesOfProcess = (run, name) => [...run.namesakes.get(name)?.keys() ?? []];
 
 const beginsWithProcess = (run, reason) => [...run.processNames.values()].some((names) => names.some(({ name }) => reason.startsWith(`${name} `)));
 
@@ -192,10 +192,13 @@ function reasonInWords(run, violation) {
         : `It is not true that ${property?.[1] ?? `the run keeps ${inWords(violation.property)}`}${reason ? `: ${reason}` : ''}`);
 }
 
-/* "Nodes 1 and 2", or "Processes left and right" if the clients are processes with names. */
+/* "Nodes 1 and 2", or "Processes left and right" if the clients are processes with names. If they
+ * share a name, their nodes are enough, unless they share a node, too. */
 function clientsInWords(run, spans) {
     const names = spans.map((span) => nameOfClient(run, span));
-    const areNamed = names.every(Boolean) && new Set(names).size === names.length;
+    const differBy = (keyOf) => new Set(spans.map(keyOf)).size === spans.length;
+    const areNamed = names.every(Boolean) && (!differBy(({ node }) => node) ||
+        differBy((span) => nameOfClient(run, span, nameOfProcess)));
     return areNamed ? `Process${names.length > 1 ? 'es' : ''} ${listWords(names)}` : capitalised(nodesInWords(run, spans.map((span) => span.node)));
 }
 
@@ -246,8 +249,9 @@ function waitsNotBehind(run, holder) {
  * is a fact, and the page also looks for the reasons of the other waits. */
 function blameHolder(run, { holder, unrequested }) {
     const words = holder ?? unrequested, others = waitsNotBehind(run, words);
-    const nodes = [...new Set([...nodesNamed(run, words),
-        ...nodesOfProcess(run, words.split(' ')[0]), ...others.map(({ node }) => node)])];
+    const named = nodesNamed(run, words);
+    const own = named.length > 0 ? named : nodesOfProcess(run, words.split(' ')[0]);
+    const nodes = [...new Set([...own, ...others.map(({ node }) => node)])];
     return holder && others.length === 0 ? { nodes, because: holder }
         : { nodes, fact: asSentence(run, words) };
 }

@@ -349,12 +349,9 @@ function indexCalls(run, owners) {
 function ownersOfRecords(run) {
     const owners = new Map();
     const ownerOfRecord = (i) => {
-        const { kind, label, client } = run.what[run.whatOf[i]], node = run.node[i];
-        if (kind === 'NOTE' && client !== undefined) {
-            /* The note about a kill() of an unknown name has client 0, but begins with no name. */
-            const process = indexOfClient(run, node, client, i);
-            const isOwn = bodyOf(run, i).startsWith(`${nameOfProcess(run, node, process, i)}: `);
-            return isOwn ? process : undefined;
+        const { kind, label } = run.what[run.whatOf[i]];
+        if (kind === 'NOTE') {
+            return processOfNote(run, i);
         }
         if (kind === 'PROCESS') {
             return processOfRecord(run, i);

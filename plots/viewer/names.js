@@ -3,12 +3,15 @@
 function indexNames(run) {
     run.placeOf = new Map(); /* node -> name of its place */
     run.processNames = new Map(); /* "node,process" -> [{ since, name }]: children use an index one after the other */
+    run.namesakes = new Map(); /* name -> node -> the indices of the processes with that name */
     for (const { node, process, since, name } of run.about.names ?? []) {
         const key = `${node},${process}`;
         if (process < 0) {
             run.placeOf.set(node, name);
         } else {
             run.processNames.set(key, [...run.processNames.get(key) ?? [], { since, name }]);
+            const nodes = run.namesakes.get(name) ?? new Map();
+            run.namesakes.set(name, nodes.set(node, (nodes.get(node) ?? new Set()).add(process)));
         }
     }
     /* Fields that give their node a role if they are not 0, or whose values are roles. */
@@ -30,6 +33,15 @@ function indexOfClient(run, node, number, index) {
 /* The index of the process of a PROCESS record. Its name can be that of another process, too. */
 const processOfRecord = (run, index) =>
     indexOfClient(run, run.node[index], Number(fieldOf(run, index, 'process')), index);
+
+/* The index of the process that has made a note, or undefined. The note about a kill() of an
+ * unknown name has client 0, but begins with no name. */
+function processOfNote(run, index) {
+    const { client } = run.what[run.whatOf[index]], node = run.node[index];
+    const process = client === undefined ? undefined : indexOfClient(run, node, client, index);
+    const isOwn = bodyOf(run, index).startsWith(`${nameOfProcess(run, node, process, index)}: `);
+    return isOwn ? process : undefined;
+}
 
 /* From here on, all spans of processes have their index. */
 function indexClients(run) {
@@ -56,19 +68,41 @@ function nameOfProcess(run, node, process, index = run.count) {
     return run.processNames.get(`${node},${process}`)?.findLast(({ since }) => since <= number)?.name ?? `process ${process}`;
 }
 
-/* The name of the child that starts after the record. */
-const nameOfChild = (run, node, process, index) =>
-    run.processNames.get(`${node},${process}`)?.find(({ since }) => since >= run.number[index])?.name ?? `process ${process}`;
-
-/* The name of the process that is the client of a lock. NULL: it is the only one of its node, and the scenario gives it no name. */
-function nameOfClient(run, { node, client, since }) {
-    const given = givenNames(run, node);
-    return client >= 0 ? nameOfProcess(run, node, client, since) : given.length === 1 && namesOnNode(run, node).length === 1 ? given[0] : null;
+/* As in the summary: "b on node 2" if another node has a b; "b (process 1)" if its own node has
+ * another one. */
+function distinctName(run, node, process, name) {
+    const nodes = run.namesakes.get(name), own = nodes?.get(node);
+    return !own ? name : name + (own.size > 1 ? ` (process ${process})` : '') +
+        (nodes.size > 1 ? ` on node ${node}` : '');
 }
 
-/* The reason of a violation names processes as "left (line 3)", or at the beginning of a clause. */
-function namesProcess(reason, name) {
-    return ` ${reason}`.includes(` ${name} (line `) || reason.split('; ').some((clause) => clause.replace(/^at \S+ \S+ /, '').startsWith(`${name} `));
+/* The name for a sentence. A label needs only nameOfProcess(), because it has its own place. */
+const processInSentence = (run, node, process, index) =>
+    distinctName(run, node, process, nameOfProcess(run, node, process, index));
+
+/* The name of the child that starts after the record. */
+function nameOfChild(run, node, process, index) {
+    const names = run.processNames.get(`${node},${process}`);
+    const name = names?.find(({ since }) => since >= run.number[index])?.name;
+    return distinctName(run, node, process, name ?? `process ${process}`);
+}
+
+/* The name of the process that is the client of a lock. NULL: it is the only one of its node, and the scenario gives it no name. */
+function nameOfClient(run, { node, client, since }, nameOf = processInSentence) {
+    const isNamed = client >= 0 ||
+        (givenNames(run, node).length === 1 && namesOnNode(run, node).length === 1);
+    return isNamed ? nameOf(run, node, Math.max(client, 0), since) : null;
+}
+
+/* The reason of a violation names processes as "left (line 3)", or at the beginning of a clause.
+ * It can add the words of distinctName(). */
+function namesProcess(reason, name, node, process) {
+    const bare = reason.replaceAll(`${name} (process ${process})`, () => name)
+        .replaceAll(`${name} on node ${node} `, () => `${name} `);
+    const isSubject = (clause) => clause.startsWith(`${name} `) &&
+        !/^ (\(process|on node) \d/.test(clause.slice(name.length));
+    return ` ${bare}`.includes(` ${name} (line `) ||
+        bare.split('; ').some((clause) => isSubject(clause.replace(/^at \S+ \S+ /, '')));
 }
 
 /* A link, or several of them: an end of -1 stands for any node. */

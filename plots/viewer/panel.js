@@ -169,7 +169,11 @@ function fieldValue(run, field, state, changed) {
 /* ---------------------------------------------------------------------------------------- why */
 
 function clientName(run, span) {
-    return span.client >= 0 && span.kind !== 'access' ? `${nameOfProcess(run, span.node, span.client, span.since)} on n${span.node}` : `n${span.node}`;
+    if (span.client < 0 || span.kind === 'access') {
+        return `n${span.node}`;
+    }
+    const name = processInSentence(run, span.node, span.client, span.since);
+    return `${name.replace(/ on node \d+$/, '')} on n${span.node}`;
 }
 
 function whyBlock(run, index) {

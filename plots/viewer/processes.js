@@ -359,7 +359,8 @@ function drawProcessStage(pen, run, width, height, moment) {
             const name = pen.measureText(nameOfProcess(run, area.node, process, index)).width;
             taken.push({ x: place.x - place.radius, y: place.y - place.radius, width: 2 * place.radius, height: 2 * place.radius },
                 { x: place.x - name / 2, y: place.y + place.radius, width: name, height: 1.6 * size });
-            const isNamed = named.some((reason) => namesProcess(reason, nameOfProcess(run, area.node, process, index)));
+            const isNamed = named.some((reason) => namesProcess(reason,
+                nameOfProcess(run, area.node, process, index), area.node, process));
             drawProcess(pen, run, area, process, system.processes.get(`${area.node},${process}`), isNamed, index);
         }
         currentCalls(run, system, moment, index).forEach((call) => drawCall(pen, run, area, system, boxes, call, taken));

@@ -186,15 +186,20 @@ function tellRecords(run, all) {
 /* A note of a process begins with its name. */
 function noteInWords(run, index, who) {
     const text = bodyOf(run, index), name = namesOnNode(run, run.node[index]).find((own) => text.startsWith(`${own}: `));
-    return { who: `${name ?? who}:`, text: name ? text.slice(name.length + 2) : text, tone: /: killed by SIG[A-Z]+$/.test(text) ? 'lost' : 'good' };
+    const process = processOfNote(run, index);
+    const author = process >= 0 ? processInSentence(run, run.node[index], process, index) : name;
+    return { who: `${author ?? who}:`, text: name ? text.slice(name.length + 2) : text,
+        tone: /: killed by SIG[A-Z]+$/.test(text) ? 'lost' : 'good' };
 }
 
 const CLIENT_STEPS = { WAITS: 'waits for', HOLDS: 'holds', QUITS: 'no longer waits for', REFUSES: 'does not need' };
 
 function clientInWords(run, index, other) {
     const step = run.what[run.whatOf[index]].label, node = run.node[index];
-    const nameOf = (field) => nameOfProcess(run, node, fieldOf(run, index, field), index), client = Number(fieldOf(run, index, 'client'));
-    const who = client >= 0 ? nameOfProcess(run, node, indexOfClient(run, node, client, index), index) : other;
+    const nameOf = (field) => processInSentence(run, node, fieldOf(run, index, field), index);
+    const client = Number(fieldOf(run, index, 'client'));
+    const who = client >= 0
+        ? processInSentence(run, node, indexOfClient(run, node, client, index), index) : other;
     return step === 'JOINS' ? { who: nameOf('process'), text: `sees that ${nameOf('child')} has ended`, tone: 'quiet' }
         : { who, text: `${CLIENT_STEPS[step]} resource ${fieldOf(run, index, 'resource')}`, tone: 'quiet' };
 }
@@ -202,9 +207,10 @@ function clientInWords(run, index, other) {
 const nameIn = (run, index) => readable(fieldOf(run, index, 'name')?.slice(1, -1) ?? '') || 'A process';
 
 function processInWords(run, index) {
-    const name = nameIn(run, index), call = readable(fieldOf(run, index, 'call')?.slice(1, -1) ?? '');
-    const condition = [...systemAt(run, index).processes.values()].find((state) => state.condition && state.node === run.node[index] &&
-        nameOfProcess(run, state.node, state.process, index) === name)?.condition;
+    const node = run.node[index], process = processOfRecord(run, index);
+    const name = distinctName(run, node, process, nameIn(run, index));
+    const call = readable(fieldOf(run, index, 'call')?.slice(1, -1) ?? '');
+    const condition = systemAt(run, index).processes.get(`${node},${process}`)?.condition;
     const when = index > run.kind.findLastIndex((kind) => kind !== KIND.PROCESS) ? 'at the end of the run' : 'just before a crash or a kill';
     if (condition) {
         return { who: name, text: `still waits for ${nameOfObject(condition)} ${when}`, tone: 'lost' };

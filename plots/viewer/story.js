@@ -229,7 +229,8 @@ function renderCaption() {
 /* "n1 holds the resource; n2 and n3 wait." */
 function situationInWords(run, index) {
     const { waiting, holders } = waitsAt(run, index), parts = [];
-    const clients = (spans) => new Set(spans.map((span) => (span.client >= 0 ? nameOfProcess(run, span.node, span.client, index) : nameOfNode(span.node))));
+    const clients = (spans) => new Set(spans.map((span) => (span.client >= 0
+        ? processInSentence(run, span.node, span.client, index) : nameOfNode(span.node))));
     const names = (spans) => (spans.some((span) => span.client >= 0) ? listWords([...clients(spans)]) : shortNames(run, spans.map((span) => span.node)));
     const isMany = (spans) => clients(spans).size > 1;
     const held = [...new Set(holders.map((span) => span.resource))], named = held.length > HELD_NAMED_MAX ? held.slice(0, HELD_NAMED_MAX - 1) : held;

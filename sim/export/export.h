@@ -88,7 +88,8 @@ uint32_t export_process_index(const export_name *names, size_t count, uint32_t n
                               uint32_t number, uint64_t moment);
 
 /* Returns the text with the names of processes: "worker" instead of "process 1 of node 0", an
- * index, or "client 3 of node 0", a number. If there is another worker: "worker on node 0".
+ * index, or "client 3 of node 0", a number. If another node has a worker: "worker on node 0";
+ * if its own node has another one: "worker (process 1)".
  * `last`: the last record that the text is about. */
 char *export_name_processes(const char *text, const export_name *names, size_t count,
                             uint64_t last);

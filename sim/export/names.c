@@ -26,13 +26,24 @@ static const char *name_of(const export_name *names, size_t count, uint32_t node
     return found;
 }
 
-static bool is_unique(const export_name *names, size_t count, const char *name)
+/* Processes with the same name differ by the words that sim/check/process_words.c uses, too. */
+static void append_name(GString *text, const export_name *names, size_t count, uint32_t node,
+                        uint32_t process, const char *name)
 {
-    size_t same = 0;
+    bool on_this_node = false, on_other_node = false;
     for (size_t i = 0; i < count; i++) {
-        same += names[i].process != NOBODY && strcmp(names[i].name, name) == 0;
+        if (names[i].process != NOBODY && strcmp(names[i].name, name) == 0) {
+            on_this_node |= names[i].node == node && names[i].process != process;
+            on_other_node |= names[i].node != node;
+        }
     }
-    return same == 1;
+    g_string_append(text, name);
+    if (on_this_node) {
+        g_string_append_printf(text, " (process %" PRIu32 ")", process);
+    }
+    if (on_other_node) {
+        g_string_append_printf(text, " on node %" PRIu32, node);
+    }
 }
 
 /* The last child of the node that got this number until record `last`; NULL: there is none.
@@ -107,10 +118,7 @@ char *export_name_processes(const char *text, const export_name *names, size_t c
         const char *name =
             length > 0 ? name_of(names, count, node, process, moment, is_exact) : NULL;
         if (name) {
-            g_string_append(named, name);
-            if (!is_unique(names, count, name)) {
-                g_string_append_printf(named, " on node %" PRIu32, node);
-            }
+            append_name(named, names, count, node, process, name);
             text += length + more;
         } else {
             g_string_append_c(named, *text++);

@@ -8,7 +8,7 @@ const { loadViewer } = require('./viewer');
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
     'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost',
-    'lastSteps');
+    'lastSteps', 'namesProcess');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -465,6 +465,27 @@ function holdersExplainOnlyTheirWaits() {
         '... unless the holder of that resource waits for it', chain);
 }
 
+function sentencesTellEqualNamesApart() {
+    const told = (second) => {
+        const run = runOfText('same_name', `local function w(node, a, b) return process(node,
+                { name = "w" }, function(p) p:lock(a) p:sleep("9ms") p:note("x") p:lock(b) end) end
+            return scenario { nodes = 3, resources = 2, run = mutex.coordinator { coordinator = 0 },
+                processes = { w(1, 0, 1), w(${second}, 1, 0) } }`);
+        const violation = run.violations.find((v) => v.property === 'no_deadlock');
+        const { what, because } = viewer.explain(run, violation);
+        const bare = [because, viewer.situationInWords(run, violation.index), violation.reason,
+            ...storyOf(run)].filter((text) => /\bw\b(?! \(process| on node)/.test(text));
+        return { what: what.replace(/\d/g, 'N'), bare };
+    };
+    equal(told(1), { what: 'Processes w (process N) and w (process N) wait for each other forever',
+        bare: [] }, 'processes of a node with the same name have their index');
+    equal(told(2), { what: 'Nodes N and N wait for each other forever', bare: [] },
+        'those of different nodes have their node');
+    const reason = 'w (process 1) on node 0 (line 2) waits; w on node 1 (line 2) waits';
+    equal([[0, 0], [0, 1], [1, 0], [2, 0]].map((at) => viewer.namesProcess(reason, 'w', ...at)),
+        [false, true, true, false], 'the stage marks only the processes that the reason names');
+}
+
 module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
@@ -473,5 +494,6 @@ module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
+    sentencesTellEqualNamesApart,
     holdersExplainOnlyTheirWaits,
     processesHoldFromTheirGrant };

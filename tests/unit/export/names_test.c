@@ -24,6 +24,17 @@ Test (names, that_two_nodes_have_get_their_node) {
     expect("process 0 of node 1 waits", 5, "worker on node 1 waits");
 }
 
+Test (names, that_a_node_has_twice_get_their_index) {
+    static const export_name same[] = {
+        {0, 0, 0, "a"}, {0, 1, 0, "a"}, {0, 2, 0, "b"}, {0, 3, 0, "b"}, {1, 0, 0, "b"},
+    };
+    char *named =
+        export_name_processes("client 1 of node 0, process 2 of node 0, client 4 of node 1", same,
+                              G_N_ELEMENTS(same), 5);
+    cr_expect_str_eq(named, "a (process 1), b (process 2) on node 0, b on node 1");
+    g_free(named);
+}
+
 /* The text may be about the child that had the index before. */
 Test (names, of_children_are_left_out_if_the_index_was_used_twice) {
     expect("process 2 of node 0 wrote", 15, "first wrote");
