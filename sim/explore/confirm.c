@@ -13,6 +13,7 @@
 #include "script/writer.h"
 #include "shrink/draft.h"
 #include "shrink/trial.h"
+#include "text/digits.h"
 
 #include <string.h>
 
@@ -214,31 +215,12 @@ static uint64_t seeds_of(const exploration *x, uint32_t attempt)
     return draws_order || has_random_steps(x) ? most : 1;
 }
 
-/* Skips a number and its unit. */
-static const char *after_number(const char *text)
-{
-    const bool is_number = g_ascii_isdigit(text[*text == '-']);
-    text += is_number;
-    while (is_number && (g_ascii_isalnum(*text) || *text == '.')) {
-        text++;
-    }
-    return text;
-}
-
-static bool has_same_words(const char *a, const char *b)
-{
-    while (*(a = after_number(a)) == *(b = after_number(b)) && *a != '\0') {
-        a++, b++;
-    }
-    return *a == *b;
-}
-
 /* Has the run of `draft` failed at the same place as the search? The texts can differ, because they
  * can contain the clock. But their words distinguish two assertions in one line. */
 static bool fails_at_same_place(const exploration *x, const trial *t, const char *draft)
 {
     const module_failure *run = &t->found, *search = &t->module;
-    if (run->component != search->component || !has_same_words(run->text, search->text)) {
+    if (run->component != search->component || !have_same_words(run->text, search->text, "")) {
         return false;
     }
     char *original = original_text(x->scenario);

@@ -33,7 +33,7 @@ static bool is_warning(const world *w, const record *r)
 
 static void add_warning(notes *n, const record *r)
 {
-    char *text = record_text(r), *wording = without_numbers(text, strlen(text));
+    char *text = record_text(r), *wording = without_numbers(text);
     uint32_t i = 0;
     while (i < n->warning_count && strcmp(n->wordings[i], wording) != 0) {
         i++;

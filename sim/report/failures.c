@@ -5,6 +5,7 @@
 #include "run/run.h"
 #include "script/source.h"
 #include "text/escape.h"
+#include "text/digits.h"
 
 #include <inttypes.h>
 #include <sqlite3.h>
@@ -39,35 +40,6 @@ typedef struct failures {
 } failures;
 
 /* ----------------------------------------------------------------------------------- grouping */
-
-/* Skips " ms" and the like after a number. */
-static const char *after_unit(const char *text)
-{
-    static const char *const units[] = {" ns", " us", " ms", " s"};
-    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
-        size_t length = strlen(units[i]);
-        if (strncmp(text, units[i], length) == 0 && !g_ascii_isalnum(text[length])) {
-            return text + length;
-        }
-    }
-    return text;
-}
-
-/* Replaces each number and its unit by '#'. */
-static char *without_numbers(const char *text)
-{
-    GString *out = g_string_new(NULL);
-    while (*text) {
-        size_t length = strspn(text, "0123456789.");
-        if (g_ascii_isdigit(*text)) {
-            g_string_append_c(out, '#');
-            text = after_unit(text + length);
-        } else {
-            g_string_append_c(out, *text++);
-        }
-    }
-    return g_string_free(out, FALSE);
-}
 
 /* The same string for similar reasons. Of a violation, what follows a comma, semicolon or colon is
  * a detail of one run: "node 3 waits since 1.5 s, node 4 waits since 3 s". */

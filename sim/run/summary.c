@@ -264,7 +264,7 @@ static void put_mistake_list(page *p, const GPtrArray *list, guint failures)
     GHashTable *seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint i = 0; i < list->len; i++) {
         const char *words = list->pdata[i];
-        bool is_new = g_hash_table_add(seen, without_numbers(words, strlen(words)));
+        bool is_new = g_hash_table_add(seen, without_numbers(words));
         if (is_new || i < FAILED_MAX) {
             keep_remark(p, i < failures ? "process_error" : "global_variable", "", words);
         }

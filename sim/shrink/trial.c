@@ -198,12 +198,7 @@ static size_t last_calls_length(const module_failure *f)
  * but not its numbers, which are lines, times and records. */
 static bool is_same_reason(const char *a, const char *b)
 {
-    char *words_a = without_numbers(a, strcspn(a, ";"));
-    char *words_b = without_numbers(b, strcspn(b, ";"));
-    bool is_same = strcmp(words_a, words_b) == 0;
-    g_free(words_b);
-    g_free(words_a);
-    return is_same;
+    return have_same_words(a, b, ";");
 }
 
 /* The condition of an assertion identifies it: its line can move. In Lua, its words do, which can

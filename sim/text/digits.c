@@ -1,5 +1,7 @@
 #include "text/digits.h"
 
+#include <string.h>
+
 #include <stdbool.h>
 
 void append_padded(GString *out, uint64_t value, int width, char fill)
@@ -33,15 +35,41 @@ void append_signed(GString *out, const char *before, int64_t value)
     }
 }
 
-char *without_numbers(const char *text, size_t length)
+/* Skips the number at the start of the text, and its unit: "-3", "1.5e+09", "20ms", "1.25 s". */
+static const char *after_number(const char *text)
 {
-    char *letters = g_malloc(length + 1), *end = letters;
-    for (size_t i = 0; i < length; i++) {
-        bool is_point = text[i] == '.' && i + 1 < length && g_ascii_isdigit(text[i + 1]);
-        if (!is_point && !g_ascii_isdigit(text[i])) {
-            *end++ = text[i];
+    static const char *const units[] = {" ns", " us", " ms", " s"};
+    text++;
+    while (g_ascii_isalnum(*text) ||
+           ((*text == '.' || (*text == '+' && text[-1] == 'e')) && g_ascii_isdigit(text[1]))) {
+        text++;
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
+        const size_t length = strlen(units[i]);
+        if (strncmp(text, units[i], length) == 0 && !g_ascii_isalnum(text[length])) {
+            return text + length;
         }
     }
-    *end = '\0';
-    return letters;
+    return text;
+}
+
+char *without_numbers(const char *text)
+{
+    GString *out = g_string_new(NULL);
+    while (*text != '\0') {
+        const bool is_number = g_ascii_isdigit(text[*text == '-']);
+        g_string_append_c(out, is_number ? '#' : *text);
+        text = is_number ? after_number(text) : text + 1;
+    }
+    return g_string_free(out, FALSE);
+}
+
+bool have_same_words(const char *a, const char *b, const char *ends)
+{
+    char *words_a = without_numbers(a), *words_b = without_numbers(b);
+    const size_t length = strcspn(words_a, ends);
+    const bool is_same = length == strcspn(words_b, ends) && strncmp(words_a, words_b, length) == 0;
+    g_free(words_b);
+    g_free(words_a);
+    return is_same;
 }

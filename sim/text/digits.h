@@ -4,6 +4,7 @@
 #define DASIM_TEXT_DIGITS_H
 
 #include <glib.h>
+#include <stdbool.h>
 #include <stdint.h>
 
 /* Both append `before` first. */
@@ -12,9 +13,10 @@ void append_signed(GString *out, const char *before, int64_t value);
 /* With at least `width` characters, at most 20: `fill` stands before the digits. */
 void append_padded(GString *out, uint64_t value, int width, char fill);
 
-/* A new string with the first `length` bytes of `text`, but without digits and decimal points. Two
- * sentences that differ only in their numbers give the same string. Units stay, so "999 us" and
- * "1.00 ms" differ. */
-char *without_numbers(const char *text, size_t length);
+/* A new string in which '#' stands for each number and its unit. So "999 us" and "1.00 ms" give the
+ * same string. */
+char *without_numbers(const char *text);
+/* Do the texts differ only in numbers, before the first of the characters in `ends`? */
+bool have_same_words(const char *a, const char *b, const char *ends);
 
 #endif
