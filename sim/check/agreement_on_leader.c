@@ -271,15 +271,29 @@ static bool judge_late_breach(const leader_agreement *self, const world *w, run_
     return true;
 }
 
-/* The run has ended before a pending timeout, which can show a node that it has lost its leader. */
-static void judge_unnoticed(const world *w, run_end end, uint32_t leader, finding *result)
+static bool is_used_by_algorithm(const world *w, uint32_t component)
 {
-    bool has_fault = is_separated(w, leader) || end.unrecorded.messages_fail_for_ever;
-    if (has_fault && result->verdict == VERDICT_HOLDS) {
+    bool is_used = false;
+    for (uint32_t above = 0; above < world_config_of(w)->stack_size; above++) {
+        is_used |= above != component && world_below(w, above) >> component & 1;
+    }
+    return is_used;
+}
+
+/* The run has ended before a pending timeout. It can show a node that it has lost its leader, or
+ * make an algorithm such as a lock call an election. */
+static void judge_unnoticed(const leader_agreement *self, const world *w, run_end end,
+                            finding *result)
+{
+    const uint32_t leader = leadership_highest(self->history);
+    const bool has_fault = is_separated(w, leader) || end.unrecorded.messages_fail_for_ever;
+    if (result->verdict == VERDICT_HOLDS &&
+        (has_fault || is_used_by_algorithm(w, self->component))) {
         *result = (finding){.verdict = VERDICT_INCONCLUSIVE, .at = world_now(w)};
-        result->reason = g_strdup_printf("all live nodes name node %" PRIu32 ", but they can still "
-                                         "notice a pause or a fault of the network that lasts",
-                                         leader);
+        result->reason = g_strdup_printf(
+            "all live nodes name node %" PRIu32 ", but %s", leader,
+            has_fault ? "they can still notice a pause or a fault of the network that lasts"
+                      : "the algorithm that uses the election can still call one");
     }
 }
 
@@ -336,6 +350,16 @@ static moment_of_run last_change(const leader_agreement *self, const world *w, u
     return since;
 }
 
+/* A message in flight can complete the election, if there was time for only a few like it. */
+static bool awaits_slow_message(const leader_agreement *self, const world *w)
+{
+    enum { MESSAGES_MIN = 12 }; /* in a row; an election on a ring of four nodes needs as many */
+    const int64_t calm = world_now(w) - calm_since(w);
+    const message_delays delays = setbacks_delays(self->setbacks, w, calm_since(w));
+    return delays.is_overdue ||
+           (delays.oldest.number > 0 && calm > 0 && delays.longest > calm / MESSAGES_MIN);
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const leader_agreement *self = state;
@@ -348,7 +372,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
             judge_young_agreement(self, w, end, result);
         }
         if (end.is_short && highest != NOBODY) {
-            judge_unnoticed(w, end, highest, result);
+            judge_unnoticed(self, w, end, result);
         }
         return;
     }
@@ -382,8 +406,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                                duration_format(since.at).text);
         append_missing_call(reason, self, w, wrong, since.record);
     }
-    /* A message in flight can complete the election, if there was time for only a few like it. */
-    end.is_short |= setbacks_has_overdue(self->setbacks, w, calm_since(w));
+    end.is_short |= awaits_slow_message(self, w);
     *result = finding_at_end(end, since.record, since.at, reason);
     result->lacks_request = note == 0 && lacks_call(self, wrong);
 }

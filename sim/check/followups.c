@@ -299,9 +299,9 @@ record followups_deferred(const followups *f, uint32_t node, uint64_t arrival)
                : (record){0};
 }
 
-record followups_overdue(const followups *f, int64_t now, int64_t since, const bool *is_paused)
+message_delays followups_delays(const followups *f, int64_t now, int64_t since,
+                                const bool *is_paused)
 {
-    enum { MESSAGES_MIN = 12 }; /* in a row; an election on a ring of four nodes needs as many */
     const uint64_t added = f->backlog.added;
     map *ends = map_new(); /* record of a SEND -> time of its arrival; -1: it was lost */
     record oldest = {0};
@@ -320,6 +320,6 @@ record followups_overdue(const followups *f, int64_t now, int64_t since, const b
         }
     }
     map_free(ends);
-    bool are_slow = since < now && longest_since > (now - since) / MESSAGES_MIN;
-    return (now - oldest.at) / 2 > longest || are_slow ? oldest : (record){0};
+    return (message_delays){oldest, oldest.number > 0 && (now - oldest.at) / 2 > longest,
+                            longest_since};
 }

@@ -68,9 +68,16 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
 /* `arrival` is a result of followups_last_arrival() at another node. Returns a later message from
  * there, after which `node` sent nothing either. Number 0: none. */
 record followups_deferred(const followups *f, uint32_t node, uint64_t arrival);
-/* The oldest message that is still in flight at the time `now`, if it has taken more than twice as
- * long as any other, or if another one has been in flight for more than a twelfth of the time after
- * `since`. Messages to paused nodes do not count. It has no body. Number 0: none. */
-record followups_overdue(const followups *f, int64_t now, int64_t since, const bool *is_paused);
+
+/* How long messages take, at the end of a run. */
+typedef struct message_delays {
+    record oldest;   /* the oldest message in flight, without its body; number 0: none */
+    bool is_overdue; /* it has taken more than twice as long as any other */
+    int64_t longest; /* the longest time after `since` that a delivered message was in flight */
+} message_delays;
+
+/* Messages in flight to paused nodes do not count. */
+message_delays followups_delays(const followups *f, int64_t now, int64_t since,
+                                const bool *is_paused);
 
 #endif

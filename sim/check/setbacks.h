@@ -37,6 +37,7 @@
 #ifndef DASIM_CHECK_SETBACKS_H
 #define DASIM_CHECK_SETBACKS_H
 
+#include "check/followups.h"
 #include "check/lasting_faults.h"
 
 typedef struct setbacks setbacks;
@@ -117,8 +118,8 @@ void setbacks_note(const setbacks *s, lasting_fault kind, uint32_t node);
 moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wait *wait,
                             GString *text);
 
-/* Is there a message as for followups_overdue()? */
-bool setbacks_has_overdue(const setbacks *s, const world *w, int64_t since);
+/* As followups_delays(). */
+message_delays setbacks_delays(const setbacks *s, const world *w, int64_t since);
 
 /* Was a message to or from this node lost after the record `since`, and has no other one of its
  * type arrived on its way since then? */

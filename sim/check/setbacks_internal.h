@@ -100,7 +100,7 @@ typedef struct suspects {
 /* No message waits for the node of this crash or pause, and none was sent to it or by it later. */
 bool setbacks_is_unnoticed(const setbacks *s, const record *r);
 
-/* `overdue`: a result of followups_overdue(). */
+/* `overdue`: the overdue message of followups_delays(); number 0: none. */
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue);
 /* The crash with this record; NULL: none is known. */

@@ -300,7 +300,8 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
 moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wait *wait,
                             GString *text)
 {
-    record overdue = followups_overdue(s->followups, world_now(w), world_now(w), s->is_paused);
+    const message_delays delays = setbacks_delays(s, w, 0);
+    const record overdue = delays.is_overdue ? delays.oldest : (record){0};
     suspects found = setbacks_suspects(s, w, wait, &overdue);
     if (is_doubtful(&found) || (found.count > 0 && !setback_lasts(w, &found.closest[0].record))) {
         prepend_lasting(s, w, wait->since.record, text);
@@ -316,9 +317,9 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
     return found.since;
 }
 
-bool setbacks_has_overdue(const setbacks *s, const world *w, int64_t since)
+message_delays setbacks_delays(const setbacks *s, const world *w, int64_t since)
 {
-    return followups_overdue(s->followups, world_now(w), since, s->is_paused).number > 0;
+    return followups_delays(s->followups, world_now(w), since, s->is_paused);
 }
 
 static void consider_repeated(void *context, uint64_t way, int64_t unused)

@@ -1018,6 +1018,18 @@ Test (settle, messages_that_were_slow_before_faults_stopped_do_not_postpone_a_ve
                      "2s", VERDICT_VIOLATED);
 }
 
+Test (settle, a_leader_has_not_lasted_while_a_lock_can_call_an_election) {
+    static const char keys[] =
+        "nodes = 3, links = { fifo = true, latency = '10ms' }, run = mutex.coordinator { "
+        "request_timeout = '100ms', lease = '300ms', epochs = true, "
+        "election = election.bully { announce_every = '200ms', contest = true } }, "
+        "workload = lock_clients { think = exponential('100ms'), hold = '80ms' }, "
+        "faults = { at('700ms', set_links({ latency = '400ms' }, { from = 0 })) }";
+    expect_agreement(keys, "200ms", VERDICT_INCONCLUSIVE);
+    expect_agreement(keys, "2500ms", VERDICT_INCONCLUSIVE);
+    expect_agreement(keys, "8s", VERDICT_VIOLATED);
+}
+
 Test (settle, a_link_that_stays_slow_does_not_excuse_a_change_of_the_leader) {
     static const char keys[] =
         "nodes = 3, links = { fifo = true, latency = '10ms' }, "
