@@ -288,7 +288,7 @@ void world_join(world *w)
 {
     if (w->g.partitioned) {
         partition_end(w);
-        links_changed(w, NOBODY, NOBODY, w->g.cuts > 0 ? REASON_JOIN : REASON_HEAL);
+        links_changed(w, NOBODY, NOBODY, w->g.cuts > 0 ? REASON_PARTITION_ENDS : REASON_HEAL);
     }
 }
 

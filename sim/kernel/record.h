@@ -70,7 +70,7 @@ typedef enum record_kind {
     REASON(REASON_QUALITY, 10, "quality")       /* LINKS only: loss, latency, ... change */        \
     REASON(REASON_RELAY_DOWN, 11, "relay down") /* a node that should forward the message */       \
     REASON(REASON_CHANGED, 12, "changed") /* RECEIVE: a rule of the scenario changed a field */    \
-    REASON(REASON_JOIN, 13, "partition_ends") /* LINKS only: but cuts remain */                    \
+    REASON(REASON_PARTITION_ENDS, 13, "partition_ends") /* LINKS only: but cuts remain */          \
     REASON(REASON_AGREE, 14, "agree") /* NOTE: "SUBJECT = VALUE", as all nodes must say it */      \
     REASON(REASON_MEND, 15,                                                                        \
            "mend") /* LINKS only: the cut of all links ends; other faults remain */                \

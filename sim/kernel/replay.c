@@ -35,7 +35,7 @@ static void follow_links(world *w, const record *r)
             memcpy(&core_of(w, i)->group, (const unsigned char *)r->body + (size_t)i * 2, 2);
         }
         w->g.partitioned = 1;
-    } else if (r->reason == REASON_JOIN) {
+    } else if (r->reason == REASON_PARTITION_ENDS) {
         partition_end(w);
     } else if (r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY) {
         map_clear(&w->cuts);

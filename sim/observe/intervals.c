@@ -451,7 +451,7 @@ static void on_links(intervals *x, const record *r)
         on_partition(x, r);
     } else if (r->reason == REASON_CUT) {
         open(x, cut, r);
-    } else if (r->reason == REASON_JOIN) {
+    } else if (r->reason == REASON_PARTITION_ENDS) {
         close_all(x, KIND(INTERVAL_PARTITIONED), NOBODY, r->at, r->number);
     } else if (r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY) {
         close_all(x, NETWORK_KINDS, NOBODY, r->at, r->number);

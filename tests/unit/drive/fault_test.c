@@ -249,7 +249,7 @@ Test (fault, the_end_of_a_partition_leaves_cuts_as_they_are) {
     world *w = begin_with_faults(&c, list, 2);
     run_until(w, 200 * ms);
     cr_expect_eq(seen_count(RECORD_LINKS, NOBODY), 4);
-    cr_expect_eq(seen_nth(RECORD_LINKS, NOBODY, 2)->r.reason, REASON_JOIN);
+    cr_expect_eq(seen_nth(RECORD_LINKS, NOBODY, 2)->r.reason, REASON_PARTITION_ENDS);
     cr_expect_eq(seen_nth(RECORD_LINKS, NOBODY, 2)->r.at, 30 * ms);
     cr_expect_eq(seen_nth(RECORD_LINKS, NOBODY, 3)->r.reason, REASON_HEAL);
     cr_expect_eq(seen_nth(RECORD_LINKS, NOBODY, 3)->r.at, 60 * ms);

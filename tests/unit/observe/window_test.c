@@ -55,7 +55,7 @@ static const selection selections[] = {
      9,
      {.kind = RECORD_LINKS, .reason = REASON_HEAL, .node = NOBODY, .peer = NOBODY},
      true},
-    {NULL, "partition_ends", 0, 9, {.kind = RECORD_LINKS, .reason = REASON_JOIN}, true},
+    {NULL, "partition_ends", 0, 9, {.kind = RECORD_LINKS, .reason = REASON_PARTITION_ENDS}, true},
 };
 
 Test (window, selects_by_time_node_and_type) {
