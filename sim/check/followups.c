@@ -200,12 +200,12 @@ uint64_t followups_last_message(followups *f, uint32_t node)
     return f->messages[node];
 }
 
-record followups_last_except(followups *f, uint32_t node, uint64_t since)
+record followups_last_except(followups *f, uint32_t node, uint64_t since, uint64_t *skipped)
 {
     followups_evaluate(f);
     const uint64_t added = f->backlog.added;
-    for (uint64_t i = added; i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
-        record r = backlog_at(f, i);
+    for (; *skipped < MIN(added, (uint64_t)BACKLOG_RECORDS); ++*skipped) {
+        record r = backlog_at(f, added - 1 - *skipped);
         request_id request = request_before(f, r.kind == RECORD_LOST ? r.cause : r.number);
         if (request.node != node || request.record < since) {
             return r;

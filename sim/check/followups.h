@@ -58,8 +58,10 @@ bool followups_has_arrived(followups *f, uint64_t send);
 /* The record of the last message that the node sent or was sent; 0: none. */
 uint64_t followups_last_message(followups *f, uint32_t node);
 /* The last record that was added, except for the requests of this node after the record `since`,
- * and the records that are known to follow from them. It has no body. Number 0: none. */
-record followups_last_except(followups *f, uint32_t node, uint64_t since);
+ * and the records that are known to follow from them. It has no body. Number 0: none.
+ * `*skipped` counts the later records. It is 0, or comes from a call for the same node with a later
+ * `since`. */
+record followups_last_except(followups *f, uint32_t node, uint64_t since, uint64_t *skipped);
 /* Is a message to this node neither delivered nor lost? */
 bool followups_has_message_for(const followups *f, uint32_t node);
 /* The last message or timer because of the request, if its node then sent nothing, and armed no

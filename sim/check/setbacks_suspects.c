@@ -173,16 +173,29 @@ static int64_t longest_timer(const setbacks *s, const world *w)
     return duration_after(longest, longest);
 }
 
+/* What is_late() has found out about a node. A run can have millions of crashes. */
+typedef struct last_activity {
+    uint64_t skipped; /* see followups_last_except() */
+    bool has_looked, has_message;
+} last_activity;
+
 /* Had the wait come to a standstill before this crash or pause? Its node had no message or timer to
- * handle, and nothing follows except new requests of this node. */
-static bool is_late(const ranking *k, const world *w, const record *stop)
+ * handle, and nothing follows except new requests of this node. Later stops must come first. */
+static bool is_late(const ranking *k, const world *w, const record *stop, last_activity *of_node)
 {
     const endless_wait *wait = k->wait;
-    record last = followups_last_except(k->of->followups, stop->node, stop->number);
-    return !wait->is_election && !wait->is_unasked && stop->number != wait->unreleased &&
-           stop->number > MAX(last.number, MAX(wait->since.record, wait->holder_crash)) &&
-           stop->at - last.at > longest_timer(k->of, w) &&
-           !followups_has_message_for(k->of->followups, stop->node);
+    record last =
+        followups_last_except(k->of->followups, stop->node, stop->number, &of_node->skipped);
+    if (wait->is_election || wait->is_unasked || stop->number == wait->unreleased ||
+        stop->number <= MAX(last.number, MAX(wait->since.record, wait->holder_crash)) ||
+        stop->at - last.at <= longest_timer(k->of, w)) {
+        return false;
+    }
+    if (!of_node->has_looked) {
+        of_node->has_looked = true;
+        of_node->has_message = followups_has_message_for(k->of->followups, stop->node);
+    }
+    return !of_node->has_message;
 }
 
 /* NO_FAULT: it is not to be listed. */
@@ -200,13 +213,16 @@ static closeness listed_closeness(const ranking *k, const world *w, const record
 /* Ranks either the late crashes and pauses, which come after all other faults, or the others. */
 static void rank_stops(ranking *k, const world *w, bool late)
 {
-    for (guint i = 0; i < k->of->stops->len; i++) {
+    map nodes; /* last_activity */
+    map_init(&nodes, sizeof(last_activity));
+    for (guint i = k->of->stops->len; i-- > 0;) {
         const record *stop = &g_array_index(k->of->stops, record, i);
         closeness level = listed_closeness(k, w, stop);
-        if (level != NO_FAULT && is_late(k, w, stop) == late) {
+        if (level != NO_FAULT && is_late(k, w, stop, map_at(&nodes, stop->node)) == late) {
             rank(k, &(setback){*stop, .fault = stop->number}, late ? NO_FAULT : level);
         }
     }
+    map_clear(&nodes);
 }
 
 /* It is not known which of several lost messages was needed, or whether a crashed node has lost
