@@ -161,16 +161,21 @@ char *process_steps_counter(process_steps *p)
         scenario_process_numbers(p->scenario, process, take_variable, variables);
     }
     uint32_t count = append_changed(variables, text);
-    if (count == 0) {
-        g_string_append(text, "a variable");
-    }
-    g_string_append(text, " of process ");
+    g_string_append(text, count > 0 ? " of process " : "process ");
     append_visible(text, scenario_process_name(p->scenario, process));
-    g_string_append_printf(text,
-                           " ha%s had %" PRIu32 " values in line %" PRIu32
-                           "; without %s, the search could end",
-                           count > 1 ? "ve" : "s", most.count, most.line,
-                           count > 1 ? "them" : "it");
+    if (count == 0) {
+        g_string_append_printf(
+            text,
+            " has been in %" PRIu32 " different states in line %" PRIu32
+            ": perhaps a table, a string or the count of a recursive mutex grows",
+            most.count, most.line);
+    } else {
+        g_string_append_printf(text,
+                               " ha%s had %" PRIu32 " values in line %" PRIu32
+                               "; without %s, the search could end",
+                               count > 1 ? "ve" : "s", most.count, most.line,
+                               count > 1 ? "them" : "it");
+    }
     for (guint i = 0; i < variables->len; i++) {
         g_free(g_array_index(variables, variable, i).name);
     }

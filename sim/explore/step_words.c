@@ -201,6 +201,35 @@ static bool is_minor(const exploration *x, const search_step *step)
                              process_steps_only_offers(p, step->was, step->answer));
 }
 
+/* Nothing can happen any more, so a message that has not arrived is not accepted, or waits behind
+ * such a message. */
+static void append_refused(const exploration *x, const char *indent, map *shown, GString *text)
+{
+    const search_message *first = NULL;
+    uint32_t count = 0;
+    for (guint i = x->result.messages->len; i-- > 0;) {
+        const search_message *m = &g_array_index(x->result.messages, search_message, i);
+        if (m->arrived == 0 && !m->is_lost) {
+            first = m;
+            count++;
+        }
+    }
+    if (first == NULL) {
+        return;
+    }
+    GString *name = g_string_new(NULL);
+    explore_append_message(x, first, shown, name);
+    g_string_append_printf(text, "%sNode %" PRIu32 " does not accept ", indent, first->to);
+    append_visible(text, name->str);
+    g_string_append_printf(text, " from node %" PRIu32 " (see `accepts`)", first->from);
+    if (count > 1) {
+        g_string_append_printf(text, ", and %" PRIu32 " more %s", count - 1,
+                               plural_of(count - 1, "message waits", "messages wait"));
+    }
+    g_string_append(text, ".\n");
+    g_string_free(name, TRUE);
+}
+
 void explore_append_steps(const exploration *x, const char *indent, bool has_lines, GString *text)
 {
     guint number = 0;
@@ -225,8 +254,13 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
             g_string_append_c(text, '\n');
         }
     }
+    const search_end end = x->result.end;
+    if (explore_is_selective(x) &&
+        (end == SEARCH_WAITS || end == SEARCH_DISAGREES || end == SEARCH_STOPS)) {
+        append_refused(x, indent, &shown, text);
+    }
     map_clear(&shown);
-    if (x->result.end == SEARCH_JUDGED && x->result.stops_clients) {
+    if (end == SEARCH_JUDGED && x->result.stops_clients) {
         g_string_append_printf(text,
                                "%sThe clients think until `duration` is over, and make no %s.\n",
                                indent, number > 0 ? "further request" : "request");
