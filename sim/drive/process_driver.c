@@ -96,8 +96,9 @@ static void on_boot(void *context, world *w, uint32_t node, bool recovering)
     for (uint32_t i = self->first[host]; i < self->first[host + 1]; i++) {
         uint32_t id = self->order[i];
         process *p = &s->processes[id];
+        /* A kill counts even if the crash came before its node could handle it. */
         if (p->phase == PHASE_NEW ||
-            (p->phase == PHASE_DEAD && self->config.processes[id].on_recover)) {
+            (p->phase == PHASE_DEAD && self->config.processes[id].on_recover && p->kill == 0)) {
             p->known = 0;
             process_start(self, w, id);
         }

@@ -91,6 +91,24 @@ Test (kill, an_old_answer_does_not_reach_a_new_child) {
     free(trace);
 }
 
+Test (kill, is_not_undone_by_a_crash_that_comes_before_its_node_handles_it) {
+    static const char *const lists[] =
+        {"at('2ms', kill('w')), at('2ms', crash(0, { lasts = '1ms' }))",
+         "at('1ms', pause(0)), at('2ms', kill('w')), at('3ms', crash(0, { lasts = '1ms' }))"};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        char *text = g_strdup_printf("return scenario { nodes = 2, " MEMORY
+                                     ", faults = { %s }, processes = {\n"
+                                     "process(0, { name = 'w', on_recover = true }, function(p)\n"
+                                     "  p:note('starts') p:sleep('5ms') p:note('never') end),\n"
+                                     "process(1, function(p) p:sleep('20ms') end) } }",
+                                     lists[i]);
+        char *found = notes_of(text, 0, false);
+        cr_expect_str_eq(found, "w: starts;", "%s: %s", lists[i], found);
+        g_free(found);
+        g_free(text);
+    }
+}
+
 Test (kill, finds_the_last_of_300_processes) {
     outcome o = perform("local all = {} for i = 1, 300 do "
                         "all[i] = process(0, function(p) p:sleep('2ms') assert(i < 300) end) end "
