@@ -4,6 +4,7 @@
  */
 
 const OBJECTS_MAX = 5, CELLS_MAX = 8, NODES_WITH_PROCESSES = 3;
+const OBJECT_WIDTH_MIN = 9; /* in sizes of the text: "locked by a" */
 const CALL_SECONDS = 1.1; /* so long, the arrow of a call is visible */
 
 /* Whether the run needs this stage: some node has several processes, or objects that they share. */
@@ -44,7 +45,8 @@ function sidesOf(run, node) {
     return [sorted.slice(0, half), sorted.slice(half)];
 }
 
-/* The area of a node, and the places of its processes. */
+/* The area of a node, the places of its processes, and the part of the height that is for objects. If a node is too
+ * narrow for objects between its processes, and has only a few processes, they stand above and below the objects. */
 function layOutProcesses(run, node, width, height, size) {
     run.hasObjects ??= new Set(systemAt(run, run.count - 1).objects.map((object) => object.node));
     run.sides ??= new Map();
@@ -54,12 +56,18 @@ function layOutProcesses(run, node, width, height, size) {
     const wide = width * weights[node] / all, left = width * before / all, margin = run.nodes > 1 ? 8 : 0;
     const most = Math.max(sides[0].length, sides[1].length, 1), places = new Map();
     const radius = Math.max(0.9 * size, Math.min(2.1 * size, (height - 2 * size) / most / 2 - 1.1 * size, wide / 9));
+    const inset = sides[1].length === 0 && run.nodes > 1 ? wide / 4 : radius + 2.4 * size + margin;
+    const hasRows = run.hasObjects.has(node) && most <= 2 && wide - 2 * (inset + radius) < OBJECT_WIDTH_MIN * size;
+    const row = 2 * radius + 1.6 * size; /* a process and its name */
     sides.forEach((list, side) => list.forEach((process, i) => {
-        const x = sides[1].length === 0 && run.nodes > 1 ? wide / 4 : side === 0 ? radius + 2.4 * size + margin : wide - radius - 2.4 * size - margin;
-        places.set(process, { x: left + x, y: 1.2 * size + (height - 2.2 * size) * (i + 0.5) / list.length - 0.5 * size, radius });
+        const [x, y] = hasRows ? [wide * (1 + 2 * (list.length > 1 ? i : side)) / 4, side === 0 ? 2 * size + row - radius : height - 0.6 * size - row + radius]
+            : [side === 0 ? inset : wide - inset, 0.7 * size + (height - 2.2 * size) * (i + 0.5) / list.length];
+        const isAbove = hasRows && side === 0; /* so is its name then, which would hide the arrows */
+        places.set(process, { x: left + x, y, radius, nameY: y + (isAbove ? -1 : 1) * (radius + 0.85 * size) });
     }));
     const inner = radius * 2 + 5.5 * size + margin;
-    return { node, size, left, width: wide, height, places, middle: left + wide / 2, objectWidth: Math.max(90, wide - 2 * inner - 4 * size) };
+    const top = hasRows ? 2.8 * size + row : size, bottom = height - 0.5 * size - (hasRows && sides[1].length > 0 ? row : 0);
+    return { node, size, left, width: wide, height, top, bottom, places, middle: left + wide / 2, objectWidth: Math.max(90, wide - 2 * inner - 4 * size) };
 }
 
 /* ------------------------------------------------------------------------------------ objects */
@@ -72,9 +80,9 @@ function objectsShown(system, node) {
 
 function drawObjects(pen, run, area, system) {
     const objects = objectsShown(system, area.node), boxes = new Map(), { size } = area;
-    const room = (area.height - 1.5 * size) / Math.max(objects.length, 1), high = Math.min(2.6 * size, room - 2 * size);
+    const room = (area.bottom - area.top) / Math.max(objects.length, 1), high = Math.min(2.6 * size, room - 2 * size);
     objects.forEach((object, i) => {
-        const box = { x: area.middle - area.objectWidth / 2, y: size + room * (i + 0.5) - high / 2, width: area.objectWidth, height: Math.max(high, size) };
+        const box = { x: area.middle - area.objectWidth / 2, y: area.top + room * (i + 0.5) - high / 2, width: area.objectWidth, height: Math.max(high, size) };
         boxes.set(object, box);
         (object.kind === 'pipe' ? drawPipe : ['segment', 'file'].includes(object.kind) ? drawMemory : drawLock)(pen, run, area, object, box, system.index);
     });
@@ -206,7 +214,7 @@ function hasEndedInCrash(run, node, process, index) {
 }
 
 function drawProcess(pen, run, area, process, state, isBad, index) {
-    const { x, y, radius } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
+    const { x, y, radius, nameY } = area.places.get(process), { size } = area, call = state && state.call >= 0 ? run.calls.get(state.call) : null;
     const last = lastSteps(run).get(`${area.node},${process}`);
     const step = run.at[index] >= last?.since && !callsAgain(run, area.node, process, index) ? last.step : '';
     const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || step === 'ENDED' || (state ? state.hasEnded : hasEndedInCrash(run, area.node, process, index));
@@ -222,7 +230,7 @@ function drawProcess(pen, run, area, process, state, isBad, index) {
         pen.font = font(0.85 * size);
         write(pen, word, x, y, hasEnded ? colours.muted : '#1b1f24', font(0.85 * size * Math.min(1, 1.8 * radius / pen.measureText(word).width)), 'center');
     }
-    writeClear(pen, nameOfProcess(run, area.node, process, index), x, y + radius + 0.85 * size, colours.ink, size, '650');
+    writeClear(pen, nameOfProcess(run, area.node, process, index), x, nameY, colours.ink, size, '650');
 }
 
 /* ------------------------------------------------------------------------------------- arrows */
@@ -255,7 +263,7 @@ function edgeOf(place, to) {
 /* Where a process touches an object: bytes enter a pipe at its left end and leave it at its right end. */
 function portOf(object, box, place, isReading) {
     const y = box.y + box.height / 2;
-    return { x: object.kind === 'pipe' ? (isReading ? box.x + box.width + 2 : box.x - 2) : place.x < box.x ? box.x - 2 : box.x + box.width + 2, y };
+    return { x: object.kind === 'pipe' ? (isReading ? box.x + box.width + 2 : box.x - 2) : place.x < box.x + box.width / 2 ? box.x - 2 : box.x + box.width + 2, y };
 }
 
 /* A thin arrow for each open end of a pipe. */
@@ -358,7 +366,7 @@ function drawProcessStage(pen, run, width, height, moment) {
             pen.font = font(size, '650');
             const name = pen.measureText(nameOfProcess(run, area.node, process, index)).width;
             taken.push({ x: place.x - place.radius, y: place.y - place.radius, width: 2 * place.radius, height: 2 * place.radius },
-                { x: place.x - name / 2, y: place.y + place.radius, width: name, height: 1.6 * size });
+                { x: place.x - name / 2, y: place.nameY - 0.85 * size, width: name, height: 1.6 * size });
             const isNamed = named.some((reason) => namesProcess(reason, nameOfProcess(run, area.node, process, index)));
             drawProcess(pen, run, area, process, system.processes.get(`${area.node},${process}`), isNamed, index);
         }

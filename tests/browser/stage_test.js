@@ -10,7 +10,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
-    'situationInWords');
+    'situationInWords', 'layOutProcesses', 'drawObjects');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -267,7 +267,20 @@ function labelsOfTwoNodesDoNotTouch() {
     equal(written.get('Toronto'), 40, 'a name moves beside its node if it would continue that column');
 }
 
-module.exports = { labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
+function processesCoverNoObject() {
+    const { layOutProcesses, drawObjects } = viewer;
+    const pen = new Proxy({}, { get: (_, name) => (name === 'measureText' ? () => ({ width: 100 }) : () => {}) });
+    const run = runOfKeys(`nodes = 3, run = channel.shared_memory {}, processes = {
+        ${[0, 0, 0, 1, 1, 2].map((node) => `process(${node}, function(p) p:lock(p:mutex("m")) p:unlock(p:mutex("m")) end)`).join(', ')} }`);
+    const covered = [0, 1, 2].flatMap((node) => {
+        const area = layOutProcesses(run, node, 750, 430, 18), [box] = drawObjects(pen, run, area, viewer.systemAt(run, run.count - 1)).values();
+        return [...area.places.values()].filter(({ x, y, radius }) =>
+            x + radius > box.x && x - radius < box.x + box.width && y + radius > box.y && y - radius < box.y + box.height).map(() => node);
+    });
+    equal(covered, [], 'no process covers the mutex of a narrow node');
+}
+
+module.exports = { processesCoverNoObject, labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait, rowsNameAllChildren };
