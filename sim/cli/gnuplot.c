@@ -17,6 +17,7 @@
 #include <glib/gstdio.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -198,7 +199,7 @@ static char *make_workplace(const figure *f)
 
 /* --------------------------------------------------------------------------------- the program */
 
-static void confine_gnuplot(void *program)
+static void confine_child(void *program)
 {
     confine_program(program);
 }
@@ -234,7 +235,7 @@ static bool run_gnuplot(const figure *f, const char *workplace, const char *form
     int status = 0, pipe;
     bool fine = g_spawn_async_with_pipes_and_fds(workplace, words, (const char *const *)environment,
                                                  G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD,
-                                                 confine_gnuplot, program, -1, -1, fileno(messages),
+                                                 confine_child, program, -1, -1, fileno(messages),
                                                  NULL, NULL, 0, &child, NULL, &pipe, NULL, error);
     if (fine) {
         fine = read_all(pipe, image);
@@ -321,6 +322,75 @@ static int draw_as(const figure *f, const char *format)
     return status;
 }
 
+/* ----------------------------------------------------------------------------------- the fonts */
+
+/* The characters of all fonts, as hexadecimal ranges: "20-7e a0 ...". NULL: they are unknown. */
+static char *list_characters(void)
+{
+    char *program = g_find_program_in_path("fc-list"), *ranges = NULL;
+    char format[] = "--format=%{charset} ", *words[] = {program, format, NULL};
+    int status = 0;
+    if (program == NULL ||
+        !g_spawn_sync(NULL, words, NULL, G_SPAWN_STDERR_TO_DEV_NULL, confine_child, program,
+                      &ranges, NULL, &status, NULL) ||
+        status != 0) {
+        g_clear_pointer(&ranges, g_free);
+    }
+    g_free(program);
+    return ranges;
+}
+
+static bool lacks_font(gunichar c)
+{
+    static char *ranges;
+    if (c < 0x80 || !g_unichar_validate(c) || g_unichar_isspace(c) ||
+        g_unichar_type(c) == G_UNICODE_FORMAT) {
+        return false;
+    }
+    ranges = ranges ? ranges : list_characters();
+    for (char *at = ranges; at && *at; at += strspn(at, " ")) {
+        char *end;
+        unsigned long first = strtoul(at, &end, 16);
+        unsigned long last = *end == '-' ? strtoul(end + 1, &end, 16) : first;
+        if (end == at || (first <= c && c <= last)) {
+            return false;
+        }
+        at = end;
+    }
+    return ranges && *ranges;
+}
+
+/* For a character without a font, Pango draws its code in a box. In the PDF and PNG of gnuplot,
+ * that box is larger than the figure. SVG and TeX use the fonts of the reader. */
+static int draw_with_fonts(figure f, const char *format)
+{
+    static bool has_warned;
+    if (strcmp(format, "pdf") != 0 && strcmp(format, "png") != 0) {
+        return draw_as(&f, format);
+    }
+    GString *script = g_string_new(NULL);
+    for (const char *at = f.script; *at;) {
+        gunichar c = g_utf8_get_char_validated(at, -1);
+        gssize size = g_unichar_validate(c) ? g_utf8_next_char(at) - at : 1;
+        if (lacks_font(c)) {
+            if (!has_warned) {
+                complain("this machine has no font for the character U+%04X, so PDF and PNG show ? "
+                         "in its place; install a font that has it, or use --format svg",
+                         c);
+            }
+            has_warned = true;
+            g_string_append_c(script, '?');
+        } else {
+            g_string_append_len(script, at, size);
+        }
+        at += size;
+    }
+    f.script = script->str;
+    int status = draw_as(&f, format);
+    g_string_free(script, TRUE);
+    return status;
+}
+
 /* ---------------------------------------------------------------------------------- the helper */
 
 static bool is_known(const request *r)
@@ -357,7 +427,7 @@ static void serve(int socket)
             char *script = g_malloc0((gsize)r.script_size + 1);
             const figure f = {figure_folder, r.name, script};
             bool is_complete = helper_next(socket, script, r.script_size);
-            code = is_complete && is_known(&r) ? draw_as(&f, r.format) : EXIT_FILE;
+            code = is_complete && is_known(&r) ? draw_with_fonts(f, r.format) : EXIT_FILE;
             g_free(script);
         }
         helper_answer(socket, code);
