@@ -463,18 +463,6 @@ static void finalize(void *statement)
     sqlite3_finalize(statement);
 }
 
-static void free_store(store *s)
-{
-    g_hash_table_destroy(s->statements);
-    sqlite3_close(s->db);
-    g_hash_table_destroy(s->properties);
-    g_hash_table_destroy(s->metrics);
-    g_hash_table_destroy(s->keys);
-    g_clear_error(&s->failure);
-    g_free(s->file);
-    g_free(s);
-}
-
 static bool has_log(const char *file)
 {
     struct stat status;
@@ -485,11 +473,12 @@ static bool has_log(const char *file)
     return has_rows;
 }
 
-/* Returns true if the folder is read-only and the log has no rows. */
+/* Returns true if the log has no rows, and a reader could not create it, or not remove it again. */
 static bool is_unchangeable(const char *file)
 {
     char *folder = g_path_get_dirname(file);
-    bool is = access(folder, W_OK) != 0 && !has_log(file);
+    bool is = (access(folder, W_OK) != 0 && !has_log(file)) ||
+              (access(file, W_OK) != 0 && store_lacks_log(file));
     g_free(folder);
     return is;
 }
@@ -505,6 +494,34 @@ char *store_address(const char *file, bool for_reading)
                                 for_reading && is_unchangeable(file) ? "?immutable=1" : "", NULL);
     g_free(path);
     return address;
+}
+
+/* Only a connection that may write removes FILE-wal and FILE-shm. SQLite does so when it closes the
+ * file, unless another process still uses them. */
+static void remove_log(const char *file)
+{
+    sqlite3 *db = NULL;
+    char *address = store_address(file, false);
+    if (sqlite3_open_v2(address, &db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_URI, NULL) == SQLITE_OK) {
+        sqlite3_exec(db, "PRAGMA user_version", NULL, NULL, NULL); /* opens the log */
+    }
+    sqlite3_close(db);
+    g_free(address);
+}
+
+static void free_store(store *s)
+{
+    g_hash_table_destroy(s->statements);
+    sqlite3_close(s->db);
+    if (s->has_made_log && !has_log(s->file)) {
+        remove_log(s->file);
+    }
+    g_hash_table_destroy(s->properties);
+    g_hash_table_destroy(s->metrics);
+    g_hash_table_destroy(s->keys);
+    g_clear_error(&s->failure);
+    g_free(s->file);
+    g_free(s);
 }
 
 /* Of the absolute path without links; 0: the folder does not exist. */
@@ -543,11 +560,11 @@ static void fail_opening(store *s, store_mode mode, GError **error)
 
 /* A log does not say to which state of the database it belongs. With a backup that was copied
  * during a sweep, a later log looks like damage. SQLite would write it into the backup when it
- * closes the file. */
+ * closes the file, and it would change any other file that dasim has refused. */
 static void keep_log_apart(store *s, GError *error)
 {
     sqlite3_db_config(s->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
-    if (error) {
+    if (error && s->is_damaged) {
         char *text = g_strconcat(error->message,
                                  "; if this is a restored backup, the file beside it whose name "
                                  "ends with -wal does not belong to it: move that file away",
@@ -579,6 +596,8 @@ store *store_open(const char *file, store_mode mode, GError **error)
     s->properties = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     s->metrics = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     s->keys = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, g_free);
+    s->has_made_log = file && mode == STORE_READ && store_lacks_log(file) && !is_unchangeable(file);
+    bool had_log = file && has_log(file);
     char *address = store_address(file, mode == STORE_READ);
     bool fine =
         sqlite3_open_v2(address, &s->db, flags[mode] | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_URI,
@@ -588,7 +607,7 @@ store *store_open(const char *file, store_mode mode, GError **error)
         fail_opening(s, mode, error);
     }
     if (!fine || !prepare(s, mode, error)) {
-        if (file && s->is_damaged && has_log(file)) {
+        if (had_log) {
             keep_log_apart(s, error ? *error : NULL);
         }
         free_store(s);

@@ -58,12 +58,30 @@ static bool can_replace(const char *name, const char *end, const void *magic, GE
     return can;
 }
 
+enum { WITHOUT_LOG = 1, WITH_LOG = 2 };
+
+/* 0: the file has no header. */
+static int write_version(const char *name)
+{
+    enum { WRITE_VERSION_OFFSET = 18 };
+    char header[WRITE_VERSION_OFFSET + 1] = "";
+    read_start(name, header, sizeof header);
+    return header[WRITE_VERSION_OFFSET];
+}
+
 /* The header says so after the last writer has closed the database. */
 static bool is_complete_without_log(const char *name)
 {
-    enum { WRITE_VERSION_OFFSET = 18, WITHOUT_LOG = 1 };
-    char header[WRITE_VERSION_OFFSET + 1] = "";
-    return read_start(name, header, sizeof header) && header[WRITE_VERSION_OFFSET] == WITHOUT_LOG;
+    return write_version(name) == WITHOUT_LOG;
+}
+
+bool store_lacks_log(const char *file)
+{
+    char *real = realpath(file, NULL), *log = g_strconcat(real ? real : file, "-wal", NULL);
+    bool lacks = !g_file_test(log, G_FILE_TEST_EXISTS) && write_version(file) == WITH_LOG;
+    g_free(log);
+    free(real);
+    return lacks;
 }
 
 /* SQLite would apply the log of a killed sweep to a backup that has replaced its database. Another

@@ -12,6 +12,7 @@ struct store {
     char *file;
     bool is_open; /* store_open() has returned */
     bool is_damaged;
+    bool has_made_log; /* as a reader; see store_lacks_log() */
     bool in_transaction;
     GError *failure;        /* has undone a transaction, so nothing more is written; NULL: none */
     bool has_new_runs;      /* a sweep has added some */
@@ -25,6 +26,9 @@ struct store {
 /* Returns false and an error if SQLite would wait or destroy data when it opens this database. This
  * process must not have it open: closing any descriptor of a file releases the locks on it. */
 bool store_can_use_files(const char *file, bool writes, GError **error);
+/* The header demands FILE-wal, but it does not exist: another program has closed the database.
+ * Then even a reader creates FILE-wal and FILE-shm. */
+bool store_lacks_log(const char *file);
 
 /* Begins a transaction unless there is one. */
 bool store_begin(store *s, GError **error);
