@@ -175,6 +175,7 @@ demo: all ## build, run two locks over ten cloud regions, draw pages and a figur
 	$(Q)set -e; mkdir -p $(BUILD_DIR)/demo; for scenario in $(DEMO_SCENARIOS); do echo; \
 	    $(BUILD_DIR)/dasim run $$scenario \
 	        --trace $(BUILD_DIR)/demo/$$(basename $$scenario .lua).html; done; echo
+	$(Q)rm -f $(addprefix $(BUILD_DIR)/demo/locks.db,-wal -shm -journal) $(BUILD_DIR)/demo/locks.db
 	$(Q)$(BUILD_DIR)/dasim sweep scenarios/compare/locks_ten_regions.lua --quiet --seeds 1..10 \
 	    --set entries=20 --grid think=10ms,100ms,1s,10s,100s --out $(BUILD_DIR)/demo/locks.db \
 	    --vary algorithm=coordinator,maekawa,raymond,ricart_agrawala,suzuki_kasami,token_ring
