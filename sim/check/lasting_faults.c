@@ -25,6 +25,17 @@ void lasting_faults_append_cuts(const world *w, GString *text)
     }
 }
 
+bool lasting_faults_exist(const world *w)
+{
+    lasting_cuts cuts = {0};
+    world_each_cut(w, count_cut, &cuts);
+    bool exist = cuts.count > 0 || world_is_split(w);
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        exist |= !world_is_up(w, node) || world_is_paused(w, node);
+    }
+    return exist;
+}
+
 void reason_notes_init(reason_notes *notes)
 {
     *notes = (reason_notes){0};

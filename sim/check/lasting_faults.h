@@ -39,6 +39,9 @@ void lasting_faults_note_record(reason_notes *notes, const record *r);
 /* ", the link from node 1 to node 2 is still cut"; nothing if no link is cut. */
 void lasting_faults_append_cuts(const world *w, GString *text);
 
+/* Is a node down or paused, a link cut, or the network split? */
+bool lasting_faults_exist(const world *w);
+
 /* For a property that demands an answer to each request, at the end of judge(). It cannot hold
  * while a request() still waits at its node. Only a pause makes this wait endless. */
 void lasting_faults_judge_waiting(const waiting_requests *waiting, const world *w, run_end end,

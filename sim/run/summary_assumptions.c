@@ -6,6 +6,7 @@
 #include "base/duration.h"
 #include "base/plural.h"
 #include "base/service.h"
+#include "check/lasting_faults.h"
 #include "drive/request_clients.h"
 #include "kernel/backlogs.h"
 #include "observe/breaches.h"
@@ -381,6 +382,25 @@ static void put_loss_series(page *p, const scenario *s, const run_result *r, uin
     put_broken(p, s, component, can_fail, g_string_free(text, FALSE));
 }
 
+/* The verdicts that a longer timeout could change, to be freed. No timeout outlasts a fault that
+ * never ends. Any such fault can block a run. But only a partition counts for a safety property,
+ * because timeouts are there to survive the other faults. */
+static GArray *verdicts_of_timeouts(const run_result *r)
+{
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(run_verdict));
+    int64_t changed_at = breaches_disturbances(r->breaches)->changed_at;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        bool is_explained = v->property->liveness
+                                ? lasting_faults_exist(r->world)
+                                : world_is_split(r->world) && changed_at <= v->finding.at;
+        if (!is_explained) {
+            g_array_append_vals(found, v, 1);
+        }
+    }
+    return found;
+}
+
 /* A timeout can have to be much longer than a message and its answer. Only its help says so:
  * "...; must be longer than two rounds; ...". It matters only if a timer has expired, and if
  * the run was long enough for this timeout. */
@@ -388,8 +408,13 @@ static void put_timeout_rules(page *p, const scenario *s, const run_result *r, u
 {
     const component_config *c = &s->world.stack[component];
     const dasim_param *params = c->algorithm->params;
-    moment_of_run until = last_violation(&s->world, component, r->verdicts, true);
-    if (r->breaches == NULL || until.record == 0 ||
+    if (r->breaches == NULL) {
+        return;
+    }
+    GArray *verdicts = verdicts_of_timeouts(r);
+    moment_of_run until = last_violation(&s->world, component, verdicts, true);
+    g_array_free(verdicts, TRUE);
+    if (until.record == 0 ||
         !breaches_overlaps_timeout(r->breaches, component, 0, whole_run, until.record)) {
         return;
     }

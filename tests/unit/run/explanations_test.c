@@ -120,6 +120,20 @@ Test (explanations, the_rule_for_a_timeout_is_named_if_it_has_expired_before_a_v
                  "must be longer", false);
 }
 
+#define SPLIT(time) "at('" time "', partition({ 0 }, { 1, 2 }))"
+
+Test (explanations, no_timeout_is_long_enough_for_a_fault_that_never_ends) {
+    expect_words(LOCK("suzuki_kasami { regenerate = '1s' }", SPLIT("5ms")), "both hold", true);
+    expect_words(LOCK("suzuki_kasami { regenerate = '1s' }", SPLIT("5ms")), "must be longer",
+                 false);
+    expect_words(LOCK("token_ring { regenerate = '100ms' }", SPLIT("5ms")), "must be longer",
+                 false);
+    expect_words(LOCK("maekawa { vote_timeout = '1s' }", "at('5ms', crash(2))"), "must be longer",
+                 false);
+    expect_words(LOCK("token_ring { regenerate = '30ms' }", SPLIT("200ms")), "must be longer",
+                 true);
+}
+
 #define LATE_ARRIVAL(delay)                                                                        \
     "local function deliver(me) me:indicate('DELIVER') end\n"                                      \
     "local a = algorithm { name = 'a', provides = 'broadcast', messages = { M = 'news' }, "        \
