@@ -235,7 +235,7 @@ void writing_begin(writing *x, const world *w, export_about about)
 
 void page_reserve_time(const record *r, uint64_t size)
 {
-    enum { LOOK_EVERY = 1 << 12, BYTES_PER_MS = 25000 /* on a slow machine */ };
+    enum { LOOK_EVERY = 1 << 12, BYTES_PER_MS = 12500 /* half the speed of a slow machine */ };
     if (r->number % LOOK_EVERY == 0) {
         confine_reserve_time(size / BYTES_PER_MS);
     }
