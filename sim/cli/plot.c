@@ -266,7 +266,9 @@ static void plot_database(plot_job *job)
     if (s) { /* before gnuplot runs, because a sweep can wait for this */
         store_close(s, NULL);
     }
-    if (a) {
+    if (cli_signal) {
+        complain("interrupted; no figure was drawn");
+    } else if (a) {
         draw_all(job, a);
     } else if (scenarios && scenarios->len > 0 && !error) {
         job->status = EXIT_USAGE;

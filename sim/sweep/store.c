@@ -36,6 +36,16 @@ static bool stops_waiting(const store *s)
     return !s->is_open && is_interrupted && *is_interrupted;
 }
 
+/* To check or to read a large file takes seconds. A reader has nothing to keep. */
+static int stops_reading(void *self)
+{
+    store *s = self;
+    const bool stops = stops_waiting(s) || (is_interrupted && *is_interrupted &&
+                                            sqlite3_db_readonly(s->db, "main") == 1);
+    s->has_cut_query |= stops;
+    return stops;
+}
+
 struct sqlite3 *store_handle(store *s)
 {
     return s->db;
@@ -417,7 +427,9 @@ static int wait_for_lock(void *self, int tries)
  * functions that do more than compute. */
 static bool protect(store *s)
 {
+    enum { STEPS_BETWEEN_LOOKS = 10000 };
     sqlite3_busy_handler(s->db, wait_for_lock, s);
+    sqlite3_progress_handler(s->db, STEPS_BETWEEN_LOOKS, stops_reading, s);
     sqlite3_limit(s->db, SQLITE_LIMIT_LENGTH, VALUE_MAX);
     sqlite3_db_config(s->db, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
     sqlite3_db_config(s->db, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
@@ -606,7 +618,13 @@ store *store_open(const char *file, store_mode mode, GError **error)
     if (!fine) {
         fail_opening(s, mode, error);
     }
-    if (!fine || !prepare(s, mode, error)) {
+    fine = fine && prepare(s, mode, error);
+    if (s->has_cut_query) { /* a check that has read too little says nothing about the file */
+        s->is_damaged = false;
+        g_clear_error(error);
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: interrupted", s->file);
+    }
+    if (!fine || s->has_cut_query) {
         if (had_log) {
             keep_log_apart(s, error ? *error : NULL);
         }

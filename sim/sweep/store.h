@@ -31,7 +31,8 @@ typedef enum store_mode {
 /* Checks everything in a file that exists: its tables, the checksum of each row, and whether dasim
  * can have written its values. So readers never see damaged results. `file` NULL: in memory. */
 store *store_open(const char *file, store_mode mode, GError **error);
-/* When this flag is set, store_open() no longer waits for a file that is locked. */
+/* When this flag is set, store_open() no longer waits for a file that is locked, nor goes on
+ * checking it, and long queries of a reader fail. The error says "interrupted". */
 void store_set_interrupt(const volatile sig_atomic_t *flag);
 
 /* What the file contained when it was opened. */

@@ -12,7 +12,8 @@ struct store {
     char *file;
     bool is_open; /* store_open() has returned */
     bool is_damaged;
-    bool has_made_log; /* as a reader; see store_lacks_log() */
+    bool has_cut_query; /* because of an interrupt */
+    bool has_made_log;  /* as a reader; see store_lacks_log() */
     bool in_transaction;
     GError *failure;        /* has undone a transaction, so nothing more is written; NULL: none */
     bool has_new_runs;      /* a sweep has added some */

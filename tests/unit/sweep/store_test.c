@@ -284,6 +284,36 @@ Test (store, an_interrupt_during_the_wait_for_a_lock_says_nothing_about_the_file
 }
 
 /* The checksums in existing files depend on this order. */
+Test (store, an_interrupt_ends_the_check_of_a_large_file_and_finds_no_damage) {
+    enum { RUNS = 3000 };
+    static volatile sig_atomic_t interrupted;
+    char *folder = g_dir_make_tmp("dasim-XXXXXX", NULL);
+    char *file = g_build_filename(folder, "large.db", NULL);
+    cell_facts facts = facts_new();
+    result r;
+    result_init(&r);
+    store *s = store_open(file, STORE_CREATE, NULL);
+    int64_t cell = store_cell(s, "any.lua", &facts, "", "", NULL);
+    for (r.run.seed = 1; r.run.seed <= RUNS; r.run.seed++) {
+        cr_assert(store_result(s, cell, &r, "", 0, NULL));
+    }
+    cr_assert(store_commit(s, NULL) && store_close(s, NULL));
+    store_set_interrupt(&interrupted);
+    interrupted = SIGINT;
+    for (store_mode mode = STORE_WRITE; mode <= STORE_READ; mode++) {
+        GError *error = NULL;
+        cr_assert_null(store_open(file, mode, &error));
+        cr_expect(g_str_has_suffix(error->message, "large.db: interrupted"), "%s", error->message);
+        g_error_free(error);
+    }
+    result_clear(&r);
+    facts_free(&facts);
+    discard(folder, "large.db");
+    cr_expect_eq(g_rmdir(folder), 0, "nothing is left beside the file");
+    g_free(file);
+    g_free(folder);
+}
+
 Test (store, the_order_of_metrics_is_fixed) {
     static const char *const names[] = {"requests",
                                         "entries",
