@@ -40,9 +40,13 @@ wide wide_subtract(wide a, wide b)
 wide wide_multiply(wide a, wide b)
 {
     wide product = {{0}};
+    int used = WIDE_PARTS; /* of b; most parts are 0 */
+    while (used > 0 && b.part[used - 1] == 0) {
+        used--;
+    }
     for (int i = 0; i < WIDE_PARTS; i++) {
         unsigned __int128 carry = 0;
-        for (int k = 0; a.part[i] != 0 && i + k < WIDE_PARTS; k++) { /* most parts are 0 */
+        for (int k = 0; a.part[i] != 0 && k <= used && i + k < WIDE_PARTS; k++) {
             carry += (unsigned __int128)a.part[i] * b.part[k] + product.part[i + k];
             product.part[i + k] = (uint64_t)carry;
             carry >>= PART_BITS;
