@@ -227,7 +227,11 @@ bench: all $(BENCH) $(BENCH_MODULES) $(BUILD_DIR)/dasim-unguarded ## measure the
 
 mpi: all $(BUILD_DIR)/dasim-mpi ## build dasim-mpi: sweeps on many machines (needs Open MPI)
 
-soak: all $(SOAK) ## long random tests: 100,000 runs of each scenario in tests/soak (SEEDS=1..N)
+# The unit tests that include tests/unit/random_cases.h.
+UNIT_SOAKED := $(addprefix $(BUILD_DIR)/unit/,check export)
+soak: all $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 runs of each scenario in tests/soak (SEEDS=1..N)
+	$(Q)for program in $(UNIT_SOAKED); do BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' \
+	    ALL_CASES=1 $$program || exit 1; done
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' SEEDS='$(or $(SEEDS),1..100000)' \
 	    tests/soak/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \

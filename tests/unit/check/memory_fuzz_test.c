@@ -2,6 +2,7 @@
  * Small random runs of memories. The search must find the same verdict and the same read as a test
  * of all orders, and the accesses that a reason names must have no order by themselves.
  */
+#include "../random_cases.h"
 #include "dice.h"
 #include "memory_judging.h"
 
@@ -273,7 +274,7 @@ static bool agree(const memory_player *p, const clocks *c, memory_model model, c
 static void invent_and_agree(const invention *v, uint64_t seed, tally *t)
 {
     dice d = {seed};
-    for (uint32_t i = 0; i < CASES; i++) {
+    for (uint32_t i = 0; i < random_cases(CASES); i++) {
         char where[64];
         memory_player p = memory_player_new();
         clocks c = {0};
@@ -293,10 +294,10 @@ Test (memory_fuzz, verdicts_equal_those_of_trying_all_orders) {
         invent_and_agree(&inventions[i], 1000 * i + 7, &t);
     }
     /* Each of the four possible kinds is frequent. */
-    cr_expect_gt(t.found[0][0][0], 3000);
-    cr_expect_gt(t.found[1][0][0], 300);
-    cr_expect_gt(t.found[1][1][0], 3000);
-    cr_expect_gt(t.found[1][1][1], 3000);
+    cr_expect_gt(t.found[0][0][0], random_cases(3000));
+    cr_expect_gt(t.found[1][0][0], random_cases(300));
+    cr_expect_gt(t.found[1][1][0], random_cases(3000));
+    cr_expect_gt(t.found[1][1][1], random_cases(3000));
     cr_expect_eq(t.found[0][0][1] + t.found[0][1][0] + t.found[0][1][1] + t.found[1][0][1], 0,
                  "the models imply each other");
 }
@@ -304,7 +305,7 @@ Test (memory_fuzz, verdicts_equal_those_of_trying_all_orders) {
 Test (memory_fuzz, the_accesses_that_a_reason_names_have_no_order_by_themselves) {
     uint32_t reasons = 0, with_premises = 0;
     dice d = {11};
-    for (uint32_t i = 0; i < CASES * G_N_ELEMENTS(inventions) / 2; i++) {
+    for (uint32_t i = 0; i < random_cases(CASES) * G_N_ELEMENTS(inventions) / 2; i++) {
         const invention *v = &inventions[i % G_N_ELEMENTS(inventions)];
         memory_player p = memory_player_new();
         clocks c = {0};
@@ -324,6 +325,6 @@ Test (memory_fuzz, the_accesses_that_a_reason_names_have_no_order_by_themselves)
         }
         memory_player_end(&p);
     }
-    cr_expect_gt(reasons, 10000);
-    cr_expect_gt(with_premises, 100);
+    cr_expect_gt(reasons, random_cases(10000));
+    cr_expect_gt(with_premises, random_cases(100));
 }

@@ -1,6 +1,7 @@
 /* Forged traces: frames and checksums are valid, but their contents are not. Nothing may crash, and
  * invalid records must be refused. */
 #define _GNU_SOURCE /* memmem */
+#include "../random_cases.h"
 #include "recorded_run.h"
 
 #include "export/native_columns.h"
@@ -180,7 +181,7 @@ Test (made_up, an_unpacked_and_packed_trace_is_unchanged) {
 Test (made_up, forged_traces_are_refused_or_replayed_without_a_crash) {
     enum { FORGERIES = 400 };
     const char *more = g_getenv("DASIM_FORGERIES");
-    int count = more ? atoi(more) : FORGERIES, refused = 0;
+    int count = more ? atoi(more) : (int)random_cases(FORGERIES), refused = 0;
     recording live = record_run(RECORD_SHORT_RUN | RECORD_WITH_CLOCKS);
     GRand *random = g_rand_new_with_seed(more ? (guint32)atoi(more) : 3);
     for (int i = 0; i < count; i++) {
