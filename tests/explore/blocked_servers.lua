@@ -20,7 +20,8 @@ local calls = {
   retry = function(p)
     local _, w = p:pipe()
     p:nonblock(w, true)
-    while true do p:write(w, long) end
+    p:write(w, long)
+    while true do p:write(w, "x") end
   end,
   lock = function(p) p:lock(0) p:unlock(0) end,
 }

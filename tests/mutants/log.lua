@@ -11,6 +11,7 @@ return scenario {
   run = memory.replicated {
     log = log[param("algorithm", "raft")] {
       timeout = "30ms", spread = "30ms", heartbeat = "10ms", repeat_every = "50ms",
+      capacity = faults and 10000 or 1000, -- a sync copies the whole log if a crash can undo writes
     },
   },
   links = { latency = exponential("1ms") },

@@ -9,11 +9,10 @@ local some = function(list) return list[math.random(#list)] end
 local nodes = math.random(2, 4)
 local connections = 0
 
-local function text_of(id, way)
-  local parts = {}
-  for i = 1, 100 do parts[i] = ("%s%d:%d;"):format(way, id, i) end
-  return table.concat(parts)
-end
+local form = ""
+for i = 1, 100 do form = form .. "@:" .. i .. ";" end
+
+local function text_of(id, way) return (form:gsub("@", way .. id)) end
 
 -- Reads until the end or an error. The result must be the beginning of the text.
 local function read_all(p, s, text)

@@ -13,8 +13,8 @@ static search_end end_with_timeout(int alive_timeout)
     char *text = g_strdup_printf(
         "return scenario { nodes = 2, links = { latency = uniform(\"5ms\", \"10ms\") },\n"
         "run = mutex.coordinator { request_timeout = \"20ms\", alive_timeout = \"%dms\" },\n"
-        "workload = lock_clients { entries = 1, think = uniform(0, \"30ms\"),\n"
-        "hold = uniform(0, \"60ms\") } }",
+        "workload = lock_clients { entries = 1, think = uniform(0, \"5ms\"),\n"
+        "hold = uniform(\"35ms\", \"40ms\") } }",
         alive_timeout);
     scenario *s = load_text(text, 1);
     exploration x = {0};

@@ -159,7 +159,7 @@ static void expect_cut(const recording *live, const bytes *b, gsize size, guint 
 }
 
 Test (native, a_truncated_trace_is_read_up_to_its_last_complete_frame) {
-    recording live = record_run(0);
+    recording live = record_run(RECORD_FEW_FRAMES);
     bytes b = load(&live);
     GArray *borders = borders_of(&b);
     cr_assert_geq(borders->len, 6, "too short to show anything");
@@ -175,6 +175,7 @@ Test (native, a_truncated_trace_is_read_up_to_its_last_complete_frame) {
         memcpy(&h, b.data + at, sizeof h);
         frames += h.kind == FRAME_OF_RECORDS;
     }
+    cr_expect_geq(frames, 3, "only %u frames of records", frames);
     g_array_free(borders, TRUE);
     bytes_clear(&b);
     recording_clear(&live);

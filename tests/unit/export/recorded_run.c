@@ -317,7 +317,7 @@ recording record_run(int flags)
     x.writer = export_find("dtrace")->begin(out, w, &about);
     world_set_digest(w, sum);
     world_observe(w, &(observer){&x, on_record});
-    play(w, flags & RECORD_SHORT_RUN ? 5000 : 200000);
+    play(w, flags & RECORD_SHORT_RUN ? 5000 : flags & RECORD_FEW_FRAMES ? 100000 : 200000);
     end(&x, w, memory, &text, &size, sum);
     export_find("dtrace")->end(x.writer, w,
                                &(export_end){.ended_at = world_now(w),

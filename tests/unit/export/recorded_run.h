@@ -14,7 +14,7 @@ typedef struct recording {
     uint64_t records;
 } recording;
 
-enum { RECORD_WITH_CLOCKS = 1, RECORD_NO_STATE = 2, RECORD_SHORT_RUN = 4 };
+enum { RECORD_WITH_CLOCKS = 1, RECORD_NO_STATE = 2, RECORD_SHORT_RUN = 4, RECORD_FEW_FRAMES = 8 };
 
 /* Records several frames; with RECORD_SHORT_RUN, less than one. */
 recording record_run(int flags);

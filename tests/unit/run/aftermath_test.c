@@ -101,7 +101,7 @@ Test (aftermath, safety_properties_do_not_wait_for_endless_faults) {
 Test (aftermath, safety_properties_hold_if_only_a_server_goes_on) {
     outcome o = perform(RAFT_WITH("", "process(1, function(p) p:serve() while true do "
                                       "p:sleep('100ms') p:ask('CONFIRM') end end)"),
-                        1, NULL);
+                        1, SMALL_BUDGET);
     cr_expect_eq(o.result->exit_status, 0);
     outcome_clear(&o);
 }

@@ -410,7 +410,7 @@ Test (blocked, a_run_ends_if_only_a_server_is_left_whose_steps_never_repeat) {
 
 static void expect_verdict(const char *text, const char *name, verdict expected)
 {
-    outcome o = perform(text, 1, &(run_options){.budget = 40000});
+    outcome o = perform(text, 1, SMALL_BUDGET);
     cr_expect_eq(verdict_of(&o, name)->finding.verdict, expected, "%s: %s", name, text);
     cr_expect_lt(o.result->events, 200000, "%s", text);
     outcome_clear(&o);

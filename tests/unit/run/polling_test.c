@@ -19,7 +19,7 @@ Test (polling, repeated_reads_do_not_use_up_the_search) {
 }
 
 Test (polling, a_client_that_has_finished_is_not_said_to_wait) {
-    const run_options options = {.without_results = true};
+    const run_options options = {.without_results = true, .budget = 40000};
     outcome o = perform(POLLS("write_invalidate", "50ms"), 1, &options);
     const char *words = o.result->explanation;
     cr_expect(words && strstr(words, "was still completed at 100 ms"), "%s", words);

@@ -36,7 +36,7 @@ static void expect_with_locks(const char *list, verdict expected, const char *wo
         "return scenario { nodes = 2, run = { channel.shared_memory {}, mutex.coordinator {} }, "
         "resources = 2, events = 500000, processes = {\n%s} }",
         list);
-    outcome o = perform(text, 1, &(run_options){.budget = 40000});
+    outcome o = perform(text, 1, SMALL_BUDGET);
     expect_finding(&o, list, expected, words);
     cr_expect_lt(o.result->events, 500000, "%s", list);
     outcome_clear(&o);
@@ -293,7 +293,7 @@ Test (servers, a_deadlock_beside_a_server_is_not_advised_to_serve) {
         perform("return scenario { nodes = 1, run = channel.shared_memory {}, processes = {" ON(
                     0, "local m = p:mutex('m') p:lock(m) p:sleep('1ms') p:lock(m)")
                     ON(0, "p:serve() local n = 0 while true do n = n + 1 p:sleep('1ms') end") "} }",
-                1, &(run_options){.budget = 40000});
+                1, SMALL_BUDGET);
     cr_expect_not_null(strstr(o.result->explanation, "only servers go on"), "%s",
                        o.result->explanation);
     outcome_clear(&o);

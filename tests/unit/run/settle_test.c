@@ -805,7 +805,7 @@ Test (settle, it_is_not_blamed_while_a_queue_grows) {
          "the link from node 0 to node 1 has grown throughout"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-        outcome o = perform(cases[i][0], 1, NULL);
+        outcome o = perform(cases[i][0], 1, SMALL_BUDGET);
         const char *why = o.result->explanation;
         cr_expect_eq(o.result->exit_status, 3, "%s", cases[i][0]);
         cr_expect(why && strstr(why, cases[i][1]), "%s: %s", cases[i][0], why);

@@ -11,6 +11,9 @@ typedef struct outcome {
     run_result *result;
 } outcome;
 
+/* dasim gives up after fewer events without progress than the default of two million. */
+#define SMALL_BUDGET (&(const run_options){.budget = 40000})
+
 /* Runs a scenario. The test fails if the scenario cannot be loaded. */
 outcome perform(const char *text, uint64_t seed, const run_options *options);
 void outcome_clear(outcome *o);
