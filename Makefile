@@ -248,7 +248,7 @@ soak: all $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 runs of each scen
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' SEEDS=1..3000 tests/more_time/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
-	    SRC='$(CURDIR)' THOROUGH=1 tests/determinism/run
+	    SRC='$(CURDIR)' ALL_CASES=1 tests/determinism/run
 
 # The programs that read the inputs have sanitizers; the one that makes the corpus has none.
 FUZZ_COMPILERS := gcc clang
