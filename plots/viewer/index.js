@@ -245,20 +245,20 @@ function indexFaults(run) {
 const isSplit = (run, index) => new Set(JSON.parse(bodyOf(run, index)).group).size > 1;
 
 function indexLinks(run, i, begin, end, open) {
-    const reason = run.what[run.whatOf[i]].reason, from = run.node[i], to = run.peer[i];
+    const { reason, partOf } = run.what[run.whatOf[i]], from = run.node[i], to = run.peer[i];
     const cut = `cut${from},${to}`;
     if (reason === 'partition' && !isSplit(run, i)) {
         end('partition', i);
     } else if (reason === 'partition') {
         begin('partition', i, { what: 'partition', node: -1, groups: JSON.parse(bodyOf(run, i)).group });
-    } else if (reason === 'cut') {
-        begin(cut, i, { what: 'cut', node: from, peer: to });
+    } else if (reason === 'cut' || reason === 'still_cut') {
+        begin(cut, i, { what: 'cut', node: from, peer: to, isRest: reason === 'still_cut' });
     } else if (reason === 'quality' && !run.linkChanges.has(`${from},${to}`)) {
         run.linkChanges.set(`${from},${to}`, i);
     } else if (reason === 'partition_ends') {
         end('partition', i);
-    } else if (reason === 'mend') {
-        end(cut, i);
+    } else if (reason === 'mend') { /* if it repairs a part of a cut, the rest has had records 'still_cut' */
+        end(`cut${partOf?.fromAny ? -1 : from},${partOf?.toAny ? -1 : to}`, i);
     } else if (reason === 'heal') {
         [...open.keys()].filter((key) => key.startsWith('cut') || key === 'partition')
             .forEach((key) => end(key, i));

@@ -648,8 +648,11 @@ function leadersReason(run, reason, violation) {
 }
 
 /* A cut in both directions has two records. */
-function cutLinksInWords(run, { node, peer, fromAt }) {
+function cutLinksInWords(run, { node, peer, fromAt, isRest }) {
     const isBack = (f) => f.what === 'cut' && f.node === peer && f.peer === node;
+    if (isRest) {
+        return `${linkInWords(node, peer)} stayed cut when others were mended`;
+    }
     if (node < 0 || peer < 0) {
         return `${linkInWords(node, peer)} were cut`;
     }

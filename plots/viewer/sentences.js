@@ -96,7 +96,7 @@ function linksInWords(run, index) {
     if (reason === 'mend') { /* a partition or another cut can still block the link */
         return { who: `The cut of ${linkInWords(from, to, nameOfNode)}`, text: 'ends', tone: 'good' };
     }
-    const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : 'changes', isMany);
+    const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : reason === 'still_cut' ? 'is still cut' : 'changes', isMany);
     return { who: isNetwork ? 'The network' : capitalised(linkInWords(from, to, nameOfNode)), text, tone: reason === 'heal' ? 'good' : 'lost' };
 }
 

@@ -303,3 +303,13 @@ const char *distribution_fault(const distribution *d)
         return "the kind is unknown";
     }
 }
+
+bool distribution_can_exceed(const distribution *a, const distribution *b)
+{
+    static const uint64_t draws[] = {UINT64_MAX / 100, UINT64_MAX / 2, UINT64_MAX / 100 * 99};
+    bool can = false;
+    for (unsigned i = 0; i < sizeof draws / sizeof *draws; i++) {
+        can |= distribution_sample(a, draws[i]) > distribution_sample(b, draws[i]);
+    }
+    return can;
+}

@@ -51,4 +51,7 @@ const char *distribution_fault(const distribution *d);
  */
 int64_t distribution_sample(const distribution *d, uint64_t u);
 
+/* Is the quantile of `a` above that of `b` at 1 %, 50 % or 99 %? */
+bool distribution_can_exceed(const distribution *a, const distribution *b);
+
 #endif

@@ -297,7 +297,7 @@ static void append_missing_call(GString *reason, const leader_agreement *self, c
                                 uint32_t wrong, uint64_t since)
 {
     const record *r = &self->unnoticed;
-    bool is_top = world_is_heard(w, self->component); /* elect() needs this */
+    bool is_top = world_is_heard(w, self->component); /* else the algorithm above calls it */
     if (self->active == 0) {
         g_string_append(reason, is_top ? "; nobody has called an election, for example with "
                                          "at(\"1ms\", elect(0)) in `faults`"

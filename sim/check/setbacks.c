@@ -222,15 +222,20 @@ static void on_cut(setbacks *s, const record *r)
 static void on_links(setbacks *s, const record *r)
 {
     bool heals_all = r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY;
+    const link_set cut = record_cut(r);
     if (r->reason == REASON_CUT) {
         on_cut(s, r);
+    } else if (r->reason == REASON_STILL_CUT) {
+        int64_t fault = 0;
+        map_get(&s->cuts, key_of_link(cut.from, cut.to), &fault);
+        *(int64_t *)map_at(&s->cuts, key_of_link(r->node, r->peer)) = fault;
     } else if (r->reason == REASON_PARTITION) {
         keep_fault(s, r->number, r);
         s->partition = r->number;
     } else if (heals_all) {
         map_clear(&s->cuts);
     } else if (r->reason == REASON_HEAL || r->reason == REASON_MEND) {
-        map_take(&s->cuts, key_of_link(r->node, r->peer), NULL);
+        map_take(&s->cuts, key_of_link(cut.from, cut.to), NULL);
     }
 }
 

@@ -66,6 +66,40 @@ int64_t fault_end_time(const faults *f, int64_t at, uint64_t data)
                                : fault_mark_of(f, f->world, a)->until[kind];
 }
 
+typedef struct cut_search {
+    const world *world;
+    link_set links;
+    int64_t until;
+    bool both, is_found;
+} cut_search;
+
+static bool contains(link_set links, uint32_t from, uint32_t to)
+{
+    return (links.from == NOBODY || links.from == from) && (links.to == NOBODY || links.to == to);
+}
+
+static void find_cut(void *context, uint32_t from, uint32_t to)
+{
+    cut_search *s = context;
+    s->is_found |= world_cut_until(s->world, from, to) == s->until &&
+                   (contains(s->links, from, to) || (s->both && contains(s->links, to, from)));
+}
+
+bool fault_awaits_end(const faults *f, const action *a, planned_end end)
+{
+    uint32_t kind = (uint32_t)(end.data >> 2 * ID_BITS);
+    if (kind == END_CUT) {
+        cut_search s = {f->world, {id_of(end.data >> ID_BITS), id_of(end.data)}, end.at, a->both};
+        world_each_cut(f->world, find_cut, &s);
+        return s.is_found;
+    }
+    bool awaits = fault_end_time(f, end.at, end.data) == end.at;
+    for (uint32_t i = 0; !awaits && a->who.kind == TARGET_ANY && i < world_nodes(f->world); i++) {
+        awaits = fault_mark_of(f, f->world, i)->until[kind] == end.at;
+    }
+    return awaits;
+}
+
 /* Ends a fault that has its end in a node_mark. */
 static void end_now(faults *f, world *w, unsigned kind, uint32_t node)
 {

@@ -52,8 +52,10 @@ void faults_act(faults *f, world *w, const action *a)
     all->has_missed_loss |= now->has_missed_loss;
     line->slowness_max = MAX(line->slowness_max, action_slowness(a));
     fault_note_end(all, now->end);
+    if (now->effect > all->effect || now->end.at > 0) {
+        line->fault.action = *a; /* it must be the action that has planned `end` */
+    }
     if (now->effect > all->effect) {
-        line->fault.action = *a;
         all->effect = now->effect;
         all->member = now->member;
         all->from = now->from;

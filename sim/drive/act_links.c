@@ -19,24 +19,27 @@ bool fault_has_link(const world *w, uint32_t from, uint32_t to)
     return from != to && load_has_client(neighbours, count, to); /* the same kind of list */
 }
 
+/* Replaces the planned end of the cut, unless that comes later. Returns false in this case. */
+static bool plan_end(faults *f, world *w, link_set links, int64_t until)
+{
+    int64_t before = world_cut_until(w, links.from, links.to);
+    if (until <= before) {
+        return false;
+    }
+    fault_cancel_end(f, w, before);
+    if (until < INT64_MAX) {
+        fault_end_after(f, w, until - world_now(w), END_CUT, links.from, links.to);
+    }
+    return true;
+}
+
 /* Returns true if it prolongs a cut, which writes no record. */
 static bool cut(faults *f, world *w, uint32_t from, uint32_t to, int64_t until)
 {
-    int64_t before = world_cut_until(w, from, to);
-    if (until > before) {
-        fault_cancel_end(f, w, before);
-        world_cut(w, from, to, until);
-        if (until < INT64_MAX) {
-            fault_end_after(f, w, until - world_now(w), END_CUT, from, to);
-        }
-    }
-    return until > before && before > 0;
+    bool prolongs = plan_end(f, w, (link_set){from, to}, until) && world_cut_until(w, from, to) > 0;
+    world_cut(w, from, to, until);
+    return prolongs;
 }
-
-/* The links from -> to; NOBODY is any node. */
-typedef struct link_set {
-    uint32_t from, to;
-} link_set;
 
 static bool overlap(link_set a, link_set b)
 {
@@ -44,13 +47,14 @@ static bool overlap(link_set a, link_set b)
            (a.to == NOBODY || b.to == NOBODY || a.to == b.to);
 }
 
-/* Cuts those of `links` that are not among `mended`. */
-static void cut_others(faults *f, world *w, link_set links, link_set mended, int64_t until)
+/* `links` are a part of the cut `whole`. Keeps those cut that are not among `mended`. */
+static void keep_others(faults *f, world *w, link_set whole, link_set links, link_set mended)
 {
     bool splits_from = links.from == NOBODY && mended.from != NOBODY;
     bool splits_to = links.to == NOBODY && mended.to != NOBODY;
     if (!overlap(links, mended)) {
-        cut(f, w, links.from, links.to, until);
+        plan_end(f, w, links, world_cut_until(w, whole.from, whole.to));
+        world_keep_cut(w, whole, links);
         return;
     }
     if (!world_allows_effort(w, world_nodes(w))) {
@@ -58,8 +62,8 @@ static void cut_others(faults *f, world *w, link_set links, link_set mended, int
     }
     for (uint32_t node = 0; (splits_from || splits_to) && node < world_nodes(w); node++) {
         link_set part = {splits_from ? node : links.from, splits_from ? links.to : node};
-        if (part.from != part.to) {
-            cut_others(f, w, part, mended, until);
+        if (fault_has_link(w, part.from, part.to)) {
+            keep_others(f, w, whole, part, mended);
         }
     }
 }
@@ -76,8 +80,7 @@ static int compare_links(const void *first, const void *second)
                               : (a->to > b->to) - (a->to < b->to);
 }
 
-/* The kernel ends only whole cuts. So a cut that has other links, too, is replaced by cuts of
- * these links. */
+/* A cut that has other links, too, is replaced by cuts of these links. */
 static void mend(faults *f, world *w, link_set mended)
 {
     GArray *cuts = g_array_new(FALSE, FALSE, sizeof(link_set));
@@ -85,14 +88,18 @@ static void mend(faults *f, world *w, link_set mended)
     g_array_sort(cuts, compare_links);
     for (guint i = 0; i < cuts->len; i++) {
         link_set links = g_array_index(cuts, link_set, i);
+        link_set common = {links.from == NOBODY ? mended.from : links.from,
+                           links.to == NOBODY ? mended.to : links.to};
         int64_t until = world_cut_until(w, links.from, links.to);
-        if (!overlap(links, mended)) {
+        if (!overlap(links, mended) || !fault_has_link(w, common.from, common.to)) {
             continue;
         }
         fault_cancel_end(f, w, until);
-        world_mend(w, links.from, links.to);
         if (until == INT64_MAX || (until > world_now(w) && !fault_state_of(f, w)->stopping)) {
-            cut_others(f, w, links, mended, until);
+            keep_others(f, w, links, links, mended);
+            world_mend_part(w, links, common);
+        } else { /* the whole cut ends now anyway */
+            world_mend(w, links.from, links.to);
         }
     }
     g_array_free(cuts, TRUE);

@@ -228,8 +228,10 @@ const fault *faults_next_repair(const faults *f, int64_t recently);
 typedef struct late_action {
     int line;   /* 0: there is none */
     int64_t at; /* simulated time */
+    bool is_shortened;
 } late_action;
-/* The first action that could end an outage, but that faults_act() left out after the stop. */
+/* The first action that could end an outage, but that faults_act() left out after the stop. With
+ * `is_shortened`: one that had made links or a node better until faults_stop() ended it early. */
 late_action faults_late_repair(const faults *f);
 /* The present outages that nothing planned can end: a GArray of outage, to be freed. `is_cut`: the
  * run has ended early, so the event of each when() could still come. */

@@ -176,6 +176,10 @@ void fault_cancel_end(faults *f, world *w, int64_t until);
 /* The present end of the fault that this ALARM_END, set for `at`, is about. */
 int64_t fault_end_time(const faults *f, int64_t at, uint64_t data);
 
+/* `end` is the last one that the action has planned. Returns false if repairs or other faults have
+ * replaced its ends at all of its nodes or links. */
+bool fault_awaits_end(const faults *f, const action *a, planned_end end);
+
 /* What the data of an alarm stand for. */
 typedef enum alarm_kind { ALARM_FAULT, ALARM_END, ALARM_REQUEST } alarm_kind;
 alarm_kind alarm_kind_of(uint64_t data); /* for ALARM_FAULT, the data are the fault's number */
@@ -234,6 +238,10 @@ void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uin
 void fault_note_end(fault_progress *p, planned_end end);
 /* Before the stop, after which all ends look as if they were replaced. */
 void fault_forget_replaced_ends(faults *f);
+/* The present qualities of links: a GArray of link_rule, to be freed. */
+GArray *fault_link_rules(const faults *f);
+/* After the stop, for faults_late_repair(). `rules`: fault_link_rules() before the stop. */
+void fault_note_shortened_help(faults *f, const GArray *rules);
 
 /* ------------------------------------------------------------------------ handler_crashes.c */
 

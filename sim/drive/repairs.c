@@ -262,7 +262,7 @@ static void postpone(GArray *alarms, guint index, planned_end later)
 void faults_stop(faults *f, world *w)
 {
     fault_state *s = fault_state_of(f, w);
-    GArray *alarms = pending_alarms(f);
+    GArray *alarms = pending_alarms(f), *rules = fault_link_rules(f);
     stop_progress stop = {0};
     if (!s->stopped) {
         fault_forget_replaced_ends(f);
@@ -284,7 +284,11 @@ void faults_stop(faults *f, world *w)
         }
     }
     world_count_stale(w, alarms->len);
+    if (!s->stopped) {
+        fault_note_shortened_help(f, rules);
+    }
     g_array_free(alarms, TRUE);
+    g_array_free(rules, TRUE);
     s->stop_record = s->stopped ? s->stop_record : world_records(w);
     s->stopped = true;
     world_calm(w);

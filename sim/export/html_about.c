@@ -172,6 +172,11 @@ static void add_what(GString *json, const html_run *h)
         if (what->kind == RECORD_NOTE && what->type != NOBODY) {
             g_string_append_printf(json, ",\"client\":%" PRIu32, what->type);
         }
+        if (what->kind == RECORD_LINKS && what->type != 0) {
+            g_string_append_printf(json, ",\"partOf\":{\"fromAny\":%s,\"toAny\":%s}",
+                                   what->type & CUT_FROM_ANY ? "true" : "false",
+                                   what->type & CUT_TO_ANY ? "true" : "false");
+        }
         if (what->hop.from != what->hop.to) {
             g_string_append_printf(json, ",\"link\":[%u,%u]", what->hop.from, what->hop.to);
         }

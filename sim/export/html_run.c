@@ -117,8 +117,7 @@ static const dasim_message *message_of(const world *w, const record *r)
 /* The type of a note is its process. That of the others is for example a line of source code. */
 static bool has_type(const record *r)
 {
-    return r->kind != RECORD_CHECK && r->kind != RECORD_SLOW && r->kind != RECORD_CLOCK &&
-           r->kind != RECORD_LINKS;
+    return r->kind != RECORD_CHECK && r->kind != RECORD_SLOW && r->kind != RECORD_CLOCK;
 }
 
 static uint32_t what_of(html_run *h, const world *w, const record *r)

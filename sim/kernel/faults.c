@@ -205,22 +205,43 @@ void world_cancel_crash(world *w, uint32_t node)
     core_of(w, node)->crash_after = 0;
 }
 
-void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason)
+/* `links` are all links of `whole`, or a part of them: see record_cut(). */
+static void part_changed(world *w, link_set whole, link_set links, record_reason reason)
 {
+    uint32_t type =
+        (whole.from != links.from ? CUT_FROM_ANY : 0) | (whole.to != links.to ? CUT_TO_ANY : 0);
     w->blocked = w->g.cuts > 0 || w->g.partitioned;
-    emit(w, RECORD_LINKS, 0, from, to, 0, w->cause, NULL, 0, reason);
+    emit(w, RECORD_LINKS, 0, links.from, links.to, type, w->cause, NULL, 0, reason);
 }
 
-void world_cut(world *w, uint32_t from, uint32_t to, int64_t until)
+void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason)
+{
+    part_changed(w, (link_set){from, to}, (link_set){from, to}, reason);
+}
+
+/* Returns false if the cut has existed before. */
+static bool add_cut(world *w, uint32_t from, uint32_t to, int64_t until)
 {
     ALWAYS(is_pattern(w, from) && is_pattern(w, to) && until > 0);
     uint64_t *cut = map_at(&w->cuts, pattern_key(from, to)), before = *cut;
     if (*cut < (uint64_t)until) {
         *cut = (uint64_t)until;
     }
-    if (before == 0) {
-        w->g.cuts++;
+    w->g.cuts += before == 0;
+    return before == 0;
+}
+
+void world_cut(world *w, uint32_t from, uint32_t to, int64_t until)
+{
+    if (add_cut(w, from, to, until)) {
         links_changed(w, from, to, REASON_CUT);
+    }
+}
+
+void world_keep_cut(world *w, link_set cut, link_set kept)
+{
+    if (add_cut(w, kept.from, kept.to, world_cut_until(w, cut.from, cut.to))) {
+        part_changed(w, cut, kept, REASON_STILL_CUT);
     }
 }
 
@@ -230,18 +251,23 @@ int64_t world_cut_until(const world *w, uint32_t from, uint32_t to)
     return cut ? (int64_t)*cut : 0;
 }
 
-void world_mend(world *w, uint32_t from, uint32_t to)
+void world_mend_part(world *w, link_set cut, link_set mended)
 {
-    ALWAYS(is_pattern(w, from) && is_pattern(w, to));
-    uint64_t *cut = map_find(&w->cuts, pattern_key(from, to));
-    if (cut && *cut) {
-        *cut = 0;
+    ALWAYS(is_pattern(w, cut.from) && is_pattern(w, cut.to));
+    uint64_t *until = map_find(&w->cuts, pattern_key(cut.from, cut.to));
+    if (until && *until) {
+        *until = 0;
         w->g.cuts--;
         /* Without nodes, REASON_HEAL would say that all cuts and the partition end. */
+        bool has_nodes = mended.from != NOBODY || mended.to != NOBODY;
         bool others_remain = w->g.cuts > 0 || w->g.partitioned;
-        links_changed(w, from, to,
-                      from == NOBODY && to == NOBODY && others_remain ? REASON_MEND : REASON_HEAL);
+        part_changed(w, cut, mended, !has_nodes && others_remain ? REASON_MEND : REASON_HEAL);
     }
+}
+
+void world_mend(world *w, uint32_t from, uint32_t to)
+{
+    world_mend_part(w, (link_set){from, to}, (link_set){from, to});
 }
 
 typedef struct cut_visitor {

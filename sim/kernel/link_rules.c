@@ -308,6 +308,45 @@ uint32_t link_certain_faults(const link_quality *q)
            (q->corrupt == UINT64_MAX ? LINK_BIT(LINK_CORRUPT) : 0);
 }
 
+static bool is_worse(const link_key *key, const void *before, const void *after)
+{
+    switch (key->value) {
+    case LINK_VALUE_TIME:
+        return distribution_can_exceed(after, before);
+    case LINK_VALUE_SWITCH:
+        return *(const bool *)before && !*(const bool *)after;
+    case LINK_VALUE_LIMIT:
+    case LINK_VALUE_RATE: /* 0, which is no limit, becomes the maximum */
+        return *(const uint64_t *)after - 1 < *(const uint64_t *)before - 1;
+    default:
+        return *(const uint64_t *)after > *(const uint64_t *)before;
+    }
+}
+
+uint32_t link_worse_keys(const link_quality *before, const link_quality *after)
+{
+    uint32_t keys = link_certain_faults(after) & ~link_certain_faults(before);
+    for (uint32_t i = 0; i < LINK_KEYS; i++) {
+        const link_key *key = &link_keys[i];
+        if (!key->is_fault &&
+            is_worse(key, (const char *)before + key->offset, (const char *)after + key->offset)) {
+            keys |= LINK_BIT(i);
+        }
+    }
+    return keys;
+}
+
+void world_each_link_rule(const world *w, void (*visit)(void *context, const link_rule *rule),
+                          void *context)
+{
+    for (uint32_t i = 0; i < w->quality_count; i++) {
+        const quality_rule *rule = &w->qualities[i];
+        if (rule_of(w, rule->from, rule->to) == rule) {
+            visit(context, &(link_rule){rule->from, rule->to, rule->quality});
+        }
+    }
+}
+
 void rules_without_faults(world *w)
 {
     const link_quality no_faults = {0};

@@ -29,7 +29,8 @@ typedef enum record_kind {
     RECORD_SLOW = 10,      /* body: int64_t, ns that each message or timer now takes */
     RECORD_CLOCK = 11,     /* the clock of a node changes. body: int64_t step in ns, int64_t rate in
                             * ppb */
-    RECORD_LINKS = 12,     /* a fault changes the links node -> peer (NOBODY: any node). reason */
+    RECORD_LINKS = 12,     /* a fault changes the links node -> peer (NOBODY: any node). reason;
+                            * type: see record_cut() */
     RECORD_CHECK = 13,   /* a DASIM_CHECK fails, which ends the run. type: line in the source file;
                           * body: the condition as text. peer: a node to which the topology has no
                           * link, if the algorithm needs one */
@@ -75,7 +76,8 @@ typedef enum record_kind {
     REASON(REASON_MEND, 15,                                                                        \
            "mend") /* LINKS only: the cut of all links ends; other faults remain */                \
     REASON(REASON_WAITS, 16, "waits")     /* NOTE: the REQUEST that it causes waits from now on */ \
-    REASON(REASON_PLANNED, 17, "planned") /* REQUEST with a cause: no client waits for it */
+    REASON(REASON_PLANNED, 17, "planned") /* REQUEST with a cause: no client waits for it */       \
+    REASON(REASON_STILL_CUT, 18, "still_cut") /* LINKS only: the next mend leaves them out */
 
 #define REASON_CONSTANT(constant, number, name) constant = (number),
 typedef enum record_reason { RECORD_REASONS(REASON_CONSTANT) REASON_KINDS } record_reason;
@@ -187,6 +189,23 @@ typedef struct record {
 static inline bool record_has_hop(const record *r)
 {
     return r->kind == RECORD_LOST && r->hop.from != r->hop.to;
+}
+
+/* The links from -> to; NOBODY is any node. */
+typedef struct link_set {
+    uint32_t from, to;
+} link_set;
+
+/* A mend() can repair only a part of a cut. Its other links then become cuts of their own, with
+ * REASON_STILL_CUT, and the cut ends with a record that names the repaired links. The `type` of
+ * all these records has the ends at which the whole cut has any node. */
+enum { CUT_FROM_ANY = 1, CUT_TO_ANY = 2 };
+
+/* The whole cut that a record of links is about. */
+static inline link_set record_cut(const record *r)
+{
+    return (link_set){r->type & CUT_FROM_ANY ? NOBODY : r->node,
+                      r->type & CUT_TO_ANY ? NOBODY : r->peer};
 }
 
 /* "SEND", "RECEIVE", ...; "loss", "corrupt", ... */

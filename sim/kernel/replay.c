@@ -19,17 +19,17 @@ world *world_replay_new(const world_config *config, bool with_states, const char
     return world_build(&plain, with_states ? WORLD_REPLAYS : WORLD_REPLAYS_STATELESS, error);
 }
 
-static void follow_cut(world *w, const record *r, bool is_cut)
+static void follow_cut(world *w, link_set links, bool is_cut)
 {
-    uint64_t *cut = map_at(&w->cuts, pattern_key(r->node, r->peer));
+    uint64_t *cut = map_at(&w->cuts, pattern_key(links.from, links.to));
     w->g.cuts += (uint64_t)is_cut - (*cut > 0);
     *cut = is_cut ? INT64_MAX : 0;
 }
 
 static void follow_links(world *w, const record *r)
 {
-    if (r->reason == REASON_CUT) {
-        follow_cut(w, r, true);
+    if (r->reason == REASON_CUT || r->reason == REASON_STILL_CUT) {
+        follow_cut(w, (link_set){r->node, r->peer}, true);
     } else if (r->reason == REASON_PARTITION) {
         for (uint32_t i = 0; i < w->node_count && i < r->size / 2; i++) {
             memcpy(&core_of(w, i)->group, (const unsigned char *)r->body + (size_t)i * 2, 2);
@@ -42,7 +42,7 @@ static void follow_links(world *w, const record *r)
         w->g.cuts = 0;
         partition_end(w);
     } else if (r->reason == REASON_HEAL || r->reason == REASON_MEND) {
-        follow_cut(w, r, false);
+        follow_cut(w, record_cut(r), false);
     }
     w->blocked = w->g.cuts > 0 || w->g.partitioned;
 }

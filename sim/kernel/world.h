@@ -600,6 +600,10 @@ int64_t world_set_back(const world *w, uint32_t component);
 void world_cut(world *w, uint32_t from, uint32_t to, int64_t until);
 int64_t world_cut_until(const world *w, uint32_t from, uint32_t to); /* 0: there is no such cut */
 void world_mend(world *w, uint32_t from, uint32_t to);               /* ends exactly this cut */
+/* To repair only the links `mended` of `cut`, call world_keep_cut() for all its other links, and
+ * then world_mend_part(). */
+void world_keep_cut(world *w, link_set cut, link_set kept);
+void world_mend_part(world *w, link_set cut, link_set mended);
 /* Calls `visit` for each cut, in no particular order. It must not change the cuts. */
 void world_each_cut(const world *w, void (*visit)(void *context, uint32_t from, uint32_t to),
                     void *context);
@@ -627,6 +631,12 @@ int64_t world_route_latency(const world *w, uint32_t from, uint32_t to, uint64_t
 /* The keys (LINK_BIT) that let no message pass intact, which is no matter of chance: a loss or a
  * corruption of 100%, or a burst without an end that loses everything. */
 uint32_t link_certain_faults(const link_quality *quality);
+/* The keys (LINK_BIT) by which `after` is slower than `before`, keeps no order, or lets no message
+ * pass. Faults by chance do not count. */
+uint32_t link_worse_keys(const link_quality *before, const link_quality *after);
+/* Calls `visit` for each rule that applies to the links which have no rule for fewer nodes. */
+void world_each_link_rule(const world *w, void (*visit)(void *context, const link_rule *rule),
+                          void *context);
 /* A fault that stops a node, a link or a disk completely. */
 typedef enum outage_kind {
     OUTAGE_DOWN, /* also a node that has not joined */

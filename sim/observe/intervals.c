@@ -449,13 +449,15 @@ static void on_links(intervals *x, const record *r)
     interval cut = {.kind = INTERVAL_CUT, .node = r->node, .peer = r->peer, .client = -1};
     if (r->reason == REASON_PARTITION) {
         on_partition(x, r);
-    } else if (r->reason == REASON_CUT) {
+    } else if (r->reason == REASON_CUT || r->reason == REASON_STILL_CUT) {
         open(x, cut, r);
     } else if (r->reason == REASON_JOIN) {
         close_all(x, KIND(INTERVAL_PARTITIONED), NOBODY, r->at, r->number);
     } else if (r->reason == REASON_HEAL && r->node == NOBODY && r->peer == NOBODY) {
         close_all(x, NETWORK_KINDS, NOBODY, r->at, r->number);
     } else if (r->reason == REASON_HEAL || r->reason == REASON_MEND) {
+        cut.node = record_cut(r).from;
+        cut.peer = record_cut(r).to;
         close_one(x, cut, r);
     }
 }

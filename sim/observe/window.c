@@ -105,8 +105,9 @@ static GPtrArray *names_of(const world_config *config)
                                              "JOINS",       "REFUSES",       "CONTINUES",
                                              "REPEATS",     "ENDED",         "RECOVERING",
                                              "STABLE_LOST", "UNSYNCED_LOST", "STABLE_TORN"};
-    static const record_reason of_links[] = {REASON_CUT,  REASON_PARTITION, REASON_HEAL,
-                                             REASON_JOIN, REASON_MEND,      REASON_QUALITY};
+    static const record_reason of_links[] = {REASON_CUT,      REASON_PARTITION, REASON_HEAL,
+                                             REASON_JOIN,     REASON_MEND,      REASON_QUALITY,
+                                             REASON_STILL_CUT};
     GPtrArray *names = g_ptr_array_new();
     for (record_kind kind = RECORD_BOOT; kind < RECORD_KINDS; kind++) {
         add_name(names, record_kind_name(kind));

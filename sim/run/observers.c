@@ -49,7 +49,7 @@ static breaches *make_breaches(const execution *x)
 }
 
 /* "cut", or "set_links (loss, duplicate)". Repairs have no name: the end of a set_links(), or the
- * cuts that remain after a mend(). */
+ * links that are still cut after a mend(). */
 static char *name_link_fault(const void *context)
 {
     const execution *x = context; /* its session changes when the run is restored */

@@ -310,6 +310,12 @@ char *execution_why_still_at_work(const execution *x)
                                              : "its end, and give it one with `until_`");
     }
     late_action late = faults_late_repair(s->faults);
+    if (late.line > 0 && late.is_shortened) {
+        return g_strdup_printf(
+            "the action in line %d made links or a node better, but ended early, "
+            "at %s: set a `duration` that includes its end, or remove `lasts`",
+            late.line, duration_format(late.at).text);
+    }
     if (late.line > 0) {
         return g_strdup_printf("the act() in line %d came at %s, after faults had stopped, and can "
                                "lead to a repair: set a `duration` that includes it",

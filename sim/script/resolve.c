@@ -349,20 +349,33 @@ static void check_receiver(lua_State *L, int line, const client_request *r)
     }
 }
 
+/* ELECT needs no answer, so it can go to an election that only the algorithm above it uses. */
+static uint32_t election_take(lua_State *L, const action_plan *plan, uint32_t *op)
+{
+    const scenario *of = script_of(L)->out;
+    uint32_t component = scenario_operation(of, true, plan->request, op);
+    for (uint32_t i = of->world.stack_size; component == STACK_MAX && i-- > 0;) {
+        if (algorithm_provides(of->world.stack[i].algorithm, DASIM_ELECTION)) {
+            component = i;
+            *op = DASIM_ELECT;
+        }
+    }
+    if (component == STACK_MAX) {
+        fail_at(L, plan->line,
+                "elect() needs an election algorithm in the stack: run = election.NAME { ... }");
+    }
+    return component;
+}
+
 /* The request goes to the highest component that clients can use and that has it. `table`: index of
  * the fields of its argument; 0: it has none. */
 void request_resolve(lua_State *L, const action_plan *plan, int table, client_request *out)
 {
     const scenario *of = script_of(L)->out;
     uint32_t op;
-    if (strcmp(plan->name, "elect") == 0 &&
-        scenario_operation(of, true, plan->request, &op) == STACK_MAX) {
-        refuse_lower_election(L, plan->line, "elect");
-        fail_at(L, plan->line,
-                "elect() needs an election algorithm at the top of the stack: run = election.NAME "
-                "{ ... }");
-    }
-    uint32_t component = operation_take(L, plan->line, "request()", true, plan->request, &op);
+    uint32_t component = strcmp(plan->name, "elect") == 0
+                             ? election_take(L, plan, &op)
+                             : operation_take(L, plan->line, "request()", true, plan->request, &op);
     operation_refuse_shared(L, plan->line, "request()", true, component, op);
     const dasim_algorithm *a = of->world.stack[component].algorithm;
     const dasim_message *o = operation_of(a, true, op);

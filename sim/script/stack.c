@@ -548,11 +548,12 @@ void refuse_lower_election(lua_State *L, int line, const char *method)
     for (uint32_t i = config->stack_size; i-- > 0;) {
         const dasim_algorithm *a = config->stack[i].algorithm;
         if (algorithm_provides(a, DASIM_ELECTION)) {
-            fail_at(
-                L, line,
-                "%s(): only the algorithm above %s can use it; to share it with clients, write "
-                "local e = ... for the election, and run = { e, SERVICE.NAME { election = e } }",
-                method, name_as_written(L, a->name));
+            fail_at(L, line, "%s(): only the algorithm above %s can use it; %s", method,
+                    name_as_written(L, a->name),
+                    service_is(a->provides, DASIM_ELECTION)
+                        ? "to share it with clients, write local e = ... for the election, and "
+                          "run = { e, SERVICE.NAME { election = e } }"
+                        : "in `faults`, elect(0) starts an election, and leader() is its leader");
         }
     }
 }

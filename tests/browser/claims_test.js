@@ -433,7 +433,14 @@ function servicesAreNotWithinNodes() {
     equal(['external', 'a'].map(wordsOf), ['1 message and 1 to services', '1 message and 1 within nodes'], 'requests of programs to services are counted separately');
 }
 
-module.exports = { idlePausesAreNoCauses, repetitionsDenyNoArrival,
+function mendsMakeNoCuts() {
+    const run = runOfText('mend_a_part', `return scenario { nodes = 4, topology = line(), routing = "shortest", duration = "10ms", run = channel.mailbox {},
+        faults = { at("1ms", cut(1, any())), at("2ms", mend(1, 0)) } }`);
+    equal(run.faults.map(({ node, peer, lasts }) => [node, peer, lasts]), [[1, -1, false], [1, 2, true]], 'a mend of a part of a cut leaves the other links cut');
+    equal(storyOf(run).filter((line) => line.includes('still cut')), ['The link from n1 to n2 is still cut'], 'the story has no new cut');
+}
+
+module.exports = { mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     rowsLieInTheirLane, equalNamesAreToldApart, causesAreThoseOfTheSummary,

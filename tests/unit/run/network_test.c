@@ -136,6 +136,17 @@ Test (network, mend_repairs_its_links_however_they_were_cut) {
     expect_working_links("at(0, cut(0, any(), { lasts = '5ms' })), at('1ms', mend(0, 1))", all);
 }
 
+Test (network, a_mend_of_a_part_of_a_cut_names_its_links_and_those_that_stay_cut) {
+    char *trace = trace_of("return scenario { nodes = 4, topology = line(), routing = 'shortest', "
+                           "run = channel.mailbox {}, duration = '1s', "
+                           "faults = { at(0, cut(1, any())), at('1ms', mend(1, 0)) } }",
+                           TRACE_TEXT, 0);
+    cr_expect(g_regex_match_simple("still_cut +-> n2\\n[^\\n]* mend +-> n0\\n", trace, 0, 0), "%s",
+              trace);
+    cr_expect_null(strstr(trace, "-> n3"), "%s", trace);
+    g_free(trace);
+}
+
 /* A text of one byte has 9 bytes. With its header it needs one second, and no other can wait. */
 static void expect_header_and_queue(const char *link, const char *planned)
 {

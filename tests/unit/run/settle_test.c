@@ -688,6 +688,20 @@ Test (settle, a_late_repair_of_the_timing_counts_in_each_form) {
     expect_grants("50ms", "every('90ms', step_clock(0, '1ms'))", VERDICT_VIOLATED);
 }
 
+Test (settle, a_good_phase_that_is_cut_short_causes_no_violation) {
+#define LONG "{ lasts = '100s' })"
+#define LOSSY "at(0, set_links { loss = '100%' }), "
+#define FAST "set_links({ latency = '8.2ms' }, " LONG /* a REQUEST is in flight at 200 ms */
+    expect_grants("8.2ms", LOSSY "at('5ms', set_links({ loss = 0 }, " LONG ")",
+                  VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "at(0, " FAST ")", VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "at(0, later(" FAST "))", VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "at(0, set_links({ latency = '60ms' }, " LONG ")", VERDICT_VIOLATED);
+    expect_grants("1ms", "at(0, set_links({ loss = 0 }, " LONG "), " LOSSY, VERDICT_VIOLATED);
+    expect_grants("50ms", "at(0, set_links({ latency = '1ms' }, { lasts = '100ms' }))",
+                  VERDICT_VIOLATED);
+}
+
 Test (settle, a_periodic_function_can_repair_the_timing_in_a_later_call) {
     expect_grants("50ms",
                   "every('90ms', call(function() if now() > 300 * ms then act(faster) end end))",

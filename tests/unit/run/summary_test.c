@@ -665,6 +665,9 @@ Test (summary, a_fault_that_duration_cuts_short_is_named) {
         "at('100ms', slow(1, '1ms', { lasts = '5s' }))",
         "at('100ms', disk(1, { full = true, lasts = '5s' }))",
         "at('100ms', cut(1, 2, { lasts = '5s', both = true }))",
+        "at('100ms', cut(1, 2, { lasts = '5s', both = true })), at('200ms', mend(2, 1))",
+        "at('100ms', cut(1, any(), { lasts = '5s' })), at('200ms', mend(1, 0))",
+        "at('100ms', pause(all(), { lasts = '5s' })), at('200ms', resume(2))",
         "at('100ms', partition({ 1 }, { lasts = '5s' }))",
         "at('100ms', set_links({ loss = '1%' }, { lasts = '5s' }))",
         "at('100ms', call(function() act(pause(1, { lasts = '5s' })) end))",
@@ -727,9 +730,28 @@ Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
     expect_shortened("at('100ms', pause(1, { lasts = '5s' })), at('200ms', resume(1))", NULL);
     expect_shortened("at('100ms', cut(1, 2, { lasts = '5s' })), at('200ms', heal())", NULL);
     expect_shortened("at(0, slow(1, '1ms', { lasts = '5s' })), at('1ms', slow(1, '2ms'))", NULL);
+    expect_shortened("at(0, cut(1, any(), { lasts = '5s' }), mend(1, 0), mend(1, 2))", NULL);
     expect_shortened("every('300ms', pause(1, { lasts = '200ms' }))", NULL);
     expect_shortened("at('5s', resume(1), crash(1))", NULL);
     expect_shortened("at('950ms', crash(1)), every('300ms', recover(1))", NULL);
+}
+
+#define LINE_WITH_CUT(mends)                                                                       \
+    "return scenario { nodes = 4, topology = line(), routing = 'shortest', duration = '300ms', "   \
+    "settle = '1s', run = mutex.ricart_agrawala { request_timeout = '50ms' }, "                    \
+    "workload = lock_clients { think = '10ms', hold = '2ms' }, "                                   \
+    "faults = { at('50ms', cut(1, any())), at('100ms', " mends ") } }"
+
+Test (summary, the_links_that_a_mend_leaves_out_are_no_new_fault) {
+    summary_has(LINE_WITH_CUT("mend(1, 0)"), "faults without recovery 1\n");
+    summary_has(LINE_WITH_CUT("mend(1, 0)"), "links were cut at 50.0 ms; the link from node 1");
+}
+
+Test (summary, elect_reaches_an_election_below_another_algorithm) {
+    summary_has("return scenario { nodes = 3, run = memory.replicated { log = log.raft {} }, "
+                "workload = programs { [1] = { write(0, 7) } }, settle = '50ms', "
+                "faults = { at(0, elect(0)) } }",
+                "time of a write          7.00 ms");
 }
 
 Test (summary, the_question_ends_with_its_line_whatever_the_line_ends_are) {
