@@ -151,6 +151,7 @@ static void append_metrics(const analysis *a, const char *const *names, GString 
         "all values of all runs; `-`: fewer than 10 values are\nlarger. "
         "`runs` counts those that have a value of the metric. In other tables, ± is the\nlonger "
         "side of the interval; if that is more than twice the other one, they show both ends.\n");
+    GPtrArray *shown = g_ptr_array_new();
     for (guint i = 0; i < a->metrics->len; i++) {
         const analysis_metric *m = a->metrics->pdata[i];
         if (is_wanted(m, names)) {
@@ -158,8 +159,11 @@ static void append_metrics(const analysis *a, const char *const *names, GString 
             g_string_append_printf(out, "\n### %s (`%s`)\n\n", title, m->kind->name);
             report_append_metric(a, m, TEXT_TABLE_MARKDOWN, out);
             g_free(title);
+            g_ptr_array_add(shown, a->metrics->pdata[i]);
         }
     }
+    report_explain_skewed(a, shown, out);
+    g_ptr_array_free(shown, TRUE);
 }
 
 static void append_commands(const analysis *a, GString *out)

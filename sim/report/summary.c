@@ -281,7 +281,7 @@ static void append_quantile(GString *out, const char *key, const analysis_values
 
 /* "waiting_ns":{"mean":1,"low":0.5,"high":1.5,"p50":1,"p99":null}. The units are those of `dasim
  * run --json`; a quantile that the tables do not show is null. A metric of the scenario also has
- * "runs": the number of runs with a value. */
+ * "runs": the number of runs with a value. "skewed":true: see estimate.is_skewed. */
 static void append_metric(const analysis_metric *m, const analysis_values *v, GString *out)
 {
     estimate mean = analysis_mean(v);
@@ -292,6 +292,7 @@ static void append_metric(const analysis_metric *m, const analysis_values *v, GS
     append_double(out, "low", mean.low / divisor);
     g_string_append_c(out, ',');
     append_double(out, "high", mean.high / divisor);
+    g_string_append(out, mean.is_skewed ? ",\"skewed\":true" : "");
     if (metric_is_own(m->kind)) {
         g_string_append_printf(out, ",\"runs\":%" PRIu64, mean.runs);
     }

@@ -21,6 +21,7 @@ static const char *const important[] = {
     "time_to_agree_ns",
     "time_to_recover_ns",
     "entries_per_second",
+    "answers_per_second",
     "messages_sent",
     NULL,
 };
@@ -221,9 +222,8 @@ typedef struct cell_column {
     bool has_quantiles;
 } cell_column;
 
-static GArray *cell_columns(const analysis *a, const char *const *names)
+static GArray *cell_columns(const analysis *a, const GPtrArray *chosen)
 {
-    GPtrArray *chosen = report_choose_metrics(a, names);
     GArray *columns = g_array_new(FALSE, FALSE, sizeof(cell_column));
     bool any = false;
     for (guint i = 0; i < chosen->len; i++) {
@@ -232,7 +232,6 @@ static GArray *cell_columns(const analysis *a, const char *const *names)
         any |= column.has_quantiles;
         g_array_append_val(columns, column);
     }
-    g_ptr_array_free(chosen, TRUE);
     return columns;
 }
 
@@ -361,10 +360,29 @@ static void explain_estimates(const analysis *a, GString *out)
     }
 }
 
+void report_explain_skewed(const analysis *a, const GPtrArray *chosen, GString *out)
+{
+    const char *before = "\nA few runs differ much from the others, so these 95 % intervals can be "
+                         "too narrow. Use more seeds.\n";
+    for (guint i = 0; i < chosen->len; i++) {
+        const analysis_metric *m = chosen->pdata[i];
+        guint count = 0;
+        for (guint cell = 0; cell < a->cells->len; cell++) {
+            count += analysis_mean(&m->cells[cell]).is_skewed;
+        }
+        if (count > 0) {
+            g_string_append_printf(out, "%s- %s, in %u of %u cell%s\n", before, m->kind->title,
+                                   count, a->cells->len, plural_s(a->cells->len));
+            before = "";
+        }
+    }
+}
+
 void report_append_cells(const analysis *a, const char *const *names, text_table_style style,
                          GString *out)
 {
-    GArray *columns = cell_columns(a, names);
+    GPtrArray *chosen = report_choose_metrics(a, names);
+    GArray *columns = cell_columns(a, chosen);
     text_table *t = cell_table(a, columns);
     bool has_partial = false, has_unanswered = false, has_unfinished = false;
     for (guint i = 0; i < a->cells->len; i++) {
@@ -412,6 +430,8 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     analysis_explain_equal_cells(a, out);
     explain_unmeasured(a, out);
     explain_estimates(a, out);
+    report_explain_skewed(a, chosen, out);
+    g_ptr_array_free(chosen, TRUE);
 }
 
 /* ----------------------------------------------------------------------------------- a metric */

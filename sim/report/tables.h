@@ -43,6 +43,8 @@ GPtrArray *report_choose_compared(const analysis *a, const char *const *names);
 /* One row for each cell: number of runs, the chosen metrics, verdicts. */
 void report_append_cells(const analysis *a, const char *const *names, text_table_style style,
                          GString *out);
+/* Lists those of the `chosen` metrics that have a mean with estimate.is_skewed. */
+void report_explain_skewed(const analysis *a, const GPtrArray *chosen, GString *out);
 
 /* One row for each cell: mean, median, 90th and 99th percentile of a metric, with intervals. */
 void report_append_metric(const analysis *a, const analysis_metric *m, text_table_style style,

@@ -44,6 +44,17 @@ static double residual(const side *s, observation run)
     return wide_to_double(error) * s->scale;
 }
 
+/* Sums of products with the residuals of the difference. */
+typedef struct products {
+    double residuals, denominators; /* of one side; the latter relative to their mean */
+} products;
+
+static void add_products(products *p, const side *s, observation run, double own, double deviation)
+{
+    p->residuals += deviation * own;
+    p->denominators += deviation * (double)run.denominator * (double)s->runs / wide_to_double(s->y);
+}
+
 /* The difference of the ratios; exactly 0 if they are equal. */
 static double subtract_ratios(const side *a, const side *b)
 {
@@ -51,22 +62,23 @@ static double subtract_ratios(const side *a, const side *b)
     return wide_to_double(numerator) / wide_to_double(a->y) / wide_to_double(b->y);
 }
 
-/* Sets the interval and p, from the sums of the squares and of the cubes of the residuals. */
-static void test_difference(difference *d, double squares, double cubes)
+/* Sets the interval and p, from the sums that skew_of() needs. */
+static void test_difference(difference *d, double squares, double cubes, double curvature)
 {
     uint64_t degrees = d->by.runs - 1;
     double n = (double)d->by.runs, value = d->by.value;
-    double error = sqrt(squares / (n - 1) / n), a = skew_of(n, squares, cubes);
+    double error = sqrt(squares / (n - 1) / n);
+    skew s = skew_of(n, squares, cubes, curvature);
     double t = student_quantile(STATISTICS_CONFIDENCE, degrees);
-    d->by.low = value - fmax(t, skew_apply(t, a)) * error;
-    d->by.high = value + fmax(t, -skew_apply(-t, a)) * error;
+    d->by.low = value - fmax(t, skew_apply(t, s)) * error;
+    d->by.high = value + fmax(t, -skew_apply(-t, s)) * error;
     if (value == 0) {
         d->p = 1;
     } else if (error == 0) { /* There is no t. The sign test remains: all runs agree by chance. */
         d->p = degrees >= 64 ? 0 : 1 / (double)(UINT64_C(1) << degrees);
     } else {
         d->p =
-            student_tail(fmin(fabs(value / error), fabs(skew_remove(value / error, a))), degrees);
+            student_tail(fmin(fabs(value / error), fabs(skew_remove(value / error, s))), degrees);
     }
 }
 
@@ -84,14 +96,20 @@ difference paired_difference(const observation *first, size_t first_count,
         return d;
     }
     double squares = 0, cubes = 0;
+    products of_a = {0}, of_b = {0};
     for (size_t i = 0; i < count; i++) {
         if (is_pair(first[i], second[i])) {
-            double deviation = residual(&a, first[i]) - residual(&b, second[i]);
+            double in_a = residual(&a, first[i]), in_b = residual(&b, second[i]);
+            double deviation = in_a - in_b;
+            add_products(&of_a, &a, first[i], in_a, deviation);
+            add_products(&of_b, &b, second[i], in_b, deviation);
             squares += deviation * deviation;
             cubes += deviation * deviation * deviation;
         }
     }
-    test_difference(&d, squares, cubes);
+    /* Each ratio adds its curvature, weighted by its share of the residuals of the difference. */
+    double weighted = of_a.residuals * of_a.denominators - of_b.residuals * of_b.denominators;
+    test_difference(&d, squares, cubes, squares > 0 ? weighted / squares : 0);
     return d;
 }
 

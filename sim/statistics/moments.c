@@ -55,6 +55,12 @@ static double cubes(const moments *m)
     return wide_to_double(wide_add(outer, wide_multiply(three, inner)));
 }
 
+/* Y sum(e y) = Y xy - X yy. */
+static double products(const moments *m)
+{
+    return wide_to_double(wide_subtract(wide_multiply(m->y, m->xy), wide_multiply(m->x, m->yy)));
+}
+
 estimate moments_interval(const moments *m, double confidence)
 {
     estimate e = {.runs = m->count, .low = -INFINITY, .high = INFINITY};
@@ -67,10 +73,12 @@ estimate moments_interval(const moments *m, double confidence)
         return e;
     }
     double deviation = sqrt(square / (n - 1)); /* of Y e, not of e */
-    double error = deviation * sqrt(n) / (y * y), a = skew_of(n, square, cubes(m));
+    double error = deviation * sqrt(n) / (y * y), cube = cubes(m);
+    skew s = skew_of(n, square, cube, products(m) / (y / n));
     double t = student_quantile(confidence, m->count - 1);
-    e.low = e.value - skew_apply(t, a) * error;
-    e.high = e.value - skew_apply(-t, a) * error;
+    e.low = e.value - skew_apply(t, s) * error;
+    e.high = e.value - skew_apply(-t, s) * error;
+    e.is_skewed = skew_is_large(n, square, cube);
     return e;
 }
 

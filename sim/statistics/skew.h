@@ -2,13 +2,25 @@
 #ifndef DASIM_STATISTICS_SKEW_H
 #define DASIM_STATISTICS_SKEW_H
 
-/* Willink's a, from the sums of the squares and of the cubes of `count` residuals. */
-double skew_of(double count, double squares, double cubes);
+#include <stdbool.h>
 
-/* Willink's G: the point of a distribution with skewness 6 a that corresponds to point t of a
- * symmetric one. */
-double skew_apply(double t, double a);
+/* Hall's transformation of t: shift + t + 2 a t^2 + 4/3 a^2 t^3. For a plain mean, both numbers are
+ * Willink's a. */
+typedef struct skew {
+    double a, shift;
+} skew;
+
+/* From the sums of the squares and of the cubes of `count` residuals. `curvature`: for a ratio, the
+ * sum of residual * denominator / mean denominator; it is 0 if all denominators are equal. */
+skew skew_of(double count, double squares, double cubes, double curvature);
+
+/* See estimate.is_skewed. */
+bool skew_is_large(double count, double squares, double cubes);
+
+/* Willink's G: the point of the skewed distribution that corresponds to point t of a symmetric
+ * one. */
+double skew_apply(double t, skew s);
 /* The inverse of skew_apply(). */
-double skew_remove(double t, double a);
+double skew_remove(double t, skew s);
 
 #endif

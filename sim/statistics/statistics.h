@@ -41,6 +41,11 @@ typedef struct estimate {
     uint64_t runs;
     double value, low, high; /* low <= value <= high */
     bool is_cut;             /* value ± half width would go beyond all possible values */
+    /* Of a mean: the runs are too few for their skewness G, so the interval can be too narrow. This
+     * is Cochran's rule n > 25 G^2 ("Sampling Techniques", 2.15). G must also be more than twice
+     * its standard error sqrt(6 / n), or a third of all normal samples of 10 would break the rule.
+     * Runs that lack the rare large values look harmless, so `false` proves nothing. */
+    bool is_skewed;
 } estimate;
 
 /* The distance from the value to the farther end of the interval. */
@@ -73,6 +78,12 @@ void moments_add(moments *m, observation run);
  * correction, 20 exponential values would miss the true mean about 8 times in 100; see README.md.
  * Unlike these papers, dasim replaces the flat part of the transformation by a tangent (skew.c).
  * Otherwise the interval of 3 ones among 17 zeros would end at 0.83; the exact one ends at 0.38.
+ *
+ * The t of a ratio is skewed for a second reason: e is calculated with the estimated R. So Hall's
+ * transformation needs the Edgeworth expansion of a smooth function of means (P. Hall, "The
+ * Bootstrap and Edgeworth Expansion", 1992, 2.4), which has the term (G / 3 - k) t^2 + G / 6, with
+ * the skewness G of e and k = cov(e, y) / (deviation(e) mean(y)). This k is the curvature in T.
+ * DiCiccio, B. Efron, "Bootstrap confidence intervals", Statistical Science 11, 1996.
  */
 estimate moments_interval(const moments *m, double confidence); /* 0.5 .. 0.9999 */
 /* The 95 % interval. */

@@ -113,6 +113,28 @@ Test (coverage, of_ratios) {
     }
 }
 
+/* Like the time to recover: the number of values in a run varies much, and says little about their
+ * sum. Without the curvature of the ratio, 90 % of these intervals contain the true value. */
+Test (coverage, of_ratios_with_very_different_denominators) {
+    enum { RUNS = 10 };
+    observation all[RUNS], constant[RUNS];
+    const population *p = populations();
+    int count = 0, contradictions = 0;
+    for (uint64_t i = 0; i < EXPERIMENTS; i++) {
+        rng_key key = rng_key_of(15, 0, i);
+        for (size_t n = 0; n < RUNS; n++) {
+            all[n] = (observation){draw(&p[1], key, n), 1 + draw(&p[2], key, n + 1000)};
+            constant[n] = (observation){1, 1};
+        }
+        bool is_inside = contains(observations_estimate(all, RUNS), 1);
+        count += is_inside;
+        contradictions += is_inside && paired_difference(all, RUNS, constant, RUNS).p < 0.05;
+        contradictions += is_inside && paired_difference(constant, RUNS, all, RUNS).p < 0.05;
+    }
+    expect_coverage(count, "ratio, exponential denominator", RUNS);
+    cr_expect_eq(contradictions, 0);
+}
+
 /* Both algorithms have the same random delays, and each has small random delays of its own. */
 Test (coverage, of_paired_differences) {
     static const size_t runs[] = {10, 30, 100};

@@ -26,8 +26,8 @@ Test (same_bits, of_estimates) {
     fill();
     estimate e = observations_estimate(first, COUNT);
     cr_expect_eq(e.value, 0x1.087eaaa982555p+20, "%a", e.value);
-    cr_expect_eq(e.low, 0x1.a65935a21b035p+19, "%a", e.low);
-    cr_expect_eq(e.high, 0x1.3fe5a1bce8336p+20, "%a", e.high);
+    cr_expect_eq(e.low, 0x1.ade390be25551p+19, "%a", e.low);
+    cr_expect_eq(e.high, 0x1.458f1ab0698abp+20, "%a", e.high);
 }
 
 Test (same_bits, of_quantiles) {

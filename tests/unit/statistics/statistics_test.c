@@ -164,11 +164,20 @@ Test (moments, mean_of_symmetric_values_has_the_plain_t_interval) {
 
 /* sum (x - R y)^2 the long way. */
 Test (moments, ratio_has_the_variance_of_its_residuals) {
-    static const observation values[] = {{30, 10}, {66, 20}, {24, 10}, {60, 20}};
+    static const observation values[] = {{36, 10}, {66, 20}, {24, 10}, {54, 20}};
     estimate e = observations_estimate(values, 4);
-    double r = 180.0 / 60, squares = 0 + 36 + 36 + 0, mean = 15;
+    double r = 180.0 / 60, squares = 4 * 36, mean = 15;
     cr_expect_eq(e.value, r);
     expect_near(e.high - e.value, 3.1824463053 * sqrt(squares / 3 / 4) / mean, 1e-9, "half");
+}
+
+/* The residuals 0, 6, -6, 0 are symmetric, but they grow with the denominator. */
+Test (moments, ratio_is_corrected_for_its_curvature) {
+    static const observation values[] = {{30, 10}, {66, 20}, {24, 10}, {60, 20}};
+    estimate e = observations_estimate(values, 4);
+    double deviation = sqrt(72.0 / 3), k = (6 * 20 - 6 * 10) / 3.0 / deviation / 15;
+    double a = -k / (2 * sqrt(4)), t = (cbrt(1 - 6 * a * 3.1824463053) - 1) / (2 * a);
+    expect_near(e.high - e.value, -t * deviation / sqrt(4) / 15, 1e-9, "upper side");
 }
 
 Test (moments, the_interval_of_skewed_values_is_longer_towards_the_tail) {
