@@ -11,7 +11,8 @@ void observers_finish_measures(const execution *x, const world *w, run_end end)
     for (const property *const *p = measures_of(x->scenario); *p; p++) {
         measured_value value = scenario_measured(*p);
         const char *unit = value.is_duration ? "ns" : "";
-        const metric_kind *kind = metric_learn((*p)->name, (*p)->statement, unit, true);
+        const metric_kind *kind =
+            metric_learn((*p)->name, (*p)->statement, unit, scenario_less_is_better(*p));
         if (value.exists && kind) {
             histogram *times = value.is_duration ? histogram_new() : NULL;
             if (times) {

@@ -38,7 +38,7 @@ typedef struct own_property {
     bool has_at;
     pattern_plan at;           /* of the option `at`, if this is not the name of an operation */
     char operation[NAME_SIZE]; /* of the option `at`, if it is one; "" */
-    bool is_measure;
+    bool is_measure, more_is_better;
     measured_value value; /* of a measure, in the last run */
     bool is_useless;      /* see scenario_is_useless() */
     bool has_remembered;  /* see scenario_has_remembered() */
@@ -266,6 +266,11 @@ static void measure_judge(void *self, const world *w, run_end end, finding *resu
     ((own_property *)(uintptr_t)c->of)->value = fine ? a.value : (measured_value){0};
 }
 
+bool scenario_less_is_better(const property *p)
+{
+    return !((const own_property *)(const void *)p)->more_is_better;
+}
+
 measured_value scenario_measured(const property *p)
 {
     return ((const own_property *)(const void *)p)->value;
@@ -426,9 +431,10 @@ static own_property *new_property(lua_State *L, int line)
     return p;
 }
 
-/* A measure: measure(name, meaning, function) */
+/* measure(name, meaning, function, { more_is_better = true }) */
 static int make_measure(lua_State *L)
 {
+    static const char *const options[] = {"more_is_better", NULL};
     script *s = script_of(L);
     location name = argument_of(L, "measure", 1);
     check_arguments(L, "measure", "how old an answer is", "a duration or a number");
@@ -454,6 +460,10 @@ static int make_measure(lua_State *L)
     own_property *p = new_property(L, name.line);
     p->head.judge = measure_judge;
     p->is_measure = true;
+    if (!lua_isnil(L, 4)) {
+        reader r = reader_of_argument(L, 4, "measure", options, false);
+        read_switch(&r, "more_is_better", &p->more_is_better);
+    }
     g_ptr_array_insert(s->out->measures, (gint)s->out->measures->len - 1, p);
     s->own_properties++;
     return 0;
@@ -547,7 +557,7 @@ const char *const *property_names(lua_State *L)
 const language_function property_functions[] = {
     {"property", make_property, true, 3, 4,
      "property(\"agreement\", \"no two nodes decide differently\", function(run) ... end)"},
-    {"measure", make_measure, true, 3, 3,
+    {"measure", make_measure, true, 3, 4,
      "measure(\"age\", \"how old an answer is\", function(run) ... end)"},
     {NULL},
 };

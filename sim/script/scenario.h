@@ -292,6 +292,8 @@ typedef struct measured_value {
     int64_t numerator, denominator; /* ns, or millionths */
 } measured_value;
 measured_value scenario_measured(const struct property *p);
+/* This measure() does not have the option `more_is_better`. */
+bool scenario_less_is_better(const struct property *p);
 /* The function of this property() or measure() has no `return` with a value, and does not use
  * error() or assert(). */
 bool scenario_is_useless(const struct property *p);

@@ -292,6 +292,7 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
         const property *p = s->measures->pdata[i];
         g_ptr_array_add(facts->measures, g_strdup(p->name));
         g_ptr_array_add(facts->measures, g_strdup(p->statement));
+        g_ptr_array_add(facts->measures, g_strdup(scenario_less_is_better(p) ? "less" : "more"));
     }
     for (uint32_t i = 0; fine && i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->stack[i].algorithm;

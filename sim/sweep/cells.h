@@ -37,7 +37,7 @@ typedef struct cell_facts {
     bool serves_all_seeds; /* as in script/scenario.h */
     GArray *parameters;    /* cell_parameter, in the order of the scenario */
     GArray *modules;       /* cell_module, bottom first */
-    GPtrArray *measures;   /* char *: name and meaning of each metric of the scenario */
+    GPtrArray *measures;   /* char *: of each measure() its name, meaning, and "less" or "more" */
 } cell_facts;
 
 void cell_facts_clear(cell_facts *facts);

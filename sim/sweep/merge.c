@@ -110,19 +110,23 @@ static bool agrees(store *s, const char *from, GError **error)
     return code == SQLITE_DONE;
 }
 
-/* A metric of a scenario is a duration in both databases, or a number in both. */
-static bool has_same_units(store *s, const char *from, GError **error)
+/* A metric of a scenario is a duration in both databases, or a number in both. Less is better in
+ * both, or more. */
+static bool has_same_metrics(store *s, const char *from, GError **error)
 {
-    static const char sql[] = "SELECT f.name FROM other.metrics f JOIN main.metrics i "
-                              "ON i.name = f.name WHERE i.unit <> f.unit ORDER BY f.name";
+    static const char sql[] =
+        "SELECT f.name, i.unit <> f.unit FROM other.metrics f JOIN main.metrics i USING (name) "
+        "WHERE i.unit <> f.unit OR i.less_is_better <> f.less_is_better ORDER BY f.name";
     sqlite3_stmt *row = NULL;
     bool fine = sqlite3_prepare_v2(store_handle(s), sql, -1, &row, NULL) == SQLITE_OK;
     int code = fine ? sqlite3_step(row) : SQLITE_ERROR;
     if (code == SQLITE_ROW) {
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
-                    "%s: measure '%s' is a duration in one database and a number in the other, so "
-                    "they cannot be merged",
-                    from, (const char *)sqlite3_column_text(row, 0));
+                    "%s: measure '%s' %s, so they cannot be merged", from,
+                    (const char *)sqlite3_column_text(row, 0),
+                    sqlite3_column_int(row, 1)
+                        ? "is a duration in one database and a number in the other"
+                        : "has `more_is_better` in only one of the databases");
     } else if (code != SQLITE_DONE) {
         store_set_error(s, error);
     }
@@ -132,7 +136,7 @@ static bool has_same_units(store *s, const char *from, GError **error)
 
 static bool copy(store *s, const char *from, merge_counts *counts, GError **error)
 {
-    if (!agrees(s, from, error) || !has_same_units(s, from, error) || !execute(s, names, error) ||
+    if (!agrees(s, from, error) || !has_same_metrics(s, from, error) || !execute(s, names, error) ||
         !execute(s, prepare, error)) {
         return false;
     }

@@ -279,8 +279,26 @@ static const char *own_unit(const result *r, const char *name)
     return "";
 }
 
+/* The database has one row for each name, so the other runs would be compared the wrong way. */
+static bool has_same_direction(store *s, const metric_kind *kind, GError **error)
+{
+    static const char sql[] =
+        "SELECT count(*) FROM metrics WHERE name = ?1 AND less_is_better <> ?2";
+    sqlite3_stmt *find = store_statement(s, sql);
+    bind_text(find, 1, kind->name);
+    sqlite3_bind_int(find, 2, kind->less_is_better);
+    int64_t others = store_find_id(s, find, error);
+    if (others > 0) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FOREIGN,
+                    "measure '%s' has another `more_is_better` in the earlier runs of the "
+                    "database; choose another --out, or another name for the measure",
+                    kind->name);
+    }
+    return others == 0;
+}
+
 /* A mean of durations and numbers would mean nothing. */
-static bool has_known_units(store *s, const result *r, GError **error)
+static bool has_known_metrics(store *s, const result *r, GError **error)
 {
     static const char sql[] = "SELECT count(*) FROM metrics WHERE name = ?1 AND unit <> ?2";
     for (guint i = r->metrics->len; i-- > 0;) {
@@ -288,6 +306,9 @@ static bool has_known_units(store *s, const result *r, GError **error)
         const metric_kind *kind = metric_find(name);
         if (kind && !metric_is_own(kind)) {
             continue;
+        }
+        if (kind && !has_same_direction(s, kind, error)) {
+            return false;
         }
         const char *unit = own_unit(r, name);
         sqlite3_stmt *find = store_statement(s, sql);
@@ -321,12 +342,13 @@ static bool add_own_metrics(store *s, const result *r, GError **error)
         }
         const char *unit = own_unit(r, name);
         const metric_kind *kind = metric_find(name);
-        kind = metric_learn(name, kind ? kind->help : "", unit, true);
+        const bool less_is_better = kind == NULL || kind->less_is_better;
+        kind = metric_learn(name, kind ? kind->help : "", unit, less_is_better);
         const metric_kind row = {.name = name,
                                  .title = kind ? kind->title : name,
                                  .help = kind ? kind->help : "",
                                  .unit = unit,
-                                 .less_is_better = true};
+                                 .less_is_better = less_is_better};
         sqlite3_stmt *find = store_statement(s, find_sql);
         bind_text(find, 1, name);
         int64_t id = store_add_metric(s, &row, error) ? store_find_id(s, find, error) : -1;
@@ -404,7 +426,7 @@ static bool remove_failure(store *s, int64_t cell, uint64_t seed, GError **error
 bool store_result(store *s, int64_t cell, const result *r, const void *packed, size_t size,
                   GError **error)
 {
-    if (!store_begin(s, error) || !has_known_units(s, r, error) ||
+    if (!store_begin(s, error) || !has_known_metrics(s, r, error) ||
         !add_own_properties(s, r, error)) {
         return false;
     }

@@ -105,9 +105,9 @@ static void on_cell(void *context, uint32_t cell, cell_facts *facts)
 {
     execution *x = context;
     (void)cell;
-    for (guint i = 0; i + 1 < facts->measures->len; i += 2) {
-        x->lacks_measures |=
-            !metric_learn(facts->measures->pdata[i], facts->measures->pdata[i + 1], "", true);
+    for (guint i = 0; i + 2 < facts->measures->len; i += 3) {
+        void **texts = &facts->measures->pdata[i];
+        x->lacks_measures |= !metric_learn(texts[0], texts[1], "", g_str_equal(texts[2], "less"));
     }
     g_array_append_val(x->facts, *facts);
 }
