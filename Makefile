@@ -175,6 +175,7 @@ demo: all ## build, run two locks over ten cloud regions, draw pages and a figur
 	$(Q)set -e; mkdir -p $(BUILD_DIR)/demo; for scenario in $(DEMO_SCENARIOS); do echo; \
 	    $(BUILD_DIR)/dasim run $$scenario \
 	        --trace $(BUILD_DIR)/demo/$$(basename $$scenario .lua).html; done; echo
+	$(Q)rm -f $(addprefix $(BUILD_DIR)/demo/locks.db,-wal -shm -journal) $(BUILD_DIR)/demo/locks.db
 	$(Q)$(BUILD_DIR)/dasim sweep scenarios/compare/locks_ten_regions.lua --quiet --seeds 1..10 \
 	    --set entries=20 --grid think=10ms,100ms,1s,10s,100s --out $(BUILD_DIR)/demo/locks.db \
 	    --vary algorithm=coordinator,maekawa,raymond,ricart_agrawala,suzuki_kasami,token_ring
@@ -227,7 +228,11 @@ bench: all $(BENCH) $(BENCH_MODULES) $(BUILD_DIR)/dasim-unguarded ## measure the
 
 mpi: all $(BUILD_DIR)/dasim-mpi ## build dasim-mpi: sweeps on many machines (needs Open MPI)
 
-soak: all $(SOAK) ## long random tests: 100,000 runs of each scenario in tests/soak (SEEDS=1..N)
+# The unit tests that include tests/unit/random_cases.h.
+UNIT_SOAKED := $(addprefix $(BUILD_DIR)/unit/,check export)
+soak: all $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 runs of each scenario in tests/soak (SEEDS=1..N)
+	$(Q)for program in $(UNIT_SOAKED); do BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' \
+	    ALL_CASES=1 $$program || exit 1; done
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' SEEDS='$(or $(SEEDS),1..100000)' \
 	    tests/soak/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
@@ -243,7 +248,7 @@ soak: all $(SOAK) ## long random tests: 100,000 runs of each scenario in tests/s
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' SEEDS=1..3000 tests/more_time/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
-	    SRC='$(CURDIR)' THOROUGH=1 tests/determinism/run
+	    SRC='$(CURDIR)' ALL_CASES=1 tests/determinism/run
 
 # The programs that read the inputs have sanitizers; the one that makes the corpus has none.
 FUZZ_COMPILERS := gcc clang

@@ -58,8 +58,10 @@ bool followups_has_arrived(followups *f, uint64_t send);
 /* The record of the last message that the node sent or was sent; 0: none. */
 uint64_t followups_last_message(followups *f, uint32_t node);
 /* The last record that was added, except for the requests of this node after the record `since`,
- * and the records that are known to follow from them. It has no body. Number 0: none. */
-record followups_last_except(followups *f, uint32_t node, uint64_t since);
+ * and the records that are known to follow from them. It has no body. Number 0: none.
+ * `*skipped` counts the later records. It is 0, or comes from a call for the same node with a later
+ * `since`. */
+record followups_last_except(followups *f, uint32_t node, uint64_t since, uint64_t *skipped);
 /* Is a message to this node neither delivered nor lost? */
 bool followups_has_message_for(const followups *f, uint32_t node);
 /* The last message or timer because of the request, if its node then sent nothing, and armed no
@@ -68,9 +70,16 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
 /* `arrival` is a result of followups_last_arrival() at another node. Returns a later message from
  * there, after which `node` sent nothing either. Number 0: none. */
 record followups_deferred(const followups *f, uint32_t node, uint64_t arrival);
-/* The oldest message that is still in flight at the time `now`, if it has taken more than twice as
- * long as any other, or if another one has been in flight for more than a twelfth of the time after
- * `since`. Messages to paused nodes do not count. It has no body. Number 0: none. */
-record followups_overdue(const followups *f, int64_t now, int64_t since, const bool *is_paused);
+
+/* How long messages take, at the end of a run. */
+typedef struct message_delays {
+    record oldest;   /* the oldest message in flight, without its body; number 0: none */
+    bool is_overdue; /* it has taken more than twice as long as any other */
+    int64_t longest; /* the longest time after `since` that a delivered message was in flight */
+} message_delays;
+
+/* Messages in flight to paused nodes do not count. */
+message_delays followups_delays(const followups *f, int64_t now, int64_t since,
+                                const bool *is_paused);
 
 #endif

@@ -125,7 +125,8 @@ struct faults {
     uint32_t acting;        /* during faults_act(): index in `action_lines` */
     GArray *action_lines;   /* action_line */
     planned_end newest_end; /* of fault_end_after(); used only during an action */
-    late_action late_repair;
+    late_action late_repair,
+        late_timing; /* the first that can end an outage, and the first other */
     prolonging last_prolonging;
     const action *link_action; /* see faults_link_action() */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
@@ -159,6 +160,7 @@ int64_t action_slowness(const action *a);
 /* Can the action end an outage that exists now? */
 bool fault_is_needed(const faults *f, const action *a);
 /* For faults_late_repair(). */
+void fault_keep_late(faults *f, const action *a, late_action late);
 void fault_note_late_action(faults *f, const action *a);
 /* Can a further record trigger an action that ends one of `outages` or repairs the timing, or
  * with NULL any action? */
@@ -175,6 +177,10 @@ void fault_end_after(faults *f, world *w, int64_t lasts, unsigned kind, uint32_t
 void fault_cancel_end(faults *f, world *w, int64_t until);
 /* The present end of the fault that this ALARM_END, set for `at`, is about. */
 int64_t fault_end_time(const faults *f, int64_t at, uint64_t data);
+
+/* `end` is the last one that the action has planned. Returns false if repairs or other faults have
+ * replaced its ends at all of its nodes or links. */
+bool fault_awaits_end(const faults *f, const action *a, planned_end end);
 
 /* What the data of an alarm stand for. */
 typedef enum alarm_kind { ALARM_FAULT, ALARM_END, ALARM_REQUEST } alarm_kind;
@@ -234,6 +240,10 @@ void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uin
 void fault_note_end(fault_progress *p, planned_end end);
 /* Before the stop, after which all ends look as if they were replaced. */
 void fault_forget_replaced_ends(faults *f);
+/* The present qualities of links: a GArray of link_rule, to be freed. */
+GArray *fault_link_rules(const faults *f);
+/* After the stop, for faults_late_repair(). `rules`: fault_link_rules() before the stop. */
+void fault_note_shortened_help(faults *f, const GArray *rules);
 
 /* ------------------------------------------------------------------------ handler_crashes.c */
 

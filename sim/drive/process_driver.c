@@ -96,8 +96,13 @@ static void on_boot(void *context, world *w, uint32_t node, bool recovering)
     for (uint32_t i = self->first[host]; i < self->first[host + 1]; i++) {
         uint32_t id = self->order[i];
         process *p = &s->processes[id];
-        if (p->phase == PHASE_NEW ||
-            (p->phase == PHASE_DEAD && self->config.processes[id].on_recover)) {
+        const bool returns = p->phase == PHASE_DEAD && self->config.processes[id].on_recover;
+        if (returns && p->kill != 0) { /* the crash came before the node could handle the kill */
+            char *note = g_strdup_printf("%s: does not start again, because it was killed",
+                                         self->config.name(self->config.context, id));
+            world_note(w, node, id, note, strlen(note));
+            g_free(note);
+        } else if (returns || p->phase == PHASE_NEW) {
             p->known = 0;
             process_start(self, w, id);
         }

@@ -143,16 +143,23 @@ bool fault_is_needed(const faults *f, const action *a)
     return is;
 }
 
+void fault_keep_late(faults *f, const action *a, late_action late)
+{
+    late_action *first = fault_is_needed(f, a) ? &f->late_repair : &f->late_timing;
+    *first = first->line == 0 ? late : *first;
+}
+
 void fault_note_late_action(faults *f, const action *a)
 {
     if (f->late_repair.line == 0 && (fault_is_needed(f, a) || changes_timing(f, a, false))) {
-        f->late_repair = (late_action){a->line, world_now(f->world)};
+        fault_keep_late(f, a, (late_action){a->line, world_now(f->world)});
     }
 }
 
 late_action faults_late_repair(const faults *f)
 {
-    return f->late_repair;
+    const bool is_timing = f->late_repair.line == 0 && f->late_timing.line > 0;
+    return is_timing && timing_can_matter(f) ? f->late_timing : f->late_repair;
 }
 
 bool fault_can_react(const faults *f, const GArray *outages)
@@ -262,7 +269,7 @@ static void postpone(GArray *alarms, guint index, planned_end later)
 void faults_stop(faults *f, world *w)
 {
     fault_state *s = fault_state_of(f, w);
-    GArray *alarms = pending_alarms(f);
+    GArray *alarms = pending_alarms(f), *rules = fault_link_rules(f);
     stop_progress stop = {0};
     if (!s->stopped) {
         fault_forget_replaced_ends(f);
@@ -284,7 +291,11 @@ void faults_stop(faults *f, world *w)
         }
     }
     world_count_stale(w, alarms->len);
+    if (!s->stopped) {
+        fault_note_shortened_help(f, rules);
+    }
     g_array_free(alarms, TRUE);
+    g_array_free(rules, TRUE);
     s->stop_record = s->stopped ? s->stop_record : world_records(w);
     s->stopped = true;
     world_calm(w);

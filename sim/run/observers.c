@@ -11,7 +11,8 @@ void observers_finish_measures(const execution *x, const world *w, run_end end)
     for (const property *const *p = measures_of(x->scenario); *p; p++) {
         measured_value value = scenario_measured(*p);
         const char *unit = value.is_duration ? "ns" : "";
-        const metric_kind *kind = metric_learn((*p)->name, (*p)->statement, unit, true);
+        const metric_kind *kind =
+            metric_learn((*p)->name, (*p)->statement, unit, scenario_less_is_better(*p));
         if (value.exists && kind) {
             histogram *times = value.is_duration ? histogram_new() : NULL;
             if (times) {
@@ -49,7 +50,7 @@ static breaches *make_breaches(const execution *x)
 }
 
 /* "cut", or "set_links (loss, duplicate)". Repairs have no name: the end of a set_links(), or the
- * cuts that remain after a mend(). */
+ * links that are still cut after a mend(). */
 static char *name_link_fault(const void *context)
 {
     const execution *x = context; /* its session changes when the run is restored */

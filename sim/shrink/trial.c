@@ -198,12 +198,7 @@ static size_t last_calls_length(const module_failure *f)
  * but not its numbers, which are lines, times and records. */
 static bool is_same_reason(const char *a, const char *b)
 {
-    char *words_a = without_numbers(a, strcspn(a, ";"));
-    char *words_b = without_numbers(b, strcspn(b, ";"));
-    bool is_same = strcmp(words_a, words_b) == 0;
-    g_free(words_b);
-    g_free(words_a);
-    return is_same;
+    return have_same_words(a, b, ";");
 }
 
 /* The condition of an assertion identifies it: its line can move. In Lua, its words do, which can
@@ -239,33 +234,19 @@ static uint32_t broken_assumptions(const run_result *result, const run_verdict *
            (summary_doubts_timing(result, until) ? DASIM_TIMELY : 0);
 }
 
-/* The length of " ms" or another unit of time at the beginning of the text; 0: there is none. */
-static size_t unit_length(const char *text)
-{
-    static const char *const units[] = {" ns", " us", " ms", " s", " min", " h"};
-    for (size_t i = 0; i < G_N_ELEMENTS(units); i++) {
-        if (g_str_has_prefix(text, units[i]) && !g_ascii_isalpha(text[strlen(units[i])])) {
-            return strlen(units[i]);
-        }
-    }
-    return 0;
-}
-
 /* The words that a property() has returned, without numbers, their units, and punctuation. Its
  * reason is: "STATEMENT" is false at 32.0 ms: WORDS */
 static char *own_words(const char *reason)
 {
     const char *when = reason ? strstr(reason, "\" is false ") : NULL;
-    const char *next = when && strchr(when, ':') ? strchr(when, ':') : "";
-    GString *words = g_string_new(NULL);
-    for (; *next; next++) {
+    char *words = without_numbers(when && strchr(when, ':') ? strchr(when, ':') : ""), *end = words;
+    for (const char *next = words; *next; next++) {
         if (g_ascii_isalpha(*next) || (*next & 0x80)) {
-            g_string_append_c(words, *next);
-        } else if (g_ascii_isdigit(*next)) {
-            next += unit_length(next + 1);
+            *end++ = *next;
         }
     }
-    return g_string_free(words, FALSE);
+    *end = '\0';
+    return words;
 }
 
 /* One property() can check several things, and only its words tell them apart. */
@@ -277,12 +258,23 @@ static bool has_other_words(const trial *t, const run_verdict *v)
     return has;
 }
 
+/* Nobody has called an election that is needed. That also blocks a lock above it. */
+static bool lacks_request(const run_result *result)
+{
+    bool lacks = false;
+    for (guint i = 0; i < result->verdicts->len; i++) {
+        lacks |= g_array_index(result->verdicts, run_verdict, i).finding.lacks_request;
+    }
+    return lacks;
+}
+
 /* Does the run fail for a reason that the first run has not had? */
 static bool has_new_reason(const trial *t, const run_result *result, const run_verdict *v)
 {
     return (t->kept & broken_assumptions(result, v)) || loss_of(t, result) > t->loss ||
            (t->must_end && result->status == RUN_LIMIT) ||
-           (t->has_requests && v && v->finding.lacks_request) || has_other_words(t, v);
+           (t->has_requests && v && v->property->liveness && lacks_request(result)) ||
+           has_other_words(t, v);
 }
 
 bool trial_learn(trial *t, const run_result *result, const char *wanted)
@@ -311,7 +303,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->kept = ~broken_assumptions(result, has_failed ? NULL : v);
     t->is_safety = !has_failed && !v->property->liveness && !scenario_owns(v->property);
     t->needs_majority = !has_failed && !t->is_safety && (t->kept & DASIM_NO_CRASH);
-    t->has_requests = has_failed || !v->finding.lacks_request;
+    t->has_requests = has_failed || !lacks_request(result);
     g_free(t->own_words);
     t->own_words = !has_failed && scenario_owns(v->property) ? own_words(v->finding.reason) : NULL;
     t->is_own = has_failed ? has_scenario_asserted(result) : scenario_owns(v->property);

@@ -688,6 +688,30 @@ Test (settle, a_late_repair_of_the_timing_counts_in_each_form) {
     expect_grants("50ms", "every('90ms', step_clock(0, '1ms'))", VERDICT_VIOLATED);
 }
 
+Test (settle, a_good_phase_that_is_cut_short_causes_no_violation) {
+#define LONG "{ lasts = '100s' })"
+#define LOSSY "at(0, set_links { loss = '100%' }), "
+#define FAST "set_links({ latency = '8.2ms' }, " LONG /* a REQUEST is in flight at 200 ms */
+    expect_grants("8.2ms", LOSSY "at('5ms', set_links({ loss = 0 }, " LONG ")",
+                  VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "at(0, " FAST ")", VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "at(0, later(" FAST "))", VERDICT_INCONCLUSIVE);
+    expect_grants("50ms", "at(0, set_links({ latency = '60ms' }, " LONG ")", VERDICT_VIOLATED);
+    expect_grants("1ms", "at(0, set_links({ loss = 0 }, " LONG "), " LOSSY, VERDICT_VIOLATED);
+    expect_grants("50ms", "at(0, set_links({ latency = '1ms' }, { lasts = '100ms' }))",
+                  VERDICT_VIOLATED);
+}
+
+Test (settle, a_faster_phase_that_is_cut_short_cannot_help_nodes_that_do_nothing) {
+    outcome o = perform("return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s', "
+                        "links = { latency = '10ms' }, workload = lock_clients {}, faults = { "
+                        "at(0, set_links({ latency = '1ms' }, { lasts = '2s' })), "
+                        "at('100ms', crash(0)) } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
+
 Test (settle, a_periodic_function_can_repair_the_timing_in_a_later_call) {
     expect_grants("50ms",
                   "every('90ms', call(function() if now() > 300 * ms then act(faster) end end))",
@@ -805,7 +829,7 @@ Test (settle, it_is_not_blamed_while_a_queue_grows) {
          "the link from node 0 to node 1 has grown throughout"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-        outcome o = perform(cases[i][0], 1, NULL);
+        outcome o = perform(cases[i][0], 1, SMALL_BUDGET);
         const char *why = o.result->explanation;
         cr_expect_eq(o.result->exit_status, 3, "%s", cases[i][0]);
         cr_expect(why && strstr(why, cases[i][1]), "%s: %s", cases[i][0], why);
@@ -1016,6 +1040,18 @@ Test (settle, messages_that_were_slow_before_faults_stopped_do_not_postpone_a_ve
                      "faults = { at(0, elect(0)), at('100ms', pause(1, { lasts = '500ms' })), "
                      "at('900ms', partition { 0 }), at('950ms', elect(0)) }",
                      "2s", VERDICT_VIOLATED);
+}
+
+Test (settle, a_leader_has_not_lasted_while_a_lock_can_call_an_election) {
+    static const char keys[] =
+        "nodes = 3, links = { fifo = true, latency = '10ms' }, run = mutex.coordinator { "
+        "request_timeout = '100ms', lease = '300ms', epochs = true, "
+        "election = election.bully { announce_every = '200ms', contest = true } }, "
+        "workload = lock_clients { think = exponential('100ms'), hold = '80ms' }, "
+        "faults = { at('700ms', set_links({ latency = '400ms' }, { from = 0 })) }";
+    expect_agreement(keys, "200ms", VERDICT_INCONCLUSIVE);
+    expect_agreement(keys, "2500ms", VERDICT_INCONCLUSIVE);
+    expect_agreement(keys, "8s", VERDICT_VIOLATED);
 }
 
 Test (settle, a_link_that_stays_slow_does_not_excuse_a_change_of_the_leader) {

@@ -282,7 +282,7 @@ static const struct {
     {"at(\"1s\", set_drift(0, \"60%\"))",
      "argument 2 of set_drift() is \"60%\", but must be at most 50%"},
     {"at(\"1s\", elect(0))",
-     "elect() needs an election algorithm at the top of the stack: run = election.NAME { ... }"},
+     "elect() needs an election algorithm in the stack: run = election.NAME { ... }"},
     {"at(\"1s\", elect())", "wrong number of arguments; write elect(3) or elect(any())"},
     {"at(\"1s\", set_links({}))",
      "set_links() needs a key to change, for example set_links({ loss = \"5%\" })"},
