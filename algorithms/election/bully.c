@@ -74,7 +74,9 @@ enum param { TIMEOUT, TERMS, PATIENCE, CONTEST, ANNOUNCE_EVERY, EAGER };
 static const dasim_param params[] = {
     [TIMEOUT] = {"timeout", DASIM_DURATION, 100 * DASIM_MS, 1, HOUR,
                  "time to wait for an OK after ELECTION", .timely = true},
-    [TERMS] = {"terms", DASIM_SWITCH, 0, 0, 1, "number the leaders; the highest term is valid",
+    [TERMS] = {"terms", DASIM_SWITCH, 0, 0, 1,
+               "number the leaders; the highest term is valid. A node whose failure detector "
+               "trusts the leader answers ELECTION, but starts no election",
                .together = true},
     [PATIENCE] = {"patience", DASIM_DURATION, 0, 0, HOUR,
                   "time to wait for COORDINATOR before a new election; 0: forever",

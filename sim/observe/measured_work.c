@@ -9,8 +9,7 @@ enum { TIMES = 3 };
 
 /* What was counted until the end of the work. */
 struct work_counts {
-    uint64_t received, lost, lost_by[REASON_KINDS], leaders, uncertain, aborted, answers;
-    int64_t answered_at;
+    uint64_t received, lost, lost_by[REASON_KINDS], leaders, uncertain, aborted;
     histogram *times[TIMES]; /* in the order of times_of() */
     guint timed_requests;
     bool has_aftermath; /* messages that follow from the requests are still in flight */
@@ -44,8 +43,6 @@ static void keep_counts(metrics *m)
     *kept = (struct work_counts){.received = m->received, .lost = m->lost, .leaders = m->leaders};
     kept->uncertain = m->uncertain;
     kept->aborted = m->aborted;
-    kept->answers = m->answers;
-    kept->answered_at = m->answered_at;
     memcpy(kept->lost_by, m->lost_by, sizeof m->lost_by);
     kept->timed_requests = m->timed_requests ? m->timed_requests->len : 0;
     if (size > 0) {
@@ -143,8 +140,6 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
     m->leaders = kept->leaders;
     m->uncertain = kept->uncertain;
     m->aborted = kept->aborted;
-    m->answers = kept->answers;
-    m->answered_at = kept->answered_at;
     memcpy(m->lost_by, kept->lost_by, sizeof m->lost_by);
     for (uint32_t i = 0; i < m->message_total; i++) {
         restore_message(m, &m->messages[i], &kept->messages[i]);

@@ -32,13 +32,6 @@ static metric_value times_of(const histogram *h)
     return (metric_value){(int64_t)sum, (int64_t)histogram_count(h), h};
 }
 
-static metric_value per_second(uint64_t count, int64_t time)
-{
-    unsigned __int128 billion = (unsigned __int128)count * 1000000000;
-    bool fits = billion <= INT64_MAX;
-    return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? time : 0, NULL};
-}
-
 /* Entries or accesses per second. */
 static metric_value rate_of(const metrics *m, const costs *c)
 {
@@ -46,13 +39,9 @@ static metric_value rate_of(const metrics *m, const costs *c)
     bool has_end = m->worked_until >= 0 || costs_completed(c) > 0;
     int64_t span = has_end ? metrics_span(m) : 0;
     costs_rate rate = costs_rate_of(c, span);
-    return per_second(rate.completed, rate.time);
-}
-
-static metric_value rate_of_answers(const metrics *m)
-{
-    int64_t end = MAX(m->worked_until, m->answered_at);
-    return end > m->warm_up ? per_second(m->answers, end - m->warm_up) : no_value;
+    unsigned __int128 billion = (unsigned __int128)rate.completed * 1000000000;
+    bool fits = billion <= INT64_MAX;
+    return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? rate.time : 0, NULL};
 }
 
 static metric_value messages_for(const metrics *m, const costs *c)
@@ -131,7 +120,6 @@ READ_OF_MEMORY(messages_per_write, messages_per(m, ACCESS_WRITE))
 READ_OF_MEMORY(read_time, times_of(accesses_time(m->accesses, ACCESS_READ)))
 READ_OF_MEMORY(write_time, times_of(accesses_time(m->accesses, ACCESS_WRITE)))
 READ(response, m->responses != NULL, times_of(m->response))
-READ(answers_per_second, m->responses != NULL, rate_of_answers(m))
 READ(unanswered, m->responses != NULL, count_of(responses_unanswered(m->responses, m->warm_up)))
 READ(long_early_waits, m->warm_up > 0 && (m->has_lock || m->accesses || m->responses),
      count_of(early_waits_long(m)))
@@ -284,11 +272,6 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "than a tenth of the measured time and twice the longest counted time, or for more than half "
      "of the measured time and ten times the mean; at most one for each node and service",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = long_early_waits},
-    {"answers_per_second", "answers per second",
-     "answers per second of simulated time, if the algorithm declares `answers`, without those "
-     "whose name ends with _UNCERTAIN or _ABORTED; from the end of the `warm_up` until the clients "
-     "have finished or the `duration` has ended, or until the last answer if that is later",
-     PER_SECOND, .line = LINE_IF_NOT_ZERO, .read = answers_per_second},
 };
 
 static metric_kind *kinds = usual_kinds;

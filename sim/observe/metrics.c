@@ -320,19 +320,13 @@ static void on_response(metrics *m, const record *r)
     if (!responses_on_record(m->responses, r, &since)) {
         return;
     }
-    bool is_uncertain = g_str_has_suffix(responses_last_name(m->responses), "_UNCERTAIN");
-    bool is_aborted = g_str_has_suffix(responses_last_name(m->responses), "_ABORTED");
-    if (r->at >= m->warm_up) {
-        m->answers += !is_uncertain && !is_aborted;
-        m->answered_at = r->at;
-    }
     if (since < m->warm_up) {
         responses_note_early_answer(m->responses, r);
     } else {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
-        m->uncertain += is_uncertain;
-        m->aborted += is_aborted;
+        m->uncertain += g_str_has_suffix(responses_last_name(m->responses), "_UNCERTAIN");
+        m->aborted += g_str_has_suffix(responses_last_name(m->responses), "_ABORTED");
         if (!m->has_lock && !m->accesses) {
             metrics_time_request(m, since, r->at);
         }

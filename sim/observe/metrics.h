@@ -82,8 +82,6 @@ typedef struct metrics {
     histogram *response;       /* their times */
     uint64_t uncertain;        /* those of them that are a NAME_UNCERTAIN */
     uint64_t aborted;          /* ... or a NAME_ABORTED */
-    uint64_t answers;          /* all others, also those to requests from the warm-up */
-    int64_t answered_at;       /* the last answer of any kind after the warm-up; 0: none */
 
     /* Private to these files. */
     int64_t warm_up, last;

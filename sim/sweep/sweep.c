@@ -24,7 +24,8 @@ typedef struct execution {
     GArray *facts; /* cell_facts */
     gint64 committed_at, reported_at;
     uint32_t uncommitted;
-    bool lacks_measures; /* the table of metrics is full */
+    bool lacks_measures;              /* the table of metrics is full */
+    const metric_kind *mixed_measure; /* more of it is better in only some cells; NULL: none */
     precision precision;
 } execution;
 
@@ -107,7 +108,12 @@ static void on_cell(void *context, uint32_t cell, cell_facts *facts)
     (void)cell;
     for (guint i = 0; i + 2 < facts->measures->len; i += 3) {
         void **texts = &facts->measures->pdata[i];
-        x->lacks_measures |= !metric_learn(texts[0], texts[1], "", g_str_equal(texts[2], "less"));
+        const bool less_is_better = g_str_equal(texts[2], "less");
+        const metric_kind *known = metric_find(texts[0]);
+        if (known && known->less_is_better != less_is_better) {
+            x->mixed_measure = known;
+        }
+        x->lacks_measures |= !metric_learn(texts[0], texts[1], "", less_is_better);
     }
     g_array_append_val(x->facts, *facts);
 }
@@ -281,6 +287,11 @@ static bool plan(execution *x)
                     g_strdup_printf("the cells have more than %d different names of measure(); use "
                                     "the same names in all cells",
                                     OWN_METRICS_MAX));
+    }
+    if (x->mixed_measure) {
+        return fail(x->sweep, EXIT_USAGE,
+                    g_strdup_printf("measure '%s' has `more_is_better` in only some of the cells",
+                                    x->mixed_measure->name));
     }
     cell_facts_unite(x->facts);
     if (x->options->on_loaded) {
