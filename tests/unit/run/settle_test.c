@@ -704,8 +704,8 @@ Test (settle, a_good_phase_that_is_cut_short_causes_no_violation) {
 
 Test (settle, a_faster_phase_that_is_cut_short_cannot_help_nodes_that_do_nothing) {
     outcome o = perform("return scenario { nodes = 3, run = mutex.coordinator {}, duration = '1s', "
-                        "links = { latency = '10ms' }, workload = lock_clients {}, faults = { "
-                        "at(0, set_links({ latency = '1ms' }, { lasts = '2s' })), "
+                        "links = { latency = '10ms' }, workload = lock_clients { think = '20ms' }, "
+                        "faults = { at(0, set_links({ latency = '1ms' }, { lasts = '2s' })), "
                         "at('100ms', crash(0)) } }",
                         1, NULL);
     cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_VIOLATED);
