@@ -136,7 +136,8 @@ const callOf = (run, index) => run.calls.get(index);
  *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes. isRemoved: it has lost its name
  *   segment    words: number -> value
  *   file       words; owners: the processes that have a locked descriptor of it
- *   semaphore  count
+ *   semaphore  count; owners: the process that has passed it last, until it posts it;
+ *              isNoLock, isOpened: see postSemaphore()
  *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended. Monitors are mutexes, too
  *   condition  monitor; waiting: processes, the first one first
  */
@@ -150,6 +151,9 @@ function systemAt(run, index) {
     }
     return advance(run, run.system, index);
 }
+
+/* All objects as they are at the end. An object has the same position in the list at all times. */
+const objectsOfRun = (run) => (run.objects ??= advance(run, newSystem(), run.count - 1).objects);
 
 /* The story tells these calls at their request, so the stage shows there what they have done. */
 const CHANGES_DESCRIPTORS = ['CLOSE', 'DETACH', 'FORK', 'PIPE', 'SOCKET'];
@@ -255,7 +259,8 @@ function beginCall(run, system, call, index) {
         process.hasEnded = true;
         process.call = -1;
         leaveCondition(process);
-        mutexesOf(system, process).forEach((mutex) => { mutex.endedOwner = nameOfProcess(run, call.node, call.process, index); });
+        const name = nameOfProcess(run, call.node, call.process, index);
+        locksOf(system, process).forEach((lock) => { lock.endedOwner = name; });
         process.files.clear();
         findFileOwners(system);
         emptyUnusedPipes(system);
@@ -267,15 +272,35 @@ function beginCall(run, system, call, index) {
         file.object.words.set(call.word, 0);
     } else if (call.flags >= CALL_CANCEL) {
         leaveCondition(process); /* a timeout */
+    } else if (call.name === 'POST' && file?.object?.kind === 'semaphore') {
+        postSemaphore(file.object, call.process);
     }
 }
 
-const mutexesOf = (system, { node, process }) => system.objects.filter((object) => object.kind === 'mutex' && object.node === node && object.owners.includes(process));
+/* As in sim/observe/improvised_lock.h, a semaphore is a lock if one process at a time takes it, and
+ * only this process posts it. One other post can open it; that was a signal unless a holder returns
+ * it later. A post counts from its request, which comes before the answer to a woken process. */
+function postSemaphore(semaphore, process) {
+    const returns = semaphore.owners.includes(process);
+    semaphore.isNoLock ||= !returns && (semaphore.isOpened || semaphore.owners.length > 0);
+    semaphore.isOpened = !returns;
+    semaphore.owners = [];
+}
 
-/* A new child gets the index of one that has ended, but not its mutexes: they stay locked. */
+/* The processes that hold the object. Only later calls show whether a semaphore is a lock. */
+function holdersOf(run, system, object) {
+    const { isNoLock, isOpened } = objectsOfRun(run)[system.objects.indexOf(object)];
+    return isNoLock || isOpened ? [] : object.owners ?? [];
+}
+
+const locksOf = (system, { node, process }) => system.objects.filter((object) =>
+    ['mutex', 'semaphore'].includes(object.kind) && object.node === node &&
+    object.owners.includes(process));
+
+/* A new child gets the index of one that has ended, but not its locks: they stay locked. */
 function reuseIndex(system, child) {
     if (child.hasEnded) {
-        mutexesOf(system, child).forEach((mutex) => { mutex.owners = []; });
+        locksOf(system, child).forEach((lock) => { lock.owners = []; });
         child.hasEnded = false;
     }
 }
@@ -417,6 +442,8 @@ const ENDS = {
         leaveCondition(process);
         if (file?.object && !(request.flags & WAIT_UNLOCKED) && !lockFile(system, file, true)) {
             file.object.count--;
+            file.object.isNoLock ||= file.object.kind === 'semaphore' &&
+                file.object.owners.length > 0;
             file.object.endedOwner = null;
             file.object.owners = [process.process];
         }

@@ -5,12 +5,13 @@
 
 const OBJECTS_MAX = 5, CELLS_MAX = 8, NODES_WITH_PROCESSES = 3;
 const OBJECT_WIDTH_MIN = 9; /* in sizes of the text: "locked by a" */
+const OBJECT_HEIGHT_MIN = 3.2; /* in sizes of the text: a box and its name */
 const CALL_SECONDS = 1.1; /* so long, the arrow of a call is visible */
 
 /* Whether the run needs this stage: some node has several processes, or objects that they share. */
 function hasSharedObjects(run) {
     run.sharesObjects ??= run.calls.size > 0 && run.nodes <= NODES_WITH_PROCESSES &&
-        (systemAt(run, run.count - 1).objects.length > 0 || [...processesOf(run).values()].some((list) => list.length > 1));
+        (objectsOfRun(run).length > 0 || [...processesOf(run).values()].some((list) => list.length > 1));
     return run.sharesObjects;
 }
 
@@ -45,20 +46,35 @@ function sidesOf(run, node) {
     return [sorted.slice(0, half), sorted.slice(half)];
 }
 
+/* For each node, the number of objects for which it needs room in the whole run. A segment or a
+ * lock that is made again after a crash takes the place of the old one. */
+function countObjects(run) {
+    const found = Array.from({ length: run.nodes }, () => new Set());
+    for (const object of objectsOfRun(run)) {
+        found[object.node].add(object.kind === 'pipe' ? object : nameOfObject(object));
+    }
+    return found.map(({ size }) => Math.min(size, OBJECTS_MAX));
+}
+
 /* The area of a node, the places of its processes, and the part of the height that is for objects. If a node is too
- * narrow for objects between its processes, and has only a few processes, they stand above and below the objects. */
+ * narrow for objects between its processes, and has only a few processes, they stand above and below the objects,
+ * if that leaves enough height for the objects. */
 function layOutProcesses(run, node, width, height, size) {
-    run.hasObjects ??= new Set(systemAt(run, run.count - 1).objects.map((object) => object.node));
+    const counts = (run.objectCounts ??= countObjects(run));
     run.sides ??= new Map();
     const sides = run.sides.get(node) ?? run.sides.set(node, sidesOf(run, node)).get(node);
-    const weights = Array.from({ length: run.nodes }, (_, n) => 1 + Math.min(processesOf(run).get(n).length, 3) + (run.hasObjects.has(n) ? 3 : 0));
+    const weights = Array.from({ length: run.nodes }, (_, n) => 1 + Math.min(processesOf(run).get(n).length, 3) + (counts[n] > 0 ? 3 : 0));
     const all = weights.reduce((sum, weight) => sum + weight, 0), before = weights.slice(0, node).reduce((sum, weight) => sum + weight, 0);
     const wide = width * weights[node] / all, left = width * before / all, margin = run.nodes > 1 ? 8 : 0;
     const most = Math.max(sides[0].length, sides[1].length, 1), places = new Map();
     const radius = Math.max(0.9 * size, Math.min(2.1 * size, (height - 2 * size) / most / 2 - 1.1 * size, wide / 9));
     const inset = sides[1].length === 0 && run.nodes > 1 ? wide / 4 : radius + 2.4 * size + margin;
-    const hasRows = run.hasObjects.has(node) && most <= 2 && wide - 2 * (inset + radius) < OBJECT_WIDTH_MIN * size;
     const row = 2 * radius + 1.6 * size; /* a process and its name */
+    const end = height - 0.5 * size;
+    const between = { top: 2.8 * size + row, bottom: sides[1].length > 0 ? end - row : end };
+    const isNarrow = wide - 2 * (inset + radius) < OBJECT_WIDTH_MIN * size;
+    const hasRows = isNarrow && counts[node] > 0 && most <= 2 &&
+        between.bottom - between.top >= counts[node] * OBJECT_HEIGHT_MIN * size;
     sides.forEach((list, side) => list.forEach((process, i) => {
         const [x, y] = hasRows ? [wide * (1 + 2 * (list.length > 1 ? i : side)) / 4, side === 0 ? 2 * size + row - radius : height - 0.6 * size - row + radius]
             : [side === 0 ? inset : wide - inset, 0.7 * size + (height - 2.2 * size) * (i + 0.5) / list.length];
@@ -66,7 +82,7 @@ function layOutProcesses(run, node, width, height, size) {
         places.set(process, { x: left + x, y, radius, nameY: y + (isAbove ? -1 : 1) * (radius + 0.85 * size) });
     }));
     const inner = radius * 2 + 5.5 * size + margin;
-    const top = hasRows ? 2.8 * size + row : size, bottom = height - 0.5 * size - (hasRows && sides[1].length > 0 ? row : 0);
+    const { top, bottom } = hasRows ? between : { top: size, bottom: end };
     return { node, size, left, width: wide, height, top, bottom, places, middle: left + wide / 2, objectWidth: Math.max(90, wide - 2 * inner - 4 * size) };
 }
 
@@ -287,9 +303,10 @@ function drawOpenEnds(pen, area, system, boxes) {
  * Locks, their owners and the processes that wait are a resource-allocation graph (R. C. Holt, 1972): an edge leads from a
  * process to the lock for which it waits, and from a lock to its owner. A deadlock is a closed circle.
  */
-function drawOwners(pen, area, boxes) {
+function drawOwners(pen, run, area, system, boxes) {
     for (const [object, box] of boxes) {
-        for (const place of (object.owners ?? []).map((owner) => area.places.get(owner)).filter(Boolean)) {
+        const holders = holdersOf(run, system, object);
+        for (const place of holders.map((owner) => area.places.get(owner)).filter(Boolean)) {
             const port = portOf(object, box, place, true);
             drawArrow(pen, port, edgeOf(place, port), LOCK_BEND * area.size, colours.hold, 3, area.size);
         }
@@ -333,7 +350,8 @@ function drawCall(pen, run, area, system, boxes, index, taken) {
     const process = system.processes.get(`${call.node},${call.process}`), file = process?.files.get(request.descriptor), isLock = call.name === 'WAIT';
     const isReading = ['INPUT', 'LOAD'].includes(call.name) || (isLock && !call.isRequest);
     const object = process?.condition ?? file?.object ?? (isReading ? file?.reads : file?.writes), box = object && boxes.get(object);
-    if (!box || (isLock && !call.isRequest && object.owners?.includes(call.process))) {
+    if (!box ||
+        (isLock && !call.isRequest && holdersOf(run, system, object).includes(call.process))) {
         return;
     }
     const port = portOf(object, box, place, isReading), edge = edgeOf(place, port), isAcross = object.kind === 'pipe' && (place.x < area.middle) === isReading;
@@ -361,7 +379,7 @@ function drawProcessStage(pen, run, width, height, moment) {
         const boxes = drawObjects(pen, run, area, system);
         taken.push(...[...boxes.values()].map((box) => ({ ...box, y: box.y - 1.6 * size, height: box.height + 1.6 * size })));
         drawOpenEnds(pen, area, system, boxes);
-        drawOwners(pen, area, boxes);
+        drawOwners(pen, run, area, system, boxes);
         for (const [process, place] of area.places) {
             pen.font = font(size, '650');
             const name = pen.measureText(nameOfProcess(run, area.node, process, index)).width;

@@ -51,7 +51,9 @@ function countLabelLines(run) {
 }
 
 function namesBelow(run, node) {
-    return [run.placeOf.get(node), givenNames(run, node).slice(0, 2).join(', ')].filter(Boolean).map(inWords);
+    const names = givenNames(run, node), more = names.length > 2 ? ` +${names.length - 2}` : '';
+    return [run.placeOf.get(node), names.slice(0, 2).join(', ') + more]
+        .filter(Boolean).map(inWords);
 }
 
 /* A point on the way from a to b. The way is bent to the right, so that a request and its reply do not meet. */

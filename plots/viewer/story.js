@@ -206,6 +206,7 @@ function renderCaption() {
     Object.assign(story, { captionOf: run, captionAt: index });
     const caption = byId('caption'), violations = violationsNow(run, index);
     caption.classList.toggle('bad', violations.length > 0);
+    byId('captions').scrollTop = 0;
     if (violations.length > 0) {
         const explanation = explainAll(run, violations, index);
         caption.replaceChildren('✕ ', explanationInWords(explanation), ' ', h('button', { onclick: () => showWhy(explanation) }, 'why?'));

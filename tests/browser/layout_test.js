@@ -93,4 +93,28 @@ async function lessonsAreReadable(browser, name, folder) {
     }
 }
 
-module.exports = { lessonsAreReadable, makeContactSheets };
+async function longCaptionScrolls(browser, name) {
+    const file = path.join(work, `long-caption-${browser.name}.lua`);
+    fs.writeFileSync(file, `local all = {}
+        for i = 1, 12 do
+          all[i] = process(i % 4, { name = "a_process_with_a_long_name_" .. i },
+            function(p) p:wait(p:semaphore("that_no_process_posts", 0)) end)
+        end
+        return scenario { nodes = 4, run = channel.shared_memory {}, processes = all,
+          expect = { every_process_ends = "violated" } }`);
+    const html = writePage(file, `${file}.html`);
+    const page = await open(browser, html, { width: 1024, height: 768, before: READABLE });
+    await page.evaluate('faultsAt(1)');
+    const [stage, shown, scrolled] = await page.evaluate(`(() => {
+        const [scene, captions] = ['scene', 'captions'].map((id) => document.getElementById(id));
+        captions.scrollTop = captions.scrollHeight;
+        return [scene.clientHeight, captions.clientHeight, captions.scrollTop];
+    })()`);
+    claim(stage >= shown - 1, `${name}: the stage keeps half of the height`, `${stage}, ${shown}`);
+    claim(scrolled > 0, `${name}: ... and the caption scrolls`);
+    await page.click('#caption button');
+    equal(await page.complaints(), [], `${name}: ... to its button, without an error`);
+    await page.close();
+}
+
+module.exports = { longCaptionScrolls, lessonsAreReadable, makeContactSheets };

@@ -22,7 +22,7 @@ const { differenceIsShown, partsAreCompared, restsAreNotEqual } = require('./dif
 const { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts, gapsAreMarked } = require('./absence_test');
 const { verdictsNameTheirRecord } = require('./absence_test');
 const { damageIsSaid } = require('./damage_test');
-const { lessonsAreReadable, makeContactSheets } = require('./layout_test');
+const { lessonsAreReadable, longCaptionScrolls, makeContactSheets } = require('./layout_test');
 const { hostileTextsAreTexts, hostileLinksAreHarmless } = require('./hostile_test');
 const { runsEqualNative, timesArePrinted } = require('./simulator_test');
 const { countsAgree } = require('./plural_test');
@@ -144,6 +144,7 @@ const GROUPS = {
     projector: { test: (browser, words) => lessons.lettersAreLarge(browser, words, runOf('partition')) },
     slides: { test: (browser, words) => lessons.slidesAreSaved(browser, words) },
     hints: { test: (browser, words) => lessons.hintsEnd(browser, words, runOf('partition')) },
+    'layout of a long caption': { test: longCaptionScrolls },
     'layout of the lecture': { test: (browser, words) => lessonsAreReadable(browser, words, 'scenarios/lecture') },
     'layout of the textbook': { test: (browser, words) => lessonsAreReadable(browser, words, 'scenarios/textbook') },
     'large run': { test: (browser, words) => opensLargeRun(browser, words, once('100', () => writeLargeRun(100))) },

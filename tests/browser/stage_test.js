@@ -10,7 +10,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
-    'situationInWords', 'layOutProcesses', 'drawObjects');
+    'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -280,7 +280,45 @@ function processesCoverNoObject() {
     equal(covered, [], 'no process covers the mutex of a narrow node');
 }
 
-module.exports = { processesCoverNoObject, labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
+function objectsHaveRoom() {
+    const pen = new Proxy({}, { get: () => () => ({ width: 40 }) });
+    const opens = 'function(p) for i = 1, 4 do p:mutex("m" .. i) end end';
+    const run = runOfKeys(`nodes = 3, run = channel.shared_memory {}, processes = {
+        ${[0, 0, 1, 1, 2, 2].map((node) => `process(${node}, ${opens})`).join(', ')} }`);
+    const area = viewer.layOutProcesses(run, 0, 610, 250, 11);
+    const system = viewer.systemAt(run, run.count - 1);
+    const boxes = [...viewer.drawObjects(pen, run, area, system).values()];
+    equal(boxes.slice(1).map((box, i) => box.y - boxes[i].y - boxes[i].height >= 1.5 * area.size),
+        [true, true, true], 'the names of four objects fit between their boxes on a narrow node');
+}
+
+function onlyLocksHaveHolders() {
+    /* The holders of a semaphore during the run, without repetitions. */
+    const holdersIn = (count, ...bodies) => {
+        const run = runOfProcesses('shared_memory',
+            ...bodies.map((body) => `local s = p:semaphore("s", ${count}) ${body}`));
+        return [...run.kind.keys()].map((index) => {
+            const system = viewer.systemAt(run, index);
+            return system.objects.flatMap((object) => viewer.holdersOf(run, system, object)).join();
+        }).filter((holders, i, all) => holders && holders !== all[i - 1]);
+    };
+    const uses = 'p:wait(s) p:sleep("1ms") p:post(s)';
+    equal(holdersIn(1, uses, uses), ['0', '1'], 'a semaphore that is a lock has holders');
+    equal(holdersIn(0, 'p:post(s)', uses, uses), ['1', '2'], '... also if a post opens it');
+    equal(holdersIn(1, 'p:wait(s)', 'p:wait(s)'), ['0'], '... or if its holder ends');
+    equal(holdersIn(0, 'p:post(s)', 'p:wait(s)'), [], 'a signal has no holder');
+    equal(holdersIn(1, 'p:wait(s)', 'p:sleep("1ms") p:post(s)'), [], '... also before its post');
+    equal(holdersIn(2, uses, uses), [], 'a semaphore that two processes pass at once is no lock');
+}
+
+function labelsCountAllProcesses() {
+    const labelOf = (...bodies) => viewer.namesBelow(runOfProcesses('pipe', ...bodies), 0);
+    equal([labelOf('', ''), labelOf('', '', '')], [['a, b'], ['a, b +1']],
+        'the label of a node counts the processes that it does not name');
+}
+
+module.exports = { objectsHaveRoom, onlyLocksHaveHolders, labelsCountAllProcesses,
+    processesCoverNoObject, labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait, rowsNameAllChildren };
