@@ -382,19 +382,14 @@ static void put_loss_series(page *p, const scenario *s, const run_result *r, uin
     put_broken(p, s, component, can_fail, g_string_free(text, FALSE));
 }
 
-/* The verdicts that a longer timeout could change, to be freed. No timeout outlasts a fault that
- * never ends. Any such fault can block a run. But only a partition counts for a safety property,
- * because timeouts are there to survive the other faults. */
+/* The verdicts that a longer timeout could change, to be freed. No timeout ends a wait for a fault
+ * that never ends. */
 static GArray *verdicts_of_timeouts(const run_result *r)
 {
     GArray *found = g_array_new(FALSE, FALSE, sizeof(run_verdict));
-    int64_t changed_at = breaches_disturbances(r->breaches)->changed_at;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        bool is_explained = v->property->liveness
-                                ? lasting_faults_exist(r->world)
-                                : world_is_split(r->world) && changed_at <= v->finding.at;
-        if (!is_explained) {
+        if (!v->property->liveness || !lasting_faults_exist(r->world)) {
             g_array_append_vals(found, v, 1);
         }
     }
@@ -418,15 +413,19 @@ static void put_timeout_rules(page *p, const scenario *s, const run_result *r, u
         !breaches_overlaps_timeout(r->breaches, component, 0, whole_run, until.record)) {
         return;
     }
+    const char *caveat =
+        world_is_split(r->world) && breaches_disturbances(r->breaches)->changed_at <= until.at
+            ? "; but no timeout is long enough if the partition is the cause, since it never ends"
+            : "";
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
         int64_t timeout = params[i].timely ? param_duration(c, i) : 0;
         const char *rule = params[i].help ? strstr(params[i].help, "; must ") : NULL;
         if (timeout > 0 && rule && can_have_expired(r, timeout, until.at)) {
             rule += strlen("; ");
             put_remark(p, "timeout_rule", "check the timeout",
-                       g_strdup_printf("`%s` of %s is %s, and %.*s", params[i].name,
+                       g_strdup_printf("`%s` of %s is %s, and %.*s%s", params[i].name,
                                        c->algorithm->name, duration_format(timeout).text,
-                                       (int)strcspn(rule, ";"), rule));
+                                       (int)strcspn(rule, ";"), rule, caveat));
         }
     }
 }

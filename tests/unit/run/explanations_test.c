@@ -124,10 +124,9 @@ Test (explanations, the_rule_for_a_timeout_is_named_if_it_has_expired_before_a_v
 
 Test (explanations, no_timeout_is_long_enough_for_a_fault_that_never_ends) {
     expect_words(LOCK("suzuki_kasami { regenerate = '1s' }", SPLIT("5ms")), "both hold", true);
-    expect_words(LOCK("suzuki_kasami { regenerate = '1s' }", SPLIT("5ms")), "must be longer",
-                 false);
-    expect_words(LOCK("token_ring { regenerate = '100ms' }", SPLIT("5ms")), "must be longer",
-                 false);
+    expect_words(LOCK("suzuki_kasami { regenerate = '1s' }", SPLIT("5ms")), "long enough", true);
+    expect_words(LOCK("token_ring { regenerate = '100ms' }", SPLIT("5ms")), "long enough", true);
+    expect_words(LOCK("token_ring { regenerate = '30ms' }", SPLIT("200ms")), "long enough", false);
     expect_words(LOCK("maekawa { vote_timeout = '1s' }", "at('5ms', crash(2))"), "must be longer",
                  false);
     expect_words(LOCK("token_ring { regenerate = '30ms' }", SPLIT("200ms")), "must be longer",
