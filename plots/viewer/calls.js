@@ -137,7 +137,7 @@ const callOf = (run, index) => run.calls.get(index);
  *   segment    words: number -> value
  *   file       words; owners: the processes that have a locked descriptor of it
  *   semaphore  count; owners: the process that has passed it last, until it posts it;
- *              isNoLock, isOpened: see postSemaphore()
+ *              isNoLock, isOpened: see postSemaphore(); takers: all that have called a wait
  *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended. Monitors are mutexes, too
  *   condition  monitor; waiting: processes, the first one first
  */
@@ -274,12 +274,14 @@ function beginCall(run, system, call, index) {
         leaveCondition(process); /* a timeout */
     } else if (call.name === 'POST' && file?.object?.kind === 'semaphore') {
         postSemaphore(file.object, call.process);
+    } else if (call.name === 'WAIT' && file?.object?.kind === 'semaphore') {
+        requestSemaphore(file.object, call.process);
     }
 }
 
 /* As in sim/observe/improvised_lock.h, a semaphore is a lock if one process at a time takes it, and
- * only this process posts it. One other post can open it; that was a signal unless a holder returns
- * it later. A post counts from its request, which comes before the answer to a woken process. */
+ * only this process posts it. One other post can open it. A post counts from its request, which
+ * comes before the answer to a woken process. A semaphore that begins above 1 is no lock. */
 function postSemaphore(semaphore, process) {
     const returns = semaphore.owners.includes(process);
     semaphore.isNoLock ||= !returns && (semaphore.isOpened || semaphore.owners.length > 0);
@@ -287,10 +289,17 @@ function postSemaphore(semaphore, process) {
     semaphore.owners = [];
 }
 
-/* The processes that hold the object. Only later calls show whether a semaphore is a lock. */
+/* The post that opened it was a signal if its receiver waits again without a post. */
+function requestSemaphore(semaphore, process) {
+    semaphore.isNoLock ||= semaphore.isOpened && semaphore.owners.includes(process);
+    (semaphore.takers ??= new Set()).add(process);
+}
+
+/* The processes that hold the object. Only later calls show whether a semaphore is a lock: a post
+ * that no holder returns was a signal, unless several processes compete for it. */
 function holdersOf(run, system, object) {
-    const { isNoLock, isOpened } = objectsOfRun(run)[system.objects.indexOf(object)];
-    return isNoLock || isOpened ? [] : object.owners ?? [];
+    const { isNoLock, isOpened, takers } = objectsOfRun(run)[system.objects.indexOf(object)];
+    return isNoLock || (isOpened && takers?.size === 1) ? [] : object.owners ?? [];
 }
 
 const locksOf = (system, { node, process }) => system.objects.filter((object) =>
@@ -426,6 +435,7 @@ const ENDS = {
         const kind = ATTACH_KINDS[request.flags & ATTACH_KIND], { node } = process, name = request.text ?? '';
         const known = findObject(system, kind, node, name);
         const object = known ?? addObject(system, { kind, node, name, words: new Map(), count: request.value, owners: [] });
+        object.isNoLock ??= kind === 'semaphore' && object.count > 1;
         object.isMonitor ||= (request.flags & ATTACH_MONITOR) !== 0;
         process.files.set(answer.descriptor, { object });
     },

@@ -79,7 +79,8 @@ function layOutProcesses(run, node, width, height, size) {
         const [x, y] = hasRows ? [wide * (1 + 2 * (list.length > 1 ? i : side)) / 4, side === 0 ? 2 * size + row - radius : height - 0.6 * size - row + radius]
             : [side === 0 ? inset : wide - inset, 0.7 * size + (height - 2.2 * size) * (i + 0.5) / list.length];
         const isAbove = hasRows && side === 0; /* so is its name then, which would hide the arrows */
-        places.set(process, { x: left + x, y, radius, nameY: y + (isAbove ? -1 : 1) * (radius + 0.85 * size) });
+        const nameY = y + (isAbove ? -1 : 1) * (radius + 0.85 * size);
+        places.set(process, { x: left + x, y, radius, nameY, isInRow: hasRows });
     }));
     const inner = radius * 2 + 5.5 * size + margin;
     const { top, bottom } = hasRows ? between : { top: size, bottom: end };
@@ -276,10 +277,12 @@ function edgeOf(place, to) {
     return { x: place.x + Math.cos(angle) * (place.radius + 3), y: place.y + Math.sin(angle) * (place.radius + 3) };
 }
 
-/* Where a process touches an object: bytes enter a pipe at its left end and leave it at its right end. */
+/* Where a process touches an object: bytes enter a pipe at its left end and leave it at its right
+ * end. If the left column of processes covers the left end of a box, arrows use the right end. */
 function portOf(object, box, place, isReading) {
-    const y = box.y + box.height / 2;
-    return { x: object.kind === 'pipe' ? (isReading ? box.x + box.width + 2 : box.x - 2) : place.x < box.x + box.width / 2 ? box.x - 2 : box.x + box.width + 2, y };
+    const isLeft = object.kind === 'pipe' ? !isReading
+        : place.x < box.x + (place.isInRow ? box.width / 2 : 0);
+    return { x: isLeft ? box.x - 2 : box.x + box.width + 2, y: box.y + box.height / 2 };
 }
 
 /* A thin arrow for each open end of a pipe. */

@@ -10,7 +10,7 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
-    'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow');
+    'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow', 'portOf');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -309,6 +309,30 @@ function onlyLocksHaveHolders() {
     equal(holdersIn(0, 'p:post(s)', 'p:wait(s)'), [], 'a signal has no holder');
     equal(holdersIn(1, 'p:wait(s)', 'p:sleep("1ms") p:post(s)'), [], '... also before its post');
     equal(holdersIn(2, uses, uses), [], 'a semaphore that two processes pass at once is no lock');
+    equal(holdersIn(3, 'p:wait(s)'), [], 'a semaphore that begins above 1 is no lock');
+    const [opens, keeps] = ['p:post(s)', 'p:wait(s) p:sleep("5ms")'];
+    const comesLater = 'p:sleep("2ms") p:wait(s)';
+    equal(holdersIn(0, opens, keeps, comesLater), ['1'], 'an opened lock that is kept is held');
+    equal(holdersIn(0, `p:sleep("3ms") ${opens}`, keeps, comesLater), ['1'],
+        '... also if both wait before the post');
+    equal(holdersIn(0, `${opens} ${keeps}`, comesLater), ['0'], '... or if its holder opens it');
+    equal(holdersIn(0, opens, `${keeps} p:wait(s)`, comesLater), [],
+        'a server that waits for its next request is no holder');
+}
+
+function arrowsEndOutsideProcesses() {
+    const pen = new Proxy({}, { get: () => () => ({ width: 90 }) });
+    const opens = 'function(p) p:mutex("a") p:mutex("b") end';
+    const run = runOfKeys(`nodes = 3, run = channel.shared_memory {}, processes = {
+        ${[0, 0, 0, 1, 1, 1, 2, 2, 2].map((node) => `process(${node}, ${opens})`).join(', ')} }`);
+    const area = viewer.layOutProcesses(run, 1, 610, 206, 11), places = [...area.places.values()];
+    const boxes = [...viewer.drawObjects(pen, run, area, viewer.systemAt(run, run.count - 1))];
+    const ports = boxes.flatMap(([object, box]) =>
+        places.map((at) => viewer.portOf(object, box, at)));
+    const isCovered = (port) =>
+        places.some(({ x, y, radius }) => Math.hypot(port.x - x, port.y - y) < radius);
+    equal([ports.length, ports.filter(isCovered)], [6, []],
+        'no arrow to a mutex ends inside a process that covers a part of it');
 }
 
 function labelsCountAllProcesses() {
@@ -318,6 +342,7 @@ function labelsCountAllProcesses() {
 }
 
 module.exports = { objectsHaveRoom, onlyLocksHaveHolders, labelsCountAllProcesses,
+    arrowsEndOutsideProcesses,
     processesCoverNoObject, labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
