@@ -163,9 +163,11 @@ bool setback_lasts(const world *w, const record *r)
         return r->number > 0 &&
                (r->kind == RECORD_PAUSE || (is_absence && !world_is_up(w, r->node)));
     }
+    /* A trace has no routes, so only the link on which the message was lost can count. */
+    const route_hop link = record_has_hop(r) ? r->hop : (route_hop){r->node, r->peer};
     return r->reason == REASON_DOWN        ? !world_is_up(w, r->peer)
            : r->reason == REASON_PARTITION ? world_is_split(w)
-           : r->reason == REASON_CUT       ? !world_is_reachable(w, r->node, r->peer)
+           : r->reason == REASON_CUT       ? !world_is_reachable(w, link.from, link.to)
                                            : r->reason == REASON_RELAY_DOWN;
 }
 

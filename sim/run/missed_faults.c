@@ -98,16 +98,16 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, con
     } else if (missed->has_no_time) {
         g_string_append(text, ": its first period ends after `until_`");
     } else if (missed->at > 0) {
-        g_string_append(text, ": it was planned for ");
-        append_duration(text, missed->at);
         /* The run has outlasted its workload, so a longer workload would not help. */
-        if (worked_until >= 0 && worked_until < duration && duration <= r->ended_at &&
-            duration < missed->at) {
-            g_string_append(text, ", but `duration` is ");
-            append_duration(text, duration);
-        } else if (worked_until >= 0 && worked_until < missed->at) {
-            g_string_append(text, ", but the workload ended at ");
-            append_duration(text, worked_until);
+        const bool is_beyond_duration = worked_until >= 0 && worked_until < duration &&
+                                        duration <= r->ended_at && duration < missed->at;
+        const int64_t end = is_beyond_duration ? duration : worked_until;
+        g_string_append_printf(text, ": it was planned for %s",
+                               duration_format_beside(missed->at, end).text);
+        if (end >= 0 && end < missed->at) {
+            g_string_append_printf(text, ", but %s %s",
+                                   is_beyond_duration ? "`duration` is" : "the workload ended at",
+                                   duration_format_beside(end, missed->at).text);
         }
     } else if (stopped_at > worked_until) {
         g_string_append(text, ": faults stopped before it, at ");

@@ -722,6 +722,8 @@ Test (summary, duration_is_the_obstacle_if_the_run_has_outlasted_the_workload) {
                 "came early: at 1.00 s instead of 2.00 s; increase `duration`");
     summary_has(ONE_CLIENT("at('1ms', crash(2, { lasts = '5s' })), at('2s', crash(0))"),
                 "it was planned for 2.00 s, but `duration` is 1.00 s");
+    summary_has(ONE_CLIENT("at('1ms', crash(2, { lasts = '5s' })), at('1001ms', crash(0))"),
+                "it was planned for 1.001 s, but `duration` is 1.000 s");
 }
 
 Test (summary, a_fault_that_had_its_time_or_was_repaired_is_not_cut_short) {
