@@ -30,7 +30,12 @@ static bool complain_unknown(const command *c, const char *name, size_t length)
         }
     }
     const char *near = nearest_name(found, (const char *const *)names->pdata, names->len);
-    if (near) {
+    /* --node, which is so near, only selects the records of a trace. */
+    if (strcmp(found, "nodes") == 0 && find_in(c->options, "set", strlen("set"))) {
+        complain("dasim %s has no option '--nodes'; if the scenario has nodes = param(\"nodes\", "
+                 "3), write --set nodes=N",
+                 c->name);
+    } else if (near) {
         complain("dasim %s has no option '--%s'; did you mean '--%s'?", c->name, found, near);
     } else {
         complain("dasim %s has no option '--%s'; \"dasim %s --help\" lists the options", c->name,

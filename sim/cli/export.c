@@ -9,7 +9,7 @@ static const option options[] = {
     {"to", "FORMAT", "one of the formats below (default: by the end of the file name)"},
     {"out", "FILE", "or -o FILE: file to write (default: standard output); may be repeated"},
     {"no-state", NULL, "for .dtrace, .html and .svg: without the states of nodes"},
-    {"trace-limit", "SIZE", "cut files at this size, a page before compression (default: 500MB)"},
+    {"trace-limit", "SIZE", "cut files near this size, a page before compression (default: 500MB)"},
     WINDOW_OPTIONS,
     {0},
 };

@@ -10,6 +10,8 @@
 #include "cli/page.h"
 #include "cli/seal.h"
 
+#include "script/hints.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -254,19 +256,6 @@ static bool begins_with(const char *file, const char *bytes, size_t size)
     bool read = f && fread(start, 1, size, f) == size;
     g_clear_pointer(&f, fclose);
     return read && memcmp(start, bytes, size) == 0;
-}
-
-/* Of the languages in which users write modules, programs and specifications. */
-static bool has_source_extension(const char *file)
-{
-    static const char *const extensions[] = {".c",    ".h",   ".cc",    ".cpp", ".cxx",   ".hh",
-                                             ".hpp",  ".rs",  ".go",    ".zig", ".swift", ".cs",
-                                             ".java", ".kt",  ".scala", ".clj", ".py",    ".rb",
-                                             ".pl",   ".php", ".js",    ".mjs", ".ts",    ".sh",
-                                             ".jl",   ".hs",  ".ml",    ".erl", ".ex",    ".exs",
-                                             ".tla",  NULL};
-    const char *extension = strrchr(file, '.');
-    return extension && g_strv_contains(extensions, extension);
 }
 
 static const char unsealed_report[] =

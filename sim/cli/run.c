@@ -24,7 +24,7 @@ static const option options[] = {
      "be repeated"},
     {"to", "FORMAT", "format of the traces, instead of that of the extension"},
     {"no-state", NULL, "leave the states of the nodes out of the trace; smaller and faster"},
-    {"trace-limit", "SIZE", "end the run when a trace has this size (default: 500MB)"},
+    {"trace-limit", "SIZE", "end the run when a trace has about this size (default: 500MB)"},
     PROGRAMS_OPTION,
     {"untrusted", NULL,
      "run the scenario of a stranger: only modules of dasim itself, and low limits; README.md says "

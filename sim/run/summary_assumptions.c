@@ -800,16 +800,25 @@ static bool holds_for_user(const scenario *s, const run_result *r, const propert
     return found;
 }
 
-/* `hold` is 0 by default. That is enough to count the messages of dasim's locks, but a user's lock
- * could grant every request, and two holders would meet only by chance. */
-static void put_no_hold(page *p, const scenario *s, const run_result *r)
+/* A user's lock could grant every request. That shows only if clients hold a resource for some
+ * time (`hold` is 0 by default), and if they compete for it. */
+static void put_weak_lock_test(page *p, const scenario *s, const run_result *r)
 {
     const metrics *m = r->metrics;
-    if (m && m->has_lock && m->entries > 0 && histogram_max(m->holding) == 0 &&
-        holds_for_user(s, r, &mutual_exclusion)) {
+    if (m == NULL || !m->has_lock || m->entries == 0 || !holds_for_user(s, r, &mutual_exclusion)) {
+        return;
+    }
+    const bool knows_all_entries = s->warm_up == 0 && m->entries == m->requests;
+    if (histogram_max(m->holding) == 0) {
         put_remark(p, "no_hold", "weak test",
                    g_strdup("no client has held a resource for any time, so two holders can "
                             "hardly meet; set `hold`, or let processes sleep before p:unlock()"));
+    } else if (s->world.nodes > 1 && knows_all_entries &&
+               histogram_count(m->synchronisation) == 0) {
+        put_remark(p, "no_contention", "weak test",
+                   g_strdup("no client has waited for the release of another one, so two holders "
+                            "could not meet; let several clients request one resource at the same "
+                            "time"));
     }
 }
 
@@ -1032,7 +1041,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_replaced_link(p, s);
     put_no_bytes(p, r);
     put_missing_requests(p, s, r);
-    put_no_hold(p, s, r);
+    put_weak_lock_test(p, s, r);
     put_no_reads(p, s, r);
     put_one_client(p, s, r);
     put_missing_reads(p, s, r);

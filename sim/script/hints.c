@@ -31,8 +31,24 @@ char *hint_for_hidden_function(const source *text, int line, const char *const *
     return NULL;
 }
 
-const char *refusal_of_output(const char *file)
+bool has_source_extension(const char *file)
 {
+    static const char *const extensions[] = {".c",    ".h",   ".cc",    ".cpp", ".cxx",   ".hh",
+                                             ".hpp",  ".rs",  ".go",    ".zig", ".swift", ".cs",
+                                             ".java", ".kt",  ".scala", ".clj", ".py",    ".rb",
+                                             ".pl",   ".php", ".js",    ".mjs", ".ts",    ".sh",
+                                             ".jl",   ".hs",  ".ml",    ".erl", ".ex",    ".exs",
+                                             ".tla",  NULL};
+    const char *extension = strrchr(file, '.');
+    return extension && g_strv_contains(extensions, extension);
+}
+
+const char *refusal_of_name(const char *file)
+{
+    if (has_source_extension(file)) {
+        return "this is the source of a module or a program, not a scenario; run the .lua file "
+               "that uses it";
+    }
     if (g_str_has_suffix(file, ".dtrace")) {
         return "this is a trace, not a scenario; use dasim view or dasim show";
     }

@@ -14,7 +14,11 @@ const char *hint_for(const char *message);
  * call. The caller frees the text. */
 char *hint_for_hidden_function(const source *text, int line, const char *const *names);
 
-/* The error if the file has the name of a trace or of a results database; otherwise NULL. */
-const char *refusal_of_output(const char *file);
+/* Of the languages in which users write modules, programs and specifications. Lua is not one. */
+bool has_source_extension(const char *file);
+
+/* The error if the file has the name of such a source, a trace or a results database; otherwise
+ * NULL. */
+const char *refusal_of_name(const char *file);
 
 #endif

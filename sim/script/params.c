@@ -309,8 +309,9 @@ bool params_check(const script *s, GError **error)
         char *list = g_strjoinv(", ", (char **)(void *)names);
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
                     "%s: --set: unknown parameter %s; the scenario has %s%.300s%s", s->out->file,
-                    quote(unknown, strlen(unknown), found), params->len ? "" : "no parameters",
-                    list, did_you_mean(unknown, names, hint));
+                    quote(unknown, strlen(unknown), found),
+                    params->len ? "" : "no parameters; param(NAME, DEFAULT) makes one", list,
+                    did_you_mean(unknown, names, hint));
         g_free(list);
     }
     g_free(names);

@@ -121,8 +121,8 @@ static bool read_bytes(const scenario *s, char **text, gsize *size, GError **err
                                              : "this is not a regular file",
                       error);
     }
-    if (refusal_of_output(file)) {
-        return refuse(s, SCENARIO_ERROR_BAD, refusal_of_output(file), error);
+    if (refusal_of_name(file)) {
+        return refuse(s, SCENARIO_ERROR_BAD, refusal_of_name(file), error);
     }
     if (facts.st_size > SANDBOX_SOURCE_MAX) {
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,

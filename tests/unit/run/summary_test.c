@@ -1360,6 +1360,26 @@ Test (summary, a_run_without_verdicts_names_the_properties_that_fit) {
     " }, run = algorithm { name = 'a', provides = 'mutex', on_request = { RELEASE = function() "   \
     "end, ACQUIRE = function(me) me:indicate('GRANTED') end } } {} }"
 
+Test (summary, says_that_clients_that_never_compete_hardly_test_a_lock) {
+    static const char words[] = "no client has waited for the release of another one";
+    static const char *const texts[] =
+        {GRANTS_ALL("clients = { 1 }, hold = '1ms'"), GRANTS_ALL("hold = '1ms'"),
+         "local function pass(me) me:send(1 - me.id, 'TOKEN') end "
+         "return scenario { nodes = 2, workload = lock_clients { entries = 1, hold = '9ms' }, "
+         "run = algorithm { name = 'a', provides = 'mutex', messages = { TOKEN = {} }, "
+         "on_request = { RELEASE = function(me) if me.id == 0 then pass(me) end end, "
+         "ACQUIRE = function(me) if me.id == 0 then me:indicate('GRANTED') end end }, "
+         "on_message = { TOKEN = function(me) me:indicate('GRANTED') end } } {} }"};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        GString *text = g_string_new(NULL);
+        summary_append(o.scenario, o.result, false, text);
+        cr_expect_eq(strstr(text->str, words) != NULL, i == 0, "%s", text->str);
+        g_string_free(text, TRUE);
+        outcome_clear(&o);
+    }
+}
+
 Test (summary, says_that_clients_without_hold_hardly_test_a_lock) {
     static const char words[] = "no client has held a resource for any time";
     static const char *const texts[] = {GRANTS_ALL("clients = { 1 }"),

@@ -154,5 +154,6 @@ Test (params, an_unknown_setting_is_an_error_with_a_suggestion) {
     cr_expect_null(load_with(none, settings, 1));
     cr_expect_str_eq(
         load_message,
-        "case.lua: --set: unknown parameter \"nodes\"; the scenario has no parameters");
+        "case.lua: --set: unknown parameter \"nodes\"; the scenario has no parameters; "
+        "param(NAME, DEFAULT) makes one");
 }
