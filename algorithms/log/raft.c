@@ -601,9 +601,9 @@ DASIM_ALGORITHM(
             "an\n"
             "entry is committed when a majority has stored it. Clients can use any node; CONFIRM\n"
             "makes a read of the local state linearizable.\n"
-            "Requests complete only if a majority is up. After faults, they also need `blank`,\n"
-            "`timeout`, `spread` and `repeat_every` above 0, and a `heartbeat` between 0 and\n"
-            "`timeout`.\n"
+            "Requests complete only if a majority is up. To elect a leader by themselves, the\n"
+            "nodes need `timeout` and `spread` above 0. After faults, requests also need `blank`,\n"
+            "`repeat_every` above 0, and a `heartbeat` between 0 and `timeout`.\n"
             "No node may lose its stable storage: such a node can wait for ever, vote twice in a\n"
             "term, or help to replace committed entries.",
         .provides = "log", .also_provides = (const char *const[]){DASIM_ELECTION, NULL},

@@ -129,7 +129,8 @@ static void append_conditions(GString *text, const dasim_cost *declared)
         const char *when, *words;
     } all[] = {
         {"isolated", "there is one request at a time in the whole system"},
-        {"saturated", "every client requests again immediately after its release"},
+        {"saturated",
+         "all clients have started, and each requests again immediately after its release"},
         {"best", "no operation costs less"},
         {"worst", "no operation costs more"},
         {"mean", "the average over all arrangements of the nodes"},
