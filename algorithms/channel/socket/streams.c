@@ -323,6 +323,9 @@ int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s)
         return s->type != DASIM_SOCKET_STREAM ? -DASIM_EOPNOTSUPP : -DASIM_EINVAL;
     }
     socket *its = stream_pending(self, s, true, &count);
+    if (its == NULL && (s->shut & INPUT) && socket_waits(s, c)) {
+        return -DASIM_EINVAL; /* UNIX; as in Linux, a call that does not wait has EAGAIN */
+    }
     int64_t error = its ? socket_describe(self, c->process, its) : BLOCKED;
     if (error) {
         return error;

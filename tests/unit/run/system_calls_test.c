@@ -388,6 +388,22 @@ Test (system_calls, the_transport_learns_a_round_trip_that_is_longer_than_its_ti
     outcome_clear(&o);
 }
 
+#define LISTENER "local l = p:socket('unix', 'stream') p:bind(l, 'a') p:listen(l) "
+#define CONNECTS "p:connect(p:socket('unix', 'stream'), 'a')"
+
+Test (system_calls, accept_does_not_wait_after_a_shutdown) {
+    expect_notes(SOCKETS,
+                 PROCESS(LISTENER "p:fork(function(c) c:sleep('1ms') c:shutdown(l, 'write') "
+                                  "c:sleep('1ms') c:shutdown(l, 'read') end) "
+                                  "p:note(p:accept(l)) p:note(" CONNECTS ")"),
+                 "a: nil EINVAL;a: nil ECONNREFUSED;");
+    expect_notes(SOCKETS,
+                 PROCESS(LISTENER CONNECTS " p:shutdown(l, 'both') p:note(p:accept(l)) "
+                                           "p:note(p:accept(l)) p:note(#p:select({ l })) "
+                                           "p:nonblock(l, true) p:note(p:accept(l))"),
+                 "a: socket 5;a: nil EINVAL;a: 1;a: nil EAGAIN;");
+}
+
 Test (system_calls, a_socket_can_be_duplicated) {
     expect_notes(SOCKETS,
                  PROCESS("local a, b = p:socketpair('stream') local d = p:dup(a) p:close(a) "
