@@ -147,6 +147,7 @@ typedef struct process_host {
     uint32_t has_tried; /* a process has tried to take a lock, or has waited with a timeout */
     /* For each depth: a bit for the name of each lock that loops take there. */
     uint64_t nested[POLLING_LOCKS_MAX];
+    uint64_t attempts; /* a bit for each end of a pipe, or lock, see note_meeting() */
 } process_host;
 
 /* A resource as the processes of one node see it. IDs of processes + 1; 0: none. */
@@ -232,6 +233,9 @@ void process_on_alarm(void *context, world *w, uint32_t node, uint64_t data);
 
 /* The process begins a step. */
 void polling_begin_step(const processes *self, world *w, uint32_t id, const operation *o);
+/* Below 61, of at most `size` bytes; `name` can be NULL. Different names can have the same
+ * checksum. Then a loop only stays uncertain. */
+uint8_t process_name_checksum(const char *name, size_t size);
 /* A call has an answer. True: it belongs to polling, and so changes nothing for others. */
 bool polling_take_answer(const processes *self, const world *w, uint32_t id,
                          const dasim_call *reply);

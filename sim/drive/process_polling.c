@@ -31,12 +31,11 @@ static void end_polling(const processes *self, world *w, uint32_t id)
     }
 }
 
-/* Different names can have the same checksum. Then a loop only stays uncertain. */
-static uint8_t checksum_of(const char *name)
+uint8_t process_name_checksum(const char *name, size_t size)
 {
     unsigned sum = 0;
-    for (; name && *name; name++) {
-        sum = sum * 33 + (unsigned char)*name;
+    for (size_t i = 0; name && i < size && name[i]; i++) {
+        sum = sum * 33 + (unsigned char)name[i];
     }
     return (uint8_t)(sum % 61);
 }
@@ -61,7 +60,7 @@ void polling_begin_step(const processes *self, world *w, uint32_t id, const oper
     process_polling *now = &s->processes[id].loop.polling;
     now->is_plain = (waits || posts) && o->size == 0 && !(o->flags & DASIM_WAIT_AGAIN);
     if (waits && now->depth < POLLING_LOCKS_MAX) {
-        now->names[now->depth] = checksum_of(o->name);
+        now->names[now->depth] = process_name_checksum(o->name, SIZE_MAX);
     }
     if (waits && (o->timeout >= 0 || o->flags & DASIM_WAIT_TRY) &&
         !process_host_of(self, w, id)->has_tried) {

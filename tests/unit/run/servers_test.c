@@ -69,6 +69,33 @@ Test (servers, neither_heartbeats_nor_another_node_can_post) {
                    "waits for semaphore done");
 }
 
+#define RETRIES(first, call, pause)                                                                \
+    ON(0, "local soon, m = { timeout = '1ms' }, p:monitor('m') p:mkfifo('f') p:mkfifo('g') " first \
+          " while not " call " do p:sleep('" pause "') end")
+#define OPENS_TO_READ RETRIES("", "p:open('f', 'r', soon)", "1s")
+#define AWAITS_SIGNAL RETRIES("p:enter(m)", "p:wait(m, 'c', soon)", "1s")
+#define RETRIES_LATER(call) RETRIES("p:sleep('500ms')", call, "1001ms")
+#define IDLE_SERVER ON(1, "p:serve() p:receive()")
+
+Test (servers, loops_can_meet_while_one_of_them_waits_with_a_timeout) {
+    static const char *const meet[] =
+        {IDLE_SERVER OPENS_TO_READ RETRIES_LATER("p:open('f', 'w', soon)"),
+         IDLE_SERVER OPENS_TO_READ RETRIES("p:sleep('500ms')",
+                                           "p:open('f', 'w', { nonblock = true })", "1001700us"),
+         IDLE_SERVER AWAITS_SIGNAL RETRIES_LATER(
+             "(p:enter(m, soon) and p:signal(m, 'c') and p:leave(m))")};
+    static const char *const never[] =
+        {OPENS_TO_READ RETRIES_LATER("p:open('f', 'r', soon)"),
+         OPENS_TO_READ RETRIES_LATER("p:open('g', 'w', soon)"),
+         AWAITS_SIGNAL ON(0, "p:sleep('500ms') p:enter(p:monitor('m'), { timeout = '1ms' })")};
+    for (size_t i = 0; i < G_N_ELEMENTS(meet); i++) {
+        expect_verdict("", meet[i], VERDICT_HOLDS, "serving");
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(never); i++) {
+        expect_verdict("", never[i], VERDICT_VIOLATED, "endless loop");
+    }
+}
+
 #define TICKS                                                                                      \
     ON(0, "p:serve() local a, b = p:semaphore('a', 0), p:semaphore('b', 0) while "                 \
           "p:post(a)" PAUSES)
