@@ -15,14 +15,15 @@ static int64_t next_value(const request_service *service, const requests_config 
     return config->negative ? value - SUMMAND_MAX : value;
 }
 
-/* A register has only a few values, so that some CAS find the one that they expect. */
+/* A register has only a few values, so that some CAS find the one that they expect. None of them is
+ * 0: an uncertain write of 0 could explain why a store that has lost its data is empty. */
 static void draw_register_request(const request_service *service, world *w, uint32_t node,
                                   uint64_t turn, next_request *r)
 {
     enum { PAIRS = REGISTER_VALUES * REGISTER_VALUES };
     uint32_t choice = (uint32_t)world_choose(w, PURPOSE_VALUE, node, turn, 2 * PAIRS);
     r->argument.pair =
-        (value_pair){choice % REGISTER_VALUES, choice / REGISTER_VALUES % REGISTER_VALUES};
+        (value_pair){1 + choice % REGISTER_VALUES, 1 + choice / REGISTER_VALUES % REGISTER_VALUES};
     if (choice < PAIRS && service->cas > 0) {
         r->op = service->cas;
         r->size = sizeof(value_pair);

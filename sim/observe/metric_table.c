@@ -399,8 +399,8 @@ void metric_append_value(GString *text, const metric_kind *kind, metric_value va
     }
     bool is_integer = metric_is_own(kind) && value.numerator % value.denominator == 0;
     int decimals = is_integer && *kind->unit == '\0' ? 0 : kind->decimals;
-    if (metric_is_own(kind) && decimals > 0 && value.numerator < value.denominator / 10) {
-        decimals *= 2; /* so that a small value keeps its digits */
+    if (metric_is_own(kind) && value.numerator % value.denominator * 1000 % value.denominator > 0) {
+        decimals *= 2; /* measure() keeps six, and 0.99996 is not 1.000 */
     }
     for (int i = 0; i < decimals; i++) {
         scale *= 10;

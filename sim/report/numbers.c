@@ -41,8 +41,9 @@ static int decimals_of(double size, double digits)
 static int decimals_for(double value, double half_width, number_unit unit)
 {
     double size = fabs(value) / unit.divisor;
+    /* An exact share of 0.99996 must not look like 1. */
     int decimals = isinf(half_width) || half_width == 0
-                       ? decimals_of(size, 1000)
+                       ? MAX(decimals_of(size, 1000), decimals_of(1 - size, 0.51))
                        : decimals_of(half_width / unit.divisor, 10);
     int most = MAX(DECIMALS_USUAL, decimals_of(size, 10));
     return MIN(decimals, most);

@@ -211,3 +211,15 @@ Test (silent_mistakes, the_help_of_a_counter_names_the_parameter_that_it_needs) 
     cr_expect_not_null(strstr(requests->help, "request_timeout"), "%s", requests->help);
     scenario_free(s);
 }
+
+Test (silent_mistakes, no_write_of_the_clients_can_explain_an_empty_register) {
+    outcome o = perform(
+        "return scenario { nodes = 1, workload = request_clients { requests = 200 },\n"
+        "run = algorithm { name = 'a', provides = 'kv', requests = { WRITE = { value = 0 } },\n"
+        "indications = { WRITE_OK = {} }, answers = { WRITE = 'WRITE_OK' }, on_request = {\n"
+        "WRITE = function(me, m) me:check(m.value ~= 0, 'zero') me:indicate('WRITE_OK') end\n"
+        "} } {} }",
+        1, NULL);
+    cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
+    outcome_clear(&o);
+}

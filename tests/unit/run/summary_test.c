@@ -713,6 +713,11 @@ Test (summary, the_rate_includes_an_outage_of_the_client_that_duration_cuts_shor
     summary_has(ONE_CLIENT("at('100ms', crash(1)), at('2s', recover(1))"), rate);
 }
 
+Test (summary, a_measure_keeps_the_digits_that_it_has) {
+    summary_has("measure('up', 'share', function() return 0.99996 end) " ONE_CLIENT(""),
+                "0.999960");
+}
+
 Test (summary, the_rate_excludes_an_outage_after_the_work) {
     summary_has(ONE_CLIENT("at('1ms', crash(2, { lasts = '5s' }))"), "20 completed, 45.");
 }
