@@ -10,8 +10,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-/* A handler that calls functions of dasim may use this part of the stack. The rest is for them. */
-enum { STACK_BYTES = 4 << 20, PAGE_BYTES = 4096 };
+enum { PAGE_BYTES = 4096 };
 
 COLD static _Noreturn void abandon_wrong_self(void)
 {
@@ -112,12 +111,13 @@ COLD static void end_calls(const handler *h)
                  h->world->calls_max);
         module_abandon(MODULE_LOOP, text);
     }
-    module_abandon(MODULE_CRASH, "its stack is full; is there an endless recursion?");
+    module_describe_full_stack(text, sizeof text);
+    module_abandon(MODULE_CRASH, text);
 }
 
 static ALWAYS_INLINE bool has_stack_left(const world *w)
 {
-    return w->stack_top - (const char *)__builtin_frame_address(0) <= STACK_BYTES;
+    return (intptr_t)((uintptr_t)__builtin_frame_address(0) - w->stack_end) >= 0;
 }
 
 /* True if enter() only has to count the call. */

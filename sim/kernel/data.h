@@ -392,12 +392,12 @@ struct world {
     guarded_bytes guarded[GUARDED];
     call_check check_call; /* NULL: all requests and indications are good */
     handler handler;
-    module_view *view;     /* for the running handler; its input ends here */
-    size_t input_max;      /* room for the input, in bytes */
-    jump exit;             /* from a handler that cannot continue, see failures.c */
-    bool abandoned;        /* it was left for this reason, and its failure is not yet recorded */
-    const char *stack_top; /* the address where modules_run() began */
-    uint64_t rounding;     /* processor_rounding() there */
+    module_view *view;   /* for the running handler; its input ends here */
+    size_t input_max;    /* room for the input, in bytes */
+    jump exit;           /* from a handler that cannot continue, see failures.c */
+    bool abandoned;      /* it was left for this reason, and its failure is not yet recorded */
+    uintptr_t stack_end; /* below this address, a handler may not call functions of dasim */
+    uint64_t rounding;   /* processor_rounding() when modules_run() began */
     const unsigned char *stack_guard; /* see failures.c */
     uint64_t calls_max;               /* functions of dasim.h that a handler may call */
     rng_key keys[PURPOSE_DRIVER];

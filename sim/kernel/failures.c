@@ -240,9 +240,24 @@ const char *module_address_reason(const void *address)
     return running ? guard_explain_address(running, address) : NULL;
 }
 
+uint32_t module_stack_mib = 8 - MODULE_STACK_RESERVE_MIB; /* Linux usually gives a process 8 MiB */
+
+static uintptr_t stack_bytes(void)
+{
+    return STACK_UNUSED + ((uintptr_t)module_stack_mib << 20);
+}
+
 const void *module_stack(void)
 {
-    return running ? running->stack_top : NULL;
+    return running ? (const void *)(running->stack_end + stack_bytes()) : NULL;
+}
+
+void module_describe_full_stack(char *text, size_t size)
+{
+    snprintf(text, size,
+             "its stack is full (%" PRIu32
+             " MiB); is there an endless recursion or a large local array?",
+             module_stack_mib);
 }
 
 /* Without the stack of its callers, only this line can be saved. */
@@ -315,7 +330,7 @@ bool modules_run(world *w, void (*work)(world *w, void *context), void *context)
     char here;
     job j = {work, context};
     world *outer = running;
-    w->stack_top = &here;
+    w->stack_end = (uintptr_t)&here - stack_bytes();
     w->rounding = processor_rounding();
     w->handler.in_module = false;
     w->handler.checks = usual_checks(w);

@@ -244,6 +244,11 @@ const char *module_null_reason(void);
 const char *module_address_reason(const void *address);
 /* The stack of the kernel begins here and grows towards lower addresses. */
 const void *module_stack(void);
+/* A handler may use so many MiB of the stack. The process needs MODULE_STACK_RESERVE_MIB more: for
+ * the unused bytes above the handler, and for dasim. Change it only while no module runs. */
+extern uint32_t module_stack_mib;
+enum { MODULE_STACK_RESERVE_MIB = 2 };
+void module_describe_full_stack(char *text, size_t size);
 
 /* ----------------------------------------------------------------------- making a world */
 

@@ -62,18 +62,15 @@ static bool is_foreign_running(void)
 }
 
 /* The stack is full if the address is far below its beginning. A large local array can begin far
- * below its limit, too. NULL: the address has nothing to do with the stack. */
-static const char *stack_reason(const char *address)
+ * below its limit, too. */
+static bool is_stack_full(const char *address)
 {
     struct rlimit limit = {0};
     getrlimit(RLIMIT_STACK, &limit);
     const char *top = module_stack();
     size_t size = limit.rlim_cur < STACK_UNLIMITED ? (size_t)limit.rlim_cur : STACK_UNLIMITED;
     size_t depth = address < top ? (size_t)(top - address) : 0;
-    return depth <= size / 2           ? NULL
-           : depth < size + STACK_NEAR ? "its stack is full; is there an endless recursion?"
-           : depth < STACK_GAP         ? "its stack is full; is there a large local array?"
-                                       : NULL;
+    return depth > size / 2 && (depth < size + STACK_NEAR || depth < STACK_GAP);
 }
 
 /* Did the processor find no code at this address? Then the context becomes that of the caller, so
@@ -126,8 +123,8 @@ static void describe_access(const siginfo_t *info, void *context, char *text, si
                  module_null_reason());
     } else if (reason) {
         snprintf(text, size, "%s", reason);
-    } else if (stack_reason(info->si_addr)) {
-        snprintf(text, size, "%s", stack_reason(info->si_addr));
+    } else if (is_stack_full(info->si_addr)) {
+        module_describe_full_stack(text, size);
     } else if (info->si_code == SEGV_ACCERR) {
         snprintf(text, size,
                  "it wrote to a constant; a module may write only to its state, its "
@@ -345,6 +342,21 @@ void crashes_suspect(const scenario *s, uint64_t seed)
                  "dasim: the module %s may have written outside of its state; `dasim verify` with "
                  "the same scenario, the same options and --seed %" PRIu64 " names such a write\n",
                  names, seed);
+    }
+}
+
+void crashes_widen_stack(void)
+{
+    enum { WANTED = (8 + MODULE_STACK_RESERVE_MIB) << 20 };
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_STACK, &limit) != 0) {
+        return;
+    }
+    rlim_t size = limit.rlim_max < WANTED ? limit.rlim_max : WANTED;
+    if (limit.rlim_cur >= size ||
+        setrlimit(RLIMIT_STACK, &(struct rlimit){size, limit.rlim_max}) == 0) {
+        uint32_t mib = (uint32_t)(size >> 20);
+        module_stack_mib = mib > MODULE_STACK_RESERVE_MIB ? mib - MODULE_STACK_RESERVE_MIB : 1;
     }
 }
 

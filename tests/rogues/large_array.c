@@ -1,6 +1,6 @@
 /* A local array is larger than the stack.
  *
- * page: its stack is full; is there a large local array?
+ * page: MiB); is there an endless recursion or a large local array?
  * status: 1
  * instrumented: a sanitizer reports it first
  */

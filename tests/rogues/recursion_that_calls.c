@@ -1,6 +1,6 @@
 /* A function that calls itself for ever also calls dasim, whose functions need the same stack.
  *
- * page: its stack is full; is there an endless recursion?
+ * page: MiB); is there an endless recursion or a large local array?
  * status: 1
  */
 #include <dasim.h>
