@@ -103,13 +103,10 @@ static int find_linker(struct dl_phdr_info *self, size_t size, void *linker)
 /* The dynamic linker is a program, too: the kernel starts it first. */
 static void limit_programs(const char *program)
 {
-    char start[2] = "";
     const char *linker = NULL;
-    int file = open(program, O_RDONLY | O_CLOEXEC);
-    bool is_script = file >= 0 && read(file, start, 2) == 2 && start[0] == '#' && start[1] == '!';
+    bool is_script = confine_is_script(program);
     uint64_t forbidden = CHANGING | NEVER | (is_script ? 0 : LANDLOCK_ACCESS_FS_EXECUTE);
     int rules = new_rules(&forbidden);
-    close(file);
     if (rules >= 0) {
         allow(rules, "/dev/null", CHANGING & forbidden);
         if (!is_script) {
@@ -160,6 +157,15 @@ const char *confine_process(const confinement *needs)
            : calls                          ? "Landlock"
            : files                          ? "seccomp"
                                             : "seccomp and no Landlock";
+}
+
+bool confine_is_script(const char *program)
+{
+    char start[2] = "";
+    int file = open(program, O_RDONLY | O_CLOEXEC);
+    bool is_script = file >= 0 && read(file, start, 2) == 2 && start[0] == '#' && start[1] == '!';
+    close(file);
+    return is_script;
 }
 
 void confine_program(const char *program)

@@ -34,6 +34,7 @@ const char *confine_process(const confinement *needs);
  * list: it will read any file, but create, change or remove none, and start only `program`, a path,
  * and no other. `program` may be a script: then it can start others. */
 void confine_program(const char *program);
+bool confine_is_script(const char *program);
 
 /* "mkdir" for the signal information of a SIGSYS; "number 83" if the name is not known. */
 const char *confine_call_name(const siginfo_t *info);

@@ -383,10 +383,34 @@ static void end_repeated(thread *t)
     t->repeats = t->is_interrupted = false;
 }
 
+/* After an execve() that has failed: was the confinement the reason, and not the file? */
+static bool is_refused_start(const thread *t)
+{
+    if (t->program->is_script || registers_result(t->id) != -EACCES) {
+        return false;
+    }
+    GString *path = g_string_new(NULL);
+    uint64_t address = t->call.arguments[0];
+    for (char c; path->len < PATH_MAX && memory_read(t->id, address++, &c, 1) && c != '\0';) {
+        g_string_append_c(path, c);
+    }
+    char *file =
+        g_strdup_printf("/proc/%d/%s/%s", t->id, *path->str == '/' ? "root" : "cwd", path->str);
+    bool is_program = g_file_test(file, G_FILE_TEST_IS_REGULAR) && access(file, X_OK) == 0;
+    g_free(file);
+    g_string_free(path, TRUE);
+    return is_program;
+}
+
 void call_ends(thread *t)
 {
     enum { RESTARTABLE = 512 }; /* Linux makes it EINTR, unless the handler has SA_RESTART */
     const struct repeated_call *r = find_repeated(t->call.number);
+    if (t->call.number == SYS_execve) {
+        t->program->has_refused_start |= is_refused_start(t);
+        thread_continue(t, false);
+        return;
+    }
     if (r == NULL) { /* it has sent a signal */
         t->program->has_signals = true;
         t->program->steps += !t->watches;
@@ -542,6 +566,9 @@ void call_begins(thread *t)
     case SYS_nanosleep:
     case SYS_clock_nanosleep:
         sleep_for(t, &c);
+        break;
+    case SYS_execve: /* only one that fails comes to call_ends() */
+        thread_continue(t, true);
         break;
     case SYS_getrandom:
         give_random_bytes(t, &c);

@@ -45,6 +45,7 @@ static const int calls[] = {
     SYS_sched_setaffinity,
     SYS_fcntl,
     SYS_ioctl,
+    SYS_execve,
 #ifdef SYS_epoll_pwait2
     SYS_epoll_pwait2,
 #endif

@@ -61,6 +61,8 @@ struct program {
     bool has_signals;         /* perhaps: it has sent one, or a thread has ended */
     bool is_warned;           /* that two of its threads have run at the same time */
     bool has_set_timer;       /* it has tried to, and is warned */
+    bool is_script;           /* so it may start other programs */
+    bool has_refused_start;   /* dasim has refused that since its last message */
     uint64_t random;          /* the state of its random numbers */
     uint64_t steps;           /* how often a thread has done something and then waited */
     GPtrArray *threads;       /* thread *, in the order of their starts */
@@ -94,6 +96,8 @@ uint64_t status_number(pid_t id, const char *key);
 bool status_is_blocked(pid_t id);
 /* Is a signal pending that calls a handler or ends the process? */
 bool status_has_signal(pid_t id, uint64_t blocked);
+/* The memory in its files of memfd_create(), except those in the set `counted`. Adds them to it. */
+uint64_t status_memory_files_kib(pid_t id, GHashTable *counted);
 /* Is this a pipe without bytes that still has a writer? */
 bool status_pipe_is_empty(pid_t id, int descriptor);
 /* Does read() wait if there are no bytes? */

@@ -10,6 +10,7 @@
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -41,7 +42,8 @@ static _Noreturn void become(char **words, char **environment, const char *path,
     if (ptrace(PTRACE_TRACEME, 0, NULL, NULL) != 0 || !filter_calls()) {
         _exit(STATUS_UNWATCHED);
     }
-    execve(path, words, environment);
+    /* The filter stops before execve(), which fails until dasim has asked for such stops. */
+    syscall(SYS_execveat, AT_FDCWD, path, words, environment, 0);
     _exit(STATUS_UNKNOWN);
 }
 
@@ -103,6 +105,7 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
                    .clock = now,
                    .uptime_at_0 = first_uptime(seed) - now,
                    .random = seed,
+                   .is_script = confine_is_script(path),
                    .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),
                    .last_remarks = g_string_new(NULL),
@@ -219,6 +222,9 @@ static void describe_end(program *p, GString *reply)
                                      "exists, and have no line ends of Windows");
     } else if (WIFEXITED(status)) {
         g_string_printf(reply, "its program has ended, with exit status %d", WEXITSTATUS(status));
+        if (p->has_refused_start) { /* before the remark, whose end can be cut off */
+            g_string_append(reply, " (in dasim, only a script can start another program)");
+        }
         append_last_remark(p, reply);
     } else {
         g_string_printf(reply, "its program has ended, after signal %d", WTERMSIG(status));
@@ -324,6 +330,7 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     take_lines(p, reply); /* the last lines of a program count, so they stand before the reason */
     g_string_append(reply, failure ? failure : "");
     keep_remarks(p, reply->len > 0);
+    p->has_refused_start &= reply->len == 0;
     prepend_remarks(p, reply);
     if (!has_room || reply->len > OUTPUT_MAX) {
         g_string_assign(reply, "its program has written more than 1 MiB without reading the "

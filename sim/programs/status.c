@@ -7,6 +7,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* The text after `key` in a file of the thread, valid until the next call; "" if it has ended. */
@@ -60,11 +61,36 @@ bool status_has_signal(pid_t id, uint64_t blocked)
            (pending & ~signals_of(id, "SigIgn:") & (signals_of(id, "SigCgt:") | ~harmless)) != 0;
 }
 
+/* `kind`: how the target of the link to a descriptor begins. */
+static bool is_of_kind(const char *path, const char *kind)
+{
+    char target[8] = "";
+    return readlink(path, target, sizeof target - 1) >= 0 && g_str_has_prefix(target, kind);
+}
+
+uint64_t status_memory_files_kib(pid_t id, GHashTable *counted)
+{
+    char path[64];
+    uint64_t sum = 0;
+    snprintf(path, sizeof path, "/proc/%d/fd", id);
+    GDir *all = g_dir_open(path, 0, NULL);
+    for (const char *name; all && (name = g_dir_read_name(all));) {
+        struct stat file;
+        snprintf(path, sizeof path, "/proc/%d/fd/%s", id, name);
+        if (is_of_kind(path, "/memfd:") && stat(path, &file) == 0 &&
+            g_hash_table_add(counted, GSIZE_TO_POINTER(file.st_ino))) {
+            sum += (uint64_t)file.st_blocks / 2;
+        }
+    }
+    g_clear_pointer(&all, g_dir_close);
+    return sum;
+}
+
 bool status_pipe_is_empty(pid_t id, int descriptor)
 {
-    char path[64], target[8] = "";
+    char path[64];
     snprintf(path, sizeof path, "/proc/%d/fd/%d", id, descriptor);
-    if (readlink(path, target, sizeof target - 1) < 0 || !g_str_has_prefix(target, "pipe:")) {
+    if (!is_of_kind(path, "pipe:")) {
         return false;
     }
     struct pollfd end = {.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC), .events = POLLIN};

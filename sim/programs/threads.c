@@ -193,16 +193,21 @@ void threads_abort(program *p, char *reason)
     kill_all(p);
 }
 
+/* VmRSS has only those pages of a file in memory that the process has mapped and touched. */
 static uint64_t used_kib(const program *p)
 {
-    uint64_t sum = 0;
+    uint64_t sum = 0, in_files = 0, mapped = 0;
+    GHashTable *files = g_hash_table_new(NULL, NULL);
     for (guint i = 0; i < p->threads->len; i++) {
         const thread *t = p->threads->pdata[i];
         if (t->id == t->process) {
             sum += status_number(t->id, "VmRSS:") + status_number(t->id, "VmSwap:");
+            in_files += status_memory_files_kib(t->id, files);
+            mapped += in_files > 0 ? status_number(t->id, "RssShmem:") : 0;
         }
     }
-    return sum;
+    g_hash_table_destroy(files);
+    return sum + in_files - MIN(in_files, mapped);
 }
 
 /* A list that grows in an endless loop must not fill the machine. The limits that Linux enforces
