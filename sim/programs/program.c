@@ -38,6 +38,9 @@ static _Noreturn void become(char **words, char **environment, const char *path,
     dup2(pipes[0], 0);
     dup2(pipes[3], 1);
     dup2(pipes[5], 2);
+    for (int i = 0; i < 6; i++) { /* the confinement needs free descriptors */
+        close(pipes[i]);
+    }
     confine_program(path);
     if (ptrace(PTRACE_TRACEME, 0, NULL, NULL) != 0 || !filter_calls()) {
         _exit(STATUS_UNWATCHED);

@@ -38,8 +38,8 @@ void crashes_keep_status(int status);
 /* To be set in a debugger, before a run: it would stop whenever module_needs_page() is true. */
 extern bool crashes_in_debugger;
 
-/* Gives modules the 8 MiB of stack that a program has in Linux, if the hard limit allows that. Pages
- * that they do not touch cost nothing. A confined process cannot call this. */
+/* Gives modules the 8 MiB of stack that a program has in Linux, if the hard limit allows that.
+ * Pages that they do not touch cost nothing. A confined process cannot call this. */
 void crashes_widen_stack(void);
 
 #endif
