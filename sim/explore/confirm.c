@@ -489,16 +489,19 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
     const uint64_t steps = x->result.steps ? x->result.steps->len : 0;
     const run_options options = {.events = MAX(RANDOM_EVENTS, EVENTS_PER_STEP * steps),
                                  .interrupted = x->options.interrupted};
-    /* A run needs many events to recognise an endless loop of a process. */
-    run_options first = options;
-    if (x->result.end == SEARCH_ENDLESS && may_try_more(x)) {
-        first.events = MAX(first.events, REPEATED_EVENTS);
+    /* A run needs many events to recognise that it never ends. The first long run gets them. */
+    run_options next = options;
+    if ((x->result.end == SEARCH_ENDLESS || x->result.repeats < steps) && may_try_more(x)) {
+        next.events = MAX(next.events, REPEATED_EVENTS);
     }
     scenario_files *files = scenario_files_new();
     scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
     for (uint64_t seed = 1, last = RANDOM_RUNS; s && seed <= last && words == NULL; seed++) {
-        run_result *r = run_scenario(s, seed, seed == 1 ? &first : &options, NULL);
+        run_result *r = run_scenario(s, seed, &next, NULL);
+        if (r && r->events > options.events) {
+            next = options;
+        }
         const char *violated = r ? violated_in(x, r, wanted) : NULL;
         if (violated && wanted && r->status == RUN_LIMIT && can_become_true(x) &&
             !finding_in(x, r)->is_final) {
@@ -674,6 +677,9 @@ static const char *gap_of(const exploration *x, GString *text)
                ? "with `shuffle_ties`, `service_time`, `accepts`, or a timer or latency of 0, "
                  "events can overtake the messages of a node to itself, and not all these orders "
                  "were searched; --own-first leaves them out"
+           : r->omissions & OMITS_OWN_DELAY
+               ? "a pause or `service_time` can delay a message of a node to itself while other "
+                 "nodes go on, and these runs were not searched; --own-first leaves them out"
            : r->omissions & OMITS_STEP_CRASH
                ? "a node sends so many messages in one step that not all crashes between them "
                  "were searched"

@@ -70,9 +70,6 @@ static void note_omissions(node_steps *s, guint index, bool has_booted, uint64_t
     if (index > 0 && !has_booted && s->is_selective) { /* a waiting message can be accepted now */
         node_steps_omit(s, OMITS_OWN_BETWEEN);
     }
-    if (s->times.delays_own) {
-        node_steps_omit(s, OMITS_OWN_DELAY);
-    }
 }
 
 bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)

@@ -424,6 +424,9 @@ bool node_steps_run(node_steps *s, uint32_t input)
     if (s->own->len > 0 && s->outputs->len > first && (s->times.early_replies >> id & 1)) {
         node_steps_omit(s, OMITS_OWN_BETWEEN);
     }
+    if (s->own->len > 0 && s->times.delays_own) {
+        node_steps_omit(s, OMITS_OWN_DELAY);
+    }
     fine = fine && (waits || node_steps_handle_own(s, input == INPUT_BOOT, due));
     if (s->doom > 0 && !world_is_up(s->world, id)) {
         stop_clients(s);

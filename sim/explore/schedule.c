@@ -332,7 +332,7 @@ bool schedule_has_ties(const exploration *x)
     bool has = false;
     for (guint i = x->config.nodes; i < x->result.repeats && !has; i++) {
         const search_step *s = step_at(x, i);
-        has = s->is_first || s->tied_to != i ||
+        has = s->is_first || s->tied_to != i || (s->passes_timer && x->options.times.tick > 0) ||
               (s->stops > 0 && step_at(x, s->stops - 1)->at == s->at);
     }
     return has;

@@ -227,7 +227,6 @@ static void append_omissions(const exploration *x, GString *text)
     } restrictions[] = {
         {OMITS_OWN_LAST, "a node handles its messages to itself at once"},
         {OMITS_OWN_CLIENT, "no client acts between two messages of its node to itself"},
-        {OMITS_OWN_DELAY, "no pause or `service_time` delays a message of a node to itself"},
         {OMITS_BOOT_CRASH, "no node crashes within on_boot"},
         {OMITS_NO_DISK, "an algorithm that has never synced keeps all its stable storage"},
         {OMITS_TORN, "a crash loses all unsynced writes or none"},

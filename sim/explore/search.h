@@ -142,6 +142,7 @@ typedef struct search_step {
      * same time: then the index of that step; otherwise its own. */
     uint32_t tied_to;
     bool is_message;
+    bool passes_timer;   /* a timer of its node is due, but does not expire in this step */
     bool is_duplicated;  /* the message has not arrived, but now there is another copy of it */
     bool loses_unsynced; /* the node crashes, and loses such writes */
     bool is_random;      /* what happens depends on random numbers */

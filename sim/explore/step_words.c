@@ -88,6 +88,17 @@ static void append_call(const exploration *x, const search_step *step, bool has_
     }
 }
 
+static void append_timer(const exploration *x, const search_step *step, GString *text)
+{
+    const char *name = steps_timer_name(x->world, step->input - INPUT_TIMER);
+    if (name) {
+        g_string_append_printf(text, "the timer '%s'", name);
+    } else {
+        g_string_append(text, "a timer");
+    }
+    g_string_append_printf(text, " of node %" PRIu32 " expires", step->node);
+}
+
 static void append_crash(uint32_t node, const search_crash *crash, GString *text)
 {
     g_string_append_printf(text, ", and node %" PRIu32 " ", node);
@@ -155,7 +166,7 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         g_string_append_printf(text, "the client of node %" PRIu32 " calls an election",
                                step->node);
     } else {
-        g_string_append_printf(text, "a timer of node %" PRIu32 " expires", step->node);
+        append_timer(x, step, text);
     }
     if (step->crashes) {
         append_crash(step->node, &step->crash, text);

@@ -260,13 +260,16 @@ static void tell_step(story *s, const origin *o)
         take_message(s, step.input, o->fate);
     }
     const bool is_up = before->is_up;
+    uint64_t due = before->timers;
     step.is_ignored = !is_up && (step.is_message || input_action(o->input) != UINT32_MAX);
     if (o->input >= INPUT_CALL) {
         begin_call(s, o->node, o->input - INPUT_CALL, &step);
     }
     if (input_is_timer(o->input)) {
         step.armed = s->armed[o->node][o->input - INPUT_TIMER];
+        due &= ~(UINT64_C(1) << (o->input - INPUT_TIMER));
     }
+    step.passes_timer = due != 0;
     if (o->fate >= FATE_CRASH) {
         step.crashes = true;
         uint32_t first = node_steps_crashes(s->steps, s->nodes[o->node], o->input);
@@ -343,10 +346,19 @@ static uint32_t find_raised(const story *s)
 }
 
 /* Sets `tied_to` of the steps of the node, from the last one to the first. */
-static void tie_steps(GArray *all, uint32_t node)
+static void tie_steps(const search_result *result, uint32_t node, bool is_timed)
 {
+    GArray *all = result->steps;
     search_step *steps = (search_step *)(void *)all->data;
-    uint32_t *arming = g_new(uint32_t, all->len), count = 0; /* for later timers of 0 */
+    uint32_t *arming = g_new(uint32_t, all->len + result->timers->len); /* for later timers of 0 */
+    uint32_t count = 0;
+    for (guint i = 0; is_timed && i < result->timers->len; i++) {
+        const search_timer *t = &g_array_index(result->timers, search_timer, i);
+        if (t->is_due && steps[t->armed].node == node &&
+            steps[t->armed].at == steps[all->len - 1].at) {
+            arming[count++] = t->armed; /* it would expire after the last step */
+        }
+    }
     for (guint i = all->len; i-- > 0;) {
         while (count > 0 && arming[count - 1] >= i) {
             count--;
@@ -407,7 +419,7 @@ void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
     }
     note_due_timers(&s);
     for (uint32_t node = 0; node < s.n; node++) {
-        tie_steps(result->steps, node);
+        tie_steps(result, node, from->options->times.tick > 0);
     }
     result->repeats = result->steps->len;
     for (guint i = 0; cycle && i < cycle->len; i++) {

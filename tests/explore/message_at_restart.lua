@@ -3,7 +3,8 @@
 -- explore --faults "restart 1" --own-first | 0 | handles its messages to itself at once
 -- explore --faults "crash 1" | 0 | no node crashes within on_boot
 -- explore --faults "crash 1 of 0" | 0 | stay down$
--- explore --faults "pause 1" | 0 | no pause or .service_time. delays a message of a node to itself
+-- explore --faults "pause 1" | 3 | a pause or .service_time. can delay a message of a node
+-- explore --faults "pause 1" --own-first | 0 | handles its messages to itself at once
 -- explore --set at=0ms | 3 | a request at time 0.* overtakes a message
 local asks_at = param("at", 1 * ms)
 

@@ -104,9 +104,9 @@ Test (models, fail_at_an_assertion_after_the_fewest_steps) {
     GString *text = g_string_new(NULL);
     cr_assert_eq(x.result.end, SEARCH_FAILED);
     explore_append_steps(&x, "", false, text);
-    cr_expect_str_eq(text->str, "  1  a timer of node 0 expires\n"
-                                "  2  a timer of node 0 expires\n"
-                                "  3  a timer of node 0 expires\n");
+    cr_expect_str_eq(text->str, "  1  the timer 'count' of node 0 expires\n"
+                                "  2  the timer 'count' of node 0 expires\n"
+                                "  3  the timer 'count' of node 0 expires\n");
     cr_expect_str_eq(world_failure(x.world)->text, "below 3");
     g_string_free(text, TRUE);
     explore_clear(&x);
