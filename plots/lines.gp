@@ -1,4 +1,4 @@
-# Means over a parameter, with their 95 % intervals as bands. Published costs are dashed lines, with
+# Means or shares over a parameter, with 95 % intervals as bands. Published costs are dashed lines, with
 # other dashes for each load that they assume. The table has a block for each series (x, mean, low, high,
 # runs), then one for each published cost. Each line has its name at its end; the names are moved apart
 # if they would overlap. If they are too long, `legend` is the part of the figure with the names.

@@ -5,6 +5,7 @@
 #include "cli/gnuplot.h"
 #include "cli/tracing.h"
 
+#include "report/tables.h"
 #include "text/escape.h"
 #include "text/order.h"
 
@@ -191,7 +192,7 @@ static void draw_plots(plot_job *job, const GPtrArray *plots)
     }
 }
 
-static void draw_all(plot_job *job, const analysis *a)
+static void draw_all(plot_job *job, const analysis *a, const GArray *shares)
 {
     GError *error = NULL;
     GPtrArray *where = take_where(job->arguments);
@@ -204,6 +205,7 @@ static void draw_all(plot_job *job, const analysis *a)
                           .where = (const char *const *)where->pdata,
                           .only = arguments_value(job->arguments, "figure"),
                           .modules = modules,
+                          .shares = shares,
                           .title = job->title,
                           .paper = job->paper};
     GPtrArray *plots = plots_of(a, &choice, &error);
@@ -263,13 +265,14 @@ static void plot_database(plot_job *job)
     if (scenarios && chosen < scenarios->len) {
         a = analysis_of_sweep(s, g_array_index(sweeps, int64_t, chosen), &error);
     }
+    GArray *shares = a ? report_read_shares(s, a, &error) : NULL;
     if (s) { /* before gnuplot runs, because a sweep can wait for this */
         store_close(s, NULL);
     }
     if (cli_signal) {
         complain("interrupted; no figure was drawn");
-    } else if (a) {
-        draw_all(job, a);
+    } else if (shares) {
+        draw_all(job, a, shares);
     } else if (scenarios && scenarios->len > 0 && !error) {
         job->status = EXIT_USAGE;
     } else {
@@ -282,6 +285,7 @@ static void plot_database(plot_job *job)
         job->status = foreign ? EXIT_USAGE : EXIT_FILE;
     }
     g_clear_error(&error);
+    g_clear_pointer(&shares, g_array_unref);
     analysis_free(a);
     if (sweeps) {
         g_array_free(sweeps, TRUE);
@@ -382,6 +386,8 @@ const command command_plot = {
         "as\n"
         "arrows), gantt (when nodes wait, hold and lead) and, if the run has messages, in_flight,\n"
         "in the chosen window. Equal means are drawn only with --figure METRIC, not as a map.\n"
+        "A property that a run of a sweep violates, or that --figure names, has a figure with its\n"
+        "name: the share of the runs that violate it, as in dasim report.\n"
         "\n"
         "Exit status: 0 drawn; 2 FILE is neither results nor a trace, or nothing fits the "
         "options;\n"

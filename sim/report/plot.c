@@ -1,6 +1,7 @@
 /* The list of figures, and what they share. */
 #include "report/plot_internal.h"
 #include "base/plural.h"
+#include "report/tables.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -213,7 +214,8 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
     return g_string_free(text, FALSE);
 }
 
-plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, const char *script)
+/* Takes `details`, the line below the title. */
+static plot *new_plot(const plot_frame *f, const char *name, const char *script, char *details)
 {
     plot *p = g_new0(plot, 1);
     p->name = g_strdup(name);
@@ -222,11 +224,14 @@ plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, 
     p->settings = g_string_new(NULL);
     p->data = g_string_new(NULL);
     const char *title = f->choice->title;
-    char *details =
-        faults_in_words(f, m, g_str_equal(script, "lines.gp") || g_str_equal(script, "dots.gp"));
     plot_append_title(p->settings, f->paper, title ? title : f->analysis->question, details);
     g_free(details);
     return p;
+}
+
+plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, const char *script)
+{
+    return new_plot(f, name, script, faults_in_words(f, m, false));
 }
 
 void plot_free(void *data)
@@ -281,6 +286,89 @@ void plot_separate(double *heights, size_t count, double distance)
 
 /* ------------------------------------------------------------------------------------- figures */
 
+/* Takes `details` and the contents of `v`. Returns NULL if there is nothing to see. */
+static plot *lines_or_dots(const plot_frame *f, const char *name, char *details, plot_values v)
+{
+    plot *p = new_plot(f, name, f->x ? "lines.gp" : "dots.gp", details);
+    if (!(f->x ? plot_lines : plot_dots)(f, &v, p)) {
+        g_clear_pointer(&p, plot_free);
+    }
+    g_free(v.title);
+    g_free(v.cells);
+    return p;
+}
+
+static void add_means(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
+{
+    number_unit unit = plot_unit(f, m);
+    plot_values v = {m, plot_title(m, unit), g_new(estimate, f->analysis->cells->len),
+                     unit.divisor};
+    for (guint i = 0; i < f->analysis->cells->len; i++) {
+        v.cells[i] =
+            analysis_has_values(&m->cells[i]) ? analysis_mean(&m->cells[i]) : (estimate){0};
+    }
+    plot *p = lines_or_dots(f, m->kind->name, faults_in_words(f, m, true), v);
+    if (p) {
+        g_ptr_array_add(out, p);
+    }
+}
+
+/* The line below the title of a property. `n`: the runs of the cells that have a point. */
+static char *verdicts_in_words(tally n, uint64_t points, uint64_t cells)
+{
+    GString *text = g_string_new(NULL);
+    uint64_t runs = n.runs + n.undecided;
+    append_share(text, n.undecided - n.failed, runs, "ended inconclusive");
+    append_share(text, n.failed, runs, "failed");
+    g_string_append(text, n.undecided > 0 ? ": only the intervals include such runs" : "");
+    append_share(text, n.untested, runs, "never tested the property, which counts as no violation");
+    if (points < cells) {
+        g_string_append_printf(text,
+                               "%sno point for %" PRIu64 " of %" PRIu64
+                               " cells: the property was never tested or has no verdict",
+                               text->len > 0 ? "; " : "", cells - points, cells);
+    }
+    return g_string_free(text, FALSE);
+}
+
+/* Appends the figure of the property whose shares begin at `first`. Returns their end. */
+static guint add_property(const plot_frame *f, const GArray *shares, guint first, GPtrArray *out)
+{
+    const report_share *all = (const void *)shares->data, *head = &all[first];
+    plot_values v = {NULL, g_strdup_printf("runs that violate %s (%%)", head->label),
+                     g_new0(estimate, f->analysis->cells->len), 0.01};
+    tally sum = {0};
+    guint end = first, points = 0;
+    for (; end < shares->len && g_str_equal(all[end].label, head->label); end++) {
+        const report_share *s = &all[end];
+        if (plot_is_chosen(f->analysis->cells->pdata[s->cell], f->choice->where)) {
+            v.cells[s->cell] = (estimate){.runs = s->n.runs,
+                                          .value = (double)s->n.count / (double)s->n.runs,
+                                          .low = s->low,
+                                          .high = s->high};
+            sum.count += s->n.count;
+            sum.runs += s->n.runs;
+            sum.undecided += s->n.undecided;
+            sum.failed += s->n.failed;
+            sum.untested += s->n.untested;
+            points++;
+        }
+    }
+    /* The name of a file must not be empty, hidden or an option. A metric keeps its name even if
+     * it has no figure, so that the names do not depend on --figure. */
+    bool is_free = g_ascii_isalnum(*head->property) && metric_find(head->property) == NULL;
+    GString *name = g_string_new(is_free ? "" : "property_");
+    append_file_name(name, head->property);
+    g_string_truncate(name, NAME_MAX_BYTES);
+    plot *p = lines_or_dots(f, name->str, verdicts_in_words(sum, points, f->cells->len), v);
+    if (p) {
+        p->is_optional = sum.count == 0;
+        g_ptr_array_add(out, p);
+    }
+    g_string_free(name, TRUE);
+    return end;
+}
+
 static bool is_taken(const GPtrArray *all, guint count, const char *name)
 {
     for (guint i = 0; i < count; i++) {
@@ -315,17 +403,17 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
     for (guint i = 0; i < all->len; i++) {
         plot *p = all->pdata[i];
         g_string_append_printf(names, "%s%s", i > 0 ? ", " : "", p->name);
-        if (choice->only == NULL || strcmp(choice->only, p->name) == 0) {
+        if (choice->only ? strcmp(choice->only, p->name) == 0 : !p->is_optional) {
             g_ptr_array_add(kept, p);
         } else {
             plot_free(p);
         }
     }
-    if (all->len == 0) {
+    if (kept->len == 0 && (all->len == 0 || choice->only == NULL)) {
         g_set_error_literal(error, PLOT_ERROR, PLOT_ERROR_EMPTY,
                             "there is nothing to draw: no mean differs between cells, and no "
                             "duration has a distribution; sweep more cells with --grid or --vary, "
-                            "or name a metric with --figure");
+                            "or name a metric or a property with --figure");
     } else if (kept->len == 0) {
         g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
                     "there is no figure '%s'; choose one of %s, or a metric whose means are equal",
@@ -375,7 +463,7 @@ GPtrArray *plots_of(const analysis *a, const plot_choice *choice, GError **error
         for (guint i = 0; i < a->metrics->len; i++) {
             const analysis_metric *m = a->metrics->pdata[i];
             if (is_drawn(m, choice)) {
-                (f.x ? plot_lines : plot_dots)(&f, m, all);
+                add_means(&f, m, all);
             }
         }
         for (guint i = 0; i < a->metrics->len; i++) {
@@ -384,6 +472,9 @@ GPtrArray *plots_of(const analysis *a, const plot_choice *choice, GError **error
                 plot_distribution(&f, m, all);
                 plot_map(&f, m, all);
             }
+        }
+        for (guint i = 0; choice->shares && i < choice->shares->len;) {
+            i = add_property(&f, choice->shares, i, all);
         }
         all = keep_chosen(all, choice, error);
     }

@@ -15,6 +15,7 @@ typedef struct plot {
     GString *settings;  /* gnuplot commands that run before the script: axes, labels */
     GString *data;      /* the table: columns separated by spaces */
     double height;      /* cm */
+    bool is_optional;   /* it is drawn only if the user chooses it */
 } plot;
 
 /* Where a figure is printed or shown. */
@@ -34,6 +35,7 @@ typedef struct plot_choice {
     const char *const *where; /* "name=value", NULL-terminated: only these cells; NULL: all */
     const char *only;         /* name of a figure; NULL: all figures */
     catalogue *modules;       /* for the published costs (dashed lines); NULL: without them */
+    const GArray *shares;     /* of report_read_shares(); NULL: no figures of properties */
     const char *title;        /* NULL: the question of the scenario; "": none */
     const plot_paper *paper;  /* NULL: plot_papers[0] */
 } plot_choice;
@@ -45,8 +47,8 @@ typedef enum plot_error {
 } plot_error;
 GQuark plot_error_quark(void);
 
-/* plot *: first one figure for each metric, in the order of metric_all(), then distributions and
- * maps. NULL and an error if there is none. */
+/* plot *: first one figure for each metric, in the order of metric_all(), then distributions,
+ * maps and properties. NULL and an error if there is none. */
 GPtrArray *plots_of(const analysis *a, const plot_choice *choice, GError **error);
 
 /* The title, then the details, in lines that fit the paper. Both can be empty. */

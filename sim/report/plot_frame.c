@@ -149,7 +149,7 @@ static char *unknown_name(const analysis *a, const char *const *where)
     return NULL;
 }
 
-static bool is_chosen(const analysis_cell *c, const char *const *where)
+bool plot_is_chosen(const analysis_cell *c, const char *const *where)
 {
     bool fits = true;
     for (size_t i = 0; where && where[i]; i++) {
@@ -291,7 +291,7 @@ bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice
     f->series = g_ptr_array_new_with_free_func(free_series);
     f->cells = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < a->cells->len; i++) {
-        if (is_chosen(a->cells->pdata[i], choice->where)) {
+        if (plot_is_chosen(a->cells->pdata[i], choice->where)) {
             g_array_append_val(f->cells, i);
         }
     }

@@ -5,6 +5,9 @@
 #include "report/numbers.h"
 #include "report/plot.h"
 
+/* Of a figure. Systems allow 255 bytes, with the extension and while the file is written. */
+enum { NAME_MAX_BYTES = 150 };
+
 /* A parameter that differs between the chosen cells. */
 typedef struct plot_axis {
     const char *name; /* borrowed */
@@ -44,6 +47,7 @@ typedef struct plot_frame {
 /* Returns false and an error (PLOT_ERROR_CHOICE). Call plot_frame_clear() in both cases. */
 bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice, GError **error);
 void plot_frame_clear(plot_frame *f);
+bool plot_is_chosen(const analysis_cell *c, const char *const *where);
 /* The parameters that differ and are on no axis: "raymond loss=1%". To be freed.
  * `y` can be NULL. */
 char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_cell *c);
@@ -82,9 +86,19 @@ void plot_choose_colours(plot_frame *f);
 plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, const char *script);
 void plot_free(void *p);
 
+/* What lines or dots show. */
+typedef struct plot_values {
+    const analysis_metric *metric; /* NULL: shares of runs, in percent */
+    char *title;                   /* of the axis */
+    estimate *cells;               /* same indexes as analysis.cells; without runs: no point */
+    double divisor;                /* one unit of the axis */
+} plot_values;
+
+/* Each fills `p`. Returns false if there is nothing to see. */
+bool plot_lines(const plot_frame *f, const plot_values *v, plot *p);
+bool plot_dots(const plot_frame *f, const plot_values *v, plot *p);
+
 /* Each appends its figure of a metric, unless there is nothing to see. */
-void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out);
-void plot_dots(const plot_frame *f, const analysis_metric *m, GPtrArray *out);
 void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray *out);
 void plot_map(const plot_frame *f, const analysis_metric *m, GPtrArray *out);
 

@@ -1,4 +1,4 @@
-/* Means with their intervals: lines over a parameter, or dots if no parameter is a number. */
+/* Means or shares with their intervals: lines over a parameter, or dots if none is a number. */
 #include "report/plot_internal.h"
 
 #include "sandbox/formula.h"
@@ -39,15 +39,15 @@ static void begin_block(plot *p, guint index, const char *name)
 }
 
 /* Returns the mean, or NaN if the cell has no value. */
-static double append_row(plot *p, double x, const analysis_values *v, number_unit unit, bounds *b)
+static double append_row(plot *p, double x, const plot_values *v, guint cell, bounds *b)
 {
-    if (!analysis_has_values(v)) {
+    estimate e = v->cells[cell];
+    if (e.runs == 0) {
         return NAN;
     }
-    estimate e = analysis_mean(v);
-    double mean = e.value / unit.divisor;
-    double low = isfinite(e.low) ? e.low / unit.divisor : mean;
-    double high = isfinite(e.high) ? e.high / unit.divisor : mean;
+    double mean = e.value / v->divisor;
+    double low = isfinite(e.low) ? e.low / v->divisor : mean;
+    double high = isfinite(e.high) ? e.high / v->divisor : mean;
     const double columns[] = {x, mean, low, high};
     for (size_t i = 0; i < G_N_ELEMENTS(columns); i++) {
         plot_append(p->data, columns[i]);
@@ -60,17 +60,28 @@ static double append_row(plot *p, double x, const analysis_values *v, number_uni
     return mean;
 }
 
-static void set_title(plot *p, const char *axis, const char *title)
+/* A title with more than `max` bytes has two lines. */
+static void set_title(plot *p, const char *axis, const char *title, size_t max)
 {
+    const char *end = plot_line_end(title, strlen(title) > max ? strlen(title) * 2 / 3 : max);
+    char *first = g_strndup(title, (gsize)(end - title));
     g_string_append_printf(p->settings, "set %slabel ", axis);
-    append_gnuplot_text(p->settings, title);
+    append_gnuplot_text(p->settings, first);
+    if (*end) {
+        g_string_append(p->settings, " . \"\\n\" . ");
+        append_gnuplot_text(p->settings, end + 1);
+    }
     g_string_append_c(p->settings, '\n');
+    g_free(first);
 }
 
 /* The range of an axis that has room for all intervals. A logarithmic axis cannot show an interval
  * down to 0; it ends a little below the smallest mean. */
-static bounds with_margin(bounds b, bool is_logarithmic)
+static bounds with_margin(const plot_values *v, bounds b, bool is_logarithmic)
 {
+    if (v->metric == NULL) {
+        return (bounds){.min = 0, .max = fmin(b.high * 1.05, 100)};
+    }
     if (is_logarithmic) {
         double low = b.low > b.min / 10 ? b.low : b.min;
         return (bounds){.min = low / 1.3, .max = b.high * 1.3};
@@ -84,7 +95,8 @@ static bounds with_margin(bounds b, bool is_logarithmic)
 /* Equal means are drawn only if the user has chosen their figure. */
 static bool is_worth_drawing(const plot_frame *f, const analysis_metric *m, bounds b)
 {
-    return b.min < b.max || (b.min == b.max && g_strcmp0(f->choice->only, m->kind->name) == 0);
+    return b.min < b.max ||
+           (b.min == b.max && (m == NULL || g_strcmp0(f->choice->only, m->kind->name) == 0));
 }
 
 /* ----------------------------------------------------------------------------- published costs */
@@ -143,7 +155,7 @@ static bool fits(const plot_frame *f, const dasim_cost *cost, const analysis_met
 static GArray *published_costs(const plot_frame *f, const analysis_metric *m, bounds *b)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(published));
-    for (guint i = 0; f->choice->modules && i < f->series->len; i++) {
+    for (guint i = 0; m && f->choice->modules && i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
         const dasim_algorithm *a =
             *series->algorithm ? catalogue_load(f->choice->modules, series->algorithm, NULL) : NULL;
@@ -237,7 +249,7 @@ static void set_x_axis(const plot_frame *f, plot *p)
     double max = plot_axis_value(f->x, values->pdata[values->len - 1]);
     bool is_wide = values->len > 2 && plot_is_wide(min, max);
     char *title = plot_axis_title(f->x);
-    set_title(p, "x", title);
+    set_title(p, "x", title, SIZE_MAX);
     plot_set_range(p, "x", min, max, is_wide);
     if (is_wide && f->is_over_nodes) { /* usually powers of two */
         g_string_append(p->settings, "set logscale x 2\n");
@@ -247,10 +259,8 @@ static void set_x_axis(const plot_frame *f, plot *p)
     g_free(title);
 }
 
-void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
+bool plot_lines(const plot_frame *f, const plot_values *v, plot *p)
 {
-    plot *p = plot_new(f, m, m->kind->name, "lines.gp");
-    number_unit unit = plot_unit(f, m);
     double *last = g_new(double, f->series->len);
     bounds b = no_bounds;
     g_string_append_printf(p->settings, "array rows[%u]\n", f->series->len);
@@ -261,35 +271,31 @@ void plot_lines(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
         guint rows = 0;
         for (guint k = 0; k < series->points->len; k++) {
             const plot_point *point = &g_array_index(series->points, plot_point, k);
-            double mean = append_row(p, point->x, &m->cells[point->cell], unit, &b);
+            double mean = append_row(p, point->x, v, point->cell, &b);
             last[i] = isnan(mean) ? last[i] : mean;
             rows += !isnan(mean);
         }
         g_string_append_printf(p->settings, "rows[%u] = %u\n", i + 1, rows);
     }
-    if (is_worth_drawing(f, m, b)) {
-        append_published(p, published_costs(f, m, &b));
-        bool is_logarithmic = plot_is_wide(b.min, b.max);
-        bounds axis = with_margin(b, is_logarithmic);
-        char *title = plot_title(m, unit);
+    bool is_drawn = is_worth_drawing(f, v->metric, b);
+    if (is_drawn) {
+        append_published(p, published_costs(f, v->metric, &b));
+        bool is_logarithmic = v->metric && plot_is_wide(b.min, b.max);
+        bounds axis = with_margin(v, b, is_logarithmic);
         set_x_axis(f, p);
-        set_title(p, "y", title);
+        /* A character is about half as wide as a line is high. */
+        set_title(p, "y", v->title, (size_t)(2 / label_height(f->paper)));
         plot_set_range(p, "y", axis.min, axis.max, is_logarithmic);
         set_names(f, p, last, axis, is_logarithmic);
-        g_ptr_array_add(out, p);
-        g_free(title);
-    } else {
-        plot_free(p);
     }
     g_free(last);
+    return is_drawn;
 }
 
 /* ---------------------------------------------------------------------------------------- dots */
 
-void plot_dots(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
+bool plot_dots(const plot_frame *f, const plot_values *v, plot *p)
 {
-    plot *p = plot_new(f, m, m->kind->name, "dots.gp");
-    number_unit unit = plot_unit(f, m);
     bounds b = no_bounds;
     const char **names = g_new(const char *, f->series->len);
     for (guint i = 0; i < f->series->len; i++) {
@@ -297,18 +303,16 @@ void plot_dots(const plot_frame *f, const analysis_metric *m, GPtrArray *out)
         names[i] = series->name;
         begin_block(p, i, series->name);
         guint cell = g_array_index(series->points, plot_point, 0).cell;
-        append_row(p, i + 1, &m->cells[cell], unit, &b);
+        append_row(p, i + 1, v, cell, &b);
     }
-    if (is_worth_drawing(f, m, b)) {
-        bounds axis = with_margin(b, false);
-        char *title = plot_title(m, unit);
+    bool is_drawn = is_worth_drawing(f, v->metric, b);
+    if (is_drawn) {
+        bounds axis = with_margin(v, b, false);
         plot_set_names(p, f->paper, names, f->series);
-        set_title(p, "x", title);
+        plot_set(p, "dot_name", v->metric ? "mean" : "share");
+        set_title(p, "x", v->title, SIZE_MAX);
         plot_set_range(p, "x", axis.min, axis.max, false);
-        g_ptr_array_add(out, p);
-        g_free(title);
-    } else {
-        plot_free(p);
     }
     g_free(names);
+    return is_drawn;
 }

@@ -110,9 +110,6 @@ static plot *new_map(const plot_frame *f, const analysis_metric *m, const plot_a
     return p;
 }
 
-/* Systems allow 255 bytes, with the extension and while the file is written. */
-enum { NAME_MAX_BYTES = 150 };
-
 static void add_map(const plot_frame *f, const analysis_metric *m, const plot_axis *y,
                     const char *others, GPtrArray *out)
 {

@@ -24,32 +24,51 @@ static void add_texts(text_table *t, const analysis *a, sqlite3_stmt *row)
     }
 }
 
-bool report_append_query(store *s, const analysis *a, const query_table *from,
-                         text_table_style style, GString *out, GError **error)
+bool report_each_row(store *s, const analysis *a, const char *sql,
+                     void (*take)(void *into, sqlite3_stmt *row), void *into, GError **error)
 {
     sqlite3_stmt *query = NULL;
-    char *cells = cell_list(a);
-    text_table *t = text_table_new(from->align);
-    int rows = 0, code = sqlite3_prepare_v2(store_handle(s), from->sql, -1, &query, NULL);
-    for (const char *const *title = from->titles; *title; title++) {
-        text_table_add(t, *title);
-    }
+    int code = sqlite3_prepare_v2(store_handle(s), sql, -1, &query, NULL);
     if (code == SQLITE_OK) {
-        sqlite3_bind_text(query, 1, cells, -1, SQLITE_STATIC);
-        for (; (code = sqlite3_step(query)) == SQLITE_ROW; rows++) {
-            (from->add ? from->add : add_texts)(t, a, query);
+        sqlite3_bind_text(query, 1, cell_list(a), -1, g_free);
+        while ((code = sqlite3_step(query)) == SQLITE_ROW) {
+            take(into, query);
         }
-    }
-    if (rows > 0) {
-        text_table_append(t, style, out);
     }
     if (code != SQLITE_DONE) {
         store_set_error(s, error);
     }
     sqlite3_finalize(query);
-    text_table_free(t);
-    g_free(cells);
     return code == SQLITE_DONE;
+}
+
+typedef struct table_reader {
+    const analysis *analysis;
+    const query_table *from;
+    text_table *table;
+    bool has_rows;
+} table_reader;
+
+static void take_row(void *into, sqlite3_stmt *row)
+{
+    table_reader *r = into;
+    (r->from->add ? r->from->add : add_texts)(r->table, r->analysis, row);
+    r->has_rows = true;
+}
+
+bool report_append_query(store *s, const analysis *a, const query_table *from,
+                         text_table_style style, GString *out, GError **error)
+{
+    table_reader r = {a, from, text_table_new(from->align), false};
+    for (const char *const *title = from->titles; *title; title++) {
+        text_table_add(r.table, *title);
+    }
+    bool fine = report_each_row(s, a, from->sql, take_row, &r, error);
+    if (r.has_rows) {
+        text_table_append(r.table, style, out);
+    }
+    text_table_free(r.table);
+    return fine;
 }
 
 bool report_append_cell_query(store *s, const char *sql, int64_t cell, GString *out, GError **error)

@@ -21,14 +21,6 @@ static estimate share_of_seeds(uint64_t count, uint64_t runs, uint64_t seeds)
     return e;
 }
 
-/* Runs of one cell, or of several. */
-typedef struct tally {
-    uint64_t count, runs; /* `count` of the `runs` have the violation, or reach the case */
-    uint64_t undecided;   /* further runs without a verdict */
-    uint64_t failed;      /* those of `undecided` that have no result at all */
-    uint64_t untested;    /* those of `runs` that had nothing to check */
-} tally;
-
 /* A violation is often found early, so the runs without a verdict are no random sample: the upper
  * end allows any verdict for them. */
 static double upper_end(tally n, uint64_t seeds)
@@ -154,22 +146,59 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
 /* SQL: the number of failed runs of cell l. What lets a run fail can be a violation. */
 #define FAILED_RUNS "(SELECT count(*) FROM failures f WHERE f.cell = l.value)"
 
-/* Also properties that can have any verdict: a scenario names them to count violations. A cell
- * without any verdict says nothing. If no cell has a violation, all cells are one row. Its
+/* SQL: the verdicts of each property in each cell. Also of properties that can have any verdict: a
+ * scenario names them to count violations. */
+#define COUNTS                                                                                     \
+    "SELECT p.name || iif(" IS_REPLACED ", ' (of the scenario)', '') AS name, l.key AS cell, "     \
+    "  sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS runs, "                              \
+    "  sum(v.verdict = 2) AS inconclusive, " FAILED_RUNS " AS failed, "                            \
+    "  sum(v.verdict = 0 AND v.reason <> '') AS untested, p.name AS property "                     \
+    "FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "                                    \
+    "     JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "                   \
+    "GROUP BY p.name, l.key HAVING sum(v.expected <> 2 OR v.verdict <> 2) > 0"
+
+static void take_share(void *into, sqlite3_stmt *row)
+{
+    tally n = {.count = count_at(row, 2),
+               .runs = count_at(row, 3),
+               .undecided = count_at(row, 4) + count_at(row, 5),
+               .failed = count_at(row, 5),
+               .untested = count_at(row, 6)};
+    if (n.untested < n.runs) {
+        uint64_t all = n.runs + n.undecided;
+        report_share share = {g_strdup((const char *)sqlite3_column_text(row, 7)),
+                              g_strdup((const char *)sqlite3_column_text(row, 0)),
+                              (guint)count_at(row, 1),
+                              n,
+                              share_of_seeds(n.count, all, all).low,
+                              upper_end(n, all)};
+        g_array_append_val(into, share);
+    }
+}
+
+static void clear_share(void *share)
+{
+    g_free(((report_share *)share)->property);
+    g_free(((report_share *)share)->label);
+}
+
+GArray *report_read_shares(store *s, const analysis *a, GError **error)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(report_share));
+    g_array_set_clear_func(all, clear_share);
+    if (!report_each_row(s, a, COUNTS " ORDER BY 1, 2", take_share, all, error)) {
+        g_clear_pointer(&all, g_array_unref);
+    }
+    return all;
+}
+
+/* A cell without any verdict says nothing. If no cell has a violation, all cells are one row. Its
  * bound is true for each of them. */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
                               GError **error)
 {
     static const query_table table = {
-        "WITH counts AS ("
-        "  SELECT p.name || iif(" IS_REPLACED ", ' (of the scenario)', '') AS name, "
-        "l.key AS cell, "
-        "sum(v.verdict = 1) AS violated, sum(v.verdict <> 2) AS "
-        "runs, sum(v.verdict = 2) AS inconclusive, " FAILED_RUNS " AS failed, "
-        "sum(v.verdict = 0 AND v.reason <> '') AS untested "
-        "  FROM json_each(?1) l JOIN verdicts v ON v.cell = l.value "
-        "       JOIN properties p ON p.id = v.property JOIN cells c ON c.id = v.cell "
-        "  GROUP BY p.name, l.key HAVING sum(v.expected <> 2 OR v.verdict <> 2) > 0), "
+        "WITH counts AS (" COUNTS "), "
         "parts AS ("
         "  SELECT name, violated, runs, untested, iif(runs > 0, failed, 0) AS failed, "
         "         iif(runs > 0, inconclusive + failed, 0) AS undecided, "

@@ -31,6 +31,11 @@ typedef struct query_table {
 bool report_append_query(store *s, const analysis *a, const query_table *from,
                          text_table_style style, GString *out, GError **error);
 
+/* Calls `take` for each row of such a query. */
+bool report_each_row(store *s, const analysis *a, const char *sql,
+                     void (*take)(void *into, struct sqlite3_stmt *row), void *into,
+                     GError **error);
+
 /* const analysis_metric *: those of the NULL-terminated list of names. NULL: the most important
  * ones that have values. */
 GPtrArray *report_choose_metrics(const analysis *a, const char *const *names);
@@ -80,6 +85,27 @@ bool report_append_failures(store *s, const analysis *a, text_table_style style,
  * the runs has its interval. Like report_append_chaos(). */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
                               GError **error);
+
+/* Runs of one cell, or of several. */
+typedef struct tally {
+    uint64_t count, runs; /* `count` of the `runs` have the violation, or reach the case */
+    uint64_t undecided;   /* further runs without a verdict */
+    uint64_t failed;      /* those of `undecided` that have no result at all */
+    uint64_t untested;    /* those of `runs` that had nothing to check */
+} tally;
+
+/* A row of that table. */
+typedef struct report_share {
+    char *property, *label; /* "agreement", "agreement (of the scenario)" */
+    guint cell;             /* index in analysis.cells */
+    tally n;
+    double low, high; /* the interval, within 0 .. 1 */
+} report_share;
+
+/* A report_share for each property and each cell that has tested it, sorted by label. NULL and an
+ * error if the database cannot be read. */
+GArray *report_read_shares(store *s, const analysis *a, GError **error);
+
 /* The number of runs of a cell that never tested a property, if it is not 0: {"agreement":3}. */
 bool report_append_untested_json(store *s, int64_t cell, GString *out, GError **error);
 /* The properties of dasim that the scenario of a cell replaces: ["agreement"]. */

@@ -3,6 +3,7 @@
 
 #include "report/plot.h"
 #include "report/report.h"
+#include "report/tables.h"
 #include "run/run.h"
 #include "sweep/merge.h"
 
@@ -16,8 +17,11 @@ static void report_sweep(store *s, int64_t sweep)
     analysis *a = analysis_of_sweep(s, sweep, &error);
     if (a && report_append(s, a, NULL, NULL, text, &error)) {
         const char *const all[] = {NULL};
+        GArray *shares = report_read_shares(s, a, NULL);
         GPtrArray *plots =
-            plots_of(a, &(plot_choice){.where = all, .modules = input_modules()}, &error);
+            plots_of(a, &(plot_choice){.where = all, .modules = input_modules(), .shares = shares},
+                     &error);
+        g_clear_pointer(&shares, g_array_unref);
         if (plots) {
             g_ptr_array_free(plots, TRUE);
         }

@@ -1,5 +1,6 @@
 /* Positions of labels, choice of the axes and lines of a figure. */
 #include "report/plot_internal.h"
+#include "report/tables.h"
 
 #include <criterion/criterion.h>
 #include <math.h>
@@ -159,6 +160,34 @@ Test (plot, where_selects_cells_and_x_must_be_numeric) {
     plot_frame_clear(&f);
     g_error_free(error);
     free_analysis(a);
+}
+
+/* A stranger can write any name into a database, with correct checksums. */
+Test (plot, names_of_properties_give_harmless_and_different_files) {
+    char *long_name = g_strnfill(300, 'x');
+    char *names[] = {"", "-e", "../a", "a'\n`b`", "a___b_", long_name};
+    const char *files[] = {"property_", "property_-e", "property_.._a",
+                           "a___b_",    "a___b__2",    long_name + 300 - NAME_MAX_BYTES};
+    analysis *a = two_by_three();
+    analysis_cell *first = a->cells->pdata[0];
+    first->seeds = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(uint64_t)), 1);
+    GArray *shares = g_array_new(FALSE, FALSE, sizeof(report_share));
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        report_share share = {names[i], names[i], 0, {.count = 1, .runs = 1}, 0.025, 1};
+        g_array_append_val(shares, share);
+    }
+    GPtrArray *plots = plots_of(a, &(plot_choice){.shares = shares}, NULL);
+    cr_assert_eq(plots->len, G_N_ELEMENTS(files));
+    for (guint i = 0; i < plots->len; i++) {
+        const plot *p = plots->pdata[i];
+        cr_expect_str_eq(p->name, files[i]);
+        cr_expect_null(strstr(p->settings->str, "\n`"));
+    }
+    g_ptr_array_free(plots, TRUE);
+    g_array_free(shares, TRUE);
+    g_array_free(first->seeds, TRUE);
+    free_analysis(a);
+    g_free(long_name);
 }
 
 /* The colours of the algorithms that have a line in a figure. */
