@@ -191,7 +191,7 @@ void cli_confine_reading(const arguments *a, unsigned access, const char *folder
     if (arguments_value(a, "programs")) {
         launcher_start(access & HAS_WORKERS);
     }
-    crashes_widen_stack();     /* after that, so that programs keep the limit of the user */
+    crashes_limit_stack();     /* after that, so that programs keep the limit of the user */
     if (cli_sweep_elsewhere) { /* dasim-mpi: its library needs files, sockets and programs */
         return;
     }

@@ -206,8 +206,14 @@ static void append_last_remark(program *p, GString *reply)
         of_go = is_of_go ? *line : of_go;
         reason = follows_error(*line) ? reason : *line;
     }
+    reason = of_go ? of_go : reason;
+    /* Programs often survive a refused start, and end for another reason. */
+    if (reason && p->has_refused_start &&
+        (strstr(reason, "ermission denied") || strstr(reason, "EACCES"))) {
+        g_string_append(reply, " (in dasim, only a script can start another program)");
+    }
     if (reason) {
-        g_string_append_printf(reply, ": %s", of_go ? of_go : reason);
+        g_string_append_printf(reply, ": %s", reason);
     }
     g_strfreev(lines);
     g_free(text);
@@ -225,9 +231,6 @@ static void describe_end(program *p, GString *reply)
                                      "exists, and have no line ends of Windows");
     } else if (WIFEXITED(status)) {
         g_string_printf(reply, "its program has ended, with exit status %d", WEXITSTATUS(status));
-        if (p->has_refused_start) { /* before the remark, whose end can be cut off */
-            g_string_append(reply, " (in dasim, only a script can start another program)");
-        }
         append_last_remark(p, reply);
     } else {
         g_string_printf(reply, "its program has ended, after signal %d", WTERMSIG(status));

@@ -320,7 +320,11 @@ static char *verdicts_in_words(tally n, uint64_t points, uint64_t cells)
     uint64_t runs = n.runs + n.undecided;
     append_share(text, n.undecided - n.failed, runs, "ended inconclusive");
     append_share(text, n.failed, runs, "failed");
-    g_string_append(text, n.undecided > 0 ? ": only the intervals include such runs" : "");
+    g_string_append(
+        text,
+        n.undecided > 0
+            ? ": they count as no violation in the points, and as a possible one in the intervals"
+            : "");
     append_share(text, n.untested, runs, "never tested the property, which counts as no violation");
     if (points < cells) {
         g_string_append_printf(text,
@@ -342,10 +346,7 @@ static guint add_property(const plot_frame *f, const GArray *shares, guint first
     for (; end < shares->len && g_str_equal(all[end].label, head->label); end++) {
         const report_share *s = &all[end];
         if (plot_is_chosen(f->analysis->cells->pdata[s->cell], f->choice->where)) {
-            v.cells[s->cell] = (estimate){.runs = s->n.runs,
-                                          .value = (double)s->n.count / (double)s->n.runs,
-                                          .low = s->low,
-                                          .high = s->high};
+            v.cells[s->cell] = s->share;
             sum.count += s->n.count;
             sum.runs += s->n.runs;
             sum.undecided += s->n.undecided;
@@ -416,7 +417,8 @@ static GPtrArray *keep_chosen(GPtrArray *all, const plot_choice *choice, GError 
                             "or name a metric or a property with --figure");
     } else if (kept->len == 0) {
         g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
-                    "there is no figure '%s'; choose one of %s, or a metric whose means are equal",
+                    "there is no figure '%s'; choose one of %s, or a metric whose means are equal; "
+                    "a property has a figure only if a chosen run has tested it and has a verdict",
                     choice->only, names->str);
     }
     if (kept->len == 0) {

@@ -168,10 +168,8 @@ static void take_share(void *into, sqlite3_stmt *row)
         uint64_t all = n.runs + n.undecided;
         report_share share = {g_strdup((const char *)sqlite3_column_text(row, 7)),
                               g_strdup((const char *)sqlite3_column_text(row, 0)),
-                              (guint)count_at(row, 1),
-                              n,
-                              share_of_seeds(n.count, all, all).low,
-                              upper_end(n, all)};
+                              (guint)count_at(row, 1), n, share_of_seeds(n.count, all, all)};
+        share.share.high = upper_end(n, all);
         g_array_append_val(into, share);
     }
 }

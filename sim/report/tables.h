@@ -99,7 +99,7 @@ typedef struct report_share {
     char *property, *label; /* "agreement", "agreement (of the scenario)" */
     guint cell;             /* index in analysis.cells */
     tally n;
-    double low, high; /* the interval, within 0 .. 1 */
+    estimate share; /* of all runs, also the undecided ones; within 0 .. 1 */
 } report_share;
 
 /* A report_share for each property and each cell that has tested it, sorted by label. NULL and an

@@ -345,7 +345,7 @@ void crashes_suspect(const scenario *s, uint64_t seed)
     }
 }
 
-void crashes_widen_stack(void)
+void crashes_limit_stack(void)
 {
     enum { WANTED = (8 + MODULE_STACK_RESERVE_MIB) << 20 };
     struct rlimit limit;
@@ -353,8 +353,7 @@ void crashes_widen_stack(void)
         return;
     }
     rlim_t size = limit.rlim_max < WANTED ? limit.rlim_max : WANTED;
-    if (limit.rlim_cur >= size ||
-        setrlimit(RLIMIT_STACK, &(struct rlimit){size, limit.rlim_max}) == 0) {
+    if (setrlimit(RLIMIT_STACK, &(struct rlimit){size, limit.rlim_max}) == 0) {
         uint32_t mib = (uint32_t)(size >> 20);
         module_stack_mib = mib > MODULE_STACK_RESERVE_MIB ? mib - MODULE_STACK_RESERVE_MIB : 1;
     }

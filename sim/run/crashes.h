@@ -39,7 +39,8 @@ void crashes_keep_status(int status);
 extern bool crashes_in_debugger;
 
 /* Gives modules the 8 MiB of stack that a program has in Linux, if the hard limit allows that.
- * Pages that they do not touch cost nothing. A confined process cannot call this. */
-void crashes_widen_stack(void);
+ * A higher limit is lowered, so that an endless recursion does not fill the machine. A confined
+ * process cannot call this. */
+void crashes_limit_stack(void);
 
 #endif

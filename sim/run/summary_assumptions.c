@@ -816,9 +816,9 @@ static void put_weak_lock_test(page *p, const scenario *s, const run_result *r)
     } else if (s->world.nodes > 1 && knows_all_entries &&
                histogram_count(m->synchronisation) == 0) {
         put_remark(p, "no_contention", "weak test",
-                   g_strdup("no client has waited for the release of another one, so two holders "
-                            "could not meet; let several clients request one resource at the same "
-                            "time"));
+                   g_strdup("no client has waited for the release of another one, so the lock "
+                            "never had to exclude a client; let several clients request one "
+                            "resource at the same time, and not only to read"));
     }
 }
 

@@ -20,7 +20,9 @@ void measured_take(lua_State *L, int index, const char *name, int line, measured
     if (q && q->quantity.dimension == DIMENSION_DURATION && q->quantity.value >= 0) {
         *value = (measured_value){true, true, q->quantity.value, 1};
     } else if (number >= 0 && number <= 1e12) {
-        *value = (measured_value){true, false, (int64_t)floor(number * STEPS + 0.5), STEPS};
+        const double whole = floor(number); /* a double cannot have its product with STEPS */
+        const int64_t steps = (int64_t)floor((number - whole) * STEPS + 0.5);
+        *value = (measured_value){true, false, (int64_t)whole * STEPS + steps, STEPS};
     } else if (q && q->quantity.dimension == DIMENSION_DURATION) {
         fail_at(L, line, "measure '%s' returned %s, but a metric cannot be negative", name,
                 describe(L, index, found));

@@ -323,8 +323,8 @@ int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s)
         return s->type != DASIM_SOCKET_STREAM ? -DASIM_EOPNOTSUPP : -DASIM_EINVAL;
     }
     socket *its = stream_pending(self, s, true, &count);
-    if (its == NULL && (s->shut & INPUT) && socket_waits(s, c)) {
-        return -DASIM_EINVAL; /* UNIX; as in Linux, a call that does not wait has EAGAIN */
+    if (its == NULL && s->domain == DASIM_SOCKET_UNIX && (s->shut & INPUT) && socket_waits(s, c)) {
+        return -DASIM_EINVAL; /* as in Linux, a call that does not wait has EAGAIN */
     }
     int64_t error = its ? socket_describe(self, c->process, its) : BLOCKED;
     if (error) {

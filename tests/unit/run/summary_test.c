@@ -716,6 +716,8 @@ Test (summary, the_rate_includes_an_outage_of_the_client_that_duration_cuts_shor
 Test (summary, a_measure_keeps_the_digits_that_it_has) {
     summary_has("measure('up', 'share', function() return 0.99996 end) " ONE_CLIENT(""),
                 "0.999960");
+    summary_has("measure('up', 'large', function() return 999999999999 end) " ONE_CLIENT(""),
+                " 999999999999\n");
 }
 
 Test (summary, the_rate_excludes_an_outage_after_the_work) {

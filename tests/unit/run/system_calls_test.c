@@ -404,6 +404,14 @@ Test (system_calls, accept_does_not_wait_after_a_shutdown) {
                  "a: socket 5;a: nil EINVAL;a: 1;a: nil EAGAIN;");
 }
 
+Test (system_calls, a_shutdown_that_fails_does_not_stop_a_later_listener) {
+    expect_notes(SOCKETS,
+                 PROCESS("local l = p:socket('internet', 'stream') p:bind(l, 80) "
+                         "p:note(p:shutdown(l, 'both')) p:listen(l) "
+                         "p:note(p:accept(l, { timeout = '1ms' }))"),
+                 "a: nil ENOTCONN;a: nil ETIMEDOUT;");
+}
+
 Test (system_calls, a_socket_can_be_duplicated) {
     expect_notes(SOCKETS,
                  PROCESS("local a, b = p:socketpair('stream') local d = p:dup(a) p:close(a) "
