@@ -24,13 +24,15 @@ typedef struct request {
     uint32_t node, resource;
     uint64_t record;
     int64_t since;
+    bool is_deadlocked; /* the lock has indicated DEADLOCK, so the client may request again */
 } request;
 
 typedef struct granting {
     uint32_t component, resources;
-    map pending;     /* node and resource -> request */
-    map waiting;     /* process and resource -> request: only if a node has several clients */
-    request unasked; /* a grant without a request, if the client still has it; record 0: none */
+    map pending;      /* node and resource -> request */
+    map waiting;      /* process and resource -> request: only if a node has several clients */
+    request unasked;  /* a grant without a request, if the client still has it; record 0: none */
+    request repeated; /* the first request of a node that already waited; record 0: none */
     uint64_t unasked_crash; /* the entry of `erased` for its node at that time */
     uint64_t *erased; /* by node: the record of the crash that has ended its last wait; 0: none */
     setbacks *setbacks;
@@ -63,12 +65,23 @@ static uint64_t key_of(const granting *self, uint32_t node, uint32_t resource)
     return (uint64_t)node * self->resources + resource;
 }
 
-/* If the client already waits, its first request counts. */
+/* If the node already waits, dasim.h forbids the request, and the first one counts. */
 static void on_acquire(granting *self, const record *r, uint32_t resource)
 {
     request *pending = map_at(&self->pending, key_of(self, r->node, resource));
     if (pending->record == 0) {
         *pending = (request){r->node, resource, r->number, r->at};
+    } else if (!pending->is_deadlocked && self->repeated.record == 0) {
+        self->repeated = (request){r->node, resource, r->number, r->at};
+    }
+    pending->is_deadlocked = false;
+}
+
+static void on_deadlock(granting *self, const record *r, uint32_t resource)
+{
+    uint64_t key = key_of(self, r->node, resource);
+    if (map_find(&self->pending, key)) {
+        ((request *)map_at(&self->pending, key))->is_deadlocked = true;
     }
 }
 
@@ -123,13 +136,18 @@ static void on_step(granting *self, const record *r)
     case LOCK_ACQUIRE:
         on_acquire(self, r, resource);
         break;
+    case LOCK_DEADLOCK:
+        on_deadlock(self, r, resource);
+        break;
     case LOCK_GRANTED:
         if (map_take(&self->pending, key_of(self, r->node, resource), &served)) {
             setbacks_served(self->setbacks, served.record);
             self->erased[r->node] = 0;
             self->has_served = true;
-        } else if (self->unasked.record == 0 && !wait_graph_holds(self->graph, r->node, resource)) {
-            /* A second grant to a holder does not count: its release ends both. */
+        } else if (self->unasked.record == 0 && self->repeated.record == 0 &&
+                   !wait_graph_holds(self->graph, r->node, resource)) {
+            /* A second grant to a holder does not count: its release ends both. Nor does one that
+             * can be for a repeated request. */
             self->unasked = (request){r->node, resource, r->number, r->at};
             self->unasked_crash = self->erased[r->node];
         }
@@ -378,6 +396,18 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     g_array_free(requests, TRUE);
     lasting_faults_judge_waiting(&self->deferred, w, end, result);
+    const request *again = &self->repeated;
+    if (result->verdict == VERDICT_HOLDS && again->record > 0) {
+        finding_clear(result);
+        *result =
+            (finding){.verdict = VERDICT_INCONCLUSIVE,
+                      .reason =
+                          g_strdup_printf("node %" PRIu32 " requested resource %" PRIu32
+                                          " again at %s while it waited for it; a lock need not "
+                                          "grant such a request",
+                                          again->node, again->resource,
+                                          duration_format(again->since).text)};
+    }
 }
 
 static void destroy(void *state)

@@ -20,6 +20,14 @@ fault_progress *fault_progress_at(const faults *f, const world *w, uint32_t inde
     return &g_array_index(f->action_lines, action_line, index - planned_count(f)).progress;
 }
 
+int fault_line_at(const faults *f, uint32_t index)
+{
+    if (index < planned_count(f)) {
+        return f->config.faults[index].line;
+    }
+    return g_array_index(f->action_lines, action_line, index - planned_count(f)).fault.line;
+}
+
 /* Adds the line if it is new. */
 static uint32_t find_line(GArray *lines, const action *a)
 {

@@ -26,7 +26,7 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
     }
 }
 
-void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index)
+void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
 {
     const kept_request *kept = &g_array_index(f->requests, kept_request, index);
     const client_request *r = &kept->request;
@@ -43,7 +43,26 @@ void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index
                                           access.object);
         }
     }
+    f->last_made =
+        (made_request){world_events(w), node, r->component, r->op, fault_line_at(f, kept->fault)};
     world_planned_request(w, node, r->component, r->op, argument, r->size);
+}
+
+bool faults_can_request(const faults *f)
+{
+    bool can = f->config.has_functions;
+    for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
+        can = f->config.faults[i].action.kind == ACTION_REQUEST;
+    }
+    return can;
+}
+
+int faults_request_line(const faults *f, const record *request)
+{
+    const made_request *last = &f->last_made;
+    bool is_last = last->event == world_events(f->world) && last->node == request->node &&
+                   last->component == request->component && last->op == request->type;
+    return is_last ? last->line : 0;
 }
 
 /* Returns its index + 1. A fault has only one request; those of functions differ in their argument.

@@ -214,6 +214,10 @@ int64_t faults_last_beside_endless(const faults *f);
 /* Can a request of a fault be pending? It waits until its paused node continues, or it has an
  * answer. */
 bool faults_request_waits(const faults *f, world *w);
+/* Can the scenario make a request(), in `faults` or with act()? */
+bool faults_can_request(const faults *f);
+/* For observers: the line of the request() that writes the present record; 0: there is none. */
+int faults_request_line(const faults *f, const record *request);
 
 /* Is a fault planned after the time `from` that could let a process continue, or the recovery of a
  * node that is down? A repeated fault counts only before its first time. So does a when() or a

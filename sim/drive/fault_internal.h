@@ -106,6 +106,13 @@ typedef struct kept_request {
     uint32_t fault; /* that makes it: fault_index_of() */
 } kept_request;
 
+/* The request that a fault has made last. It matters only during its event. */
+typedef struct made_request {
+    uint64_t event; /* world_events() */
+    uint32_t node, component, op;
+    int line;
+} made_request;
+
 /* The actions of one kind in one line that functions give to act(), as if they were a fault.
  * They are only for the verdicts and remarks, and so not part of the saved state. */
 typedef struct action_line {
@@ -117,11 +124,12 @@ typedef struct action_line {
 struct faults {
     faults_config config;
     world *world;
-    uint32_t driver;        /* ID in the world */
-    uint32_t elections;     /* a bit for each component that is one; 0 if no action needs them */
-    uint32_t election;      /* the one of world_component(); STACK_MAX: none */
-    uint32_t in_handlers;   /* 1 + the index of the fault that has `in_handlers`; 0: none */
-    GArray *requests;       /* kept_request: those that alarms refer to by their index */
+    uint32_t driver;      /* ID in the world */
+    uint32_t elections;   /* a bit for each component that is one; 0 if no action needs them */
+    uint32_t election;    /* the one of world_component(); STACK_MAX: none */
+    uint32_t in_handlers; /* 1 + the index of the fault that has `in_handlers`; 0: none */
+    GArray *requests;     /* kept_request: those that alarms refer to by their index */
+    made_request last_made;
     uint32_t acting;        /* during faults_act(): index in `action_lines` */
     GArray *action_lines;   /* action_line */
     planned_end newest_end; /* of fault_end_after(); used only during an action */
@@ -221,8 +229,9 @@ void fault_request(const faults *f, world *w, uint32_t node, const client_reques
  * faults_act() one that stands for its line. */
 uint32_t fault_index_of(const faults *f, const world *w, const fault_progress *p);
 fault_progress *fault_progress_at(const faults *f, const world *w, uint32_t index);
+int fault_line_at(const faults *f, uint32_t index); /* not of a message rule */
 /* At the alarm of a request. `index`: in `requests`. */
-void fault_make_request(const faults *f, world *w, uint32_t node, uint32_t index);
+void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index);
 /* on_indication of the driver. */
 void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, uint32_t op,
                      const void *arg, size_t size);

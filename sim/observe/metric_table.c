@@ -265,8 +265,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "from a request to the indication that answers it, if the algorithm declares `answers`",
      DURATION, LESS, .read = response},
     {"unanswered", "unanswered requests",
-     "requests that have no answer at the end of the run; the response time leaves them out", COUNT,
-     LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
+     "requests that have no answer at the end of the run; the response time counts only answers",
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
     {"long_early_waits", "long waits from the warm-up",
      "waits that began before `warm_up`, so that the times leave them out, but went on for more "
      "than a tenth of the measured time and twice the longest counted time, or for more than half "

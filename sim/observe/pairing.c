@@ -334,7 +334,14 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
     guint cause = find_number(q->open, p->origin.request);
     bool is_other =
         cause < none && cause != found && compare(&a, request_at(q->open, cause)) == OTHER_KEY;
+    likeness limit = q->has_results ? OTHER_VALUES : EQUAL_VALUES;
+    bool is_guessed = has_rival && !has_client && found != cause &&
+                      find_like(&a, q->open, found + 1, limit) < none;
     uint64_t number = end_request(q, found, true);
-    return (paired){number, has_rival, number == p->origin.request, has_other_key,
-                    is_other ? p->origin.request : 0};
+    return (paired){number,
+                    has_rival,
+                    number == p->origin.request,
+                    has_other_key,
+                    is_other ? p->origin.request : 0,
+                    is_guessed};
 }

@@ -27,6 +27,7 @@ typedef struct paired {
     bool has_other_key;
     /* A request in progress that has another `key`, but led to the answer; 0: there is none. */
     uint64_t other_cause;
+    bool is_guessed; /* it is only the oldest of several requests that fit equally well */
 } paired;
 
 /* `skips_late`: if no client waits, an answer that seems to be for a request that has ended belongs

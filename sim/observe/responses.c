@@ -17,6 +17,7 @@ struct responses {
     uint64_t last_ended;
     const char *last_name; /* of the last answer */
     int64_t work_ends_at;
+    int64_t guessed_at; /* the last answer whose request is a guess; -1: none */
     pairing *pairing;
     map waiting;    /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
     map unanswered; /* number of a request -> its time */
@@ -46,6 +47,7 @@ responses *responses_new(const world *w)
         x->early_until = g_new0(int64_t, config->nodes);
         x->nodes = config->nodes;
         x->work_ends_at = INT64_MAX;
+        x->guessed_at = -1;
         x->pairing = pairing_new(w, true);
         map_init(&x->waiting, sizeof(int64_t));
         map_init(&x->unanswered, sizeof(int64_t));
@@ -67,7 +69,9 @@ void responses_free(responses *x)
 
 static bool on_answer(responses *x, const record *r, uint32_t op, int64_t *since)
 {
-    x->last_ended = pairing_answer(x->pairing, r, op).request;
+    const paired pair = pairing_answer(x->pairing, r, op);
+    x->last_ended = pair.request;
+    x->guessed_at = pair.is_guessed ? r->at : x->guessed_at;
     if (x->last_ended == 0) {
         x->stray_answers++;
         return false;
@@ -123,6 +127,11 @@ uint64_t responses_open(const responses *x)
 uint64_t responses_stray_answers(const responses *x)
 {
     return x->stray_answers;
+}
+
+bool responses_are_guessed(const responses *x, int64_t from)
+{
+    return x->guessed_at >= from;
 }
 
 void responses_note_early_answer(responses *x, const record *r)

@@ -25,6 +25,8 @@ bool responses_node_waits(const responses *x, uint32_t node);
 uint64_t responses_open(const responses *x); /* requests in progress, of all nodes */
 /* Number of answers that belong to no request in progress. */
 uint64_t responses_stray_answers(const responses *x);
+/* Since this time, has an answer ended a request only because it was the oldest of several? */
+bool responses_are_guessed(const responses *x, int64_t from);
 /* Later requests, such as final reads, do not count as unanswered. */
 void responses_end_work(responses *x, int64_t at);
 /* Number of requests since this time that have no answer: they are still in progress, their client

@@ -417,7 +417,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     if (has_unanswered) {
         g_string_append(
             out, "\nunanswered: requests that had no answer at the end of their run. The response "
-                 "time leaves them\nout, so a cell can look good because it loses requests.\n");
+                 "time counts only\nanswers, so a cell can look good because it loses requests.\n");
     }
     if (has_unfinished) {
         g_string_append(out, "\nunfinished: runs that ended before the nodes agreed, or before a "

@@ -70,6 +70,12 @@ static char *name_link_fault(const void *context)
     return g_string_free(name, FALSE);
 }
 
+static int line_of_request(const void *context, const record *request)
+{
+    const execution *x = context;
+    return faults_request_line(x->session->faults, request);
+}
+
 void observers_make(execution *x)
 {
     x->digest = digest_new();
@@ -79,7 +85,9 @@ void observers_make(execution *x)
             metrics_new(x->session->world, x->scenario->warm_up, x->scenario->duration);
         x->result->notes = notes_new();
         x->result->breaches = make_breaches(x);
-        x->result->lock_requests = lock_requests_new(x->session->world);
+        bool can_request = x->session->faults && faults_can_request(x->session->faults);
+        x->result->lock_requests =
+            lock_requests_new(x->session->world, can_request ? line_of_request : NULL, x);
         x->result->reach = reach_new(x->scenario);
         make_checker(x);
         clock_history_keep(breaches_clocks(x->result->breaches), checker_last_violation,

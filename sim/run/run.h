@@ -102,7 +102,7 @@ typedef struct run_result {
     metrics *metrics;   /* NULL if the options exclude results */
     notes *notes;       /* the same */
     breaches *breaches; /* the same: which assumptions the run has broken */
-    lock_requests *lock_requests; /* the same; also NULL if no component uses a lock */
+    lock_requests *lock_requests; /* the same; also NULL if no request can be wrong */
     reach *reach;                 /* the same; also NULL if the scenario has no `reach` */
     GArray *verdicts;             /* run_verdict, sorted by name */
     world *world;                 /* at the end of the run */

@@ -578,11 +578,13 @@ static void put_stray_answer(page *p, const scenario *s, const run_result *r)
     }
 }
 
-/* All properties can hold, although the lock now waits for a RELEASE that never comes. */
+/* All properties can hold, although the lock now waits for a RELEASE that never comes. After
+ * a wrong request, that is not the mistake of the lock. */
 static void put_ignored_indication(page *p, const scenario *s, const run_result *r)
 {
     const record *ignored = r->metrics ? &r->metrics->ignored : NULL;
-    if (ignored && ignored->number > 0) {
+    const wrong_lock_request *wrong = lock_requests_first_wrong(r->lock_requests);
+    if (ignored && ignored->number > 0 && !(wrong && wrong->request.number < ignored->number)) {
         put_remark(p, "ignored_answer", "ignored",
                    g_strdup_printf("%s indicated %s for resource %" PRIu32 " on node %" PRIu32
                                    " (record %" PRIu64 "), but the client %s",
@@ -670,15 +672,39 @@ static void put_unhandled_indication(page *p, const scenario *s, const run_resul
 static void put_wrong_request(page *p, const scenario *s, const run_result *r)
 {
     const wrong_lock_request *wrong = lock_requests_first_wrong(r->lock_requests);
-    if (wrong) {
-        const record *request = &wrong->request;
-        put_remark(p, "wrong_request", "wrong request",
-                   g_strdup_printf("%s on node %" PRIu32 " received %s for resource %" PRIu32
-                                   " (record %" PRIu64
-                                   ") from the component above, but the node %s",
-                                   s->world.stack[request->component].algorithm->name,
-                                   request->node, record_type_name(r->world, request),
-                                   wrong->resource, request->number, wrong->reason));
+    if (wrong == NULL) {
+        return;
+    }
+    const record *request = &wrong->request;
+    GString *words = g_string_new(NULL);
+    g_string_printf(words,
+                    "%s on node %" PRIu32 " received %s for resource %" PRIu32 " (record %" PRIu64
+                    ")%s, but the node %s",
+                    s->world.stack[request->component].algorithm->name, request->node,
+                    record_type_name(r->world, request), wrong->resource, request->number,
+                    wrong->line > 0 ? "" : " from the component above", wrong->reason);
+    if (wrong->line > 0) {
+        g_string_append_printf(words,
+                               ". This is a mistake of the scenario, so verdicts and metrics say "
+                               "little about the lock: request() in line %d ignores that a node "
+                               "has at most one request or one lock for a resource. Use processes "
+                               "with p:lock(), or lock_clients, instead",
+                               wrong->line);
+    }
+    put_remark(p, "wrong_request", "wrong request", g_string_free(words, FALSE));
+}
+
+/* After one wrong guess, as for a lost request, all later pairs can be wrong. */
+static void put_guessed_pairs(page *p, const run_result *r)
+{
+    const metrics *m = r->metrics;
+    if (m && m->responses && responses_are_guessed(m->responses, m->warm_up) &&
+        histogram_count(m->response) > 0) {
+        put_remark(p, "guessed_pairs", "guessed pairs",
+                   g_strdup("the response times rest on a guess: if an answer fitted several "
+                            "requests of its node, dasim took the oldest. They are exact if each "
+                            "request has a unique value in a field such as `id`, and its answer "
+                            "has the same values in all fields that both have"));
     }
 }
 
@@ -1054,6 +1080,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     }
     put_unhandled_indication(p, s, r);
     put_wrong_request(p, s, r);
+    put_guessed_pairs(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
         bool is_explained = false;

@@ -81,7 +81,8 @@ static void put_stray_answers(page *p, uint64_t count, const char *source)
     }
 }
 
-/* "396 of 2,029 requests, which the response time leaves out" */
+/* "396 of 2,029 requests, which the response time leaves out". After a guess, only their number is
+ * certain: an answer may have ended one of them. */
 static void put_unanswered(page *p, const metrics *m)
 {
     uint64_t count = responses_unanswered(m->responses, m->warm_up);
@@ -90,7 +91,8 @@ static void put_unanswered(page *p, const metrics *m)
         append_grouped(p->text, count);
         g_string_append(p->text, " of ");
         append_count(p->text, count + histogram_count(m->response), "request", "requests");
-        g_string_append(p->text, ", which the response time leaves out\n");
+        bool is_certain = !responses_are_guessed(m->responses, m->warm_up);
+        g_string_append(p->text, is_certain ? ", which the response time leaves out\n" : "\n");
     }
 }
 

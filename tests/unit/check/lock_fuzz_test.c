@@ -240,18 +240,36 @@ static uint32_t since_holders(const play *p, const situation *s, uint32_t node, 
     return since;
 }
 
+/* The index of the first ACQUIRE of a node that already waits; EVENTS: there is none. */
+static uint32_t first_repeated(const play *p)
+{
+    for (uint32_t i = 0; i < p->count; i++) {
+        const event *e = &p->events[i];
+        if (e->kind == ACQUIRE && situation_before(p, i).requested[e->node][e->resource] > 0) {
+            return i;
+        }
+    }
+    return EVENTS;
+}
+
+static bool has_repeated(const play *p)
+{
+    return first_repeated(p) < EVENTS;
+}
+
 /* The first grant without a request that its client still has, if it is one of this resource; not
- * before `request`. A second grant to a holder does not count. 0: there is none. */
+ * before `request`. A second grant to a holder does not count, nor one after a repeated request.
+ * 0: there is none. */
 static uint32_t since_unasked(const play *p, uint32_t request, uint32_t resource)
 {
-    uint32_t grant = 0;
+    uint32_t grant = 0, repeated = first_repeated(p);
     for (uint32_t i = 0; i < p->count; i++) {
         const event *e = &p->events[i], *holder = &p->events[grant > 0 ? grant - 1 : 0];
         bool is_holder = grant > 0 && e->node == holder->node;
         bool returns = (e->kind == RELEASE || e->kind == LOST) && e->resource == holder->resource;
         if (is_holder && (returns || e->kind == CRASH)) {
             grant = 0;
-        } else if (grant == 0 && e->kind == GRANTED &&
+        } else if (grant == 0 && e->kind == GRANTED && i < repeated &&
                    situation_before(p, i).requested[e->node][e->resource] == 0 &&
                    situation_before(p, i).held[e->node][e->resource] == 0) {
             grant = i + 1;
@@ -497,12 +515,11 @@ static void expect_both_verdicts(const pairing *pair, uint32_t cases)
 }
 
 Test (lock_fuzz, verdicts_equal_those_of_the_definitions) {
-    pairing pairs[] = {{.property = &every_request_granted, .naive = naive_granted},
-                       {.property = &granted_in_order, .naive = naive_order},
-                       {.property = &mutual_exclusion, .naive = naive_exclusion},
-                       {.property = &no_deadlock,
-                        .naive = naive_deadlock,
-                        .is_unclear = waits_without_holder}};
+    pairing pairs[] =
+        {{.property = &every_request_granted, .naive = naive_granted, .is_unclear = has_repeated},
+         {.property = &granted_in_order, .naive = naive_order},
+         {.property = &mutual_exclusion, .naive = naive_exclusion},
+         {.property = &no_deadlock, .naive = naive_deadlock, .is_unclear = waits_without_holder}};
     const size_t count = sizeof pairs / sizeof *pairs;
     record_script h = records_of(NODES, RESOURCES);
     dice d = {20240229};

@@ -223,3 +223,99 @@ Test (silent_mistakes, no_write_of_the_clients_can_explain_an_empty_register) {
     cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
     outcome_clear(&o);
 }
+
+#define ACQUIRE "request(1, 'ACQUIRE')"
+#define RELEASE "request(1, 'RELEASE')"
+#define COORDINATOR "run = mutex.coordinator { coordinator = 0 }"
+#define RELEASES "when({ indication = 'GRANTED' }, each(), " RELEASE ")"
+#define LOCK_THAT(on_acquire)                                                                      \
+    "run = algorithm { name = 'a', provides = 'mutex', state = { n = 0 }, on_request = { "         \
+    "RELEASE = function() end, ACQUIRE = function(me) me.n = me.n + 1 " on_acquire " end } } {}"
+
+/* Node 1 requests the lock at 1 ms; the faults `more` are in line 2. */
+static outcome after_acquire(const char *keys, const char *more)
+{
+    char *text = g_strdup_printf("return scenario { nodes = 2, duration = '1s', %s, "
+                                 "faults = { at('1ms', " ACQUIRE "),\n%s } }",
+                                 keys, more);
+    outcome o = perform(text, 1, NULL);
+    g_free(text);
+    return o;
+}
+
+Test (silent_mistakes, a_request_that_a_lock_does_not_allow_is_a_remark_with_its_line) {
+    static const char *const cases[][4] = {
+        {COORDINATOR, "at('2ms', " ACQUIRE "), " RELEASES, "had already requested it", "line 2"},
+        {COORDINATOR, "at('9ms', " ACQUIRE ")", "already held it", "line 2"},
+        {COORDINATOR, "at('2ms', " RELEASE ")", "did not hold it", "line 2"},
+        {COORDINATOR, "at('2ms', call(function() act(" ACQUIRE ") end))", "already req", "line 2"},
+        {COORDINATOR ", processes = { process(1, function(p) p:sleep('2ms') p:lock(0) end) }", "",
+         "had already requested it", "line 1"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = after_acquire(cases[i][0], cases[i][1]);
+        const char *found = o.result->remarks;
+        cr_expect(strstr(found, cases[i][2]) && strstr(found, cases[i][3]) &&
+                      strstr(found, "mistake of the scenario") && !strstr(found, "ignored_answer"),
+                  "%zu: %s", i, found);
+        outcome_clear(&o);
+    }
+}
+
+Test (silent_mistakes, a_second_request_that_is_never_granted_is_no_success) {
+    outcome o =
+        after_acquire(COORDINATOR, "at('2ms', " ACQUIRE "), drop('REQUEST', nth(2)), " RELEASES);
+    cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
+}
+
+Test (silent_mistakes, a_node_may_request_a_lock_again_after_its_request_has_ended) {
+    static const char *const cases[][2] = {
+        {COORDINATOR, RELEASES},
+        {LOCK_THAT("me:indicate('GRANTED')"), "at('2ms', crash(1, { lasts = '1ms' }))"},
+        {LOCK_THAT("me:indicate('GRANTED') me:indicate('LOST')"), "at('2ms', " RELEASE ")"},
+        {LOCK_THAT("me:indicate(me.n == 1 and 'DEADLOCK' or 'GRANTED')"), "at('1s', crash(0))"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *more = g_strconcat("at('9ms', " ACQUIRE "), ", cases[i][1], NULL);
+        outcome o = after_acquire(cases[i][0], more);
+        cr_expect_null(strstr(o.result->remarks, "wrong_request"), "%zu: %s", i, o.result->remarks);
+        cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_HOLDS, "%zu",
+                     i);
+        outcome_clear(&o);
+        g_free(more);
+    }
+}
+
+/* The first call is never answered. One timer, which no call has set, answers the second one. */
+#define TWO_CALLS(first_id, answer)                                                                \
+    "return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', provides = 'x', " \
+    "requests = { CALL = { id = 0 }, OTHER = { id = 0 } }, indications = { DONE = " answer " }, "  \
+    "answers = { CALL = 'DONE' }, on_request = { CALL = function() end, OTHER = function() end "   \
+    "}, "                                                                                          \
+    "on_boot = function(me) me:arm('t', '9ms') end, "                                              \
+    "on_timer = { t = function(me) me:indicate('DONE', " answer ") end } } {}, faults = { "        \
+    "at('1ms', request(0, " first_id ")), at('2ms', request(0, 'CALL', { id = 2 })) } }"
+
+Test (silent_mistakes, response_times_that_rest_on_the_oldest_request_are_a_remark) {
+    static const struct {
+        const char *scenario;
+        bool is_guessed;
+    } cases[] = {
+        {TWO_CALLS("'CALL', { id = 1 }", "{}"), true},
+        {TWO_CALLS("'CALL', { id = 2 }", "{ id = 2 }"), true},
+        {TWO_CALLS("'CALL', { id = 1 }", "{ id = 1 }"), false},
+        {TWO_CALLS("'CALL', { id = 1 }", "{ id = 2 }"), false},
+        {TWO_CALLS("'OTHER'", "{}"), false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].scenario, 1, NULL);
+        GString *text = g_string_new(NULL);
+        summary_append(o.scenario, o.result, false, text);
+        bool is_guessed = cases[i].is_guessed;
+        cr_expect_eq(strstr(o.result->remarks, "guessed_pairs") != NULL, is_guessed, "%zu", i);
+        cr_expect_eq(strstr(text->str, "1 of 2 requests\n") != NULL, is_guessed, "%s", text->str);
+        g_string_free(text, TRUE);
+        outcome_clear(&o);
+    }
+}
