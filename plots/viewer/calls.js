@@ -5,10 +5,10 @@
  * size, partner, hasWaited, isForeign }. partner: the index of the answer or of the request; -1: none. text: at most the first
  * bytes of what is written or read; size: the number of all its bytes. isForeign: it concerns
  * another module. dasim asks each channel module of a stack until one knows the call, and tells all of them the end
- * of a process.
+ * of a process. step: the index of the timer at which a request WAIT passes or begins to wait.
  */
 
-const PIPE_CAPACITY = 65536;
+const PIPE_CAPACITY = 65536, PIPE_PAGE = 4096;
 const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
@@ -42,8 +42,23 @@ function indexSystemCalls(run) {
                     ended.delete(child);
                 }
             }
+        } else if (isStep(run, i) && run.calls.get(run.cause[i])?.name === 'WAIT') {
+            run.calls.get(run.cause[i]).step ??= i;
         }
     }
+}
+
+/* The time that a call to shared memory takes has passed. */
+const isStep = (run, index) =>
+    run.kind[index] === KIND.TIMER && run.what[run.whatOf[index]].label === 'step';
+
+/* Until its step, other calls can decide whether this one must wait. */
+const isUndecided = (call, index) => index < call?.step;
+
+/* The record that the story tells at this one: it tells a wait for a lock when the wait begins. */
+function recordToldAt(run, index) {
+    const request = run.calls.get(run.cause[index]);
+    return request?.step === index && request.hasWaited ? run.cause[index] : index;
 }
 
 /* A process is woken, or then attempts its call again. The call is still in progress. */
@@ -70,8 +85,8 @@ function firstToFork(open, { node, process, module }) {
 
 /* An answer that does not wait for anything follows from its request, or from the time that an access to shared memory takes. */
 function isImmediate(run, request, answer) {
-    const cause = run.cause[answer], isStep = cause >= 0 && run.kind[cause] === KIND.TIMER && run.what[run.whatOf[cause]].label === 'step';
-    return (isStep ? run.cause[cause] : cause) === request;
+    const cause = run.cause[answer];
+    return (isStep(run, cause) ? run.cause[cause] : cause) === request;
 }
 
 /* A record writes some bytes as several characters: \n, \", \x00. */
@@ -133,7 +148,10 @@ const callOf = (run, index) => run.calls.get(index);
  * call: the index of the call in which it waits;
  * condition: for which it waits, or null. system.objects: list of { kind, node, name, isLost, ... }, also
  * those that were lost in a crash:
- *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes. isRemoved: it has lost its name
+ *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes.
+ *              isRemoved: it has lost its name;
+ *              blocked: the requests that wait and have written nothing yet;
+ *              ordinal: 1, 2, ... among the pipes of its node that have no name
  *   segment    words: number -> value
  *   file       words; owners: the processes that have a locked descriptor of it
  *   semaphore  count; owners: the process that has passed it last, until it posts it;
@@ -142,7 +160,7 @@ const callOf = (run, index) => run.calls.get(index);
  *   condition  monitor; waiting: processes, the first one first
  */
 function newSystem() {
-    return { index: -1, processes: new Map(), objects: [] };
+    return { index: -1, processes: new Map(), objects: [], pipeCounts: [] };
 }
 
 function systemAt(run, index) {
@@ -203,7 +221,8 @@ function addObject(system, object) {
 }
 
 function addPipe(system, node, name, keepsTexts = false) {
-    return addObject(system, { kind: 'pipe', node, name, chunks: [], bytes: 0, keepsTexts });
+    return addObject(system,
+        { kind: 'pipe', node, name, chunks: [], bytes: 0, blocked: [], keepsTexts });
 }
 
 function fill(pipe, text, size) {
@@ -246,6 +265,21 @@ function unfill(pipe, size) {
     }
 }
 
+/* A write that waits needs a free page. No record says how much it writes then, so all its bytes
+ * count from there on. `leaving`: the number of bytes that a read is about to take. */
+function admitWrites(pipe, leaving = 0) {
+    while (pipe.blocked.length > 0 && pipe.bytes - leaving <= PIPE_CAPACITY - PIPE_PAGE) {
+        const { text, size } = pipe.blocked.shift();
+        fill(pipe, text ?? '', size);
+    }
+}
+
+/* Returns true if the pipe has had a write of this process without any of its bytes. */
+function unblockWrite(pipe, process) {
+    const position = pipe.blocked.findIndex((request) => request.process === process);
+    return position >= 0 && pipe.blocked.splice(position, 1).length > 0;
+}
+
 /* A named pipe loses its data when the last process closes it. */
 function emptyUnusedPipes(system) {
     const isOpen = (pipe) => [...system.processes.values()].some(({ files }) => [...files.values()].some(({ reads, writes }) => reads === pipe || writes === pipe));
@@ -261,11 +295,15 @@ function beginCall(run, system, call, index) {
         leaveCondition(process);
         const name = nameOfProcess(run, call.node, call.process, index);
         locksOf(system, process).forEach((lock) => { lock.endedOwner = name; });
+        process.files.forEach(({ writes }) => writes && unblockWrite(writes, call.process));
         process.files.clear();
         findFileOwners(system);
         emptyUnusedPipes(system);
     } else if (call.name === 'FORK') {
         reuseIndex(system, processIn(system, call.node, call.value));
+    } else if (call.name === 'OUTPUT' && file?.writes && call.module === 'pipe' && call.hasWaited) {
+        file.writes.blocked.push(call);
+        admitWrites(file.writes);
     } else if (call.name === 'OUTPUT' && file?.writes && !call.address) {
         fill(file.writes, call.text ?? '', call.size);
     } else if (isAccess(call) && file?.object && !file.object.words.has(call.word)) {
@@ -345,6 +383,9 @@ function endCall(run, system, answer) {
     if (!request) {
         return;
     }
+    if (request.name === 'OUTPUT' && file?.writes && unblockWrite(file.writes, answer.process)) {
+        fill(file.writes, request.text ?? '', request.size);
+    }
     if (request.name === 'OUTPUT' && file?.writes && !request.address && answer.value < request.size) {
         unfill(file.writes, request.size - Math.max(answer.value, 0));
     }
@@ -390,6 +431,7 @@ function endUpdate(system, process, request, answer, file) {
 const ENDS = {
     PIPE(system, process, request, answer) {
         const pipe = addPipe(system, process.node, 'pipe');
+        pipe.ordinal = system.pipeCounts[pipe.node] = (system.pipeCounts[pipe.node] ?? 0) + 1;
         process.files.set(answer.descriptor, { reads: pipe }).set(answer.value, { writes: pipe });
     },
     SOCKET(system, process, request, answer) {
@@ -428,6 +470,7 @@ const ENDS = {
         if (file?.reads?.keepsTexts) { /* the rest of a datagram is lost */
             file.reads.bytes -= file.reads.chunks.shift()?.size ?? 0;
         } else if (file?.reads) {
+            admitWrites(file.reads, answer.value);
             drain(file.reads, answer.value);
         }
     },
@@ -474,6 +517,15 @@ const ENDS = {
 const nameOfObject = (object) => (object.kind === 'condition' ? `condition ${object.name} of ${nameOfObject(object.monitor)}`
     : `${object.isMonitor ? 'monitor' : object.kind} ${object.name}`);
 
+/* "2nd pipe" if the node has several without a name; "pipe 2" would look like a descriptor. A part
+ * of a run can lack the first ones. */
+function nameOfPipe(run, { node, name, ordinal }) {
+    const isOneOfMany = ordinal > 1 || (ordinal === 1 &&
+        objectsOfRun(run).some((other) => other.node === node && other.ordinal === 2));
+    const ending = Math.floor(ordinal / 10) % 10 !== 1 && ['st', 'nd', 'rd'][ordinal % 10 - 1];
+    return isOneOfMany && run.about.from === 0 ? `${ordinal}${ending || 'th'} pipe` : name;
+}
+
 /* The file of the descriptor of a call, after its request. */
 function fileOf(run, index) {
     const call = run.calls.get(index), system = systemAt(run, index);
@@ -511,9 +563,10 @@ function writeInWords(run, request, answer) {
 function isQuietCall(run, index) {
     const call = run.calls.get(index);
     if (!call) {
-        return (run.kind[index] === KIND.TIMER || isWake(run, index)) && serviceOf(run, index) === 'channel';
+        return (run.kind[index] === KIND.TIMER || isWake(run, index)) &&
+            serviceOf(run, index) === 'channel' && recordToldAt(run, index) === index;
     }
-    if (call.isForeign || (call.isRequest && call.flags >= CALL_CANCEL)) {
+    if (call.isForeign || call.step >= 0 || (call.isRequest && call.flags >= CALL_CANCEL)) {
         return true;
     }
     const answer = call.isRequest ? run.calls.get(call.partner) : call, hasFailed = answer && isFailure(answer);
@@ -558,13 +611,21 @@ const NO_FAILURES = {
     EINPROGRESS: () => 'begins to connect',
 };
 
+/* The descriptor is not open, or a part of a run lacks the call that has opened it. */
+const UNKNOWN_OBJECT = 'the descriptor';
+
 function objectName(run, index, request) {
     if (request.module === 'mailbox') {
         return 'its mailbox';
     }
     const object = run.calls.has(index) ? objectOf(run, index) : null;
-    return object === null ? (request.text && request.name !== 'OUTPUT' ? request.text : request.module === 'socket' ? 'the socket' : 'the descriptor')
-        : object.kind === 'pipe' ? `the ${['pipe', 'socket'].includes(object.name) ? object.name : `pipe ${object.name}`}` : nameOfObject(object);
+    if (object === null) { /* the text of these calls is data or the name of a condition */
+        const name = !['OUTPUT', 'WAIT', 'POST'].includes(request.name) && request.text;
+        return name || (request.module === 'socket' ? 'the socket' : UNKNOWN_OBJECT);
+    }
+    return object.kind !== 'pipe' ? nameOfObject(object)
+        : ['pipe', 'socket'].includes(object.name) ? `the ${nameOfPipe(run, object)}`
+        : `the pipe ${object.name}`;
 }
 
 /* "cannot unlock mutex m: it has not locked it (EPERM)" */
@@ -574,13 +635,16 @@ function failureInWords(request, answer, object) {
         : isLock ? `${lockVerb(request, object)} ${object}`
         : request.name === 'CLOSE' && request.text ? `remove ${object}` : failedCall(request).replace('{object}', () => object);
     const why = !isLock ? '' : error === 'EPERM' ? (request.text ? `it is not in ${object}` : isMonitor ? 'it is not in it' : 'it has not locked it')
-        : error === 'EAGAIN' ? (object.startsWith('semaphore') ? 'it is 0' : 'it is locked') : '';
+        : error !== 'EAGAIN' || object === UNKNOWN_OBJECT ? ''
+        : object.startsWith('semaphore') ? 'it is 0' : 'it is locked';
     return `cannot ${does}: ${why ? `${why} (${error})` : error}`;
 }
 
 /* The word for this kind of object: a process passes a semaphore, locks a mutex and enters a monitor. */
 function lockVerb({ name }, object) {
-    const [wait, post] = { semaphore: ['pass', 'increase'], monitor: ['enter', 'leave'] }[object.split(' ')[0]] ?? ['lock', 'unlock'];
+    const verbs = { semaphore: ['pass', 'increase'], monitor: ['enter', 'leave'] };
+    const [wait, post] = object === UNKNOWN_OBJECT ? ['acquire', 'release']
+        : verbs[object.split(' ')[0]] ?? ['lock', 'unlock'];
     return name === 'WAIT' ? wait : post;
 }
 

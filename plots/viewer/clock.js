@@ -42,7 +42,8 @@ function indexMoments(run) {
         inFlight += (run.kind[i - 1] === KIND.SEND ? 1 : 0) - ending[i - 1];
         const latencies = (run.at[i] - run.at[i - 1]) / usual;
         const seconds = FLIGHT_SECONDS * (latencies < 1 ? latencies : 1 + 0.3 * Math.log2(latencies));
-        const least = run.calls.has(i) && !isQuietCall(run, i) ? callSeconds : RECORD_SECONDS;
+        const isToldCall = run.calls.has(recordToldAt(run, i)) && !isQuietCall(run, i);
+        const least = isToldCall ? callSeconds : RECORD_SECONDS;
         run.moment[i] = run.moment[i - 1] + Math.max(least, inFlight > 0 ? seconds : Math.min(QUIET_SECONDS, seconds));
         const cause = run.cause[i];
         if ((run.kind[i] === KIND.RECEIVE || run.kind[i] === KIND.LOST) && cause >= 0) {
@@ -218,7 +219,9 @@ function openingMoment(run) {
     if (app.difference || run.violations.length > 0) {
         return momentOf(run, firstPlace());
     }
-    const steps = entriesOf(run).slice(0, 400), shown = steps.filter(({ from }) => run.kind[from] === KIND.SEND || run.calls.has(from)).slice(0, 40);
+    const steps = entriesOf(run).slice(0, 400);
+    const shown = steps.filter(({ all: [i] }) => run.kind[i] === KIND.SEND || run.calls.has(i))
+        .slice(0, 40);
     const step = shown[Math.floor(shown.length / 2)] ?? steps[Math.floor(steps.length / 2)];
     if (!step) {
         return 0;

@@ -60,7 +60,8 @@ function indexOfViolation(run, violation) {
         return -1; /* only the rest of the run could show it */
     }
     if (index < 0 || run.at[index] >= at) {
-        return index;
+        const call = run.calls.get(index); /* a wait that never ends begins at its step */
+        return !isSafety(violation) && call?.hasWaited ? call.step ?? index : index;
     }
     const next = Math.min(firstAtLeast(run.at, at, index, run.count), run.count - 1);
     return firstAtLeast(run.at, run.at[next] + 1, next, run.count) - 1;
@@ -384,8 +385,7 @@ function indexRowsOfRecords(run, owners) {
         }
     }
     for (let i = 0; i < run.count && run.callEnds.size > 0; i++) {
-        const isStep = run.kind[i] === KIND.TIMER && run.what[run.whatOf[i]].label === 'step';
-        const row = isStep ? run.eventRow.get(run.cause[i])
+        const row = isStep(run, i) ? run.eventRow.get(run.cause[i])
             : run.processes.get(run.node[i])?.get(owners.get(i));
         if (row !== undefined) {
             run.eventRow.set(i, row);

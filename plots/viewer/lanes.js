@@ -217,7 +217,7 @@ function drawSpans(chart) {
         if (right - left >= 1.5) {
             bars[kind].push(i, left, right);
         } else {
-            addCoverage(cover[kind], chart, node, left, right);
+            addCoverage(cover[kind], chart, i, kind, left, right);
         }
     }
     const names = [...new Set(shown)].length <= 400 && lane >= 12;
@@ -227,9 +227,12 @@ function drawSpans(chart) {
     }
 }
 
-function addCoverage(cover, chart, node, left, right) {
-    const column = Math.floor(left);
-    const columns = cover.get(node) ?? cover.set(node, new Float32Array(Math.ceil(chart.width) + 8)).get(node);
+/* cover: y of a row -> { node, columns }. The rows of a low lane have the same y. */
+function addCoverage(cover, chart, span, kind, left, right) {
+    const { spans } = chart.run, node = spans.node[span], column = Math.floor(left);
+    const y = rowY(chart, node, spans.row[span], kind);
+    const { columns } = cover.get(y) ??
+        cover.set(y, { node, columns: new Float32Array(Math.ceil(chart.width) + 8) }).get(y);
     const share = Math.min(right, column + 1) - left;
     if (column >= 0 && column < columns.length - 1) {
         columns[column] += share;
@@ -262,15 +265,21 @@ function eventY(chart, index) {
     return row === undefined ? chart.y(node) : rowY(chart, node, row, 'call');
 }
 
+/* A bar is thinner than `high` if the rows of its lane are close together. */
+function thicknessOf({ run, lane }, node, kind, high) {
+    const rows = run.rows[node];
+    return kind !== 'leads' && lane >= 20 && rows > 1 ? Math.min(high, lane * 0.7 / rows) : high;
+}
+
 function drawCoverage(chart, cover, kind) {
     const { pen } = chart, { colour, high } = barLook(chart, kind);
     pen.fillStyle = colour;
-    for (const [node, columns] of cover) {
-        const y = rowY(chart, node, 0, kind);
+    for (const [y, { node, columns }] of cover) {
+        const thick = thicknessOf(chart, node, kind, high);
         for (let x = 0; x < columns.length; x++) {
             if (columns[x] > 0.004) {
                 pen.globalAlpha = Math.min(1, 0.12 + columns[x]);
-                pen.fillRect(x, y - high / 2, 1, high);
+                pen.fillRect(x, y - thick / 2, 1, thick);
             }
         }
     }
@@ -279,12 +288,10 @@ function drawCoverage(chart, cover, kind) {
 
 function drawBars(chart, bars, kind, names) {
     const { pen, run, lane } = chart, { colour, high } = barLook(chart, kind), spans = run.spans;
-    const many = lane >= 20;
     for (let k = 0; k < bars.length; k += 3) {
         const i = bars[k], left = bars[k + 1], right = bars[k + 2], node = spans.node[i];
         const y = rowY(chart, node, spans.row[i], kind);
-        const rows = run.rows[node];
-        const thick = kind !== 'leads' && many && rows > 1 ? Math.min(high, lane * 0.7 / rows) : high;
+        const thick = thicknessOf(chart, node, kind, high);
         if (!isOnScreen(chart, y)) {
             continue;
         }

@@ -132,7 +132,8 @@ function drawPipe(pen, run, area, pipe, box) {
     pen.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
     pen.stroke();
     const state = pipe.bytes === 0 ? 'empty' : pipe.bytes >= PIPE_CAPACITY ? 'full' : countOf(pipe.bytes, 'byte');
-    writeClear(pen, `${pipe.name}${pipe.isRemoved ? ' (removed)' : ''}: ${state}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
+    const name = `${nameOfPipe(run, pipe)}${pipe.isRemoved ? ' (removed)' : ''}`;
+    writeClear(pen, `${name}: ${state}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
 }
 
 function drawMemory(pen, run, area, memory, box) {
@@ -211,23 +212,22 @@ function callsAgain(run, node, process, index) {
 /* "node,process" -> the last record that shows that the process has not ended before it. */
 function lastSignsOfLife(run) {
     if (!run.lastSignsOfLife) {
-        run.lastSignsOfLife = new Map([...run.calls].map(([i, { node, process }]) => [`${node},${process}`, i]));
-        for (let i = run.kind.indexOf(KIND.PROCESS); i >= 0; i = run.kind.indexOf(KIND.PROCESS, i + 1)) {
-            const key = `${run.node[i]},${indexOfClient(run, run.node[i], Number(fieldOf(run, i, 'process')), i)}`;
-            if (run.what[run.whatOf[i]].label !== 'ENDED') {
-                run.lastSignsOfLife.set(key, Math.max(i, run.lastSignsOfLife.get(key) ?? -1));
-            }
-        }
+        run.lastSignsOfLife = new Map([...ownersOfRecords(run)]
+            .filter(([i]) => run.what[run.whatOf[i]].label !== 'ENDED')
+            .map(([i, process]) => [`${run.node[i]},${process}`, i]));
     }
     return run.lastSignsOfLife;
 }
 
 /* Has a crash ended this process, which has made no call since? A child never starts again. No record says that another
- * process does, but a whole run shows it later, unless the process has no records at all. */
+ * process does, but a whole run shows it later, unless the process has no records at all.
+ * The records that list the processes of a crash follow it, so only a record after the
+ * recovery counts. */
 function hasEndedInCrash(run, node, process, index) {
     const crash = run.faults.findLast((fault) => fault.what === 'down' && fault.node === node && !fault.isLate && fault.from <= index);
     const key = `${node},${process}`, started = run.processNames.get(key)?.findLast(({ since }) => since <= run.number[index])?.since;
-    return crash !== undefined && (started > 0 ? started < run.number[crash.from] : !isPartOfRun(run) && lastSignsOfLife(run).get(key) < crash.from);
+    return crash !== undefined && (started > 0 ? started < run.number[crash.from]
+        : !isPartOfRun(run) && lastSignsOfLife(run).get(key) <= crash.to);
 }
 
 function drawProcess(pen, run, area, process, state, isBad, index) {
@@ -235,7 +235,8 @@ function drawProcess(pen, run, area, process, state, isBad, index) {
     const last = lastSteps(run).get(`${area.node},${process}`);
     const step = run.at[index] >= last?.since && !callsAgain(run, area.node, process, index) ? last.step : '';
     const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || step === 'ENDED' || (state ? state.hasEnded : hasEndedInCrash(run, area.node, process, index));
-    const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : (call && wordOfCall(call)) || (step === 'WAITS' ? 'waits' : '');
+    const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : isUndecided(call, index) ? ''
+        : (call && wordOfCall(call)) || (step === 'WAITS' ? 'waits' : '');
     pen.fillStyle = hasEnded ? colours.panel : word ? colours.wait : colours.paper;
     pen.beginPath();
     pen.arc(x, y, radius, 0, 2 * Math.PI);
@@ -360,7 +361,8 @@ function drawCall(pen, run, area, system, boxes, index, taken) {
     const port = portOf(object, box, place, isReading), edge = edgeOf(place, port), isAcross = object.kind === 'pipe' && (place.x < area.middle) === isReading;
     const bend = isAcross ? box.height * 3.4 : isLock ? LOCK_BEND * area.size : 0, isWaiting = call.isRequest && (isReading || isLock);
     const middle = drawArrow(pen, isReading ? port : edge, isReading ? edge : port, isReading ? -bend : bend, isWaiting ? colours['wait-edge'] : colours.hold, 3, area.size);
-    const text = label(request, call.isRequest ? null : call, file);
+    const text = isUndecided(call, system.index) ? ''
+        : label(request, call.isRequest ? null : call, file);
     if (text) {
         placeText(pen, { taken, width: area.left + area.width, height: area.height, size: area.size }, text, middle.x, middle.y - area.size, isWaiting ? colours.muted : colours.hold, area.size, '650');
     }

@@ -62,14 +62,14 @@ function entryKey(run, index) {
  * same: key -> the last entry with it, its position, and the nodes that it names. after: the position of the last entry that
  * happened before the record. Returns the position of the entry that tells the record; the first one has 1. */
 function addToStory(run, index, entries, same, after) {
-    const key = entryKey(run, index), last = same.get(key);
+    const told = recordToldAt(run, index), key = entryKey(run, told), last = same.get(key);
     const { isMessage } = run.what[run.whatOf[index]], named = isMessage ? run.peer[index] : run.node[index];
     if (last && !last.named.has(named) && (isMessage ? last.position >= after : last.position > after)) {
         last.entry.all.push(index);
         last.named.add(named);
         return last.position;
     }
-    const entry = { from: index, all: [index] };
+    const entry = { from: index, all: [told] };
     entries.push(entry);
     if (key !== null) {
         same.set(key, { entry, position: entries.length, named: new Set([named]) });

@@ -10,7 +10,8 @@ const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
-    'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow', 'portOf');
+    'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow', 'portOf',
+    'isUndecided');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -341,7 +342,73 @@ function labelsCountAllProcesses() {
         'the label of a node counts the processes that it does not name');
 }
 
-module.exports = { objectsHaveRoom, onlyLocksHaveHolders, labelsCountAllProcesses,
+function thinBarsStayInTheirRow() {
+    const run = runOfProcesses('shared_memory', 'p:attach("x", "rw")',
+        'local x = p:attach("x", "rw") p:sleep("20us") p:write(x, 0, 1)');
+    const { drawSpans, rowY, view } = loadViewer('drawSpans', 'rowY', 'view'), middles = new Set();
+    Object.assign(view, { from: 1e4, to: 3e4 });
+    const pen = { fillRect: (x, y, width, height) => middles.add(y + height / 2) };
+    const chart = { pen, run, lane: 100, shown: [0], laneOf: [0], width: 400, height: 200,
+        x: (at) => 100 + at / 200, y: () => 100 };
+    drawSpans(chart);
+    equal([...middles], [rowY(chart, 0, 1, 'call')], 'a thin bar is in the row of its process');
+}
+
+function listedProcessesStayEnded() {
+    const waits = 'function(p) local m = p:mutex("m") p:lock(m) p:sleep("2ms") p:unlock(m) end';
+    const run = runOfKeys(`nodes = 1, run = channel.shared_memory {}, preempt = false,
+        faults = { at("1ms", crash(0, { lasts = "1ms" })) }, processes = {
+        process(0, { on_recover = true }, ${waits}), process(0, ${waits}),
+        process(0, { on_recover = true }, function(p) p:sleep("2ms") p:note("here") end) }`);
+    equal([0, 1, 2].map((process) => viewer.hasEndedInCrash(run, 0, process, run.faults[0].to)),
+        [false, true, false], 'the list of the processes at a crash is no sign of life');
+}
+
+function blockedWritesAreNotInThePipe() {
+    const run = runOfProcesses('pipe', `local r, w = p:pipe() p:write(w, ("x"):rep(65536))
+        p:fork(function(c) c:read(r, 100) c:sleep("2ms") c:read(r, 3996) c:sleep("2ms") end)
+        p:sleep("1ms") p:write(w, "yyy")`);
+    const pipeBefore = (time) => objectsAt(run, run.at.findLastIndex((at) => at < time))
+        .map((pipe) => [pipe.bytes, viewer.contentOf(pipe)])[0];
+    equal([pipeBefore(2e6), pipeBefore(3e6)], [[65436, '…'], [61443, '…yyy']],
+        'a blocked write is in the pipe only when there is room');
+}
+
+function waitsAreToldWhenTheyBegin() {
+    const uses = 'local s = p:semaphore("s", 2) p:wait(s) p:sleep("1ms") p:post(s)';
+    const run = runOfProcesses('shared_memory', uses, uses, uses);
+    const rows = viewer.entriesOf(run).slice(0, 3), wait = run.calls.get(rows[2].all[0]);
+    equal(rows.map(({ from, all }) =>
+        [viewer.tellRecords(run, all).text, viewer.systemShownAt(run, from).objects[0].count]),
+    [['passes semaphore s', 1], ['passes semaphore s', 0], ['waits for semaphore s', 0]],
+    'no process waits for a semaphore above 0');
+    equal(rows.map(({ from }) => viewer.isUndecided(wait, from)), [true, true, false],
+        '... nor does the stage show that');
+    const locks = (order) => `for name in ("${order}"):gmatch(".") do p:lock(p:mutex(name)) end`;
+    const deadlock = runOfProcesses('shared_memory', locks('mn'), locks('nm'));
+    equal(viewer.entriesOf(deadlock).slice(2, 5).map(({ all, violations }) =>
+        (violations ? 'deadlock' : viewer.tellRecords(deadlock, all).text)),
+    ['waits for mutex n', 'waits for mutex m', 'deadlock'], 'a deadlock follows its waits');
+}
+
+function unknownObjectsAreNoMutexes() {
+    const run = runOfKeys(`nodes = 1, run = channel.shared_memory {}, processes = { process(0,
+        function(p) local s = p:semaphore("s", 1) p:sleep("2ms") p:wait(s) p:post(s) end) }`,
+    '--from', '1ms');
+    equal(toldOf(run).map(({ text }) => text).filter((text) => text.includes('descriptor')),
+        ['acquires the descriptor', 'releases the descriptor'], 'an unknown object is not locked');
+}
+
+function pipesOfOneNodeDiffer() {
+    const run = runOfProcesses('pipe', 'for _ = 1, 12 do p:write(select(2, p:pipe()), "x") end');
+    equal(sentencesOf(run, /writes/).map((text) => /the (.*)/.exec(text)[1]).filter((_, i) =>
+        i < 4 || i === 11), ['1st pipe', '2nd pipe', '3rd pipe', '4th pipe', '12th pipe'],
+    'the story tells the pipes of a node apart');
+}
+
+module.exports = { thinBarsStayInTheirRow, listedProcessesStayEnded, blockedWritesAreNotInThePipe,
+    waitsAreToldWhenTheyBegin, unknownObjectsAreNoMutexes, pipesOfOneNodeDiffer,
+    objectsHaveRoom, onlyLocksHaveHolders, labelsCountAllProcesses,
     arrowsEndOutsideProcesses,
     processesCoverNoObject, labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
