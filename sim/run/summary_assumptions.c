@@ -685,10 +685,10 @@ static void put_wrong_request(page *p, const scenario *s, const run_result *r)
                     wrong->line > 0 ? "" : " from the component above", wrong->reason);
     if (wrong->line > 0) {
         g_string_append_printf(words,
-                               ". This is a mistake of the scenario, so verdicts and metrics say "
-                               "little about the lock: request() in line %d ignores that a node "
-                               "has at most one request or one lock for a resource. Use processes "
-                               "with p:lock(), or lock_clients, instead",
+                               ". From this record on, the run says little about the lock: "
+                               "request() in line %d does not check what the node holds or waits "
+                               "for, and processes do not wait for it. Use only processes with "
+                               "p:lock(), or lock_clients",
                                wrong->line);
     }
     put_remark(p, "wrong_request", "wrong request", g_string_free(words, FALSE));

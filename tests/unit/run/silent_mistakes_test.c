@@ -256,7 +256,8 @@ Test (silent_mistakes, a_request_that_a_lock_does_not_allow_is_a_remark_with_its
         outcome o = after_acquire(cases[i][0], cases[i][1]);
         const char *found = o.result->remarks;
         cr_expect(strstr(found, cases[i][2]) && strstr(found, cases[i][3]) &&
-                      strstr(found, "mistake of the scenario") && !strstr(found, "ignored_answer"),
+                      strstr(found, "says little about the lock") &&
+                      !strstr(found, "ignored_answer"),
                   "%zu: %s", i, found);
         outcome_clear(&o);
     }

@@ -1362,6 +1362,18 @@ Test (summary, a_run_without_verdicts_names_the_properties_that_fit) {
     outcome_clear(&o);
 }
 
+static void only_first_has(const char *const *texts, size_t count, const char *words)
+{
+    for (size_t i = 0; i < count; i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        GString *text = g_string_new(NULL);
+        summary_append(o.scenario, o.result, false, text);
+        cr_expect_eq(strstr(text->str, words) != NULL, i == 0, "%s", text->str);
+        g_string_free(text, TRUE);
+        outcome_clear(&o);
+    }
+}
+
 #define GRANTS_ALL(keys)                                                                           \
     "return scenario { nodes = 2, workload = lock_clients { entries = 2, think = '1ms', " keys     \
     " }, run = algorithm { name = 'a', provides = 'mutex', on_request = { RELEASE = function() "   \
@@ -1377,28 +1389,14 @@ Test (summary, says_that_clients_that_never_compete_hardly_test_a_lock) {
          "on_request = { RELEASE = function(me) if me.id == 0 then pass(me) end end, "
          "ACQUIRE = function(me) if me.id == 0 then me:indicate('GRANTED') end end }, "
          "on_message = { TOKEN = function(me) me:indicate('GRANTED') end } } {} }"};
-    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
-        outcome o = perform(texts[i], 1, NULL);
-        GString *text = g_string_new(NULL);
-        summary_append(o.scenario, o.result, false, text);
-        cr_expect_eq(strstr(text->str, words) != NULL, i == 0, "%s", text->str);
-        g_string_free(text, TRUE);
-        outcome_clear(&o);
-    }
+    only_first_has(texts, G_N_ELEMENTS(texts), words);
 }
 
 Test (summary, says_that_clients_without_hold_hardly_test_a_lock) {
     static const char words[] = "no client has held a resource for any time";
     static const char *const texts[] = {GRANTS_ALL("clients = { 1 }"),
                                         GRANTS_ALL("clients = { 1 }, hold = '1ms'")};
-    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
-        outcome o = perform(texts[i], 1, NULL);
-        GString *text = g_string_new(NULL);
-        summary_append(o.scenario, o.result, false, text);
-        cr_expect_eq(strstr(text->str, words) != NULL, i == 0, "%s", text->str);
-        g_string_free(text, TRUE);
-        outcome_clear(&o);
-    }
+    only_first_has(texts, G_N_ELEMENTS(texts), words);
 }
 
 #define LOCAL_REGISTER(nodes, keys)                                                                \
