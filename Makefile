@@ -192,7 +192,7 @@ lecture: all ## all lessons in one page, lecture.html, and those of the textbook
 	    echo "  $(abspath $(BUILD_DIR))/$$folder.html" || exit 1; done
 
 # Open MPI is tested if it is installed.
-MPI_TESTED := $(if $(strip $(INSTRUMENTS)),,$(if $(filter test,$(goals)),$(if \
+MPI_TESTED := $(if $(strip $(INSTRUMENTS)),,$(if $(filter test soak,$(goals)),$(if \
     $(shell command -v mpicc && command -v mpirun),$(BUILD_DIR)/dasim-mpi)))
 
 # If this machine has compiled the simulator for pages, it must link and be as new as dasim.
@@ -230,7 +230,7 @@ mpi: all $(BUILD_DIR)/dasim-mpi ## build dasim-mpi: sweeps on many machines (nee
 
 # The unit tests that include tests/unit/random_cases.h.
 UNIT_SOAKED := $(addprefix $(BUILD_DIR)/unit/,check export)
-soak: all $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 runs of each scenario in tests/soak (SEEDS=1..N)
+soak: all $(MPI_TESTED) $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 runs of each scenario in tests/soak (SEEDS=1..N)
 	$(Q)for program in $(UNIT_SOAKED); do BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' \
 	    ALL_CASES=1 $$program || exit 1; done
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' SRC='$(CURDIR)' SEEDS='$(or $(SEEDS),1..100000)' \
