@@ -173,7 +173,7 @@ Test (plot, names_of_properties_give_harmless_and_different_files) {
     first->seeds = g_array_set_size(g_array_new(FALSE, TRUE, sizeof(uint64_t)), 1);
     GArray *shares = g_array_new(FALSE, FALSE, sizeof(report_share));
     for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        report_share share = {names[i], names[i], 0, {.count = 1, .runs = 1}, 0.025, 1};
+        report_share share = {names[i], names[i], 0, {.count = 1, .runs = 1}, share_estimate(1, 1)};
         g_array_append_val(shares, share);
     }
     GPtrArray *plots = plots_of(a, &(plot_choice){.shares = shares}, NULL);
