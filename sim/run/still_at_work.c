@@ -155,17 +155,32 @@ static bool log_lacks_leader(const world *w)
     return false;
 }
 
-/* Do the answers of some node arrive within `timeout` (ns on the clock of `node`) only by luck? */
-static bool needs_luck(const world *w, uint32_t node, int64_t timeout)
+/* Do the answers of some node arrive within `timeout` (ns on the clock of `node`) only by luck?
+ * `in_order`: see round_trip_in_order(). */
+static bool needs_luck(const world *w, uint32_t node, int64_t timeout, int64_t in_order)
 {
     int64_t limit = world_simulated_duration(w, node, timeout);
     for (uint32_t i = 0; i < world_nodes(w) && !world_is_interrupted(w); i++) {
-        if (is_active(w, i) && are_connected(w, node, i) &&
-            round_trip(w, node, i, UINT64_MAX / 2) >= limit && round_trip(w, node, i, 0) < limit) {
+        if (!is_active(w, i) || !are_connected(w, node, i)) {
+            continue;
+        }
+        int64_t fastest = round_trip(w, node, i, 0),
+                median = round_trip(w, node, i, UINT64_MAX / 2);
+        if (fastest < limit && fastest < median && MAX(median, in_order) >= limit) {
             return true;
         }
     }
     return false;
+}
+
+/* On a FIFO link, a message also waits for slower ones before it, so only the run shows the median
+ * round trip. 0: the links are not FIFO. */
+static int64_t round_trip_in_order(const execution *x)
+{
+    const metrics *m = x->result->metrics;
+    bool is_fifo = x->scenario->world.network.usual.fifo;
+    int64_t median = m && is_fifo ? histogram_quantile(m->delay, 500000) : 0;
+    return duration_after(median, median);
 }
 
 /* Most answers miss a timeout, such as a lease, but each further attempt can be fast enough. */
@@ -176,11 +191,12 @@ static bool can_be_lucky(const execution *x)
     if (x->scenario->has_settle || !world_look_ahead(w).has_timers) {
         return false;
     }
+    const int64_t in_order = round_trip_in_order(x);
     for (uint32_t i = 0; i < x->scenario->world.stack_size; i++) {
         int64_t timeout = component_timeout(&x->scenario->world.stack[i]);
         for (uint32_t node = 0; timeout > 0 && node < world_nodes(w); node++) {
             if (is_active(w, node) && settling_client_waits(s, node) &&
-                needs_luck(w, node, timeout)) {
+                needs_luck(w, node, timeout, in_order)) {
                 return true;
             }
         }

@@ -74,3 +74,16 @@ Test (clocks_and_links, a_grant_can_still_arrive_within_its_lease_by_luck) {
     expect_verdict(SLOW_GRANTS("uniform('249ms', '400ms')", "settle = '30s'"), name,
                    VERDICT_VIOLATED);
 }
+
+#define IN_ORDER(latency, more)                                                                    \
+    "return scenario { nodes = 3, run = mutex.coordinator { lease = '150ms', request_timeout = "   \
+    "'10ms' }, workload = lock_clients { clients = { 1, 2 } }, duration = '3s', "                  \
+    "links = { latency = " latency ", fifo = true }, " more " }"
+
+/* The median round trip of the latencies alone is 139 ms. */
+Test (clocks_and_links, a_grant_that_waits_for_slower_messages_needs_luck_too) {
+    static const char name[] = "every_request_granted";
+    expect_verdict(IN_ORDER("exponential('100ms')", ""), name, VERDICT_INCONCLUSIVE);
+    expect_verdict(IN_ORDER("exponential('20ms')", "faults = { at('1s', crash(0)) }"), name,
+                   VERDICT_VIOLATED);
+}
