@@ -177,6 +177,26 @@ static int64_t calm_since(const world *w)
     return world_worked_until(w) < INT64_MAX ? world_worked_until(w) : world_now(w) / 2;
 }
 
+/* Counts all relapses of the node since the last disturbance: the first one is closest to their
+ * cause. */
+static GString *relapse_words(const leader_agreement *self, const relapse *last)
+{
+    const relapse *all = (const relapse *)(const void *)self->spans.relapses->data, *first = last;
+    uint32_t count = 0;
+    for (guint i = self->spans.relapses->len; i-- > 0;) {
+        first = all[i].node == last->node ? &all[i] : first;
+        count += all[i].node == last->node;
+    }
+    GString *text = g_string_new(NULL);
+    g_string_printf(text,
+                    "the leader does not last: from %s to %s, node %" PRIu32
+                    " stops naming node %" PRIu32 " as its leader %" PRIu32
+                    " times, also after faults have stopped",
+                    duration_format(first->moment.at).text, duration_format(last->moment.at).text,
+                    last->node, leadership_highest(self->history), count);
+    return text;
+}
+
 /* Judges the node with the last relapse, from the time on when faults stop. It has come to rest if
  * it has kept its leader for more than twice as long as between any two of them. */
 static void judge_relapses(const leader_agreement *self, const world *w, run_end end,
@@ -194,15 +214,8 @@ static void judge_relapses(const leader_agreement *self, const world *w, run_end
         }
     }
     if (count >= RELAPSES_MIN && (world_now(w) - last->moment.at) / 2 <= longest) {
-        GString *reason = g_string_new(NULL);
-        g_string_printf(reason,
-                        "the leader does not last: node %" PRIu32 " stops naming node %" PRIu32
-                        " as its leader %" PRIu32 " times after faults have stopped, first at "
-                        "%s and last at %s",
-                        last->node, leadership_highest(self->history), count,
-                        duration_format(first->moment.at).text,
-                        duration_format(last->moment.at).text);
-        *result = finding_at_end(end, first->moment.record, first->moment.at, reason);
+        *result =
+            finding_at_end(end, first->moment.record, first->moment.at, relapse_words(self, last));
     }
 }
 

@@ -956,6 +956,21 @@ Test (settle, a_leader_must_last_although_the_workload_never_ends) {
     outcome_clear(&o);
 }
 
+/* The changes begin soon after the crash, and repeat every 18 ms. */
+Test (settle, the_reason_counts_all_changes_of_the_leader) {
+    outcome o = perform(
+        "return scenario { nodes = 4, run = mutex.coordinator { request_timeout = '3ms', "
+        "alive_timeout = '26ms', epochs = true, election = election.bully { timeout = '5ms' } }, "
+        "links = { latency = '3ms' }, workload = lock_clients { clients = { 0, 1 }, think = "
+        "'10ms', hold = '50ms', entries = 1 }, faults = { at('13ms', crash(3)) }, "
+        "settle = '100ms' }",
+        1, NULL);
+    const char *reason = verdict_of(&o, "agreement_on_leader")->finding.reason;
+    cr_expect(reason && strstr(reason, "from 45.0 ms to 12.1 s") && strstr(reason, " 671 times"),
+              "%s", reason);
+    outcome_clear(&o);
+}
+
 #define RARE_LONG_DELAYS(settle)                                                                   \
     "return scenario { nodes = 2, duration = '1s', settle = '" settle "', links = { latency = "    \
     "exponential('100ms') }, run = election.bully { failure_detector = "                           \
