@@ -147,14 +147,19 @@ static bool do_routes_multiply(const world *w)
     return world_route_links(w) > 1 && world_flood(w).messages > world_records(w) + COPIES_MIN;
 }
 
+/* A limit or an interrupt can come before the kernel gives up. */
+static bool is_time_stuck(const world *w)
+{
+    return world_events_at_instant(w) > MAX(world_events(w) / 2, 100000);
+}
+
 char *event_limit_words(const session *s, const char *advice)
 {
     uint64_t done = world_events(s->world);
     if (do_routes_multiply(s->world)) {
         advice = ", with a flood of copies in flight: " ROUTES_MULTIPLY;
     }
-    /* The limit can come before the kernel gives up. No `duration` helps then. */
-    const bool is_stuck = world_events_at_instant(s->world) > MAX(done / 2, 100000);
+    const bool is_stuck = is_time_stuck(s->world); /* no `duration` helps then */
     char *cause =
         is_stuck ? with_last_handler(
                        s, "most of them were at the same time, so simulated time does not advance")
@@ -191,6 +196,10 @@ char *interrupted_words(const session *s, int signal_number)
 {
     const module_failure *failure = world_failure(s->world);
     char *words = failure ? failure_words(s, failure) : busy_words(s);
+    if (words == NULL && is_time_stuck(s->world)) {
+        words = with_last_handler(
+            s, "most events were at the same time, so simulated time does not advance");
+    }
     words = words ? words : short_timer_words(s);
     char *all = g_strconcat(limit_words(signal_number), "interrupted before its end",
                             words ? ": " : NULL, words, NULL);
