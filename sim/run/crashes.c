@@ -142,9 +142,10 @@ static void describe(int number, const siginfo_t *info, void *context, char *tex
     } else if (number == SIGFPE) {
         snprintf(text, size, "it divided an integer by 0, or the most negative integer by -1");
     } else if (number == SIGILL || number == SIGTRAP) {
+        /* Compilers put such an instruction in place of code that is certain to fail. */
         snprintf(text, size,
-                 "it reached an invalid instruction; does a function end without "
-                 "`return`?");
+                 "it reached an invalid instruction; does it divide by 0, or does a function end "
+                 "without `return`?");
     } else if (number == SIGSYS) {
         snprintf(text, size, "it called the operating system (%s), which no module may do",
                  confine_call_name(info));
