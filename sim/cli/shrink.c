@@ -142,6 +142,11 @@ static int shrink_loaded(const shrink_options *o)
         return status;
     }
     int status = write_scenario(&r, o->seed);
+    if (r.unasked && o->property == NULL && status == EXIT_AS_EXPECTED) {
+        complain("the run violates %s, which has no expectation; the new scenario expects that it "
+                 "holds",
+                 r.unasked);
+    }
     if (r.doubt && status == EXIT_AS_EXPECTED) {
         complain("%s", r.doubt);
     }

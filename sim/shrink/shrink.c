@@ -748,6 +748,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         result->is_minimal = !is_over(&s);
         s.has_doubt = s.has_doubt && !is_known_to_work(&s);
         result->doubt = doubt_of(&s);
+        result->unasked = s.expected == EXPECT_ANY ? s.trial.property : NULL;
         char *text = finished_text(&s);
         result->text = draft_without_marks(text);
         g_free(text);

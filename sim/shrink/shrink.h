@@ -46,6 +46,7 @@ typedef struct shrink_result {
     char *text; /* of a scenario that fails; for g_free() */
     shrink_size before, after;
     const char *doubt; /* why `text` may fail for another reason than the first run; can be NULL */
+    const char *unasked; /* the violated property, if the first run had no expectation for it */
     uint64_t runs;
     bool is_minimal; /* no fault, client, entry or node can be removed. False: runs_max or a signal
                       * ended the search */
