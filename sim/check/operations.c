@@ -24,23 +24,14 @@ static const dasim_message *find_one(const dasim_algorithm *a, bool is_request,
     return NULL;
 }
 
-static const dasim_field *field_called(const dasim_message *o, const char *name)
-{
-    const dasim_field *f = o->fields;
-    while (f && f->name && strcmp(f->name, name) != 0) {
-        f++;
-    }
-    return f && f->name ? f : NULL;
-}
-
 bool operations_has_field(const dasim_message *o, const char *name)
 {
-    return field_called(o, name) != NULL;
+    return field_named(o->fields, name) != NULL;
 }
 
 bool operations_has_origin(const dasim_message *o)
 {
-    const dasim_field *f = o ? field_called(o, "origin") : NULL;
+    const dasim_field *f = o ? field_named(o->fields, "origin") : NULL;
     return f && !field_is_list(f) && f->values == NULL && f->type >= DASIM_U8 &&
            f->type <= DASIM_NODE;
 }
@@ -77,7 +68,7 @@ static bool is_counter(const dasim_field *fields, const char *name)
 static value_fields fields_named(const dasim_message *o, const char *name)
 {
     value_fields found = {0};
-    const dasim_field *whole = field_called(o, name);
+    const dasim_field *whole = field_named(o->fields, name);
     for (uint32_t i = 0; o->fields && i < PARTS_MAX && o->fields[i].name; i++) {
         const dasim_field *f = &o->fields[i];
         const char *rest = g_str_has_prefix(f->name, name) ? f->name + strlen(name) : "?";

@@ -150,16 +150,6 @@ static bool lacks_failed_cas(const dasim_algorithm *a, uint32_t request)
     return false;
 }
 
-static bool has_key(const dasim_message *request)
-{
-    for (const dasim_field *f = request ? request->fields : NULL; f && f->name; f++) {
-        if (strcmp(f->name, "key") == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* NULL: clients can send this request, or it is neither declared nor needed. */
 static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is_needed)
 {
@@ -169,9 +159,10 @@ static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is
     }
     bool is_declared = r && r->name;
     if (is_declared ? !takes_numbers(r, form->size) : is_needed) {
+        bool has_key = is_declared && field_named(r->fields, "key");
         return g_strdup_printf("the request %s = %s in %s%s", form->name, form->fields, a->name,
-                               has_key(r) ? ", without `key`; for keys, write processes with p:ask"
-                                          : "");
+                               has_key ? ", without `key`; for keys, write processes with p:ask"
+                                       : "");
     }
     uint32_t op = find_request(a, form->name, form->size);
     if (is_declared && form == &cas && lacks_failed_cas(a, op)) {

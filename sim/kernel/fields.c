@@ -212,6 +212,16 @@ uint32_t field_present(const void *block, size_t size, const dasim_field *fields
     return used < count ? (uint32_t)used : count;
 }
 
+const dasim_field *field_named(const dasim_field *fields, const char *name)
+{
+    for (const dasim_field *f = fields; f && f->name; f++) {
+        if (strcmp(f->name, name) == 0) {
+            return f;
+        }
+    }
+    return NULL;
+}
+
 const char *field_value_name(const dasim_field *field, int64_t value)
 {
     const char *const *name = field->values;

@@ -479,6 +479,8 @@ uint64_t field_length(const void *block, size_t size, const dasim_field *fields,
  * see `used` in dasim.h. A message can be shorter than its fields. */
 uint32_t field_present(const void *block, size_t size, const dasim_field *fields, uint32_t index,
                        uint32_t nodes, uint32_t resources);
+/* The field with this name; NULL: none. `fields` can be NULL. */
+const dasim_field *field_named(const dasim_field *fields, const char *name);
 /* The name that the field gives to this value; NULL: none. */
 const char *field_value_name(const dasim_field *field, int64_t value);
 /* The offset of fields[index], also if it is declared as DASIM_AFTER. */

@@ -183,11 +183,8 @@ bool history_list_has_field(const history *h, uint32_t list, const char *name)
     for (uint32_t i = 0; i < 2 * STACK_MAX; i++) {
         for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
             const declared *d = &h->declared[i / 2][i % 2][op];
-            const dasim_field *field = d->list == list ? d->message->fields : NULL;
-            for (; field && field->name; field++) {
-                if (strcmp(field->name, name) == 0) {
-                    return true;
-                }
+            if (d->list == list && field_named(d->message->fields, name)) {
+                return true;
             }
         }
     }

@@ -331,13 +331,11 @@ static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
 
 static void refuse_field_up(lua_State *L, const dasim_algorithm *a, const dasim_field *fields)
 {
-    for (; fields && fields->name; fields++) {
-        if (strcmp(fields->name, "up") == 0) {
-            fail_at(L, line_of_caller(L),
-                    "`up` is ambiguous: every node has it, and %s also declares a field with this "
-                    "name; choose another name for the field",
-                    a->name);
-        }
+    if (field_named(fields, "up")) {
+        fail_at(L, line_of_caller(L),
+                "`up` is ambiguous: every node has it, and %s also declares a field with this "
+                "name; choose another name for the field",
+                a->name);
     }
 }
 
