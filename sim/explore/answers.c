@@ -5,7 +5,6 @@
 #include "kernel/steps.h"
 #include "observe/names.h"
 #include "run/run.h"
-#include "script/scenario.h"
 
 #include <string.h>
 
@@ -75,13 +74,18 @@ void answers_add(answers *a, const world *w, const record *r)
     }
 }
 
+void answers_set_end(answers *a, int64_t end)
+{
+    a->until = a->is_whole ? INT64_MAX : end;
+}
+
 static void begin(void *self, const scenario *s, const world *w, uint64_t seed)
 {
+    (void)s;
     (void)w;
     (void)seed;
     answers *a = self;
     memset(a->seen, 0, sizeof a->seen);
-    a->until = a->is_whole ? INT64_MAX : s->duration;
     a->differs = false;
 }
 

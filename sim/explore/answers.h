@@ -17,8 +17,10 @@ void answers_free(answers *a); /* NULL is allowed */
 /* The next record of the run that was found. */
 void answers_add(answers *a, const world *w, const record *r);
 
-/* Has each node got the same answers in the last run that this has observed? Further ones may
- * follow after `duration`, unless the run that was found is whole. */
+/* The steps are over at this time of the observed runs, ns. From then on, open requests may get
+ * their answers, unless the run that was found is whole. */
+void answers_set_end(answers *a, int64_t end);
+/* Has each node got the same answers in the last run that this has observed? */
 struct run_observer answers_observer(answers *a);
 bool answers_are_repeated(const answers *a);
 

@@ -24,6 +24,8 @@ enum { EVENTS_PER_STEP = 4 };
 /* Runs that repeat a cycle with random numbers can be long. After so many events in all of them,
  * each attempt has only one seed; after twice as many, there is no further attempt. */
 enum { EVENTS_OF_CYCLE = 500000 };
+/* If a random run is cut after so many events at the same time, it can be stuck. */
+enum { EVENTS_AT_INSTANT = 500 };
 /* Limits of longer_run(). With this memory, a flood of messages ends early. */
 enum { LONGER_EVENTS = 500000, LONGER_MEMORY = 64 << 20 };
 
@@ -260,6 +262,15 @@ static void keep_failure(exploration *x, const trial *t, const char *draft)
     }
 }
 
+static void set_end_of_answers(const exploration *x, uint32_t attempt)
+{
+    schedule t = {0};
+    if (x->result.answers && schedule_make(&t, x, attempt)) {
+        answers_set_end(x->result.answers, schedule_end(x, &t));
+    }
+    g_free(t.at);
+}
+
 /* Does the draft fail as the search says? `text` can be NULL. */
 static bool fails_alike(const exploration *x, trial *t, const char *text)
 {
@@ -295,6 +306,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
     const module_failure *failure = world_failure(x->world);
     t.module = failure ? *failure : t.module;
     trial_begin(&t);
+    set_end_of_answers(x, attempt);
     char *text = counterexample_text(x, x->scenario, attempt, t.seed);
     bool same = fails_alike(x, &t, text);
     while (text && !same && t.seed < seeds && (ends || t.all_events < EVENTS_OF_CYCLE) &&
@@ -406,6 +418,9 @@ static const char *detail_of(const run_result *r, const char *violated)
     return r->status == RUN_CALLBACK ? r->explanation : NULL;
 }
 
+/* In place of a property: time does not advance in the run. */
+static const char a_standstill[] = "a standstill";
+
 /* "`dasim run lock.lua --seed 4` violates mutual_exclusion" */
 static char *words_for(const exploration *x, uint64_t seed, const char *violated)
 {
@@ -421,6 +436,8 @@ static char *words_for(const exploration *x, uint64_t seed, const char *violated
     summary_append_command(x->scenario, seed, false, text);
     if (violated == a_failure) {
         g_string_append(text, "` fails");
+    } else if (violated == a_standstill) {
+        g_string_append(text, "` is stuck at one instant");
     } else {
         g_string_append_printf(text, "` violates %s", violated);
     }
@@ -481,6 +498,34 @@ static void note_undecided(const exploration *x, const run_result *r)
     }
 }
 
+/* A search assumes that each message arrives in the end. That is wrong if time stands still, for
+ * example because a timer of 0 is armed again and again. Only liveness depends on it. */
+static bool can_be_stuck(const exploration *x, const run_result *r)
+{
+    bool has_liveness = false;
+    for (guint i = 0; i < x->expected->len; i++) {
+        has_liveness |= ((const property *)x->expected->pdata[i])->liveness;
+    }
+    return has_liveness && r && r->status == RUN_LIMIT &&
+           world_events_at_instant(r->world) > EVENTS_AT_INSTANT;
+}
+
+/* Sets the doubt if time does not advance in a longer run of `s` either. Frees `s`. */
+static void doubt_if_stuck(exploration *x, scenario *s, uint64_t seed)
+{
+    run_result *r = longer_run(x, s, seed);
+    if (r && world_seems_stuck(r->world)) {
+        char *words = words_for(x, seed, a_standstill);
+        g_snprintf(x->doubt, sizeof x->doubt,
+                   "%s, but the search assumes that time advances; look for a timer of 0, or a "
+                   "message without latency, that repeats for ever",
+                   words);
+        g_free(words);
+    }
+    run_result_free(r);
+    scenario_free(s);
+}
+
 /* The first of the random runs that violates this property; `wanted` is NULL: any. Returns its
  * description, or NULL if there is none. `detail` can be NULL; it gets a copy of detail_of(). */
 static char *violating_run(exploration *x, catalogue *modules, const char *wanted,
@@ -497,6 +542,7 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
     scenario_files *files = scenario_files_new();
     scenario *s = load_again(x, files, 1, modules, keeps_requests);
     char *words = NULL;
+    bool looks_for_standstill = !wanted && !x->doubt[0];
     for (uint64_t seed = 1, last = RANDOM_RUNS; s && seed <= last && words == NULL; seed++) {
         run_result *r = run_scenario(s, seed, &next, NULL);
         if (r && r->events > options.events) {
@@ -511,6 +557,10 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
             last = seed; /* longer runs take time, so there is only one */
             run_result_free(longer);
             scenario_free(again);
+        }
+        if (looks_for_standstill && !violated && can_be_stuck(x, r)) {
+            looks_for_standstill = false; /* longer runs take time */
+            doubt_if_stuck(x, load_again(x, files, seed, modules, keeps_requests), seed);
         }
         if (options.events > RANDOM_EVENTS && !may_try_more(x)) {
             last = seed;

@@ -141,7 +141,7 @@ static int64_t latency_of(const exploration *x, const schedule *t, uint32_t from
 /* Messages that do not arrive in this run do it directly after its last step. */
 static int64_t delay_of(const exploration *x, const schedule *t, const search_message *m)
 {
-    const int64_t after = t->at[x->result.steps->len - 1] + t->gap;
+    const int64_t after = schedule_end(x, t);
     const int64_t latency =
         schedule_is_overdue(x, m)
             ? schedule_latency_before_wait(x, t, m)

@@ -300,6 +300,11 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
     return is_possible && (!s->is_strict || is_allowed(x, s));
 }
 
+int64_t schedule_end(const exploration *x, const schedule *t)
+{
+    return t->at[x->result.steps->len - 1] + t->gap;
+}
+
 bool schedule_waits(const exploration *x, const schedule *t, guint i)
 {
     return (schedule_joins_next(x, t, i) || (i > 0 && schedule_joins_next(x, t, i - 1))) &&

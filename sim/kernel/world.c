@@ -324,6 +324,11 @@ uint64_t world_events_at_instant(const world *w)
     return w->g.at_instant;
 }
 
+bool world_seems_stuck(const world *w)
+{
+    return w->g.at_instant > 100000 && w->g.at_instant > w->g.events / 2;
+}
+
 uint64_t world_events(const world *w)
 {
     return w->g.events;

@@ -397,6 +397,7 @@ uint32_t world_crashed_in_sync(const world *w);
 bool world_has_synced(const world *w);            /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);            /* number of events that have been handled */
 uint64_t world_events_at_instant(const world *w); /* the last ones, all at the same time */
+bool world_seems_stuck(const world *w);           /* these are very many, and most of all events */
 uint64_t world_records(const world *w);           /* number of the last record */
 /* For drivers: the record that has led to the present event; 0: none. */
 uint64_t world_cause(const world *w);

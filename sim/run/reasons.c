@@ -154,7 +154,7 @@ char *event_limit_words(const session *s, const char *advice)
         advice = ", with a flood of copies in flight: " ROUTES_MULTIPLY;
     }
     /* The limit can come before the kernel gives up. No `duration` helps then. */
-    const bool is_stuck = world_events_at_instant(s->world) > MAX(done / 2, 100000);
+    const bool is_stuck = world_seems_stuck(s->world);
     char *cause =
         is_stuck ? with_last_handler(
                        s, "most of them were at the same time, so simulated time does not advance")
