@@ -71,32 +71,6 @@ static void take_answer(const processes *self, world *w, uint32_t id, const dasi
     process_answer(self, w, id, 0);
 }
 
-/* Two calls that fail in the end can help another process while they wait: a p:open() is the other
- * end of its pipe, and a wait for a condition leaves its monitor free. If a process has made an
- * attempt that needs this help, its next one can come at the right time. So the wait is a change.
- * Each attempt counts only once, because its process can have given up. */
-static void note_meeting(const processes *self, world *w, uint32_t id, const operation *o)
-{
-    bool opens = o->call == DASIM_OPEN;
-    bool can_fail = o->timeout >= 0 || o->flags & (opens ? DASIM_CALL_NONBLOCK : DASIM_WAIT_TRY);
-    if (!can_fail || !(opens || o->call == DASIM_WAIT)) {
-        return;
-    }
-    uint64_t name = UINT64_C(1) << (opens ? process_name_checksum(o->text, o->size)
-                                          : process_name_checksum(o->name, SIZE_MAX));
-    uint64_t needs = o->size == 0 ? name : 0, offers = name & ~needs;
-    if (opens) { /* the value is 0 to read, 1 to write */
-        needs = name << (o->value & 1);
-        offers = name << (~o->value & 1);
-    }
-    process_host *host = process_host_of(self, w, id);
-    if (o->timeout >= 0 && host->attempts & offers) {
-        host->attempts &= ~offers;
-        process_has_changed(self, w, id);
-    }
-    host->attempts |= needs;
-}
-
 void process_call(const processes *self, world *w, uint32_t id, const operation *o)
 {
     process_state *s = process_state_of(self, w);
@@ -112,7 +86,7 @@ void process_call(const processes *self, world *w, uint32_t id, const operation 
     p->known |= 1u << o->object;
     p->loop.has_descriptor = o->descriptor >= 0;
     p->loop.needs_room = dasim_needs_room(o->call, o->text, o->size);
-    note_meeting(self, w, id, o);
+    meetings_begin_call(self, w, id, o);
     if (can_be_woken(p) &&
         process_channel_can_wake(world_config_of(w)->stack[o->object].algorithm)) {
         call.flags |= process_wake_flag(self, w, id);
@@ -260,6 +234,7 @@ void process_on_answer(const processes *self, world *w, uint32_t node, uint32_t 
         if ((p->is_idle || p->until >= 0) && !is_final(op, reply) &&
             reply->value != -DASIM_ENOSYS) { /* the call is for another channel */
             p->loop.looked_at = p->loop.steps.steps;
+            meetings_end_call(self, w, id);
         }
         p->loop.futile = count_futile_calls(p->loop.futile, op, reply);
         p->loop.without_room =

@@ -311,6 +311,9 @@ processes *processes_new(world *w, const processes_config *config)
     self->count = config->count + config->children;
     self->request = g_byte_array_new();
     self->channels = find_channels(w);
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
+        self->known_channels[i] = meetings_find_channel(world_config_of(w)->stack[i].algorithm);
+    }
     self->mutex = find_component(w, DASIM_MUTEX);
     self->memory = find_component(w, DASIM_MEMORY);
     self->election = find_component(w, DASIM_ELECTION);

@@ -147,7 +147,7 @@ typedef struct process_host {
     uint32_t has_tried; /* a process has tried to take a lock, or has waited with a timeout */
     /* For each depth: a bit for the name of each lock that loops take there. */
     uint64_t nested[POLLING_LOCKS_MAX];
-    uint64_t attempts; /* a bit for each end of a pipe, or lock, see note_meeting() */
+    uint64_t attempts; /* a bit for each end of a pipe, or lock, see process_meetings.c */
 } process_host;
 
 /* A resource as the processes of one node see it. IDs of processes + 1; 0: none. */
@@ -188,6 +188,7 @@ struct processes {
     GByteArray *request;              /* buffer for a call with its text */
     int64_t patience;                 /* see process_repeat.c */
     uint32_t mutex, memory, election; /* components; STACK_MAX: there is none */
+    const struct known_channel *known_channels[STACK_MAX]; /* by component; NULL: not known */
     uint32_t hosts;
     uint32_t *host_of; /* by node; NOBODY: it has no processes */
     uint32_t *first;   /* by host, and one more: where its processes begin in `order` */
@@ -241,6 +242,15 @@ bool polling_take_answer(const processes *self, const world *w, uint32_t id,
                          const dasim_call *reply);
 /* The process waits. Could it be for a lock that a process which polls is about to return? */
 bool polling_can_wake(const processes *self, const world *w, uint32_t id);
+
+/* ----------------------------------------------------------------------- process_meetings.c */
+
+/* NULL: dasim does not know which waits in this channel other processes can notice. */
+const struct known_channel *meetings_find_channel(const dasim_algorithm *a);
+/* The process begins a CALL. */
+void meetings_begin_call(const processes *self, world *w, uint32_t id, const operation *o);
+/* The CALL has looked, failed or had a timeout, and a later one can have another answer. */
+void meetings_end_call(const processes *self, world *w, uint32_t id);
 
 /* ------------------------------------------------------------------------- process_repeat.c */
 

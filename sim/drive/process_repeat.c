@@ -25,7 +25,7 @@
  * A timeout changes nothing only if the attempts together are like one long wait. So it is with a
  * resource, as long as the request of the node is pending. A grant that comes too late ends this
  * request, and counts as a change. So does each p:ask() or p:elect(), which sends a new request,
- * and a wait during which the attempt of another process can succeed (see process_calls.c).
+ * and a wait during which the attempt of another process can succeed (see process_meetings.c).
  *
  * A process that sends a heartbeat again and again is in a loop, too, although its steps matter to
  * others: it will never do anything else. That is not certain if it also looks or has a timeout
