@@ -222,6 +222,8 @@ function processInWords(run, index) {
         return { who: name, text: `${ago}ended ${timeInWords(since)}`, tone: 'quiet' };
     }
     const text = fieldOf(run, index, 'line') === '0' ? `has not started ${when}` : !call ? `has not ended ${when}`
+        : label === 'BEFORE_CALL' ? `has not ended ${when}; its next call would be ${last}`
+        : label === 'REPEATS' ? `is still in a loop with ${last} ${when}`
         : label === 'CONTINUES' ? `has not ended ${when}; its last call is ${last}` /* that call can be over */
         : `${resource ? `still requests resource ${resource}` : `still waits in ${call}`} ${when}`;
     return { who: name, text, tone: 'lost' };

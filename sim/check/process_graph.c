@@ -175,7 +175,8 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         }
         return;
     }
-    process p = {.node = r->node, .step = (process_step)r->type};
+    process p = {.node = r->node, .is_before_call = r->type == PROCESS_BEFORE_CALL};
+    p.step = p.is_before_call ? PROCESS_CONTINUES : (process_step)r->type;
     if (r->body == NULL || r->size < sizeof p.body) {
         return;
     }

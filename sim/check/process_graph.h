@@ -30,7 +30,8 @@ typedef enum holder_activity {
 typedef struct process {
     process_body body;
     uint32_t node;
-    process_step step;
+    process_step step;   /* never PROCESS_BEFORE_CALL: ... */
+    bool is_before_call; /* ... such a process continues */
     char *name, *call;
     blocked_call blocked; /* AWAITS_ANSWER */
     uint64_t failures;    /* of a server: its last attempts to take a lock of its node */

@@ -163,13 +163,16 @@ static bool requests_resource(const process *p)
     return g_str_has_prefix(p->call, "p:lock(") && g_ascii_isdigit(p->call[7]);
 }
 
-/* "in p:sleep(...)" */
+/* "in p:sleep(...)". A process in a loop, too, can have been stopped before its call. */
 static void append_place(GString *text, const process *p)
 {
+    const char *place = p->is_before_call            ? "before"
+                        : p->step == PROCESS_REPEATS ? "in a loop with"
+                                                     : "in";
     if (requests_resource(p)) {
-        g_string_append_printf(text, "in a request for resource %" PRIu32, p->body.object);
+        g_string_append_printf(text, "%s a request for resource %" PRIu32, place, p->body.object);
     } else {
-        g_string_append_printf(text, "in %s", p->call);
+        g_string_append_printf(text, "%s %s", place, p->call);
     }
 }
 

@@ -197,6 +197,7 @@ char *process_unknown_name(const char *name, const char *const *names, uint32_t 
 
 typedef struct process_status {
     process_step step;     /* WAITS: for an answer, without a timeout */
+    bool is_before_call;   /* the end of the workload has stopped it before its last operation */
     bool cycles;           /* see process_body */
     bool can_be_surprised; /* see FUTURE_SURPRISE */
     bool is_of_round;      /* a short child of a server that forks in each of its rounds */

@@ -218,6 +218,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
         return false;
     }
     *out = (process_status){.step = process_step_of(self, w, id),
+                            .is_before_call = p->phase == PHASE_STOPPED,
                             .cycles = process_cycles_for_ever(self, w, id),
                             .can_be_surprised = process_can_be_surprised(self, w, id),
                             .is_of_round = process_is_of_round(p),

@@ -235,7 +235,7 @@ static bool is_process_or_none(uint32_t process)
 static bool is_valid_process(const record *r)
 {
     process_body body;
-    if (r->size < sizeof body || r->type > PROCESS_ENDED) {
+    if (r->size < sizeof body || r->type > PROCESS_BEFORE_CALL) {
         return false;
     }
     memcpy(&body, r->body, sizeof body);

@@ -108,7 +108,8 @@ typedef enum process_step {
     PROCESS_WAITS = 1,
     PROCESS_REPEATS = 2, /* it reads, sleeps or tries the same again until another process
                           * changes something */
-    PROCESS_ENDED = 3
+    PROCESS_ENDED = 3,
+    PROCESS_BEFORE_CALL = 4 /* it could continue, but the run has stopped it before its call */
 } process_step;
 
 typedef enum process_awaits {

@@ -61,7 +61,8 @@ static const char *process_step_name(uint32_t step)
     static const char *const names[] = {[PROCESS_CONTINUES] = "CONTINUES",
                                         [PROCESS_WAITS] = "WAITS",
                                         [PROCESS_REPEATS] = "REPEATS",
-                                        [PROCESS_ENDED] = "ENDED"};
+                                        [PROCESS_ENDED] = "ENDED",
+                                        [PROCESS_BEFORE_CALL] = "BEFORE_CALL"};
     return step < G_N_ELEMENTS(names) ? names[step] : "?";
 }
 

@@ -104,7 +104,8 @@ static GPtrArray *names_of(const world_config *config)
     static const char *const of_clients[] = {"WAITS",       "HOLDS",         "QUITS",
                                              "JOINS",       "REFUSES",       "CONTINUES",
                                              "REPEATS",     "ENDED",         "RECOVERING",
-                                             "STABLE_LOST", "UNSYNCED_LOST", "STABLE_TORN"};
+                                             "STABLE_LOST", "UNSYNCED_LOST", "STABLE_TORN",
+                                             "BEFORE_CALL"};
     static const record_reason of_links[] = {REASON_CUT,      REASON_PARTITION,
                                              REASON_HEAL,     REASON_PARTITION_ENDS,
                                              REASON_MEND,     REASON_QUALITY,

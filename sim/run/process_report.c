@@ -115,12 +115,14 @@ static void report(const session *s, uint32_t process, const process_status *sta
     /* A request follows immediately, but other waits leave no record. */
     bool has_record = status->kind != OPERATION_AWAIT && status->kind != OPERATION_HEAR &&
                       status->kind != OPERATION_SLEEP && status->awaits != AWAITS_NOTHING;
-    uint64_t began = status->record + (has_record && !has_ended);
+    bool is_before_call = status->is_before_call && status->step == PROCESS_CONTINUES;
+    uint64_t began = status->record + (has_record && !has_ended && !is_before_call);
     GByteArray *bytes = g_byte_array_new();
     g_byte_array_append(bytes, (const guint8 *)&body, sizeof body);
     g_byte_array_append(bytes, (const guint8 *)name, (guint)strlen(name) + 1);
     g_byte_array_append(bytes, (const guint8 *)call, (guint)strlen(call));
-    world_process(s->world, scenario_process_node(of, process), status->step,
+    world_process(s->world, scenario_process_node(of, process),
+                  is_before_call ? PROCESS_BEFORE_CALL : status->step,
                   MIN(began, world_records(s->world)), bytes->data, bytes->len);
     g_byte_array_free(bytes, TRUE);
     g_free(call);

@@ -229,6 +229,14 @@ function killersDoNotWait() {
         'a process that continues is not said to wait');
 }
 
+function stoppedProcessesDoNotWait() {
+    const run = runOfKeys(`nodes = 1, run = channel.shared_memory {}, duration = "10ms", processes = {
+        process(0, function(p) p:wait(p:semaphore("s", 0)) end),
+        process(0, { name = "a" }, function(p) local t = p:semaphore("t", 1) p:sleep("11ms") p:wait(t) end) }`);
+    equal(sentencesOf(run, /^a .*end of the run/), ['a has not ended at the end of the run; its next call would be p:wait(semaphore t)'],
+        'a call that was never made is not the last one');
+}
+
 function rowsNameAllChildren() {
     const run = runOfProcesses('shared_memory', 'p:mutex("m") for _, name in ipairs { "x", "y" } do p:wait(p:fork({ name = name }, function(c) c:mutex("m") end)) end');
     equal([...viewer.rowNames(run, 0).values()], ['a', 'x, y'], 'a row has the names of all children that use it');
@@ -413,4 +421,5 @@ module.exports = { thinBarsStayInTheirRow, listedProcessesStayEnded, blockedWrit
     processesCoverNoObject, labelsOfTwoNodesDoNotTouch, legalReadsAreNotBlamed, unrelatedMessagesAreNoReasons, theFaultThatMattersIsNamed, shortReasonsHaveTheirStatement, downNodesHaveNoVolatileState,
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
-    fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait, rowsNameAllChildren };
+    fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait,
+    stoppedProcessesDoNotWait, rowsNameAllChildren };

@@ -261,7 +261,7 @@ Test (made_up, a_client_with_an_impossible_field_is_refused) {
 
 Test (made_up, a_process_with_an_impossible_field_is_refused) {
     cr_expect(accepts_process(PROCESS_WAITS, (process_body){.parent = NOBODY, .holder = NOBODY}));
-    cr_expect_not(accepts_process(PROCESS_ENDED + 1, (process_body){0}));
+    cr_expect_not(accepts_process(PROCESS_BEFORE_CALL + 1, (process_body){0}));
     cr_expect_not(accepts_process(PROCESS_WAITS, (process_body){.since = 1}));
     cr_expect_not(accepts_process(PROCESS_WAITS, (process_body){.process = NOBODY}));
     cr_expect_not(accepts_process(PROCESS_WAITS, (process_body){.awaits = AWAITS_ROOM + 1}));

@@ -525,7 +525,8 @@ static const struct ending {
      VERDICT_HOLDS, NULL},
     {"the same, if the run ends before", MEMORY ", duration = '2s'",
      A(CHILD_SETS "while x == 0 " PAUSES), VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:sleep(...), a.1 (line 2) in p:sleep(...); set a `duration`"},
+     "not ended: a (line 2) in a loop with p:sleep(...), a.1 (line 2) in p:sleep(...); set a "
+     "`duration`"},
     {"the same, if the child never sets it", MEMORY, A(CHILD_SETS "while x < 2 " PAUSES),
      VERDICT_VIOLATED,
      "a (line 2) is in an endless loop with p:sleep(...); from 3.00 s on, it cannot make progress"},
@@ -561,7 +562,7 @@ static const struct ending {
     {"a variable that is set after an election which is fast enough",
      RANDOM_LINKS "nodes = 5, run = election.chang_roberts {}",
      A(AWAITS_DONE RETRIES("p:elect({ timeout = '1us' })", "'20ms'") "done = true"),
-     VERDICT_INCONCLUSIVE, "not ended: a (line 2) in "},
+     VERDICT_INCONCLUSIVE, "not ended: a (line 2) before p:elect()"},
     {"a variable that is set if a mutex is free at the right moment", MEMORY ", duration = '5s'",
      A("p:serve() local m = p:mutex('m') while true do p:lock(m) p:sleep('10ms') p:unlock(m) "
        "p:sleep('1us') end")
@@ -598,7 +599,8 @@ static const struct ending {
     {"the lease of a holder that has crashed", LEASE, A(TRIES) B_ON_1("p:lock(0) p:sleep('1s')"),
      VERDICT_HOLDS, NULL},
     {"the same, if the run ends before", LEASE ", duration = '9s'",
-     A(TRIES) B_ON_1("p:lock(0) p:sleep('1s')"), VERDICT_INCONCLUSIVE, "not ended: a (line 2) in "},
+     A(TRIES) B_ON_1("p:lock(0) p:sleep('1s')"), VERDICT_INCONCLUSIVE,
+     "not ended: a (line 2) before a request"},
     {"a connection to a node that has crashed", SOCKETS ", faults = { at('50ms', crash(1)) }",
      A("local l = p:socket('internet', 'stream') p:bind(l, 80) p:listen(l, 1) local s = "
        "p:accept(l) p:sleep('100ms') p:write(s, 'x') p:nonblock(s, true) local t, e repeat "
@@ -621,15 +623,20 @@ static const struct ending {
      MAIL ", duration = '5ms', late = { 1 }, faults = { at('9ms', "
           "join(1)) }",
      A("p:receive()") B_ON_1("p:send(0, 'x')"), VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:receive(), b (line 3) in p:send(); set a `duration` longer than "
-     "this run"},
+     "not ended: a (line 2) in p:receive(), b (line 3) before p:send(); set a `duration` longer "
+     "than this run"},
+    {"a call that the end of the run has prevented", MEMORY ", duration = '10ms'",
+     A("p:wait(p:semaphore('s', 0))") B("local s, t = p:semaphore('s', 0), p:semaphore('t', 1) "
+                                        "p:sleep('11ms') p:wait(t) p:post(s)"),
+     VERDICT_INCONCLUSIVE,
+     "not ended: a (line 2) in p:wait(semaphore s), b (line 3) before p:wait(semaphore t); "},
     {"the end of the owner of a mutex",
      MEMORY ", duration = '2s', faults = { at('5s', kill('b')) }",
      A("p:sleep('1ms') p:lock(p:mutex('m', { robust = true }))")
          B("p:serve() p:lock(p:mutex('m', { robust = true })) while true " PAUSES),
      VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:lock(mutex m); serving: b (line 3) in p:sleep(...); the run "
-     "ended before a planned fault"},
+     "not ended: a (line 2) in p:lock(mutex m); serving: b (line 3) in a loop with p:sleep(...); "
+     "the run ended before a planned fault"},
     {"p:try_lock(), which records name like p:lock()",
      "nodes = 1, run = mutex.coordinator {}, preempt = { 'b', 'a' }",
      A("while not p:try_lock(0) do end") B("p:lock(0) p:sleep('1ms')"), VERDICT_INCONCLUSIVE,
@@ -655,8 +662,8 @@ static const struct ending {
          B("p:serve() p:semaphore('s', 0) local m = p:mutex('m') while true do p:sleep('5ms') "
            "p:lock(m) p:unlock(m) end"),
      VERDICT_INCONCLUSIVE,
-     "not ended: a (line 2) in p:wait(semaphore s); serving: b (line 3) in p:lock(mutex m); the "
-     "processes that could end this wait only repeat the same steps"},
+     "not ended: a (line 2) in p:wait(semaphore s); serving: b (line 3) before p:lock(mutex m); "
+     "the processes that could end this wait only repeat the same steps"},
     {"a sender on a node that stays paused", MAIL ", faults = { at('1ms', pause(1)) }",
      A("p:receive()") B_ON_1("p:sleep('5ms') p:send(0, 'x')"), VERDICT_VIOLATED,
      "a (line 2) waits in p:receive(); b (line 3) is in p:sleep(...) on node 1, which stays "

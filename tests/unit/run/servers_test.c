@@ -450,7 +450,7 @@ Test (servers, may_look_for_children_while_they_have_none) {
 Test (servers, only_a_sleep_is_named_as_a_sleep) {
     expect_verdict("duration = '10us',",
                    ON(0, "local child = p:fork(function(c) end) while p:kill(child) do end"),
-                   VERDICT_INCONCLUSIVE, "in p:kill(...)");
+                   VERDICT_INCONCLUSIVE, "before p:kill(...)");
 }
 
 #define POLLS_AND(call)                                                                            \

@@ -227,8 +227,8 @@ Test (system_calls, a_process_that_waits_for_a_drained_process_is_not_in_a_deadl
     outcome o = perform(text, 1, NULL);
     const finding *found = &verdict_of(&o, "every_process_ends")->finding;
     cr_expect_eq(found->verdict, VERDICT_INCONCLUSIVE);
-    cr_expect(g_str_has_prefix(found->reason, "not ended: a (line 3) in p:write(pipe 4), a.1 (line "
-                                              "3) in p:read(pipe 3); set a `duration`"),
+    cr_expect(g_str_has_prefix(found->reason, "not ended: a (line 3) before p:write(pipe 4), a.1 "
+                                              "(line 3) in p:read(pipe 3); set a `duration`"),
               "%s", found->reason);
     outcome_clear(&o);
     g_free(text);
