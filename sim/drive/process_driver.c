@@ -218,6 +218,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
         return false;
     }
     *out = (process_status){.step = process_step_of(self, w, id),
+                            .is_before_call = p->phase == PHASE_STOPPED,
                             .cycles = process_cycles_for_ever(self, w, id),
                             .can_be_surprised = process_can_be_surprised(self, w, id),
                             .is_of_round = process_is_of_round(p),
@@ -311,6 +312,9 @@ processes *processes_new(world *w, const processes_config *config)
     self->count = config->count + config->children;
     self->request = g_byte_array_new();
     self->channels = find_channels(w);
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
+        self->known_channels[i] = meetings_find_channel(world_config_of(w)->stack[i].algorithm);
+    }
     self->mutex = find_component(w, DASIM_MUTEX);
     self->memory = find_component(w, DASIM_MEMORY);
     self->election = find_component(w, DASIM_ELECTION);
