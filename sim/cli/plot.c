@@ -362,7 +362,7 @@ static int run(int count, char **words)
             store_set_interrupt(&cli_signal);
             plot_file(&job);
         }
-        status = job.has_lost_name ? EXIT_FILE : job.status;
+        status = job.has_lost_name || job.is_damaged ? EXIT_FILE : job.status;
         g_strfreev(job.formats);
         g_ptr_array_free(job.images, TRUE);
     }
@@ -391,7 +391,8 @@ const command command_plot = {
         "\n"
         "Exit status: 0 drawn; 2 FILE is neither results nor a trace, or nothing fits the "
         "options;\n"
-        "4 a file could not be read or written, or gnuplot failed.",
+        "4 a file could not be read or written, or gnuplot failed. If the trace is incomplete or\n"
+        "damaged, the records before the damage are drawn, and the exit status is 4.",
     .access = CHANGES_FILES | CONFINES_ITSELF,
     .run = run,
 };

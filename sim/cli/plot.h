@@ -15,6 +15,7 @@ typedef struct plot_job {
     const plot_paper *paper; /* of --width */
     int status; /* exit status; if not EXIT_AS_EXPECTED, a line was printed on standard error */
     GPtrArray *images;  /* char *: those that were drawn, without their folder: "gantt.svg" */
+    bool is_damaged;    /* the trace; the figures show its valid part */
     bool has_lost_name; /* standard output cannot be written, which stops no figure */
 } plot_job;
 

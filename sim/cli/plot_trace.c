@@ -168,7 +168,7 @@ static void replay(trace_figures *t, native_trace *trace, world *w)
     world_observe(w, &(observer){t, on_record});
     world_observe(w, &(observer){&t->in_flight, writing_record});
     writing_begin(&t->in_flight, w, about);
-    t->job->status = reading_replay(trace, t->job->file, &t->in_flight, 1);
+    t->job->is_damaged = reading_replay(trace, t->job->file, &t->in_flight, 1) != EXIT_AS_EXPECTED;
     diagram_end(t->diagram, w, native_end(trace));
     writing_end(&t->in_flight, w, native_end(trace));
     t->cut = export_cut(native_end(trace));
