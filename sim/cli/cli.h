@@ -125,6 +125,9 @@ bool cli_begin(void);
 /* Called at the end of main(). Returns `status`, or EXIT_FILE if standard output could not be
  * written. */
 int cli_end(int status);
+/* The last work of a process: ends its helpers, and waits for the readers of its pipes. False: an
+ * error was printed. */
+bool cli_finish(void);
 
 /* Writes what is buffered. Returns 0, or the errno of this or an earlier write. */
 int cli_flush(FILE *file);

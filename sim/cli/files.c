@@ -5,9 +5,8 @@
  * its folder and by its name. For a symbolic link, this is the file that it would create.
  */
 #include "cli/cli.h"
-#include "cli/helper.h"
-#include "cli/launcher.h"
 #include "cli/page.h"
+#include "cli/pipes.h"
 #include "cli/seal.h"
 
 #include "script/hints.h"
@@ -446,6 +445,7 @@ bool cli_begin(void)
     enum { LITTLE_MEMORY = 64 << 20 };
     struct rlimit memory, data; /* ulimit -v and -d */
     open_closed_streams();
+    pipes_begin();
     restore_signals();
     signal(SIGXFSZ, SIG_IGN); /* then write() returns an error if a file is too large */
     if (getrlimit(RLIMIT_AS, &memory) == 0 && getrlimit(RLIMIT_DATA, &data) == 0 &&
@@ -481,8 +481,9 @@ int cli_flush(FILE *file)
 
 int cli_end(int status)
 {
-    launcher_end();
-    helper_end_all();
+    if (!cli_finish()) {
+        return EXIT_FILE;
+    }
     int code = cli_flush(stdout);
     if (code != 0 && status == EXIT_AS_EXPECTED) {
         complain("standard output: cannot be written: %s", g_strerror(code));

@@ -12,6 +12,7 @@
 #include "cli/helper.h"
 #include "cli/launcher.h"
 #include "cli/memory_watch.h"
+#include "cli/pipes.h"
 #include "run/crashes.h"
 #include "run/module_watch.h"
 
@@ -247,7 +248,7 @@ static FILE *open_special(const char *name)
     if (fd >= 0) {
         fcntl(fd, F_SETFL, O_WRONLY);
     }
-    return fd >= 0 ? fdopen(fd, "w") : NULL;
+    return fd >= 0 ? pipes_open(fd) : NULL;
 }
 
 int cli_descriptor_of(const char *file)
@@ -508,11 +509,17 @@ static void on_signal(int number)
         cli_signal = number;
     } else if (count == WARNS) {
         transfer_try_complaint(
-            "dasim: interrupted, and writing the results; one more interrupt abandons "
-            "them\n");
+            pipes_are_ending()
+                ? "dasim: interrupted, and waiting only for the reader of a pipe; one more "
+                  "interrupt ends the wait\n"
+                : "dasim: interrupted, and writing the results; one more interrupt abandons "
+                  "them\n");
     } else if (count == ABANDONS) {
         remove_unfinished();
-        transfer_try_complaint("dasim: interrupted again; the results are lost\n");
+        transfer_try_complaint(pipes_are_ending()
+                                   ? "dasim: interrupted again; the output to a pipe is "
+                                     "incomplete, but no file is lost\n"
+                                   : "dasim: interrupted again; the results are lost\n");
         signal(cli_signal, SIG_DFL); /* the process ends as by the signal that was caught first */
         raise(cli_signal);
     }
@@ -587,6 +594,14 @@ void cli_set_complete(void)
     is_complete = true;
 }
 
+bool cli_finish(void)
+{
+    launcher_end();
+    helper_end_all();
+    int code = pipes_end();
+    return code == 0 || complain_unwritable("a pipe", code);
+}
+
 void cli_raise_again(void)
 {
     int number = cli_signal == SIGXCPU && is_complete ? 0 : cli_signal;
@@ -595,8 +610,7 @@ void cli_raise_again(void)
                  "ends with the signal SIGXCPU");
     }
     if (number != 0 && number != SIGPROF) { /* a limit of dasim itself is no signal */
-        launcher_end();
-        helper_end_all();
+        cli_finish();
         signal(number, SIG_DFL);
         raise(number);
     }

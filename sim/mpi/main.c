@@ -343,5 +343,5 @@ int main(int count, char **words)
         stop_other_ranks();
         MPI_Finalize();
     }
-    return status;
+    return cli_finish() ? status : EXIT_FILE;
 }
