@@ -19,7 +19,8 @@ typedef struct known_value {
 void broadcasts_start(broadcasts *self, const property *p, const world *w)
 {
     uint32_t nodes = world_nodes(w);
-    operations_find(world_config_of(w), p, &self->reader);
+    self->config = world_config_of(w);
+    operations_find(self->config, p, &self->reader);
     self->nodes = nodes;
     self->has_origin = operations_has_origin(self->reader.indication);
     map_init(&self->known, sizeof(known_value));
@@ -222,6 +223,7 @@ void broadcasts_clear(void *state)
     broadcasts *self = state;
     value_texts_clear(&self->texts);
     finding_clear(&self->postponed);
+    finding_clear(&self->doubt);
     map_clear(&self->known);
     map_clear(&self->namesakes);
     map_clear(&self->repetitions);
@@ -273,6 +275,21 @@ static uint32_t sender_in(const broadcasts *self, const record *r)
                                      : (uint32_t)operations_field(&self->reader, r, "origin", NULL);
 }
 
+bool broadcasts_is_of_byzantine(const broadcasts *self, const record *r)
+{
+    return self->config->byzantine_count > 0 && node_is_byzantine(self->config, sender_in(self, r));
+}
+
+const char *broadcasts_missing_origin(const world_config *config, const property *p)
+{
+    operation_reader reader;
+    bool lacks = config->byzantine_count > 0 && operations_find(config, p, &reader) &&
+                 !operations_has_origin(reader.indication);
+    return lacks ? "a Byzantine node can send any value, so a delivery needs a field `origin` with "
+                   "the node that broadcast the message first"
+                 : NULL;
+}
+
 /* The index of the first message with this value and the sender of the record; adds it if it is
  * new. If a delivery names a node that has not broadcast the value, only the value counts. */
 static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
@@ -287,7 +304,8 @@ static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
         return first;
     }
     uint64_t *index = index_at(&self->namesakes, first, sender);
-    if (*index == 0 && r->kind == RECORD_INDICATION && message_at(self, first)->times > 0) {
+    if (*index == 0 && r->kind == RECORD_INDICATION && message_at(self, first)->times > 0 &&
+        self->config->byzantine_count == 0) {
         self->has_wrong_origin = true;
         return first;
     }
@@ -356,6 +374,9 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
 {
     if (r->kind == RECORD_RECEIVE && self->requests) {
         precedents_receive(self->requests, r);
+        return false;
+    }
+    if (node_is_byzantine(self->config, r->node)) {
         return false;
     }
     if (r->kind == RECORD_CRASH) {

@@ -23,6 +23,9 @@
  * node may deliver messages again, but not in another order. A delivery on another node at the
  * instant of the crash does not count as earlier.
  *
+ * A Byzantine node is never up, and its broadcasts and deliveries do not count: its messages are
+ * "only delivered". With such nodes, `origin` is never taken for a wrong field: it can be forged.
+ *
  * The state is not flat: there can be any number of messages.
  */
 #ifndef DASIM_CHECK_BROADCAST_HISTORY_H
@@ -80,6 +83,7 @@ typedef struct omission {
 } omission;
 
 typedef struct broadcasts {
+    const world_config *config;
     operation_reader reader;
     value_texts texts;
     uint32_t nodes;
@@ -89,6 +93,7 @@ typedef struct broadcasts {
     map namesakes;         /* index of that message and another sender -> index + 1 */
     bool has_wrong_origin; /* the field has named a node that had not broadcast the value */
     finding postponed;     /* see broadcasts_step() */
+    finding doubt;   /* of no_duplication: the first repeated delivery from a Byzantine sender */
     map repetitions; /* first message and n -> index of the n-th broadcast of its value, n > 1 */
     map by_number;   /* sender and number -> index */
     map deliveries;  /* message and node -> delivery */
@@ -137,6 +142,10 @@ void broadcasts_judge(void *check, const world *w, run_end end, finding *result)
 void broadcasts_clear(void *state);
 /* Takes the record into the state. Returns true for a delivery, with the index of its message. */
 bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index);
+/* Does the field `origin` of this delivery name a Byzantine node? */
+bool broadcasts_is_of_byzantine(const broadcasts *self, const record *r);
+/* For `missing` of a property that is only about the messages of correct senders. */
+const char *broadcasts_missing_origin(const world_config *config, const property *p);
 /* Appends the message to those that the node of the record has delivered. */
 void broadcasts_add_place(broadcasts *self, uint32_t index, const record *r);
 /* "node 2 has DELIVER 7 at 5.00 ms, " and then the text. */

@@ -373,6 +373,29 @@ static bool applies(const world_config *config)
     return too_many_nodes(config) == NULL;
 }
 
+static const char *fifo_missing(const world_config *config)
+{
+    const char *missing = too_many_nodes(config);
+    return missing ? missing : broadcasts_missing_origin(config, &fifo_order);
+}
+
+static bool fifo_applies(const world_config *config)
+{
+    return fifo_missing(config) == NULL;
+}
+
+static const char *causal_missing(const world_config *config)
+{
+    return config->byzantine_count > 0 ? "the property does not apply with `byzantine`: it is not "
+                                         "known what such a node has sent or delivered"
+                                       : too_many_nodes(config);
+}
+
+static bool causal_applies(const world_config *config)
+{
+    return causal_missing(config) == NULL;
+}
+
 BROADCAST_RULE(fifo_rule, broadcasts_start_orders, step_fifo, finish_fifo, 0);
 BROADCAST_RULE(causal_rule, broadcasts_start_orders, step_causal, finish_causal, 0);
 BROADCAST_RULE(total_rule, broadcasts_start_orders, step_total, finish_total, 0);
@@ -383,9 +406,10 @@ const property fifo_order = {
     .statement = "nodes deliver the messages of each sender in the order of sending",
     .reference = CACHIN "module 3.8",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_broadcasts,
-    .applies = applies,
-    .missing = too_many_nodes,
+    .applies = fifo_applies,
+    .missing = fifo_missing,
     .rule = &fifo_rule,
     BROADCAST_FUNCTIONS,
 };
@@ -396,9 +420,10 @@ const property causal_order = {
     .statement = "a node delivers a message after all that its sender had sent or delivered",
     .reference = CACHIN "module 3.9",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_broadcasts,
-    .applies = applies,
-    .missing = too_many_nodes,
+    .applies = causal_applies,
+    .missing = causal_missing,
     .rule = &causal_rule,
     BROADCAST_FUNCTIONS,
 };
@@ -409,6 +434,7 @@ const property total_order = {
     .statement = "no two nodes deliver two messages in different orders",
     .reference = CACHIN "module 6.1",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_deliveries,
     .applies = applies,
     .missing = too_many_nodes,

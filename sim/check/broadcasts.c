@@ -13,12 +13,12 @@ static void start_safety(void *state, const world *w)
 }
 
 /* Only values count: if `origin` names a node that has not broadcast the value, the field is wrong,
- * not the delivery. */
+ * not the delivery. But a Byzantine node can forge the field: see integrity in module 3.11. */
 static void start_creation(void *state, const world *w)
 {
     broadcasts *self = state;
     start_safety(state, w);
-    self->has_origin = false;
+    self->has_origin &= self->config->byzantine_count > 0;
 }
 
 static bool step_creation(void *state, const world *w, const record *r, finding *v)
@@ -26,7 +26,8 @@ static bool step_creation(void *state, const world *w, const record *r, finding 
     (void)w;
     broadcasts *self = state;
     uint32_t index;
-    if (!broadcasts_take(self, r, &index) || precedents_count(self->requests, index, r, 1) > 0) {
+    if (!broadcasts_take(self, r, &index) || broadcasts_is_of_byzantine(self, r) ||
+        precedents_count(self->requests, index, r, 1) > 0) {
         return false;
     }
     v->reason =
@@ -41,6 +42,16 @@ static bool step_duplication(void *state, const world *w, const record *r, findi
     broadcasts *self = state;
     uint32_t index;
     if (!broadcasts_take(self, r, &index)) {
+        return false;
+    }
+    if (broadcasts_is_of_byzantine(self, r)) {
+        if (delivery_of(self, index, r->node)->times > 1 && self->doubt.reason == NULL) {
+            self->doubt = (finding){
+                VERDICT_INCONCLUSIVE, r->number, r->at,
+                delivery_sentence(self, r, index,
+                                  "for the second time, but its Byzantine sender can have "
+                                  "broadcast it twice")};
+        }
         return false;
     }
     uint64_t times = delivery_of(self, index, r->node)->times;
@@ -66,8 +77,34 @@ static bool can_be_duplicate(const message *m)
 
 static void finish_duplication(void *state, const world *w, finding *result)
 {
+    const broadcasts *self = state;
     broadcasts_finish(state, w, result);
-    broadcasts_qualify(state, can_be_duplicate, result);
+    if (self->doubt.reason) {
+        *result = self->doubt;
+        result->reason = g_strdup(self->doubt.reason);
+    }
+    broadcasts_qualify(self, can_be_duplicate, result);
+}
+
+/* Both properties have the same operations, but they can judge different components. */
+static const char *creation_missing(const world_config *config)
+{
+    return broadcasts_missing_origin(config, &no_creation);
+}
+
+static bool creation_applies(const world_config *config)
+{
+    return creation_missing(config) == NULL;
+}
+
+static const char *duplication_missing(const world_config *config)
+{
+    return broadcasts_missing_origin(config, &no_duplication);
+}
+
+static bool duplication_applies(const world_config *config)
+{
+    return duplication_missing(config) == NULL;
 }
 
 BROADCAST_RULE(creation_rule, start_creation, step_creation, broadcasts_finish,
@@ -81,9 +118,12 @@ const property no_creation = {
     .statement = "nodes deliver only messages that a node has broadcast",
     .reference = CACHIN "module 3.1",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_broadcasts,
+    .applies = creation_applies,
+    .missing = creation_missing,
     .rule = &creation_rule,
-    SAFETY_FUNCTIONS,
+    BROADCAST_FUNCTIONS,
 };
 
 const property no_duplication = {
@@ -92,7 +132,10 @@ const property no_duplication = {
     .statement = "no node delivers a message twice, unless it has crashed in between",
     .reference = CACHIN "module 3.1",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_broadcasts,
+    .applies = duplication_applies,
+    .missing = duplication_missing,
     .rule = &duplication_rule,
     BROADCAST_FUNCTIONS,
 };
@@ -273,6 +316,7 @@ const property reliable_delivery = {
     .reference = CACHIN "module 3.2",
     .liveness = true,
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_broadcasts,
     .make = make_delivery,
     .on_record = record_delivery,
@@ -291,6 +335,7 @@ const property uniform_delivery = {
     .reference = CACHIN "module 3.3",
     .liveness = true,
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_broadcasts,
     .make = make_delivery,
     .on_record = record_delivery,

@@ -12,6 +12,8 @@
  * Entries of a log with equal values differ if APPLIED names different nodes that have appended
  * them, as in broadcast_history.h. A consensus decides only a value: several nodes can propose it.
  *
+ * A Byzantine node is never up, and its proposals and decisions do not count.
+ *
  * The state is not flat: a log can have any number of decisions.
  */
 #include "check/operations.h"
@@ -45,9 +47,11 @@ typedef struct decision {
 } decision;
 
 typedef struct decisions {
+    const world_config *config;
     operation_reader reader;
     value_texts texts;
-    map first;            /* index -> the first decision */
+    map first;    /* index -> the first decision; for `validity`: proposal */
+    map disputed; /* for `validity`: index -> 1 if correct nodes have proposed different values */
     precedents *proposed; /* for `validity`: by value, or by a hash of index and value */
     GArray *all;          /* decision */
     bool *up;             /* by node */
@@ -80,10 +84,12 @@ static bool is_probably_index(const operation_reader *reader, const char *furthe
 static void start(void *state, const world *w)
 {
     decisions *self = state;
-    operations_find(world_config_of(w), safety_property(state), &self->reader);
+    self->config = world_config_of(w);
+    operations_find(self->config, safety_property(state), &self->reader);
     map_init(&self->first, sizeof(decision));
     self->all = g_array_new(FALSE, FALSE, sizeof(decision));
     self->up = g_new0(bool, world_nodes(w));
+    map_init(&self->disputed, sizeof(uint64_t));
     map_init(&self->appended, sizeof(uint64_t));
     const operation_reader *reader = &self->reader;
     if (reader->request && reader->indication && g_str_equal(reader->request->name, "APPEND") &&
@@ -99,6 +105,7 @@ static void clear(void *state)
     decisions *self = state;
     value_texts_clear(&self->texts);
     map_clear(&self->first);
+    map_clear(&self->disputed);
     map_clear(&self->appended);
     precedents_free(self->proposed);
     g_array_free(self->all, TRUE);
@@ -165,6 +172,9 @@ static uint64_t pair_key(int64_t first, int64_t second)
 
 static bool take_decision(decisions *self, const record *r, decision *d)
 {
+    if (node_is_byzantine(self->config, r->node)) {
+        return false;
+    }
     operation_step s = operations_read(&self->reader, r, &self->texts);
     *d = (decision){s.value, r->at, s.index, r->number, 0, r->node, NOBODY};
     if (self->further && s.direction == DIRECTION_INDICATION) {
@@ -177,7 +187,9 @@ static bool take_decision(decisions *self, const record *r, decision *d)
         *(uint64_t *)map_at(&self->appended, pair_key(r->node, s.value)) = 1;
     } else if (self->has_origin && s.direction == DIRECTION_INDICATION) {
         int64_t named = operations_field(&self->reader, r, "origin", NULL);
-        d->origin = map_find(&self->appended, pair_key(named, s.value)) ? (uint32_t)named : NOBODY;
+        bool can_be = node_is_byzantine(self->config, named) ||
+                      map_find(&self->appended, pair_key(named, s.value));
+        d->origin = can_be ? (uint32_t)named : NOBODY;
         self->has_wrong_origin |= d->origin == NOBODY;
     }
     self->has_decision |= s.direction == DIRECTION_INDICATION;
@@ -282,6 +294,7 @@ const property uniform_agreement = {
     .statement = "no two nodes decide differently, crashed nodes included",
     .reference = CACHIN "module 5.2",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_agreement,
     .rule = &uniform_rule,
     SAFETY_FUNCTIONS,
@@ -294,7 +307,7 @@ static bool step_agreement(void *state, const world *w, const record *r, finding
     decisions *self = state;
     decision d;
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
-        self->up[r->node] = r->kind == RECORD_BOOT;
+        self->up[r->node] = r->kind == RECORD_BOOT && !node_is_byzantine(self->config, r->node);
     } else if (take_decision(self, r, &d)) {
         g_array_append_val(self->all, d);
     }
@@ -336,6 +349,7 @@ const property agreement = {
     .statement = "no two nodes that are up at the end have decided differently",
     .reference = CACHIN "module 5.1",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_agreement,
     .rule = &agreement_rule,
     SAFETY_FUNCTIONS,
@@ -350,10 +364,82 @@ static void start_validity(void *state, const world *w)
     self->proposed = precedents_new(world_nodes(w));
 }
 
+/* With Byzantine nodes, only the whole run shows whether the correct ones propose the same. */
+static void keep_for_strong_validity(decisions *self, const record *r)
+{
+    const operation_step s = operations_read(&self->reader, r, &self->texts);
+    if (s.direction == DIRECTION_NONE || node_is_byzantine(self->config, r->node)) {
+        return;
+    }
+    const uint64_t index = has_instances(&self->reader) ? s.index : 0;
+    const decision d = {s.value, r->at, index, r->number, 0, r->node, NOBODY};
+    if (s.direction == DIRECTION_INDICATION) {
+        self->has_decision = true;
+        g_array_append_val(self->all, d);
+    } else if (find_other(&self->first, &d)) {
+        *(uint64_t *)map_at(&self->disputed, operation_key((int64_t)index)) = 1;
+    }
+}
+
+/* Strong validity, module 5.11. It allows a default value if the proposals differ. dasim does not
+ * know that value, so it then accepts every decision. */
+static void finish_validity(void *state, const world *w, finding *result)
+{
+    const decisions *self = state;
+    bool is_tested = false;
+    finish(state, w, result);
+    for (guint i = 0; i < self->all->len; i++) {
+        const decision *d = &g_array_index(self->all, decision, i);
+        const uint64_t key = operation_key((int64_t)d->index);
+        const decision *only = map_find(&self->disputed, key) ? NULL : map_find(&self->first, key);
+        is_tested |= only != NULL;
+        if (only && only->value != d->value) {
+            GString *text = g_string_new(NULL);
+            g_string_printf(text,
+                            "node %" PRIu32 " has %s %s at %s, but the correct nodes have "
+                            "requested only %s %s",
+                            d->node, self->reader.indication->name, text_of(self, d, only).text,
+                            duration_format(d->at).text, self->reader.request->name,
+                            text_of(self, only, d).text);
+            if (has_instances(&self->reader)) {
+                g_string_append_printf(text, " for index %" PRId64, (int64_t)d->index);
+            }
+            const decision *last = only->record > d->record ? only : d;
+            *result =
+                (finding){VERDICT_VIOLATED, last->record, last->at, g_string_free(text, FALSE)};
+            return;
+        }
+    }
+    if (self->all->len > 0 && !is_tested) {
+        result->reason = g_strdup("every decision is valid, because the correct nodes have "
+                                  "proposed no value, or different ones");
+    }
+}
+
+static const char *validity_missing(const world_config *config)
+{
+    operation_reader reader;
+    bool is_sequence = config->byzantine_count > 0 && operations_find(config, &validity, &reader) &&
+                       !has_instances(&reader) &&
+                       (is_log(&reader) || operations_has_field(reader.indication, "index"));
+    return is_sequence ? "a Byzantine node can add any value to a log, so the property does not "
+                         "apply; no_creation checks the entries of correct nodes"
+                       : NULL;
+}
+
+static bool validity_applies(const world_config *config)
+{
+    return validity_missing(config) == NULL;
+}
+
 static bool step_validity(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
     decisions *self = state;
+    if (self->config->byzantine_count > 0) {
+        keep_for_strong_validity(self, r);
+        return false;
+    }
     if (r->kind == RECORD_RECEIVE) {
         precedents_receive(self->proposed, r);
         return false;
@@ -388,7 +474,7 @@ static const safety_rule validity_rule = {
     .size = sizeof(decisions),
     .start = start_validity,
     .step = step_validity,
-    .finish = finish,
+    .finish = finish_validity,
     .clear = clear,
 };
 
@@ -396,9 +482,14 @@ const property validity = {
     .name = "validity",
     .subject = "decision",
     .statement = "nodes decide only values that a node has proposed",
+    .detail =
+        "With `byzantine`: if the correct nodes propose only one value, they decide no other.",
     .reference = CACHIN "module 5.1",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_validity,
+    .applies = validity_applies,
+    .missing = validity_missing,
     .rule = &validity_rule,
     SAFETY_FUNCTIONS,
 };
@@ -457,9 +548,11 @@ static void record_shared(deciding *self, const record *r)
 
 static void record_termination(void *state, const world *w, const record *r)
 {
-    (void)w;
     deciding *self = state;
     setbacks_record(self->setbacks, r);
+    if (node_is_byzantine(world_config_of(w), r->node)) {
+        return;
+    }
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         self->up[r->node] = r->kind == RECORD_BOOT;
         return;
@@ -601,6 +694,7 @@ const property termination = {
     .reference = CACHIN "module 5.1",
     .liveness = true,
     .outlives_clients = true,
+    .knows_byzantine = true,
     .operations = &of_termination,
     .make = make_termination,
     .on_record = record_termination,

@@ -54,9 +54,8 @@ static const char *end_of_subject(const char *text)
 
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
-    (void)w;
     agreements *self = state;
-    if (r->reason != REASON_AGREE) {
+    if (r->reason != REASON_AGREE || node_is_byzantine(world_config_of(w), r->node)) {
         return false;
     }
     if (self->first == NULL) {
@@ -108,6 +107,7 @@ const property nodes_agree = {
     .reference = "F. Schneider, \"Implementing fault-tolerant services using the state machine "
                  "approach\", ACM Computing Surveys 22(4), 1990",
     .outlives_clients = true,
+    .knows_byzantine = true,
     .rule = &rule,
     SAFETY_FUNCTIONS,
 };

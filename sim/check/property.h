@@ -90,8 +90,11 @@ struct property {
     bool checks_answers; /* a wrong answer violates it, so the run need not have stalled */
     bool
         outlives_clients; /* its verdict can change after all clients have ended: the run goes on */
-    bool reads_state;     /* it needs world_state(), not only records */
-    const char *service;  /* the property is about components that provide this service; NULL:
+    /* It leaves out the nodes of `byzantine`, or else does not apply. A scenario with such nodes
+     * can expect no other property. */
+    bool knows_byzantine;
+    bool reads_state;    /* it needs world_state(), not only records */
+    const char *service; /* the property is about components that provide this service; NULL:
                             * about processes, generic, or defined by the scenario */
     /* A generic property: it is about any component that has these operations, see
      * check/operations.h. It is judged only where a component promises it or the scenario expects

@@ -183,6 +183,7 @@ static void append_head(const checking *c, GString *text)
     g_string_append_printf(text, ", seed %" PRIu64 "%s", about->seed,
                            about->settings[0] ? ", with " : "");
     append_visible(text, about->settings);
+    summary_append_byzantine(world_config_of(c->world), text);
     g_string_append(text, "\n\n");
 }
 

@@ -6,6 +6,7 @@
 #include "text/escape.h"
 #include "explore/clients.h"
 #include "explore/confirm.h"
+#include "run/summary.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -56,8 +57,10 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
     GString *text = g_string_new(NULL);
     if (!r->has_begun) {
         append_visible(text, x->scenario->file);
-        g_string_append_printf(text, ", %" PRIu32 " node%s\n  ", x->config.nodes,
+        g_string_append_printf(text, ", %" PRIu32 " node%s", x->config.nodes,
                                plural_s(x->config.nodes));
+        summary_append_byzantine(&x->config, text);
+        g_string_append(text, "\n  ");
         explore_append_bounds(x, text);
         g_string_append_printf(text, "\n\n  %s\n", r->name);
         r->has_begun = true;

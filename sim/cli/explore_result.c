@@ -8,6 +8,7 @@
 #include "explore/process_steps.h"
 #include "explore/properties.h"
 #include "plugin/plugin.h"
+#include "run/summary.h"
 #include "run/verdicts.h"
 #include "script/objects.h"
 #include "text/escape.h"
@@ -381,8 +382,10 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     gsize from = text->len;
     append_visible(text, s->file);
     mark_false_verdicts(text, from);
-    g_string_append_printf(text, ", %" PRIu32 " node%s\n  ", x->config.nodes,
+    g_string_append_printf(text, ", %" PRIu32 " node%s", x->config.nodes,
                            plural_s(x->config.nodes));
+    summary_append_byzantine(&x->config, text);
+    g_string_append(text, "\n  ");
     explore_append_bounds(x, text);
     if (x->options.times.tick > 0) {
         g_string_append_printf(text, "\n  time passes in ticks of %s, because of %s",

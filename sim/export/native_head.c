@@ -324,6 +324,18 @@ static void code_latency(coder *c, void *item)
     *latency = (int64_t)code_number(c, (uint64_t)*latency, INT64_MAX);
 }
 
+static void code_byzantine(coder *c, world_config *config)
+{
+    const uint64_t max = c->out ? NODES_MAX : MIN(config->nodes, (uint64_t)(c->in.end - c->in.at));
+    config->byzantine_count = (uint32_t)code_number(c, config->byzantine_count, max);
+    uint32_t *nodes = own(c, (config->byzantine_count + (size_t)1) * sizeof *nodes);
+    for (uint32_t i = 0; i < config->byzantine_count && !c->in.bad; i++) {
+        nodes[i] = (uint32_t)code_number(c, c->out ? config->byzantine[i] : 0, config->nodes - 1);
+        c->in.bad |= i > 0 && nodes[i] <= nodes[i - 1];
+    }
+    config->byzantine = nodes;
+}
+
 static void code_head(coder *c, native_head *h)
 {
     export_about *about = &h->about;
@@ -352,6 +364,9 @@ static void code_head(coder *c, native_head *h)
     c->in.bad |= about->latency_count != 0 &&
                  about->latency_count != (uint64_t)config->nodes * config->nodes;
     config->answering = (uint32_t)code_number(c, config->answering, config->stack_size);
+    if (c->out ? config->byzantine_count > 0 : c->in.at != c->in.end) {
+        code_byzantine(c, config);
+    }
 }
 
 void native_write_head(blob *out, const world *w, const export_about *about)

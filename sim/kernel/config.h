@@ -196,10 +196,22 @@ typedef struct world_config {
     const uint32_t *late; /* ids of nodes that only world_recover() starts */
     uint32_t late_count;
     /* Only observers use these numbers. */
-    uint32_t processes; /* clients that are processes */
-    uint32_t together;  /* resources that a client acquires for one entry; 0: one */
-    uint32_t answering; /* 1 + the component that request_clients use; 0: there are none */
+    uint32_t processes;        /* clients that are processes */
+    uint32_t together;         /* resources that a client acquires for one entry; 0: one */
+    uint32_t answering;        /* 1 + the component that request_clients use; 0: there are none */
+    const uint32_t *byzantine; /* IDs of the nodes that are not correct, ascending */
+    uint32_t byzantine_count;
 } world_config;
+
+/* `node` can be any number, such as the value of a field. */
+static inline bool node_is_byzantine(const world_config *config, int64_t node)
+{
+    uint32_t i = 0;
+    while (i < config->byzantine_count && config->byzantine[i] < node) {
+        i++;
+    }
+    return i < config->byzantine_count && config->byzantine[i] == node;
+}
 
 /* The longest component_longest_duration() of the stack. */
 int64_t stack_longest_duration(const world_config *config);

@@ -25,6 +25,19 @@ enum { NOTES_MAX = 20, NOTE_TIME_WIDTH = 10, NOTE_INDENT = 18, MISSED_MAX = 5, F
 
 /* ------------------------------------------------------------------------------------ scenario */
 
+void summary_append_byzantine(const world_config *config, GString *text)
+{
+    const uint32_t count = config->byzantine_count;
+    for (uint32_t i = 0; i < count; i++) {
+        const char *first = count > 1 ? "\n  Byzantine nodes " : "\n  Byzantine node ";
+        g_string_append_printf(text, "%s%" PRIu32, i == 0 ? first : ", ", config->byzantine[i]);
+    }
+    if (count > 0) {
+        g_string_append(text, ": left out by the properties of decisions and broadcasts, and "
+                              "nodes_agree");
+    }
+}
+
 static void put_scenario(page *p, const scenario *s, const run_result *r)
 {
     put(p, BOLD, s->file);
@@ -38,6 +51,7 @@ static void put_scenario(page *p, const scenario *s, const run_result *r)
     stack_append_name(r->world, true, p->text);
     g_string_append_printf(p->text, ", %" PRIu32 " node%s, seed %" PRIu64, s->world.nodes,
                            plural_s(s->world.nodes), r->seed);
+    summary_append_byzantine(&s->world, p->text);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         if (s->stack[i].has_name_of_module) {
             g_string_append_printf(p->text,

@@ -38,4 +38,7 @@ char *summary_remarks_json(const scenario *s, const run_result *r);
 /* Appends the JSON object and a line end. Times are integers in ns. */
 void result_append_json(const scenario *s, const run_result *r, GString *text);
 
+/* Begins a new line that names the Byzantine nodes, if there are any. */
+void summary_append_byzantine(const world_config *config, GString *text);
+
 #endif

@@ -1,5 +1,6 @@
 /* scenario { ... }: reads all keys. The number of nodes and the algorithms are first, because the
  * other keys are checked against them. */
+#include "check/property.h"
 #include "sandbox/sandbox.h"
 #include "script/script.h"
 
@@ -12,10 +13,10 @@
 enum { SEED_USUAL = 1 };
 
 const char *const scenario_keys[] = {
-    "nodes",        "resources",    "objects",  "run",       "links",    "clocks",
-    "topology",     "routing",      "workload", "processes", "children", "preempt",
-    "faults",       "expect",       "reach",    "duration",  "settle",   "warm_up",
-    "service_time", "shuffle_ties", "late",     "events",    "seed",     NULL,
+    "nodes",   "resources", "objects",   "run",      "links",        "clocks",       "topology",
+    "routing", "workload",  "processes", "children", "preempt",      "faults",       "expect",
+    "reach",   "duration",  "settle",    "warm_up",  "service_time", "shuffle_ties", "late",
+    "events",  "seed",      "byzantine", NULL,
 };
 
 static void sizes_read(const reader *r, scenario *out)
@@ -37,19 +38,25 @@ static void sizes_read(const reader *r, scenario *out)
     out->world.resources = (uint32_t)resources;
 }
 
+/* Leaves the list as it is if the key is missing. */
+static void node_list_read(const reader *r, const char *key, const uint32_t **list, uint32_t *count)
+{
+    location p;
+    if (reader_get(r, key, &p)) {
+        *list = nodes_take(r->L, -1, &p, count);
+        check_node(r->L, location_line(r->L, &p), key, *count ? (*list)[*count - 1] : 0);
+        lua_pop(r->L, 1);
+    }
+}
+
 static void nodes_read(const reader *r, scenario *out)
 {
     world_config *config = &out->world;
-    location p;
     config->service_time = (distribution){DISTRIBUTION_FIXED, 0, 0, 0, INT64_MAX, NULL};
     read_distribution(r, "service_time", DIMENSION_DURATION, false, &config->service_time);
     read_switch(r, "shuffle_ties", &config->shuffle_ties);
-    if (reader_get(r, "late", &p)) {
-        config->late = nodes_take(r->L, -1, &p, &config->late_count);
-        uint32_t last = config->late_count ? config->late[config->late_count - 1] : 0;
-        check_node(r->L, location_line(r->L, &p), "late", last);
-        lua_pop(r->L, 1);
-    }
+    node_list_read(r, "late", &config->late, &config->late_count);
+    node_list_read(r, "byzantine", &config->byzantine, &config->byzantine_count);
 }
 
 /* Clients of a lock finish long before the end of this time, and then the run ends. An election
@@ -110,16 +117,16 @@ static void times_read(const reader *r, scenario *out)
 
 /* ----------------------------------------------------------------------------- expectations */
 
-static void add_expectation(const reader *expect, const char *property, scenario *out)
+static void add_expectation(const reader *expect, const char *name, scenario *out)
 {
     /* In the order of expected_verdict. */
     static const char *const verdicts[] = {"holds", "violated", "any", NULL};
     location p;
-    if (!reader_get(expect, property, &p)) {
+    if (!reader_get(expect, name, &p)) {
         return;
     }
     expectation wanted = {.verdict = (expected_verdict)take_choice(expect->L, -1, &p, verdicts)};
-    wanted.property = g_strdup(property); /* not before: an error would leave it behind */
+    wanted.property = g_strdup(name); /* not before: an error would leave it behind */
     g_array_append_val(out->expectations, wanted);
     lua_pop(expect->L, 1);
 }
@@ -143,6 +150,53 @@ static void expect_read(const reader *r, scenario *out)
     }
     g_array_sort(out->expectations, by_name); /* names differ */
     lua_pop(r->L, 1);
+}
+
+static bool has_byzantine_client(const scenario *s)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < s->process_count; i++) {
+        has |= node_is_byzantine(&s->world, s->processes[i].node);
+    }
+    for (uint32_t i = 0; s->workload.make && i < s->world.byzantine_count; i++) {
+        has |= s->workload.has_client(s->workload.config, s->world.byzantine[i]);
+    }
+    return has;
+}
+
+/* Would an expected verdict depend on a Byzantine node? A property without a service and without
+ * operations is about clients, and is expected without a promise. */
+static bool counts_byzantine(const scenario *s, const property *p)
+{
+    const expectation *e =
+        expectation_find((const expectation *)(const void *)s->expectations->data,
+                         s->expectations->len, p->name);
+    if (p->knows_byzantine || scenario_owns(p) || (e && e->verdict == EXPECT_ANY)) {
+        return false;
+    }
+    if (p->service == NULL && p->operations == NULL) {
+        return (p->applies == NULL || p->applies(&s->world)) && has_byzantine_client(s);
+    }
+    bool is_expected = e != NULL;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        is_expected |=
+            stack_is_heard(&s->world, i) && property_is_promised_by(p, s->world.stack[i].algorithm);
+    }
+    return is_expected;
+}
+
+static void byzantine_check(const reader *r, const scenario *s)
+{
+    location at;
+    for (guint i = 0; s->world.byzantine_count > 0 && s->properties->pdata[i]; i++) {
+        const property *p = s->properties->pdata[i];
+        if (counts_byzantine(s, p) && reader_get(r, "byzantine", &at)) {
+            fail_at(r->L, location_line(r->L, &at),
+                    "%s cannot leave out Byzantine nodes; remove `byzantine`, or write "
+                    "expect = { %s = \"any\" }",
+                    p->name, p->name);
+        }
+    }
 }
 
 /* ---------------------------------------------------------------------------------- scenario{} */
@@ -172,6 +226,7 @@ static int make_scenario(lua_State *L)
     reach_read(&r, out);
     callbacks_resolve(L);
     properties_resolve(L);
+    byzantine_check(&r, out);
     lua_pushvalue(L, 1);
     s->argument = luaL_ref(L, LUA_REGISTRYINDEX);
     lua_pushvalue(L, 1);

@@ -39,7 +39,7 @@ Test (tables, the_first_of_several_wrong_keys_is_reported) {
         "objects, run, links, clocks, topology, routing, workload, processes, children, "
         "preempt, faults, expect, reach, duration, settle, warm_up, service_time, shuffle_ties, "
         "late, "
-        "events, seed");
+        "events, seed, byzantine");
 }
 
 Test (tables, metatables_do_not_make_keys) {
