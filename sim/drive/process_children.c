@@ -131,6 +131,16 @@ void process_end(const processes *self, world *w, uint32_t id, uint32_t status)
     }
 }
 
+void process_crash(const processes *self, world *w, uint32_t id)
+{
+    process_state *s = process_state_of(self, w);
+    process *p = &s->processes[id];
+    p->since = world_now(w);
+    p->cause = world_last_crash(w);
+    process_change(s, p, PHASE_DEAD, 0);
+    self->config.dead(self->config.context, id);
+}
+
 void process_crash_children(const processes *self, world *w, uint32_t node)
 {
     process_state *s = process_state_of(self, w);
@@ -140,8 +150,7 @@ void process_crash_children(const processes *self, world *w, uint32_t node)
             continue;
         }
         if (process_is_alive(p)) {
-            process_change(s, p, PHASE_DEAD, 0);
-            self->config.dead(self->config.context, i);
+            process_crash(self, w, i);
         }
         process_change(s, p, PHASE_NEW, 0);
         p->parent = 0;

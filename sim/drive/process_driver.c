@@ -121,12 +121,8 @@ static void on_crash(void *context, world *w, uint32_t node)
         self->config.before_death(self->config.context, node, FUTURE_CRASH);
     }
     for (uint32_t i = self->first[host]; i < self->first[host + 1]; i++) {
-        process *p = &s->processes[self->order[i]];
-        if (process_is_alive(p)) {
-            p->since = world_now(w);
-            p->cause = world_last_crash(w);
-            process_change(s, p, PHASE_DEAD, 0);
-            self->config.dead(self->config.context, self->order[i]);
+        if (process_is_alive(&s->processes[self->order[i]])) {
+            process_crash(self, w, self->order[i]);
         }
     }
     process_host_at(self, s, host)->leader = 0;
