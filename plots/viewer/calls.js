@@ -8,7 +8,8 @@
  * of a process. step: the index of the timer at which a request WAIT passes or begins to wait.
  */
 
-const PIPE_CAPACITY = 65536, PIPE_PAGE = 4096;
+const PIPE_CAPACITY = 65536;
+const ATTACH_ROBUST = 1024;
 const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
@@ -63,6 +64,10 @@ function recordToldAt(run, index) {
 
 /* A process is woken, or then attempts its call again. The call is still in progress. */
 const isWake = (run, index) => run.what[run.whatOf[index]].label === 'WAKE';
+
+/* A p:wait() for a child begins or ends. It is no call to a channel. */
+const isStepOfParent = (run, index) => run.kind[index] === KIND.CLIENT &&
+    ['WAITS_FOR_CHILD', 'JOINS', 'TIMES_OUT'].includes(run.what[run.whatOf[index]].label);
 
 function joinAnswer(run, call, index, open) {
     const key = `${call.node},${call.process},${call.module},${call.name}`, request = run.calls.get(open.get(key));
@@ -145,18 +150,21 @@ const callOf = (run, index) => run.calls.get(index);
 /*
  * The objects of all nodes after a record. system.processes: "node,process" -> { node, process, files, call, condition,
  * hasEnded }; files: descriptor -> { reads, writes } or { object, isLocked }, which all copies of a descriptor share;
- * call: the index of the call in which it waits;
+ * call: the index of the call in which it waits; waitsForChild: it is in p:wait();
  * condition: for which it waits, or null. system.objects: list of { kind, node, name, isLost, ... }, also
  * those that were lost in a crash:
  *   pipe       chunks: [{ text, size, isWhole }], bytes. isWhole: the text has all bytes.
  *              isRemoved: it has lost its name;
- *              blocked: the requests that wait and have written nothing yet;
+ *              chunks and bytes count a write that waits only when its answer says how much it has
+ *              written. Until then it is in `blocked`. early: what was read of these writes;
+ *              hasLostCount: one of them has ended without an answer; isFull: they have no room;
  *              ordinal: 1, 2, ... among the pipes of its node that have no name
  *   segment    words: number -> value
  *   file       words; owners: the processes that have a locked descriptor of it
  *   semaphore  count; owners: the process that has passed it last, until it posts it;
  *              isNoLock, isOpened: see postSemaphore(); takers: all that have called a wait
- *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended. Monitors are mutexes, too
+ *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended;
+ *              isRobust: the end of its owner unlocks it. Monitors are mutexes, too
  *   condition  monitor; waiting: processes, the first one first
  */
 function newSystem() {
@@ -190,6 +198,16 @@ function advance(run, system, index) {
             waitForCondition(system, asked);
         } else if (asked?.name === 'WAIT' && asked.isRequest) { /* the old lock of a file ends before the new one is requested */
             lockFile(system, processIn(system, asked.node, asked.process).files.get(asked.descriptor), false);
+        } else if (run.kind[i] === KIND.REQUEST && isWake(run, i) &&
+            serviceOf(run, i) === 'channel') {
+            const { call: request, files } = processOfField(run, system, i);
+            const pipe = files.get(run.calls.get(request)?.descriptor)?.writes;
+            if (pipe?.blocked.includes(run.calls.get(request))) {
+                findWhetherFull(run, pipe, i);
+            }
+        } else if (isStepOfParent(run, i)) {
+            const { label } = run.what[run.whatOf[i]];
+            processOfField(run, system, i).waitsForChild = label === 'WAITS_FOR_CHILD';
         } else if (run.kind[i] === KIND.CRASH) {
             crashNode(system, run.node[i], run.what[run.whatOf[i]].label === 'STABLE_LOST');
         }
@@ -215,6 +233,9 @@ function processIn(system, node, process) {
     return system.processes.get(key) ?? system.processes.set(key, { node, process, files: new Map(), call: -1, condition: null, hasEnded: false }).get(key);
 }
 
+const processOfField = (run, system, index) =>
+    processIn(system, run.node[index], Number(fieldOf(run, index, 'process')));
+
 function addObject(system, object) {
     system.objects.push(object);
     return object;
@@ -222,7 +243,7 @@ function addObject(system, object) {
 
 function addPipe(system, node, name, keepsTexts = false) {
     return addObject(system,
-        { kind: 'pipe', node, name, chunks: [], bytes: 0, blocked: [], keepsTexts });
+        { kind: 'pipe', node, name, chunks: [], bytes: 0, blocked: [], early: 0, keepsTexts });
 }
 
 function fill(pipe, text, size) {
@@ -237,6 +258,7 @@ function fill(pipe, text, size) {
     pipe.bytes += size;
 }
 
+/* Returns the number of bytes that were missing. */
 function drain(pipe, size) {
     pipe.bytes = Math.max(0, pipe.bytes - size);
     while (size > 0 && pipe.chunks.length > 0) {
@@ -250,62 +272,116 @@ function drain(pipe, size) {
             size = 0;
         }
     }
+    return size;
 }
 
-/* Takes back the last bytes, which a write has not written. */
-function unfill(pipe, size) {
-    const last = pipe.chunks.at(-1);
-    pipe.bytes -= size;
-    if (last && last.size > size) {
-        last.size -= size;
-        last.text = splitText(last.text, last.size)[0];
-        last.isWhole = sizeOf(last.text) === last.size;
+/* Takes bytes, or a datagram, of which the reader loses the rest. */
+function take(pipe, count) {
+    if (!pipe.keepsTexts) {
+        pipe.early += drain(pipe, count);
+    } else if (count > 0 && pipe.chunks.length > 0) {
+        pipe.bytes -= pipe.chunks.shift().size;
     } else {
-        pipe.chunks.pop();
+        pipe.early += count;
     }
 }
 
-/* A write that waits needs a free page. No record says how much it writes then, so all its bytes
- * count from there on. `leaving`: the number of bytes that a read is about to take. */
-function admitWrites(pipe, leaving = 0) {
-    while (pipe.blocked.length > 0 && pipe.bytes - leaving <= PIPE_CAPACITY - PIPE_PAGE) {
-        const { text, size } = pipe.blocked.shift();
-        fill(pipe, text ?? '', size);
+/* The answer says how much a write has written. A reader can have taken some of it before. */
+function addWrite(pipe, request, answer) {
+    if (answer.value > 0 || (answer.value === 0 && pipe.keepsTexts)) {
+        const { early } = pipe;
+        fill(pipe, splitText(request.text ?? '', answer.value)[0], answer.value);
+        pipe.early = 0;
+        take(pipe, early);
     }
 }
 
-/* Returns true if the pipe has had a write of this process without any of its bytes. */
+/* Returns true if a write of this process has waited. */
 function unblockWrite(pipe, process) {
     const position = pipe.blocked.findIndex((request) => request.process === process);
     return position >= 0 && pipe.blocked.splice(position, 1).length > 0;
 }
 
-/* A named pipe loses its data when the last process closes it. */
-function emptyUnusedPipes(system) {
-    const isOpen = (pipe) => [...system.processes.values()].some(({ files }) => [...files.values()].some(({ reads, writes }) => reads === pipe || writes === pipe));
-    system.objects.filter((pipe) => pipe.isNamed && !isOpen(pipe)).forEach((pipe) => Object.assign(pipe, { chunks: [], bytes: 0 }));
+/* Does the write still have no room after this record? Otherwise the channel wakes or answers it
+ * immediately. With `posix`, no record tells: a timer continues it in parts of unknown size. */
+function staysBlocked(run, request, index) {
+    for (let i = index + 1; run.kind[i] === KIND.INDICATION && run.at[i] === run.at[index]; i++) {
+        const process = Number(fieldOf(run, i, 'process'));
+        if (run.node[i] === request.node && process === request.process) {
+            return false;
+        }
+    }
+    return !(run.tearsWrites ??= run.what.some(({ kind, label }) =>
+        kind === 'TIMER' && label === 'tear'));
+}
+
+/* A write has been attempted at this record, or a read has made room. */
+function findWhetherFull(run, pipe, index) {
+    pipe.isFull = pipe.blocked.length > 0 &&
+        pipe.blocked.every((request) => staysBlocked(run, request, index));
+}
+
+/* Can the pipe have more than its `bytes`? A datagram is written completely or not at all. */
+const mayHaveMore = (pipe) => pipe.hasLostCount || (pipe.blocked.length > 0 && !pipe.keepsTexts);
+
+/* A call shows how many bytes the pipe has. That ends the doubt about a writer that
+ * was killed, unless another one still waits. */
+function setCount(pipe, bytes) {
+    if (pipe?.hasLostCount && pipe.blocked.length === 0) {
+        const rest = bytes > pipe.bytes ? [{ text: '', size: bytes, isWhole: false }] : pipe.chunks;
+        Object.assign(pipe, { chunks: rest, bytes, early: 0, hasLostCount: false });
+    }
+}
+
+/* A named pipe loses its data with its last descriptor, and a socket with its reading end. Other
+ * pipes leave the stage for ever then. `closed`: the files that a process has just closed. */
+function emptyUnusedPipes(system, closed) {
+    const isUsed = (pipe) => [...system.processes.values()].some(({ files }) => [...files.values()]
+        .some(({ reads, writes }) => reads === pipe || (writes === pipe && pipe.isNamed)));
+    closed.flatMap((file) => [file?.reads, file?.writes])
+        .filter((pipe) => (pipe?.isNamed || pipe?.isSocket) && !isUsed(pipe))
+        .forEach((pipe) => Object.assign(pipe,
+            { chunks: [], bytes: 0, early: 0, hasLostCount: false, isFull: false }));
+}
+
+function beginWrite(run, pipe, request, index) {
+    if (request.hasWaited) {
+        pipe.blocked.push(request);
+        findWhetherFull(run, pipe, index);
+    } else {
+        addWrite(pipe, request, run.calls.get(request.partner));
+    }
+}
+
+function endProcess(run, system, process, index) {
+    Object.assign(process, { hasEnded: true, call: -1, waitsForChild: false });
+    leaveCondition(process);
+    const name = nameOfProcess(run, process.node, process.process, index);
+    for (const lock of locksOf(system, process)) {
+        Object.assign(lock, lock.isRobust ? { owners: [] } : { endedOwner: name });
+    }
+    const files = [...process.files.values()];
+    for (const { writes } of files) {
+        if (writes && unblockWrite(writes, process.process)) {
+            writes.hasLostCount = !writes.keepsTexts;
+        }
+    }
+    process.files.clear();
+    findFileOwners(system);
+    emptyUnusedPipes(system, files);
 }
 
 function beginCall(run, system, call, index) {
     const process = processIn(system, call.node, call.process), file = process.files.get(call.descriptor);
     process.call = index;
     if (call.name === 'EXIT') {
-        process.hasEnded = true;
-        process.call = -1;
-        leaveCondition(process);
-        const name = nameOfProcess(run, call.node, call.process, index);
-        locksOf(system, process).forEach((lock) => { lock.endedOwner = name; });
-        process.files.forEach(({ writes }) => writes && unblockWrite(writes, call.process));
-        process.files.clear();
-        findFileOwners(system);
-        emptyUnusedPipes(system);
+        endProcess(run, system, process, index);
     } else if (call.name === 'FORK') {
         reuseIndex(system, processIn(system, call.node, call.value));
-    } else if (call.name === 'OUTPUT' && file?.writes && call.module === 'pipe' && call.hasWaited) {
-        file.writes.blocked.push(call);
-        admitWrites(file.writes);
     } else if (call.name === 'OUTPUT' && file?.writes && !call.address) {
-        fill(file.writes, call.text ?? '', call.size);
+        beginWrite(run, file.writes, call, index);
+    } else if (call.name === 'INPUT' && file && call.hasWaited) {
+        setCount(file.reads, 0);
     } else if (isAccess(call) && file?.object && !file.object.words.has(call.word)) {
         file.object.words.set(call.word, 0);
     } else if (call.flags >= CALL_CANCEL) {
@@ -376,7 +452,7 @@ function leaveCondition(process) {
     }
 }
 
-function endCall(run, system, answer) {
+function endCall(run, system, answer, index) {
     const process = processIn(system, answer.node, answer.process), request = run.calls.get(answer.partner);
     process.call = -1;
     const file = request && process.files.get(request.descriptor);
@@ -384,10 +460,7 @@ function endCall(run, system, answer) {
         return;
     }
     if (request.name === 'OUTPUT' && file?.writes && unblockWrite(file.writes, answer.process)) {
-        fill(file.writes, request.text ?? '', request.size);
-    }
-    if (request.name === 'OUTPUT' && file?.writes && !request.address && answer.value < request.size) {
-        unfill(file.writes, request.size - Math.max(answer.value, 0));
+        addWrite(file.writes, request, answer);
     }
     /* A process that has waited for a condition in vain is in the monitor again; the next owner of a robust mutex is warned. */
     const isLocked = request.name === 'WAIT' && ((request.text && request.hasWaited) || ERRORS[-answer.value] === 'EOWNERDEAD');
@@ -397,6 +470,9 @@ function endCall(run, system, answer) {
     const does = ENDS[request.name];
     if (does) {
         does(system, process, request, answer, file);
+    }
+    if (request.name === 'INPUT' && file?.reads?.isFull) {
+        findWhetherFull(run, file.reads, index);
     }
 }
 
@@ -439,6 +515,7 @@ const ENDS = {
         process.files.set(answer.descriptor, { keepsTexts });
         if (request.flags & CALL_PAIR) {
             const [there, back] = ['socket', 'socket'].map((name) => addPipe(system, process.node, name, keepsTexts));
+            there.isSocket = back.isSocket = true;
             process.files.set(answer.descriptor, { writes: there, reads: back }).set(answer.value, { writes: back, reads: there });
         }
     },
@@ -451,13 +528,13 @@ const ENDS = {
         processIn(system, process.node, request.value).files = new Map(process.files);
         findFileOwners(system);
     },
-    CLOSE(system, process, request) {
+    CLOSE(system, process, request, answer, file) {
         const named = request.module === 'pipe' && request.text && findObject(system, 'pipe', process.node, request.text);
         if (named) {
             named.isRemoved = true;
         }
         process.files.delete(request.descriptor);
-        emptyUnusedPipes(system);
+        emptyUnusedPipes(system, [file]);
     },
     DETACH(system, process, request) {
         process.files.delete(request.descriptor);
@@ -467,11 +544,16 @@ const ENDS = {
         process.files.set(answer.descriptor, file ?? {});
     },
     INPUT(system, process, request, answer, file) {
-        if (file?.reads?.keepsTexts) { /* the rest of a datagram is lost */
-            file.reads.bytes -= file.reads.chunks.shift()?.size ?? 0;
-        } else if (file?.reads) {
-            admitWrites(file.reads, answer.value);
-            drain(file.reads, answer.value);
+        if (file?.reads) {
+            take(file.reads, file.reads.keepsTexts ? 1 : answer.value);
+        }
+        if (answer.value < request.value) {
+            setCount(file?.reads, 0);
+        }
+    },
+    OPTION(system, process, request, answer, file) {
+        if (request.flags === OPTION_AVAILABLE) {
+            setCount(file?.reads, answer.value);
         }
     },
     ATTACH(system, process, request, answer) {
@@ -479,6 +561,7 @@ const ENDS = {
         const known = findObject(system, kind, node, name);
         const object = known ?? addObject(system, { kind, node, name, words: new Map(), count: request.value, owners: [] });
         object.isNoLock ??= kind === 'semaphore' && object.count > 1;
+        object.isRobust ||= (answer.flags & ATTACH_ROBUST) !== 0;
         object.isMonitor ||= (request.flags & ATTACH_MONITOR) !== 0;
         process.files.set(answer.descriptor, { object });
     },
@@ -665,6 +748,7 @@ const FAILED_OPTIONS = {
     4: 'read the address of {object}', 5: 'set whether {object} reuses an address',
     6: 'read the address of the other end of {object}',
 };
+const OPTION_AVAILABLE = 2;
 const OPTION_CONSISTENT = 3; /* of shared memory */
 
 function failedCall({ name, module, flags }) {

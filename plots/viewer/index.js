@@ -350,7 +350,7 @@ function indexCalls(run, owners) {
 function ownersOfRecords(run) {
     const owners = new Map();
     const ownerOfRecord = (i) => {
-        const { kind, label } = run.what[run.whatOf[i]];
+        const { kind } = run.what[run.whatOf[i]];
         if (kind === 'NOTE') {
             return processOfNote(run, i);
         }
@@ -359,7 +359,7 @@ function ownersOfRecords(run) {
         }
         const isCall = (kind === 'REQUEST' || kind === 'INDICATION') &&
             serviceOf(run, i) === 'channel';
-        return isCall || (kind === 'CLIENT' && label === 'JOINS')
+        return isCall || isStepOfParent(run, i)
             ? run.calls.get(i)?.process ?? Number(fieldOf(run, i, 'process')) : undefined;
     };
     for (let i = 0; i < run.count; i++) {

@@ -92,7 +92,8 @@ function layOutProcesses(run, node, width, height, size) {
 /* Objects that a process has open, the newest ones if there are too many; memory and locks always. */
 function objectsShown(system, node) {
     const open = new Set([...system.processes.values()].flatMap((process) => [...process.files.values()].flatMap((file) => [file.reads, file.writes, file.object])));
-    return system.objects.filter((object) => object.node === node && !object.isLost && (object.kind !== 'pipe' || open.has(object) || object.bytes > 0)).slice(-OBJECTS_MAX);
+    return system.objects.filter((object) => object.node === node && !object.isLost &&
+        (object.kind !== 'pipe' || open.has(object))).slice(-OBJECTS_MAX);
 }
 
 function drawObjects(pen, run, area, system) {
@@ -109,19 +110,27 @@ function drawObjects(pen, run, area, system) {
 /* Records have only the first bytes of a long write. */
 const contentOf = (pipe) => pipe.chunks.map(({ text, isWhole }) => (isWhole ? text : `${text}…`)).map((text) => (pipe.keepsTexts ? `[${text}]` : text)).join('');
 
+const isFull = (pipe) => pipe.isFull || pipe.bytes >= PIPE_CAPACITY;
+
+function stateOfPipe(pipe) {
+    const count = countOf(pipe.bytes, 'byte');
+    return isFull(pipe) ? 'full' : pipe.bytes === 0 ? (mayHaveMore(pipe) ? 'unknown' : 'empty')
+        : mayHaveMore(pipe) ? `at least ${count}` : count;
+}
+
 function drawPipe(pen, run, area, pipe, box) {
-    const { size } = area, share = Math.min(1, pipe.bytes / PIPE_CAPACITY);
+    const { size } = area, share = isFull(pipe) ? 1 : pipe.bytes / PIPE_CAPACITY;
     pen.fillStyle = colours.panel;
     pen.beginPath();
     pen.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
     pen.fill();
-    if (pipe.bytes > 0) {
+    if (share > 0) {
         pen.save();
         pen.clip();
         pen.fillStyle = colours.access;
         const full = Math.max(box.width * share, Math.min(box.width, 0.62 * size * Math.min(pipe.bytes, 40) + size));
         pen.fillRect(box.x + box.width - full, box.y, full, box.height);
-        const all = contentOf(pipe);
+        const all = contentOf(pipe) || '…';
         const room = Math.max(3, Math.floor((box.width - 1.8 * size) / (0.55 * size))), text = all.length > room ? `${all.slice(0, room - 1)}…` : all;
         write(pen, text, box.x + box.width - 0.9 * size, box.y + box.height / 2, '#10202c', `${0.9 * size}px ui-monospace, "DejaVu Sans Mono", monospace`, 'right');
         pen.restore();
@@ -131,9 +140,19 @@ function drawPipe(pen, run, area, pipe, box) {
     pen.beginPath();
     pen.roundRect(box.x, box.y, box.width, box.height, box.height / 2);
     pen.stroke();
-    const state = pipe.bytes === 0 ? 'empty' : pipe.bytes >= PIPE_CAPACITY ? 'full' : countOf(pipe.bytes, 'byte');
-    const name = `${nameOfPipe(run, pipe)}${pipe.isRemoved ? ' (removed)' : ''}`;
-    writeClear(pen, `${name}: ${state}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
+}
+
+/* The labels come after the arrows, which pass behind them. */
+function labelPipes(pen, run, { middle, size }, boxes) {
+    for (const [pipe, box] of [...boxes].filter(([{ kind }]) => kind === 'pipe')) {
+        const name = `${nameOfPipe(run, pipe)}${pipe.isRemoved ? ' (removed)' : ''}`;
+        const text = `${name}: ${stateOfPipe(pipe)}`, y = box.y - 0.8 * size;
+        pen.font = font(size, '600');
+        const wide = pen.measureText(text).width;
+        pen.fillStyle = colours.paper;
+        pen.fillRect(middle - wide / 2, y - size / 2, wide, size);
+        writeClear(pen, text, middle, y, colours.ink, size, '600');
+    }
 }
 
 function drawMemory(pen, run, area, memory, box) {
@@ -176,7 +195,7 @@ function drawLock(pen, run, area, lock, box, index) {
 
 /* ---------------------------------------------------------------------------------- processes */
 
-/* What processes do at the end of the run, also without a call, for example wait for a child:
+/* What processes do at the end of the run, also without a call, for example wait for a lock:
  * "node,process" -> { step, since }. */
 function lastSteps(run) {
     if (!run.lastSteps) {
@@ -236,7 +255,7 @@ function drawProcess(pen, run, area, process, state, isBad, index) {
     const step = run.at[index] >= last?.since && !callsAgain(run, area.node, process, index) ? last.step : '';
     const isNodeDown = isDown(run, area.node, index), hasEnded = isNodeDown || step === 'ENDED' || (state ? state.hasEnded : hasEndedInCrash(run, area.node, process, index));
     const word = isNodeDown ? 'down' : hasEnded ? 'has ended' : isUndecided(call, index) ? ''
-        : (call && wordOfCall(call)) || (step === 'WAITS' ? 'waits' : '');
+        : (call && wordOfCall(call)) || (step === 'WAITS' || state?.waitsForChild ? 'waits' : '');
     pen.fillStyle = hasEnded ? colours.panel : word ? colours.wait : colours.paper;
     pen.beginPath();
     pen.arc(x, y, radius, 0, 2 * Math.PI);
@@ -395,6 +414,7 @@ function drawProcessStage(pen, run, width, height, moment) {
             drawProcess(pen, run, area, process, system.processes.get(`${area.node},${process}`), isNamed, index);
         }
         currentCalls(run, system, moment, index).forEach((call) => drawCall(pen, run, area, system, boxes, call, taken));
+        labelPipes(pen, run, area, boxes);
         stage.hits.push({ x: area.left, y: 0, width: area.width, height, node: area.node });
     }
     return { size, taken, areas };

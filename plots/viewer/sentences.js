@@ -194,14 +194,26 @@ function noteInWords(run, index, who) {
 
 const CLIENT_STEPS = { WAITS: 'waits for', HOLDS: 'holds', QUITS: 'no longer waits for', REFUSES: 'does not need' };
 
+function parentInWords(run, index) {
+    const nameOf = (field) =>
+        processInSentence(run, run.node[index], fieldOf(run, index, field), index);
+    const child = Number(fieldOf(run, index, 'child')) < 0 ? 'a child' : nameOf('child');
+    const text = { WAITS_FOR_CHILD: `waits for the end of ${child}`,
+        JOINS: `sees that ${child} has ended`,
+        TIMES_OUT: `no longer waits for ${child}: the timeout has expired` };
+    return { who: nameOf('process'), text: text[run.what[run.whatOf[index]].label], tone: 'quiet' };
+}
+
 function clientInWords(run, index, other) {
+    if (isStepOfParent(run, index)) {
+        return parentInWords(run, index);
+    }
     const step = run.what[run.whatOf[index]].label, node = run.node[index];
-    const nameOf = (field) => processInSentence(run, node, fieldOf(run, index, field), index);
     const client = Number(fieldOf(run, index, 'client'));
     const who = client >= 0
         ? processInSentence(run, node, indexOfClient(run, node, client, index), index) : other;
-    return step === 'JOINS' ? { who: nameOf('process'), text: `sees that ${nameOf('child')} has ended`, tone: 'quiet' }
-        : { who, text: `${CLIENT_STEPS[step]} resource ${fieldOf(run, index, 'resource')}`, tone: 'quiet' };
+    const text = `${CLIENT_STEPS[step]} resource ${fieldOf(run, index, 'resource')}`;
+    return { who, text, tone: 'quiet' };
 }
 
 const nameIn = (run, index) => readable(fieldOf(run, index, 'name')?.slice(1, -1) ?? '') || 'A process';

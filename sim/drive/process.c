@@ -420,6 +420,8 @@ static void time_out(const processes *self, world *w, uint32_t id)
     } else if (p->kind == OPERATION_ASK) {
         process_stop_asking(self, w, id);
         process_state_of(self, w)->has_left_request = true;
+    } else if (p->kind == OPERATION_AWAIT) {
+        process_record_await(self, w, id, CLIENT_TIMES_OUT);
     }
     if (p->kind == OPERATION_ASK || p->kind == OPERATION_ELECT) {
         process_has_changed(self, w, id); /* each request is new to the service */

@@ -62,14 +62,29 @@ static void answer_await(const processes *self, world *w, uint32_t parent, uint3
     process_answer(self, w, parent, (uint64_t)status << 32 | child);
 }
 
+static void record_wait(const processes *self, world *w, uint32_t id, client_step step,
+                        uint32_t child)
+{
+    const process_state *s = process_state_of(self, w);
+    client_body body = {(int32_t)process_index(self, s, id),
+                        child == NOBODY ? NOBODY : process_index(self, s, child)};
+    world_client(w, process_node(self, s, id), step, body);
+}
+
+void process_record_await(const processes *self, world *w, uint32_t id, client_step step)
+{
+    const process *p = &process_state_of(self, w)->processes[id];
+    if (p->until != p->since) {
+        record_wait(self, w, id, step, p->object);
+    }
+}
+
 void process_free_child(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
     uint32_t child = (uint32_t)s->processes[id].value;
     if (child != NOBODY) {
-        world_client(w, process_node(self, s, id), CLIENT_JOINS,
-                     (client_body){(int32_t)process_index(self, s, id),
-                                   process_index(self, s, child)});
+        record_wait(self, w, id, CLIENT_JOINS, child);
         free_slot(s, &s->processes[child]);
     }
 }
@@ -102,7 +117,9 @@ void process_await(const processes *self, world *w, uint32_t id, uint32_t child)
         }
         has_child = true;
     }
-    if (!has_child) {
+    if (has_child) {
+        process_record_await(self, w, id, CLIENT_WAITS_FOR_CHILD);
+    } else {
         answer_no_child(self, w, id);
     }
 }

@@ -325,6 +325,8 @@ uint64_t process_kill(const processes *self, world *w, uint32_t id, const operat
 /* Returns true if a signal has killed the process, which is still there. */
 bool process_must_die(const process *p);
 void process_die(const processes *self, world *w, uint32_t id);
+/* Records the start or the timeout of a p:wait(). With the timeout 0, the process does not wait. */
+void process_record_await(const processes *self, world *w, uint32_t id, client_step step);
 /* The crash of its node ends a process that is alive. */
 void process_crash(const processes *self, world *w, uint32_t id);
 void process_crash_children(const processes *self, world *w, uint32_t node);

@@ -91,15 +91,23 @@ typedef enum record_reason { RECORD_REASONS(REASON_CONSTANT) REASON_KINDS } reco
 typedef enum client_step {
     CLIENT_WAITS = 1, /* for the resource */
     CLIENT_HOLDS = 2,
-    CLIENT_QUITS = 3,  /* stops waiting without having held the resource */
-    CLIENT_JOINS = 4,  /* a process has waited for the end of its child, `resource` */
-    CLIENT_REFUSES = 5 /* the node returns the resource that it is granted: the clients that waited
+    CLIENT_QUITS = 3,   /* stops waiting without having held the resource */
+    CLIENT_JOINS = 4,   /* a process has waited for the end of its child, `resource` */
+    CLIENT_REFUSES = 5, /* the node returns the resource that it is granted: the clients that waited
                         * for it have quit */
+    CLIENT_WAITS_FOR_CHILD = 6, /* p:wait() blocks; `resource` NOBODY: for any child */
+    CLIENT_TIMES_OUT = 7        /* this wait ends without a child */
 } client_step;
+
+/* The step is part of a p:wait(), and concerns no lock. */
+static inline bool client_step_is_of_parent(uint32_t step)
+{
+    return step == CLIENT_JOINS || step == CLIENT_WAITS_FOR_CHILD || step == CLIENT_TIMES_OUT;
+}
 
 typedef struct client_body {
     int32_t client;    /* its number in the scenario; -1: the only client of its node */
-    uint32_t resource; /* CLIENT_JOINS: the child */
+    uint32_t resource; /* in a step of a parent: the child */
 } client_body;
 
 /* Append only: digests and traces contain these numbers. */

@@ -362,7 +362,8 @@ static void on_crash(metrics *m, uint32_t node, int64_t at)
 static void on_client(metrics *m, const record *r)
 {
     const client_body *body = r->body;
-    if (r->size < sizeof *body || body->resource >= m->resources) {
+    if (r->size < sizeof *body || body->resource >= m->resources ||
+        client_step_is_of_parent(r->type)) {
         return;
     }
     uint64_t client = body->client < 0 ? only_client_of(r->node) : (uint64_t)body->client;

@@ -45,7 +45,7 @@ static const dasim_field client_fields[] = {
 
 static const dasim_field join_fields[] = {
     {.name = "process", .type = DASIM_I32, .offset = offsetof(client_body, client)},
-    {.name = "child", .type = DASIM_U32, .offset = offsetof(client_body, resource)},
+    {.name = "child", .type = DASIM_I32, .offset = offsetof(client_body, resource)},
     {.name = NULL},
 };
 
@@ -67,11 +67,11 @@ static const char *process_step_name(uint32_t step)
 
 static const char *client_step_name(uint32_t step)
 {
-    static const char *const names[] = {[CLIENT_WAITS] = "WAITS",
-                                        [CLIENT_HOLDS] = "HOLDS",
-                                        [CLIENT_QUITS] = "QUITS",
-                                        [CLIENT_JOINS] = "JOINS",
-                                        [CLIENT_REFUSES] = "REFUSES"};
+    static const char *const names[] =
+        {[CLIENT_WAITS] = "WAITS",        [CLIENT_HOLDS] = "HOLDS",
+         [CLIENT_QUITS] = "QUITS",        [CLIENT_JOINS] = "JOINS",
+         [CLIENT_REFUSES] = "REFUSES",    [CLIENT_WAITS_FOR_CHILD] = "WAITS_FOR_CHILD",
+         [CLIENT_TIMES_OUT] = "TIMES_OUT"};
     return step < G_N_ELEMENTS(names) && names[step] ? names[step] : "?";
 }
 
@@ -442,7 +442,7 @@ const dasim_field *record_fields(const world *w, const record *r)
     case RECORD_LINKS:
         return r->reason == REASON_PARTITION ? partition_fields : NULL;
     case RECORD_CLIENT:
-        return r->type == CLIENT_JOINS ? join_fields : client_fields;
+        return client_step_is_of_parent(r->type) ? join_fields : client_fields;
     case RECORD_PROCESS:
         return process_fields;
     case RECORD_REQUEST:

@@ -101,10 +101,11 @@ static void add_names_of(GPtrArray *names, const dasim_algorithm *a)
 
 static GPtrArray *names_of(const world_config *config)
 {
-    static const char *const of_clients[] = {"WAITS",       "HOLDS",         "QUITS",
-                                             "JOINS",       "REFUSES",       "CONTINUES",
-                                             "REPEATS",     "ENDED",         "RECOVERING",
-                                             "STABLE_LOST", "UNSYNCED_LOST", "STABLE_TORN"};
+    static const char *const of_clients[] = {"WAITS",           "HOLDS",         "QUITS",
+                                             "JOINS",           "REFUSES",       "CONTINUES",
+                                             "REPEATS",         "ENDED",         "RECOVERING",
+                                             "STABLE_LOST",     "UNSYNCED_LOST", "STABLE_TORN",
+                                             "WAITS_FOR_CHILD", "TIMES_OUT"};
     static const record_reason of_links[] = {REASON_CUT,      REASON_PARTITION,
                                              REASON_HEAL,     REASON_PARTITION_ENDS,
                                              REASON_MEND,     REASON_QUALITY,

@@ -112,9 +112,10 @@ static void report(const session *s, uint32_t process, const process_status *sta
                                    (status->is_of_round && status->step == PROCESS_CONTINUES),
                          .cycles = status->cycles,
                          .future = has_ended ? 0 : future};
-    /* A request follows immediately, but other waits leave no record. */
-    bool has_record = status->kind != OPERATION_AWAIT && status->kind != OPERATION_HEAR &&
-                      status->kind != OPERATION_SLEEP && status->awaits != AWAITS_NOTHING;
+    /* The record of a request or of a wait for a child follows immediately. Others have none. */
+    bool has_record = (status->kind != OPERATION_AWAIT || status->step == PROCESS_WAITS) &&
+                      status->kind != OPERATION_HEAR && status->kind != OPERATION_SLEEP &&
+                      status->awaits != AWAITS_NOTHING;
     uint64_t began = status->record + (has_record && !has_ended);
     GByteArray *bytes = g_byte_array_new();
     g_byte_array_append(bytes, (const guint8 *)&body, sizeof body);

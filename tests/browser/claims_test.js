@@ -116,10 +116,11 @@ const withCalls = (module, calls) => runOfText('bytes', `return scenario { nodes
 
 function bytesAreCounted() {
     const run = withCalls('socket', `local a, b = p:socketpair("datagram") p:write(a, "") p:write(a, "hello") p:write(a, "you") p:read(b, 9) p:read(b, 2)`);
-    const { bytes, chunks } = viewer.systemAt(run, run.count - 1).objects[0];
+    const beforeExit = (own) => viewer.systemAt(own, own.count - 2).objects[0];
+    const { bytes, chunks } = beforeExit(run);
     equal([bytes, chunks.map(({ text }) => text)], [3, ['you']], 'a read takes a whole datagram, also if it asks for less');
     const nothing = withCalls('socket', 'local a, b = p:socketpair("datagram") p:write(a, "x") p:write(a, "yy") p:read(b, 0) assert(p:read(b, 9) == "yy")');
-    equal([nothing.about.status, viewer.systemAt(nothing, nothing.count - 1).objects[0].bytes], ['done', 0], 'so does a read of 0 bytes');
+    equal([nothing.about.status, beforeExit(nothing).bytes], ['done', 0], 'so does a read of 0 bytes');
 }
 
 function editsDoNoHarm() {
@@ -266,7 +267,7 @@ function recordsStandInTheRowOfTheirProcess() {
         .filter((i) => other.what[other.whatOf[i]].kind === kind).map((i) => other.eventRow.get(i));
     const joins = withCalls('pipe', `p:fork(function(c) c:sleep("1ms") end)
         p:fork(function(c) c:sleep("2ms") end) p:wait() p:wait()`);
-    equal(rowsIn(joins, 'CLIENT'), [0, 0], 'a parent waits for its children in its own row');
+    equal(rowsIn(joins, 'CLIENT'), [0, 0, 0, 0], 'a parent waits for its children in its own row');
     const stuck = withCalls('pipe', `local r, w = p:pipe()
         p:fork(function(c) c:note("x") c:read(r, 1) end) p:fork(function(c) end)
         p:wait() p:wait()`);

@@ -11,7 +11,7 @@ const { loadViewer, runInPage } = require('./viewer');
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
     'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow', 'portOf',
-    'isUndecided');
+    'isUndecided', 'stateOfPipe', 'objectsShown', 'ownerOf');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -406,7 +406,63 @@ function pipesOfOneNodeDiffer() {
     'the story tells the pipes of a node apart');
 }
 
-module.exports = { thinBarsStayInTheirRow, listedProcessesStayEnded, blockedWritesAreNotInThePipe,
+/* The labels of the pipes on the stage, at the end of each millisecond from the first on. */
+const pipeLabels = (run, count) => Array.from({ length: count }, (_, ms) => {
+    const system = viewer.systemAt(run, run.at.findLastIndex((at) => at < (ms + 1) * 1e6));
+    return viewer.objectsShown(system, 0).map(viewer.stateOfPipe).join();
+});
+
+function onlyWrittenBytesAreCounted() {
+    const labels = (channel, opens, end) => pipeLabels(runOfProcesses(channel, `
+        local r, w = ${opens}
+        local writer = p:fork(function(c) c:write(w, ("a"):rep(70000)) c:sleep("9ms") end)
+        for _, step in ipairs { ${end.map((step) => `function() ${step} end`).join(', ')} } do
+            p:sleep("1ms") step()
+        end p:sleep("1ms")`), end.length + 1);
+    const killed = ['p:kill(writer)', 'p:read(r, 10)', 'p:read(r, 100000)', 'p:write(w, "hi")'];
+    equal(labels('pipe', 'p:pipe()', killed), ['full', 'full', 'unknown', 'empty', '2 bytes'],
+        'a killed writer leaves only the bytes that it has written');
+    equal(labels('socket', 'p:socketpair("stream")',
+        ['p:read(r, 9000)', 'p:kill(writer)', 'p:read(r, 8000)', 'p:available(r)']),
+    ['full', 'full', 'full', 'at least 192 bytes', '192 bytes'].map((label) => `empty,${label}`),
+    'a socket has no more bytes than its buffer');
+    equal(labels('pipe', 'p:pipe()', ['p:read(r, 100)', 'p:read(r, 65000)']),
+        ['full', 'full', '4,900 bytes'], 'the answer to a write makes the count exact');
+}
+
+function closedSocketsHaveNoBytes() {
+    const run = runOfProcesses('socket', `local a, b = p:socketpair("stream")
+        p:write(a, "hello") p:write(b, "hi") p:sleep("1ms") p:close(b) p:sleep("1ms") p:close(a)
+        p:sleep("1ms")`);
+    equal(pipeLabels(run, 3), ['5 bytes,2 bytes', 'empty,2 bytes', ''],
+        'the bytes of a socket end with its reading end');
+    const pipe = runOfProcesses('pipe',
+        'local r, w = p:pipe() p:write(w, "x") p:close(r) p:close(w) p:sleep("1ms")');
+    equal(pipeLabels(pipe, 1), [''], 'a closed pipe leaves the stage');
+}
+
+function robustMutexesAreUnlocked() {
+    const run = runOfProcesses('shared_memory',
+        'p:lock(p:mutex("m", { robust = true })) p:lock(p:mutex("n"))');
+    equal(objectsAt(run).map((mutex) => viewer.ownerOf(run, mutex, run.count - 1)), [null, 'a'],
+        'the end of its owner unlocks only a robust mutex');
+}
+
+function parentsWaitForChildren() {
+    const run = runOfProcesses('pipe', `local child = p:fork(function(c) c:sleep("5ms") end)
+        p:wait({ timeout = 0 }) p:sleep("1ms") p:wait(child, { timeout = "1ms" }) p:sleep("1ms")
+        p:wait() p:sleep("1ms")`);
+    equal(sentencesOf(run, /waits|sees/), ['a waits for the end of a.1',
+        'a no longer waits for a.1: the timeout has expired', 'a waits for the end of a child',
+        'a sees that a.1 has ended'], 'the story tells when a parent waits');
+    const waitsAt = (ms) => viewer.systemAt(run, run.at.findLastIndex((at) => at <= ms * 1e6))
+        .processes.get('0,0').waitsForChild === true;
+    equal([0, 1, 2, 3, 5].map(waitsAt), [false, true, false, true, false], 'so does the stage');
+}
+
+module.exports = { onlyWrittenBytesAreCounted, closedSocketsHaveNoBytes, robustMutexesAreUnlocked,
+    parentsWaitForChildren,
+    thinBarsStayInTheirRow, listedProcessesStayEnded, blockedWritesAreNotInThePipe,
     waitsAreToldWhenTheyBegin, unknownObjectsAreNoMutexes, pipesOfOneNodeDiffer,
     objectsHaveRoom, onlyLocksHaveHolders, labelsCountAllProcesses,
     arrowsEndOutsideProcesses,

@@ -175,7 +175,9 @@ function storyOf(scenario) {
 /* Calls that fail, time out or end nothing, and processes whose ID is used again. */
 function callsAreToldTruly() {
     equal(storyOf('../tests/browser/calls'), [
-        'parent starts first', 'first ends', 'parent sees that first has ended', 'parent starts second', 'second ends', 'parent sees that second has ended',
+        'parent starts first', 'parent waits for the end of first', 'first ends',
+        'parent sees that first has ended', 'parent starts second',
+        'parent waits for the end of second', 'second ends', 'parent sees that second has ended',
         'parent creates two connected sockets', 'parent waits until it can read or write', 'parent cannot read or write before the timeout',
         'parent writes “” to the socket', 'parent reads “” from the socket', 'parent writes “line↵” to the socket', 'parent reads “line↵” from the socket',
         'parent cannot bind the port: EAFNOSUPPORT', 'parent cannot remove x: ENOENT', 'parent ends',
