@@ -21,6 +21,9 @@ bool record_passes_service(const world *w, const record *r);
  * ("GRANTED") or a timer; "RECOVERING" for the boot of a node that has crashed; "STABLE_LOST" for a
  * crash that also deletes the stable storage; "" for all other records. */
 const char *record_type_name(const world *w, const record *r);
+/* The name of a client_step or a process_step; "?" if there is no such step. */
+const char *client_step_name(uint32_t step);
+const char *process_step_name(uint32_t step);
 /* Is this the type of a record of a client or a process, such as "WAITS"? */
 bool record_is_step_name(const char *name);
 

@@ -101,11 +101,8 @@ static void add_names_of(GPtrArray *names, const dasim_algorithm *a)
 
 static GPtrArray *names_of(const world_config *config)
 {
-    static const char *const of_clients[] = {"WAITS",       "HOLDS",         "QUITS",
-                                             "JOINS",       "REFUSES",       "CONTINUES",
-                                             "REPEATS",     "ENDED",         "RECOVERING",
-                                             "STABLE_LOST", "UNSYNCED_LOST", "STABLE_TORN",
-                                             "BEFORE_CALL"};
+    static const char *const of_nodes[] = {"RECOVERING", "STABLE_LOST", "UNSYNCED_LOST",
+                                           "STABLE_TORN"};
     static const record_reason of_links[] = {REASON_CUT,      REASON_PARTITION,
                                              REASON_HEAL,     REASON_PARTITION_ENDS,
                                              REASON_MEND,     REASON_QUALITY,
@@ -114,8 +111,12 @@ static GPtrArray *names_of(const world_config *config)
     for (record_kind kind = RECORD_BOOT; kind < RECORD_KINDS; kind++) {
         add_name(names, record_kind_name(kind));
     }
-    for (size_t i = 0; i < G_N_ELEMENTS(of_clients); i++) {
-        add_name(names, of_clients[i]);
+    for (uint32_t step = 0; step <= UINT8_MAX; step++) {
+        add_name(names, client_step_name(step));
+        add_name(names, process_step_name(step));
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(of_nodes); i++) {
+        add_name(names, of_nodes[i]);
     }
     for (size_t i = 0; i < G_N_ELEMENTS(of_links); i++) {
         add_name(names, record_reason_name(of_links[i]));
