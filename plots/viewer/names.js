@@ -80,6 +80,14 @@ function distinctName(run, node, process, name) {
 const processInSentence = (run, node, process, index) =>
     distinctName(run, node, process, nameOfProcess(run, node, process, index));
 
+/* The name of the child that has started before the record. The next child can get its index
+ * directly after the record. */
+function nameOfAwaitedChild(run, node, process, index) {
+    const names = run.processNames.get(`${node},${process}`);
+    const name = names?.findLast(({ since }) => since < run.number[index])?.name;
+    return distinctName(run, node, process, name ?? `process ${process}`);
+}
+
 /* The name of the child that starts after the record. */
 function nameOfChild(run, node, process, index) {
     const names = run.processNames.get(`${node},${process}`);

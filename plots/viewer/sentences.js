@@ -195,13 +195,13 @@ function noteInWords(run, index, who) {
 const CLIENT_STEPS = { WAITS: 'waits for', HOLDS: 'holds', QUITS: 'no longer waits for', REFUSES: 'does not need' };
 
 function parentInWords(run, index) {
-    const nameOf = (field) =>
-        processInSentence(run, run.node[index], fieldOf(run, index, field), index);
-    const child = Number(fieldOf(run, index, 'child')) < 0 ? 'a child' : nameOf('child');
+    const node = run.node[index], awaited = fieldOf(run, index, 'child');
+    const child = Number(awaited) < 0 ? 'a child' : nameOfAwaitedChild(run, node, awaited, index);
     const text = { WAITS_FOR_CHILD: `waits for the end of ${child}`,
         JOINS: `sees that ${child} has ended`,
         TIMES_OUT: `no longer waits for ${child}: the timeout has expired` };
-    return { who: nameOf('process'), text: text[run.what[run.whatOf[index]].label], tone: 'quiet' };
+    const who = processInSentence(run, node, fieldOf(run, index, 'process'), index);
+    return { who, text: text[run.what[run.whatOf[index]].label], tone: 'quiet' };
 }
 
 function clientInWords(run, index, other) {

@@ -350,6 +350,10 @@ function childrenAreNotConfused() {
         function(p) local m = p:mutex("m") for i = 1, 2 do p:wait(p:fork(function(c) c:lock(m) end)) end end) } }`);
     const end = run.count - 1, { objects: [mutex], processes } = viewer.systemAt(run, end);
     equal([viewer.ownerOf(run, mutex, end), mutex.owners, processes.get('0,1').hasEnded], ['a.1', [], false], 'a child has neither the mutex nor the end of the one before');
+    const told = sentencesOf(runOfText('in_turn', `return scenario { nodes = 1, run = mutex.coordinator {}, processes = {
+        process(0, { name = "a" }, function(p) for i = 1, 3 do p:wait(p:fork(function(c) c:sleep("3ms") end)) end end) } }`));
+    equal(told.filter((text) => text.includes('sees that')), [1, 2, 3].map((i) => `a sees that a.${i} has ended`),
+        'without a channel, too, a parent sees the end of the child that it has awaited');
 }
 
 function unusualCallsHaveWords() {
