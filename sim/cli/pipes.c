@@ -4,6 +4,7 @@
 #include "cli/cli.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
 #include <string.h>
@@ -101,11 +102,12 @@ static int close_pipe(void *cookie)
     return hold(fd, "", 0, false) ? 0 : close(fd);
 }
 
-/* NULL: it is no pipe. */
+/* NULL: it is no pipe, or its reading end, for which poll() would wait for ever. */
 static FILE *stream_of_pipe(int fd)
 {
     struct stat status;
-    if (fstat(fd, &status) == 0 && (S_ISFIFO(status.st_mode) || S_ISSOCK(status.st_mode))) {
+    if (fstat(fd, &status) == 0 && (S_ISFIFO(status.st_mode) || S_ISSOCK(status.st_mode)) &&
+        (fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY) {
         return fopencookie(GINT_TO_POINTER(fd), "w",
                            (cookie_io_functions_t){.write = write_pipe, .close = close_pipe});
     }
