@@ -172,12 +172,17 @@ static void replay(trace_figures *t, native_trace *trace, world *w)
     diagram_end(t->diagram, w, native_end(trace));
     writing_end(&t->in_flight, w, native_end(trace));
     t->cut = export_cut(native_end(trace));
+    const int64_t ended_at = native_end(trace)->ended_at;
     if (cli_signal) {
         complain("interrupted; no figure was drawn");
+    } else if (t->job->is_damaged && ended_at <= MAX(t->seen.from, 0)) {
+        complain("no figure was drawn, because the valid part of the trace ends at %s",
+                 duration_format(ended_at).text);
+        t->job->status = EXIT_FILE;
     } else if (!writing_close(&t->in_flight)) {
         t->job->status = EXIT_FILE;
     }
-    t->seen.until = MIN(t->seen.until, MAX(native_end(trace)->ended_at, t->seen.from + SHORTEST));
+    t->seen.until = MIN(t->seen.until, MAX(ended_at, t->seen.from + SHORTEST));
 }
 
 /* gnuplot draws no axis without length, so an instant becomes a microsecond. */
