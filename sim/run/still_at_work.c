@@ -173,13 +173,21 @@ static bool needs_luck(const world *w, uint32_t node, int64_t timeout, int64_t i
     return false;
 }
 
+static bool has_permanent_fault(const session *s)
+{
+    GArray *outages = faults_permanent(s->faults, false);
+    bool has = outages->len > 0 || faults_unrecorded(s->faults).messages_fail_for_ever;
+    g_array_unref(outages);
+    return has;
+}
+
 /* On a FIFO link, a message also waits for slower ones before it, so only the run shows the median
- * round trip. 0: the links are not FIFO. */
+ * round trip. 0: the links are not FIFO, or a permanent fault is the likelier reason for a wait. */
 static int64_t round_trip_in_order(const execution *x)
 {
     const metrics *m = x->result->metrics;
-    bool is_fifo = x->scenario->world.network.usual.fifo;
-    int64_t median = m && is_fifo ? histogram_quantile(m->delay, 500000) : 0;
+    bool counts = m && x->scenario->world.network.usual.fifo && !has_permanent_fault(x->session);
+    int64_t median = counts ? histogram_quantile(m->delay, 500000) : 0;
     return duration_after(median, median);
 }
 

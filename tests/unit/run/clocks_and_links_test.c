@@ -84,6 +84,10 @@ Test (clocks_and_links, a_grant_can_still_arrive_within_its_lease_by_luck) {
 Test (clocks_and_links, a_grant_that_waits_for_slower_messages_needs_luck_too) {
     static const char name[] = "every_request_granted";
     expect_verdict(IN_ORDER("exponential('100ms')", ""), name, VERDICT_INCONCLUSIVE);
-    expect_verdict(IN_ORDER("exponential('20ms')", "faults = { at('1s', crash(0)) }"), name,
+    expect_verdict(IN_ORDER("exponential('60ms')", "faults = { at('1s', crash(0)) }"), name,
+                   VERDICT_VIOLATED);
+    expect_verdict(IN_ORDER("exponential('60ms')", "faults = { at('1s', cut(0, 1)) }"), name,
+                   VERDICT_VIOLATED);
+    expect_verdict(IN_ORDER("exponential('60ms')", "faults = { drop('GRANT', each()) }"), name,
                    VERDICT_VIOLATED);
 }
