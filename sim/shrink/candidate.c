@@ -54,13 +54,15 @@ static bool has_own_algorithm(const source *file)
     return source_table(file, 1, "algorithm") != SOURCE_NOWHERE;
 }
 
-/* An algorithm that waits for answers of others often fails on one node, even if it is right. With
- * f Byzantine nodes, a right algorithm can need 3f + 1 nodes. */
+/* An algorithm that waits for answers of others often fails on one node, even if it is right. One
+ * for Byzantine nodes has a bound that dasim does not know, and can contain their IDs. */
 static uint32_t min_nodes(const scenario *of, const char *text)
 {
+    if (of->world.byzantine_count > 0) {
+        return of->world.nodes;
+    }
     const source file = {text, strlen(text)};
-    const uint32_t min = has_own_algorithm(&file) || of->process_count == 0 ? 2 : 1;
-    return MAX(min, 3 * of->world.byzantine_count + 1);
+    return has_own_algorithm(&file) || of->process_count == 0 ? 2 : 1;
 }
 
 void candidate_keep_counted_nodes(candidate *c)
@@ -76,12 +78,10 @@ candidate candidate_new(const scenario *of, const char *text, uint64_t seed)
 {
     candidate c = {.text = g_strdup(text),
                    .plan = g_array_new(FALSE, FALSE, sizeof(planned)),
-                   .byzantine = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
                    .nodes = of->world.nodes,
                    .nodes_min = min_nodes(of, text),
                    .written_nodes = of->world.nodes,
                    .seed = seed};
-    g_array_append_vals(c.byzantine, of->world.byzantine, of->world.byzantine_count);
     if (of->workload.make == lock_clients_make) {
         const lock_clients_config *config = of->workload.config;
         c.entries = config->entries;
@@ -110,7 +110,6 @@ candidate candidate_copy(const candidate *c)
     candidate copy = *c;
     copy.text = g_strdup(c->text);
     copy.plan = g_array_copy(c->plan);
-    copy.byzantine = g_array_copy(c->byzantine);
     copy.clients = c->clients ? g_array_copy(c->clients) : NULL;
     copy.parts = c->parts ? g_array_copy(c->parts) : NULL;
     return copy;
@@ -120,7 +119,6 @@ void candidate_clear(candidate *c)
 {
     g_free(c->text);
     g_array_unref(c->plan);
-    g_array_unref(c->byzantine);
     if (c->clients) {
         g_array_unref(c->clients);
     }
@@ -155,19 +153,18 @@ static char *set_number(char *text, const char *path, uint64_t value, uint64_t w
     return changed;
 }
 
-static char *nodes_text(const GArray *nodes)
+static char *clients_text(const candidate *c)
 {
+    if (c->clients->len == c->nodes) {
+        return NULL; /* all nodes, the default */
+    }
     GString *text = g_string_new("{ ");
-    for (guint i = 0; i < nodes->len; i++) {
-        g_string_append_printf(text, "%s%u", i > 0 ? ", " : "", g_array_index(nodes, uint32_t, i));
+    for (guint i = 0; i < c->clients->len; i++) {
+        g_string_append_printf(text, "%s%u", i > 0 ? ", " : "",
+                               g_array_index(c->clients, uint32_t, i));
     }
     g_string_append(text, " }");
     return g_string_free(text, FALSE);
-}
-
-static char *clients_text(const candidate *c)
-{
-    return c->clients->len == c->nodes ? NULL : nodes_text(c->clients); /* the default is all */
 }
 
 static char *parts_text(const candidate *c)
@@ -192,9 +189,6 @@ char *candidate_text(const candidate *c)
     }
     if (c->parts && (c->parts->len != c->written_parts || c->nodes != c->written_nodes)) {
         text = set(text, c->parts_path, parts_text(c));
-    }
-    if (c->byzantine->len > 0 && c->nodes != c->written_nodes) {
-        text = set(text, "byzantine", nodes_text(c->byzantine));
     }
     text = set(text, "faults", plan_text(c->plan, c->nodes, c->text));
     return set(text, "seed", c->seed == 1 ? NULL : g_strdup_printf("%" PRIu64, c->seed));
@@ -249,27 +243,13 @@ char *candidate_calm_text(const candidate *c, bool with_joins)
 
 /* ---------------------------------------------------------------------------------------- nodes */
 
-/* In both functions, `nodes` can be NULL. */
-static bool has_node(const GArray *nodes, uint32_t node)
-{
-    bool has = false;
-    for (guint i = 0; nodes && i < nodes->len && !has; i++) {
-        has = g_array_index(nodes, uint32_t, i) == node;
-    }
-    return has;
-}
-
-static void move_nodes(GArray *nodes, uint32_t removed)
-{
-    for (guint i = 0; nodes && i < nodes->len; i++) {
-        uint32_t *node = &g_array_index(nodes, uint32_t, i);
-        *node -= *node > removed;
-    }
-}
-
 bool candidate_has_client(const candidate *c, uint32_t node)
 {
-    return has_node(c->clients, node);
+    bool has = false;
+    for (guint i = 0; c->clients && i < c->clients->len && !has; i++) {
+        has = g_array_index(c->clients, uint32_t, i) == node;
+    }
+    return has;
 }
 
 bool candidate_has_fault(const candidate *c, uint32_t node)
@@ -294,12 +274,13 @@ static bool move_parts(candidate *c, uint32_t node)
 bool candidate_remove_node(candidate *c, uint32_t node, GPtrArray *pool)
 {
     if (c->nodes <= c->nodes_min || candidate_has_client(c, node) || candidate_has_fault(c, node) ||
-        has_node(c->byzantine, node) || !move_parts(c, node) ||
-        !plan_remove_node(c->plan, node, c->nodes, pool)) {
+        !move_parts(c, node) || !plan_remove_node(c->plan, node, c->nodes, pool)) {
         return false;
     }
-    move_nodes(c->clients, node);
-    move_nodes(c->byzantine, node);
+    for (guint i = 0; c->clients && i < c->clients->len; i++) {
+        uint32_t *client = &g_array_index(c->clients, uint32_t, i);
+        *client -= *client > node;
+    }
     c->nodes--;
     return true;
 }

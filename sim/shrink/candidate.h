@@ -12,7 +12,6 @@ typedef struct candidate {
     GArray *plan;    /* planned: see plan.h */
     GArray *clients; /* uint32_t: nodes with a client, ascending; NULL: the workload has no list */
     GArray *parts;   /* const char *, interned: what stands in the list at parts_path; NULL: none */
-    GArray *byzantine; /* uint32_t: these nodes, ascending; none of them is removed */
     uint32_t nodes;
     uint32_t nodes_min; /* with fewer nodes, the scenario can fail for another reason */
     uint64_t entries;   /* of each client; 0: there are no such clients, or they have no limit */
@@ -55,7 +54,7 @@ bool candidate_has_client(const candidate *c, uint32_t node);
 bool candidate_has_fault(const candidate *c, uint32_t node);
 
 /* Removes the node; those with higher IDs move down. Returns false if a client or a fault needs it,
- * if it is Byzantine, or if there are only `nodes_min`.
+ * or if there are only `nodes_min`.
  * `pool` keeps memory of the plan. */
 bool candidate_remove_node(candidate *c, uint32_t node, GPtrArray *pool);
 
