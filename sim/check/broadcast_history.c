@@ -146,7 +146,7 @@ void broadcasts_check_origins(const broadcasts *self, finding *result)
 bool broadcasts_can_be_retry(const broadcasts *self, const message *m, uint32_t node)
 {
     m = message_at(self, m->first);
-    if (m->named == NOBODY || m->is_delivered) {
+    if (m->named == NOBODY || m->is_delivered || self->config->byzantine_count > 0) {
         return false;
     }
     const known_value *known = map_find(&self->known, operation_key(m->value));

@@ -24,7 +24,8 @@
  * instant of the crash does not count as earlier.
  *
  * A Byzantine node is never up, and its broadcasts and deliveries do not count: its messages are
- * "only delivered". With such nodes, `origin` is never taken for a wrong field: it can be forged.
+ * "only delivered". With such nodes, `origin` can be forged, so it is a part of the message: it is
+ * never taken for a wrong field, and a message with another origin is no retry.
  *
  * The state is not flat: there can be any number of messages.
  */

@@ -12,7 +12,8 @@
  * Entries of a log with equal values differ if APPLIED names different nodes that have appended
  * them, as in broadcast_history.h. A consensus decides only a value: several nodes can propose it.
  *
- * A Byzantine node is never up, and its proposals and decisions do not count.
+ * A Byzantine node is never up, and its proposals and decisions do not count. With such nodes,
+ * `origin` can be forged, so it is never taken for a wrong field.
  *
  * The state is not flat: a log can have any number of decisions.
  */
@@ -187,7 +188,7 @@ static bool take_decision(decisions *self, const record *r, decision *d)
         *(uint64_t *)map_at(&self->appended, pair_key(r->node, s.value)) = 1;
     } else if (self->has_origin && s.direction == DIRECTION_INDICATION) {
         int64_t named = operations_field(&self->reader, r, "origin", NULL);
-        bool can_be = node_is_byzantine(self->config, named) ||
+        bool can_be = self->config->byzantine_count > 0 ||
                       map_find(&self->appended, pair_key(named, s.value));
         d->origin = can_be ? (uint32_t)named : NOBODY;
         self->has_wrong_origin |= d->origin == NOBODY;
