@@ -164,8 +164,9 @@ function renderHead() {
     byId('answer-text').replaceChildren(...answer.map((paragraph) => h('p', paragraph)));
     const isEdit = runs[0].side === 'before', all = (fact) => [...new Set(runs.map(fact))].filter(Boolean).join(' and ');
     const settings = all((run) => run.about.settings);
+    const byzantine = all(({ about: { byzantine: ids } }) => ids && `Byzantine node${ids.length > 1 ? 's' : ''} ${ids.join(', ')}`);
     byId('facts').replaceChildren(h('b', all(algorithmOf)), ` · seed ${all((run) => run.about.seed)}`, settings && ` · ${settings}`,
-        ` · ${all((run) => countOf(run.about.nodes, 'node'))} · ${all((run) => countOf(wholeRun(run).records, 'record'))} · ` +
+        ` · ${all((run) => countOf(run.about.nodes, 'node'))}${byzantine && ` · ${byzantine}`} · ${all((run) => countOf(wholeRun(run).records, 'record'))} · ` +
         `${all(messagesInWords)} · ${all((run) => formatDuration(wholeRun(run).ended))}`);
     byId('verdict').replaceChildren(...(isEdit ? bothVerdictsInWords() : runs.length > 1 ? [differenceInWords()] : verdictsInWords(app.run)));
     byId('violation').disabled = app.run.violations.length === 0;
