@@ -823,7 +823,7 @@ bool explore_is_selective(const exploration *x)
 
 bool explore_violation(const exploration *x, violation *v)
 {
-    return violation_of(&x->result, x->client_kind, v);
+    return violation_of(&x->result, &x->config, x->client_kind, v);
 }
 
 const char *explore_violated(const exploration *x)

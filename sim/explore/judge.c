@@ -1,6 +1,7 @@
 #include "explore/judge.h"
 
 #include "base/map.h"
+#include "check/decisions.h"
 #include "check/operations.h"
 #include "check/safety.h"
 #include "explore/answers.h"
@@ -22,7 +23,7 @@ enum {
 enum { UNSEEN_RECORDS = RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) };
 
 /* What is known of a property and a past, whatever the nodes are. NEEDS_WRITE: it is false, but
- * counts as HOLDS_SO_FAR, because a later write can make it true. */
+ * counts as HOLDS_SO_FAR, because a later write or proposal can make it true. */
 enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2, UNDECIDED_AT_END = 4, NEEDS_WRITE = 8 };
 
 typedef struct judged {
@@ -67,6 +68,12 @@ static uint32_t records_of(const property *p)
     return p->deciding ? p->deciding : p->rule ? p->rule->records : p->records;
 }
 
+/* Can a later request make it true again? A proposal counts as a write. */
+static bool allows_later_writes(const property_judge *j, const property *p)
+{
+    return p->allows_later_writes || is_strong_validity(p, &j->scenario->world);
+}
+
 /* Does it depend only on the order at each node, and on that of operations with the same value? */
 static bool is_per_node(const property *p)
 {
@@ -103,6 +110,7 @@ static property_judge *judge_those(scenario *s, const GPtrArray *properties,
     for (guint i = 0; i < properties->len; i++) {
         judged new = {.property = properties->pdata[i]};
         if (can(new.property)) {
+            new.early = is_strong_validity(new.property, &s->world) ? EARLY_PASSES : EARLY_UNKNOWN;
             if (scenario_owns(new.property) && (new.property->records &UNSEEN_RECORDS)) {
                 new.reason = g_strdup("its `at` selects losses or pauses, at which a search "
                                       "through all runs cannot call it");
@@ -533,7 +541,10 @@ static const property *first_false(property_judge *j, uint32_t number, bool is_e
         }
         is_false &= is_end || !reads_nodes || !scenario_has_moments(each->property);
         if (is_false && !is_end && each->early == EARLY_PASSES) {
-            *known_of(j, number, i) |= each->property->allows_later_writes ? NEEDS_WRITE : 0;
+            if (allows_later_writes(j, each->property)) {
+                *known_of(j, number, i) |= NEEDS_WRITE;
+                each->is_final = true;
+            }
             is_false = false;
         }
         if (!reads_nodes && !is_false) {
@@ -596,7 +607,7 @@ void judge_note_early(property_judge *j, const property *p, early_violation earl
 bool judge_only_clients_write(const property_judge *j, const property *p)
 {
     const uint32_t component = judged_of(j, p)->component;
-    bool is = p->allows_later_writes && component != STACK_MAX;
+    bool is = allows_later_writes(j, p) && component != STACK_MAX;
     for (uint32_t i = 0; is && i < world_config_of(j->world)->stack_size; i++) {
         is = i == component || !(world_below(j->world, i) >> component & 1);
     }
@@ -631,8 +642,9 @@ void judge_note_bound(property_judge *j, uint32_t number)
 {
     for (guint i = 0; i < j->all->len; i++) {
         if (needs_write(j, number, i) && at(j, i)->doubt == NULL) {
-            at(j, i)->doubt = g_strdup("it is false when a run exceeds the bound, but a later "
-                                       "write could make it true");
+            at(j, i)->doubt = g_strdup_printf(
+                "it is false when a run exceeds the bound, but a later %s could make it true",
+                at(j, i)->property == &validity ? "proposal" : "write");
         }
     }
 }

@@ -1,5 +1,6 @@
 #include "explore/violations.h"
 
+#include "check/decisions.h"
 #include "check/property.h"
 
 /* Without a property: that for which the clients wait, or an assertion. */
@@ -33,12 +34,15 @@ static const struct {
     [SEARCH_FAILED] = {NULL, "an assertion fail", "fails"},
 };
 
-bool violation_of(const search_result *r, client_kind clients, violation *v)
+bool violation_of(const search_result *r, const world_config *config, client_kind clients,
+                  violation *v)
 {
     *v = (violation){0};
     if (r->end == SEARCH_JUDGED) {
         v->property = r->property->name;
-        g_snprintf(v->question, sizeof v->question, "it be false that %s", r->property->statement);
+        g_snprintf(v->question, sizeof v->question, "it be false that %s",
+                   is_strong_validity(r->property, config) ? STRONG_VALIDITY
+                                                           : r->property->statement);
         g_snprintf(v->run, sizeof v->run, "violates %s", r->property->name);
         return true;
     }

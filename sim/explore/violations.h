@@ -19,7 +19,8 @@ typedef struct violation {
 } violation;
 
 /* How a search has ended. Returns false if nothing is violated. */
-bool violation_of(const search_result *r, client_kind clients, violation *v);
+bool violation_of(const search_result *r, const world_config *config, client_kind clients,
+                  violation *v);
 
 /* The properties that the search itself checks, ending with NULL. Valid until the next call. */
 const char *const *checked_properties(client_kind clients, const search_options *o);

@@ -1,6 +1,7 @@
 #include "run/verdicts.h"
 
 #include "base/hints.h"
+#include "check/decisions.h"
 #include "check/lasting_faults.h"
 #include "check/operations.h"
 #include "check/safety.h"
@@ -403,6 +404,12 @@ static void judge_once(check *c, const world *w, run_end end)
     c->property->judge(c->self, w, end, &c->finding);
     if (!world_allows_check(w, 0)) {
         finding_interrupt(&c->finding);
+    }
+    if (c->finding.verdict == VERDICT_VIOLATED && !end.settled &&
+        is_strong_validity(c->property, world_config_of(w))) {
+        finding early = c->finding;
+        c->finding = finding_at_end(end, early.record, early.at, g_string_new(early.reason));
+        finding_clear(&early);
     }
     if (c->finding.verdict == VERDICT_VIOLATED && c->finding.reason) {
         if (c->property->liveness) {

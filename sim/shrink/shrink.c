@@ -214,6 +214,14 @@ static bool hides_lost_work(const search *s)
     return s->trial.requests < s->requests && s->trial.missed_requests > 0;
 }
 
+/* The plan does not show which calls of the scenario's own functions are requests; the run does. */
+static bool lacks_needed_work(const search *s, const candidate *c)
+{
+    return s->trial.needs_all_work &&
+           (has_less_work(c, &s->best) || s->trial.requests < s->requests ||
+            c->acts.requests < s->best.acts.requests);
+}
+
 bool search_try(search *s, candidate c)
 {
     char *text = candidate_text(&c);
@@ -226,9 +234,9 @@ bool search_try(search *s, candidate c)
     c.acts = s->trial.acts;
     /* A file that draws random numbers can be another scenario with another seed. */
     fails = fails && nodes <= s->nodes && s->trial.expected == s->expected;
-    fails = fails && !hides_lost_work(s) && !has_new_outage(s, &c, permanent) &&
-            !loses_majority(s, m) && keeps_cause(s, &c) && has_enough_requests(s, &c) &&
-            keeps_timing(s, &c);
+    fails = fails && !hides_lost_work(s) && !lacks_needed_work(s, &c) &&
+            !has_new_outage(s, &c, permanent) && !loses_majority(s, m) && keeps_cause(s, &c) &&
+            has_enough_requests(s, &c) && keeps_timing(s, &c);
     const bool has_doubt = s->has_doubt || (fails && is_doubtful(s, &c));
     fails = fails && !is_over(s); /* a run that was left out does not show that a draft works */
     g_free(text);

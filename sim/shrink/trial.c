@@ -291,8 +291,11 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     if (has_failed && !t->is_of_process) {
         t->module = *world_failure(result->world);
     }
+    t->needs_all_work = !has_failed && v->property == &validity &&
+                        world_config_of(result->world)->byzantine_count > 0;
     /* A violated safety property stays violated, and nearly every event writes a record. */
-    bool is_early = !has_failed && !v->property->liveness && v->finding.record > 0;
+    bool is_early =
+        !has_failed && !v->property->liveness && !t->needs_all_work && v->finding.record > 0;
     uint64_t needed = is_early ? v->finding.record : result->events;
     t->decided_at = is_early && !depends_on_end(v) ? v->finding.at : INT64_MAX;
     t->events = EVENTS_TIMES * needed + EVENTS_MORE;

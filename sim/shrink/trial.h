@@ -45,6 +45,7 @@ typedef struct trial {
     bool has_race;         /* the first run has a data race */
     bool has_requests;     /* it does not fail for lack of a request */
     bool is_safety;        /* the property is one of dasim, and not one of liveness */
+    bool needs_all_work;   /* with fewer requests, a right algorithm may have the failure, too */
     bool needs_majority;   /* a right algorithm may have the failure, too, if no majority is left */
     uint32_t kept;         /* assumptions that it has not broken: DASIM_FIFO, DASIM_TIMELY, ... */
     loss_kind loss;        /* the worst one between nodes that work */
