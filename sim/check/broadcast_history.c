@@ -19,8 +19,8 @@ typedef struct known_value {
 void broadcasts_start(broadcasts *self, const property *p, const world *w)
 {
     uint32_t nodes = world_nodes(w);
-    self->config = world_config_of(w);
-    operations_find(self->config, p, &self->reader);
+    self->byzantine = world_config_of(w)->byzantine;
+    operations_find(world_config_of(w), p, &self->reader);
     self->nodes = nodes;
     self->has_origin = operations_has_origin(self->reader.indication);
     map_init(&self->known, sizeof(known_value));
@@ -146,7 +146,7 @@ void broadcasts_check_origins(const broadcasts *self, finding *result)
 bool broadcasts_can_be_retry(const broadcasts *self, const message *m, uint32_t node)
 {
     m = message_at(self, m->first);
-    if (m->named == NOBODY || m->is_delivered || self->config->byzantine_count > 0) {
+    if (m->named == NOBODY || m->is_delivered || self->byzantine.count > 0) {
         return false;
     }
     const known_value *known = map_find(&self->known, operation_key(m->value));
@@ -277,13 +277,13 @@ static uint32_t sender_in(const broadcasts *self, const record *r)
 
 bool broadcasts_is_of_byzantine(const broadcasts *self, const record *r)
 {
-    return self->config->byzantine_count > 0 && node_is_byzantine(self->config, sender_in(self, r));
+    return self->byzantine.count > 0 && node_set_has(self->byzantine, sender_in(self, r));
 }
 
 const char *broadcasts_missing_origin(const world_config *config, const property *p)
 {
     operation_reader reader;
-    bool lacks = config->byzantine_count > 0 && operations_find(config, p, &reader) &&
+    bool lacks = config->byzantine.count > 0 && operations_find(config, p, &reader) &&
                  !operations_has_origin(reader.indication);
     return lacks ? "a Byzantine node can send any value, so a delivery needs a field `origin` with "
                    "the node that broadcast the message first"
@@ -305,7 +305,7 @@ static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
     }
     uint64_t *index = index_at(&self->namesakes, first, sender);
     if (*index == 0 && r->kind == RECORD_INDICATION && message_at(self, first)->times > 0 &&
-        self->config->byzantine_count == 0) {
+        self->byzantine.count == 0) {
         self->has_wrong_origin = true;
         return first;
     }
@@ -376,7 +376,7 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
         precedents_receive(self->requests, r);
         return false;
     }
-    if (node_is_byzantine(self->config, r->node)) {
+    if (node_set_has(self->byzantine, r->node)) {
         return false;
     }
     if (r->kind == RECORD_CRASH) {

@@ -84,7 +84,7 @@ typedef struct omission {
 } omission;
 
 typedef struct broadcasts {
-    const world_config *config;
+    node_set byzantine;
     operation_reader reader;
     value_texts texts;
     uint32_t nodes;

@@ -386,7 +386,7 @@ static bool fifo_applies(const world_config *config)
 
 static const char *causal_missing(const world_config *config)
 {
-    return config->byzantine_count > 0 ? "the property does not apply with `byzantine`: it is not "
+    return config->byzantine.count > 0 ? "the property does not apply with `byzantine`: it is not "
                                          "known what such a node has sent or delivered"
                                        : too_many_nodes(config);
 }

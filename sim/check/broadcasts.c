@@ -18,7 +18,7 @@ static void start_creation(void *state, const world *w)
 {
     broadcasts *self = state;
     start_safety(state, w);
-    self->has_origin &= self->config->byzantine_count > 0;
+    self->has_origin &= self->byzantine.count > 0;
 }
 
 static bool step_creation(void *state, const world *w, const record *r, finding *v)

@@ -48,7 +48,7 @@ typedef struct decision {
 } decision;
 
 typedef struct decisions {
-    const world_config *config;
+    node_set byzantine;
     operation_reader reader;
     value_texts texts;
     map first;    /* index -> the first decision; for `validity`: proposal */
@@ -85,8 +85,8 @@ static bool is_probably_index(const operation_reader *reader, const char *furthe
 static void start(void *state, const world *w)
 {
     decisions *self = state;
-    self->config = world_config_of(w);
-    operations_find(self->config, safety_property(state), &self->reader);
+    self->byzantine = world_config_of(w)->byzantine;
+    operations_find(world_config_of(w), safety_property(state), &self->reader);
     map_init(&self->first, sizeof(decision));
     self->all = g_array_new(FALSE, FALSE, sizeof(decision));
     self->up = g_new0(bool, world_nodes(w));
@@ -173,7 +173,7 @@ static uint64_t pair_key(int64_t first, int64_t second)
 
 static bool take_decision(decisions *self, const record *r, decision *d)
 {
-    if (node_is_byzantine(self->config, r->node)) {
+    if (node_set_has(self->byzantine, r->node)) {
         return false;
     }
     operation_step s = operations_read(&self->reader, r, &self->texts);
@@ -188,8 +188,8 @@ static bool take_decision(decisions *self, const record *r, decision *d)
         *(uint64_t *)map_at(&self->appended, pair_key(r->node, s.value)) = 1;
     } else if (self->has_origin && s.direction == DIRECTION_INDICATION) {
         int64_t named = operations_field(&self->reader, r, "origin", NULL);
-        bool can_be = self->config->byzantine_count > 0 ||
-                      map_find(&self->appended, pair_key(named, s.value));
+        bool can_be =
+            self->byzantine.count > 0 || map_find(&self->appended, pair_key(named, s.value));
         d->origin = can_be ? (uint32_t)named : NOBODY;
         self->has_wrong_origin |= d->origin == NOBODY;
     }
@@ -308,7 +308,7 @@ static bool step_agreement(void *state, const world *w, const record *r, finding
     decisions *self = state;
     decision d;
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
-        self->up[r->node] = r->kind == RECORD_BOOT && !node_is_byzantine(self->config, r->node);
+        self->up[r->node] = r->kind == RECORD_BOOT && !node_set_has(self->byzantine, r->node);
     } else if (take_decision(self, r, &d)) {
         g_array_append_val(self->all, d);
     }
@@ -369,7 +369,7 @@ static void start_validity(void *state, const world *w)
 static void keep_for_strong_validity(decisions *self, const record *r)
 {
     const operation_step s = operations_read(&self->reader, r, &self->texts);
-    if (s.direction == DIRECTION_NONE || node_is_byzantine(self->config, r->node)) {
+    if (s.direction == DIRECTION_NONE || node_set_has(self->byzantine, r->node)) {
         return;
     }
     const uint64_t index = has_instances(&self->reader) ? s.index : 0;
@@ -420,7 +420,7 @@ static void finish_validity(void *state, const world *w, finding *result)
 static const char *validity_missing(const world_config *config)
 {
     operation_reader reader;
-    bool is_sequence = config->byzantine_count > 0 && operations_find(config, &validity, &reader) &&
+    bool is_sequence = config->byzantine.count > 0 && operations_find(config, &validity, &reader) &&
                        !has_instances(&reader) &&
                        (is_log(&reader) || operations_has_field(reader.indication, "index"));
     return is_sequence ? "a Byzantine node can add any value to a log, so the property does not "
@@ -437,7 +437,7 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
 {
     (void)w;
     decisions *self = state;
-    if (self->config->byzantine_count > 0) {
+    if (self->byzantine.count > 0) {
         keep_for_strong_validity(self, r);
         return false;
     }
@@ -551,7 +551,7 @@ static void record_termination(void *state, const world *w, const record *r)
 {
     deciding *self = state;
     setbacks_record(self->setbacks, r);
-    if (node_is_byzantine(world_config_of(w), r->node)) {
+    if (node_set_has(world_config_of(w)->byzantine, r->node)) {
         return;
     }
     if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {

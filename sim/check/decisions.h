@@ -10,7 +10,7 @@
  * only a run with all its proposals violates it. judge() assumes that no proposal follows. */
 static inline bool is_strong_validity(const property *p, const world_config *config)
 {
-    return p == &validity && config->byzantine_count > 0;
+    return p == &validity && config->byzantine.count > 0;
 }
 
 #endif

@@ -55,7 +55,7 @@ static const char *end_of_subject(const char *text)
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
     agreements *self = state;
-    if (r->reason != REASON_AGREE || node_is_byzantine(world_config_of(w), r->node)) {
+    if (r->reason != REASON_AGREE || node_set_has(world_config_of(w)->byzantine, r->node)) {
         return false;
     }
     if (self->first == NULL) {

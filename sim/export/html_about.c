@@ -374,9 +374,10 @@ void html_describe(html_run *h, const world *w, const export_end *how)
                            how->records, h->changed, h->spans, CLAMP(h->from, 0, how->ended_at),
                            CLAMP(h->until, 0, how->ended_at), how->ended_at);
     const world_config *config = world_config_of(w);
-    for (uint32_t i = 0; i < config->byzantine_count; i++) {
+    for (uint32_t i = 0; i < config->byzantine.count; i++) {
         g_string_append_printf(json, "%s%" PRIu32 "%s", i == 0 ? "\"byzantine\":[" : "",
-                               config->byzantine[i], i + 1 < config->byzantine_count ? "," : "],");
+                               config->byzantine.ids[i],
+                               i + 1 < config->byzantine.count ? "," : "],");
     }
     g_string_append_printf(json, "\"lacksTypes\":%s,", h->lacks_types ? "true" : "false");
     g_string_append_printf(json, "\"faultsStop\":[%" PRIu64 ",%" PRIu64 "],",

@@ -327,13 +327,14 @@ static void code_latency(coder *c, void *item)
 static void code_byzantine(coder *c, world_config *config)
 {
     const uint64_t max = c->out ? NODES_MAX : MIN(config->nodes, (uint64_t)(c->in.end - c->in.at));
-    config->byzantine_count = (uint32_t)code_number(c, config->byzantine_count, max);
-    uint32_t *nodes = own(c, (config->byzantine_count + (size_t)1) * sizeof *nodes);
-    for (uint32_t i = 0; i < config->byzantine_count && !c->in.bad; i++) {
-        nodes[i] = (uint32_t)code_number(c, c->out ? config->byzantine[i] : 0, config->nodes - 1);
+    config->byzantine.count = (uint32_t)code_number(c, config->byzantine.count, max);
+    uint32_t *nodes = own(c, (config->byzantine.count + (size_t)1) * sizeof *nodes);
+    for (uint32_t i = 0; i < config->byzantine.count && !c->in.bad; i++) {
+        nodes[i] =
+            (uint32_t)code_number(c, c->out ? config->byzantine.ids[i] : 0, config->nodes - 1);
         c->in.bad |= i > 0 && nodes[i] <= nodes[i - 1];
     }
-    config->byzantine = nodes;
+    config->byzantine.ids = nodes;
 }
 
 static void code_head(coder *c, native_head *h)
@@ -364,7 +365,7 @@ static void code_head(coder *c, native_head *h)
     c->in.bad |= about->latency_count != 0 &&
                  about->latency_count != (uint64_t)config->nodes * config->nodes;
     config->answering = (uint32_t)code_number(c, config->answering, config->stack_size);
-    if (c->out ? config->byzantine_count > 0 : c->in.at != c->in.end) {
+    if (c->out ? config->byzantine.count > 0 : c->in.at != c->in.end) {
         code_byzantine(c, config);
     }
 }

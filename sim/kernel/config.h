@@ -183,6 +183,23 @@ uint32_t component_assumes(const component_config *c);
 
 enum { STACK_MAX = 8, DRIVERS_MAX = 8, ARGUMENT_MAX = 1048576 };
 
+/* The IDs belong to the scenario or the trace. So a copy stays valid if a world is replaced by a
+ * restored one, unlike a pointer to its configuration. */
+typedef struct node_set {
+    const uint32_t *ids; /* ascending */
+    uint32_t count;
+} node_set;
+
+/* `node` can be any number, such as the value of a field. */
+static inline bool node_set_has(node_set set, int64_t node)
+{
+    uint32_t i = 0;
+    while (i < set.count && set.ids[i] < node) {
+        i++;
+    }
+    return i < set.count && set.ids[i] == node;
+}
+
 typedef struct world_config {
     uint32_t nodes;     /* 1 .. 2^30 */
     uint32_t resources; /* 1 or more */
@@ -196,22 +213,11 @@ typedef struct world_config {
     const uint32_t *late; /* ids of nodes that only world_recover() starts */
     uint32_t late_count;
     /* Only observers use these numbers. */
-    uint32_t processes;        /* clients that are processes */
-    uint32_t together;         /* resources that a client acquires for one entry; 0: one */
-    uint32_t answering;        /* 1 + the component that request_clients use; 0: there are none */
-    const uint32_t *byzantine; /* IDs of the nodes that are not correct, ascending */
-    uint32_t byzantine_count;
+    uint32_t processes; /* clients that are processes */
+    uint32_t together;  /* resources that a client acquires for one entry; 0: one */
+    uint32_t answering; /* 1 + the component that request_clients use; 0: there are none */
+    node_set byzantine; /* the nodes that are not correct */
 } world_config;
-
-/* `node` can be any number, such as the value of a field. */
-static inline bool node_is_byzantine(const world_config *config, int64_t node)
-{
-    uint32_t i = 0;
-    while (i < config->byzantine_count && config->byzantine[i] < node) {
-        i++;
-    }
-    return i < config->byzantine_count && config->byzantine[i] == node;
-}
 
 /* The longest component_longest_duration() of the stack. */
 int64_t stack_longest_duration(const world_config *config);

@@ -65,10 +65,10 @@ static void append_scenario(GString *out, const scenario *s, uint64_t seed)
     }
     g_string_append_c(out, ']');
     append_number(out, "nodes", s->world.nodes);
-    if (s->world.byzantine_count > 0) {
+    if (s->world.byzantine.count > 0) {
         begin_list(out, "byzantine");
-        for (uint32_t i = 0; i < s->world.byzantine_count; i++) {
-            g_string_append_printf(out, "%s%" PRIu32, i > 0 ? "," : "", s->world.byzantine[i]);
+        for (uint32_t i = 0; i < s->world.byzantine.count; i++) {
+            g_string_append_printf(out, "%s%" PRIu32, i > 0 ? "," : "", s->world.byzantine.ids[i]);
         }
         g_string_append_c(out, ']');
     }

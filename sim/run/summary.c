@@ -27,10 +27,10 @@ enum { NOTES_MAX = 20, NOTE_TIME_WIDTH = 10, NOTE_INDENT = 18, MISSED_MAX = 5, F
 
 void summary_append_byzantine(const world_config *config, GString *text)
 {
-    const uint32_t count = config->byzantine_count;
+    const uint32_t count = config->byzantine.count;
     for (uint32_t i = 0; i < count; i++) {
         const char *first = count > 1 ? "\n  Byzantine nodes " : "\n  Byzantine node ";
-        g_string_append_printf(text, "%s%" PRIu32, i == 0 ? first : ", ", config->byzantine[i]);
+        g_string_append_printf(text, "%s%" PRIu32, i == 0 ? first : ", ", config->byzantine.ids[i]);
     }
     if (count > 0) {
         g_string_append(text, ": left out by the properties of decisions and broadcasts, and "

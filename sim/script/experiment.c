@@ -56,7 +56,7 @@ static void nodes_read(const reader *r, scenario *out)
     read_distribution(r, "service_time", DIMENSION_DURATION, false, &config->service_time);
     read_switch(r, "shuffle_ties", &config->shuffle_ties);
     node_list_read(r, "late", &config->late, &config->late_count);
-    node_list_read(r, "byzantine", &config->byzantine, &config->byzantine_count);
+    node_list_read(r, "byzantine", &config->byzantine.ids, &config->byzantine.count);
 }
 
 /* Clients of a lock finish long before the end of this time, and then the run ends. An election
@@ -156,10 +156,10 @@ static bool has_byzantine_client(const scenario *s)
 {
     bool has = false;
     for (uint32_t i = 0; i < s->process_count; i++) {
-        has |= node_is_byzantine(&s->world, s->processes[i].node);
+        has |= node_set_has(s->world.byzantine, s->processes[i].node);
     }
-    for (uint32_t i = 0; s->workload.make && i < s->world.byzantine_count; i++) {
-        has |= s->workload.has_client(s->workload.config, s->world.byzantine[i]);
+    for (uint32_t i = 0; s->workload.make && i < s->world.byzantine.count; i++) {
+        has |= s->workload.has_client(s->workload.config, s->world.byzantine.ids[i]);
     }
     return has;
 }
@@ -188,7 +188,7 @@ static bool counts_byzantine(const scenario *s, const property *p)
 static void byzantine_check(const reader *r, const scenario *s)
 {
     location at;
-    for (guint i = 0; s->world.byzantine_count > 0 && s->properties->pdata[i]; i++) {
+    for (guint i = 0; s->world.byzantine.count > 0 && s->properties->pdata[i]; i++) {
         const property *p = s->properties->pdata[i];
         if (counts_byzantine(s, p) && reader_get(r, "byzantine", &at)) {
             fail_at(r->L, location_line(r->L, &at),

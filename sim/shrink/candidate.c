@@ -58,7 +58,7 @@ static bool has_own_algorithm(const source *file)
  * for Byzantine nodes has a bound that dasim does not know, and can contain their IDs. */
 static uint32_t min_nodes(const scenario *of, const char *text)
 {
-    if (of->world.byzantine_count > 0) {
+    if (of->world.byzantine.count > 0) {
         return of->world.nodes;
     }
     const source file = {text, strlen(text)};

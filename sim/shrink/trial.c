@@ -1,6 +1,7 @@
 #include "shrink/trial.h"
 
 #include "base/cut_text.h"
+#include "check/decisions.h"
 #include "observe/breaches.h"
 #include "run/session.h"
 #include "run/summary.h"
@@ -291,8 +292,8 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     if (has_failed && !t->is_of_process) {
         t->module = *world_failure(result->world);
     }
-    t->needs_all_work = !has_failed && v->property == &validity &&
-                        world_config_of(result->world)->byzantine_count > 0;
+    t->needs_all_work =
+        !has_failed && is_strong_validity(v->property, world_config_of(result->world));
     /* A violated safety property stays violated, and nearly every event writes a record. */
     bool is_early =
         !has_failed && !v->property->liveness && !t->needs_all_work && v->finding.record > 0;
