@@ -122,6 +122,21 @@ void broadcasts_qualify(const broadcasts *self, bool (*matters)(const message *m
     }
 }
 
+void broadcasts_doubt_repetitions(const broadcasts *self, finding *result)
+{
+    for (guint i = 0; self->byzantine.count > 0 && i < self->messages->len; i++) {
+        const message *m = message_at(self, i);
+        bool can_be_byzantine = m->times == 0 || !self->has_origin;
+        if (result->verdict == VERDICT_HOLDS && m->is_delivered_twice && can_be_byzantine) {
+            set_inconclusive(result, m,
+                             g_strdup_printf("a node has delivered %s more than once, and a "
+                                             "Byzantine node can have broadcast it again; give "
+                                             "each message a value of its own",
+                                             message_text(self, m).text));
+        }
+    }
+}
+
 void broadcasts_check_origins(const broadcasts *self, finding *result)
 {
     for (guint i = 0; self->has_wrong_origin && i < self->messages->len; i++) {

@@ -126,6 +126,9 @@ void broadcasts_doubt(const broadcasts *self, const message *m, finding *result)
  * the doubt or the remark if another matching `matters` for a value that a node has delivered;
  * NULL: for each one. */
 void broadcasts_qualify(const broadcasts *self, bool (*matters)(const message *m), finding *result);
+/* For a property that is also about the messages of Byzantine nodes. Their requests do not count,
+ * so a second delivery can be a duplicate or another message. That makes "holds" inconclusive. */
+void broadcasts_doubt_repetitions(const broadcasts *self, finding *result);
 /* Makes the finding inconclusive if it rests on a field `origin` that has named a wrong node.
  * Otherwise a violation that names an origin gets a remark about this field. */
 void broadcasts_check_origins(const broadcasts *self, finding *result);

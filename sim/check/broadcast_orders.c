@@ -358,6 +358,7 @@ static void finish_total(void *state, const world *w, finding *result)
     } else {
         broadcasts_qualify(self, is_of_one_sender, result);
     }
+    broadcasts_doubt_repetitions(self, result);
 }
 
 /* --------------------------------------------------------------------------------- properties */

@@ -21,6 +21,18 @@ static void start_creation(void *state, const world *w)
     self->has_origin &= self->byzantine.count > 0;
 }
 
+/* The subject of "... requested BROADCAST". For g_free(). */
+static char *missing_sender(const broadcasts *self, const record *r)
+{
+    if (!self->has_origin) {
+        return g_strdup("no node has");
+    }
+    const int64_t origin = operations_field(&self->reader, r, "origin", NULL);
+    return origin >= 0 && origin < self->nodes
+               ? g_strdup_printf("its origin, node %" PRId64 ", has not", origin)
+               : g_strdup("its field `origin` names no node that has");
+}
+
 static bool step_creation(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -30,9 +42,11 @@ static bool step_creation(void *state, const world *w, const record *r, finding 
         precedents_count(self->requests, index, r, 1) > 0) {
         return false;
     }
+    char *who = missing_sender(self, r);
     v->reason =
-        delivery_sentence(self, r, index, "but no node has requested %s of it before%s",
+        delivery_sentence(self, r, index, "but %s requested %s of it before%s", who,
                           self->reader.request->name, precedents_remark(self->requests, index, 0));
+    g_free(who);
     return true;
 }
 
@@ -295,6 +309,7 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
     g_free(witnesses);
     if (!result->is_empty) {
         broadcasts_qualify(self, NULL, result);
+        broadcasts_doubt_repetitions(self, result);
     }
     broadcasts_check_origins(self, result);
 }

@@ -423,9 +423,14 @@ static const char *validity_missing(const world_config *config)
     bool is_sequence = config->byzantine.count > 0 && operations_find(config, &validity, &reader) &&
                        !has_instances(&reader) &&
                        (is_log(&reader) || operations_has_field(reader.indication, "index"));
-    return is_sequence ? "a Byzantine node can add any value to a log, so the property does not "
-                         "apply; no_creation checks the entries of correct nodes"
-                       : NULL;
+    if (!is_sequence) {
+        return NULL;
+    }
+    return is_log(&reader)
+               ? "a Byzantine node can add any value to a log, so the property does "
+                 "not apply; no_creation checks the entries of correct nodes"
+               : "a Byzantine node can add any value to a sequence of decisions; if "
+                 "each is a consensus of its own, give the request a field `index`, too";
 }
 
 static bool validity_applies(const world_config *config)

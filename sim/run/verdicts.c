@@ -1,7 +1,6 @@
 #include "run/verdicts.h"
 
 #include "base/hints.h"
-#include "check/decisions.h"
 #include "check/lasting_faults.h"
 #include "check/operations.h"
 #include "check/safety.h"

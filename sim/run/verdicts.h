@@ -5,6 +5,7 @@
 #ifndef DASIM_RUN_VERDICTS_H
 #define DASIM_RUN_VERDICTS_H
 
+#include "check/decisions.h"
 #include "check/property.h"
 #include "export/export.h"
 #include "observe/verdict.h"

@@ -1,7 +1,6 @@
 #include "shrink/trial.h"
 
 #include "base/cut_text.h"
-#include "check/decisions.h"
 #include "observe/breaches.h"
 #include "run/session.h"
 #include "run/summary.h"
