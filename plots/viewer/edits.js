@@ -4,6 +4,7 @@
  */
 
 const LINE_MAX = 100;
+const ENTRY_FUNCTIONS = /^(_ENV\.)?(at|every|when|chaos|change|delay|drop|duplicate|link)$/;
 
 function replaceRange(text, from, to, by) {
     return text.slice(0, from) + by + text.slice(to);
@@ -83,8 +84,16 @@ function isPlainTable(entry) {
     return table?.kind === '{' && table.head === '' && entry.tokens[0].from === table.from && table.to === endOfValue(entry);
 }
 
-/* Writes `item` into the table `key = { ... }` of the scenario. If the value is no table that one can read,
- * such as a variable, the item and the entries of that value make a new one. null: see pathToScenario(). */
+/* Returns false if the entry can also be several values or none, as table.unpack(list) can. */
+function isOneValue(entry, hidden) {
+    const { key, tokens, groups } = entry, [call] = groups;
+    const isOfDasim = groups.length === 1 && tokens.slice(0, -1).map(({ text }) => text).join('') === call.head
+        && ENTRY_FUNCTIONS.test(call.head) && !hidden.has(call.head);
+    return key !== '' || isOfDasim || isPlainTable(entry) || (tokens.length === 1 && tokens[0].kind === 'name');
+}
+
+/* Writes `code` into the table `key = { ... }` of the scenario. A fault comes last, because the random choices of the
+ * others depend on their places. Faults that are computed become a list in the list. null: see pathToScenario(). */
 function addToScenario(text, key, code) {
     const path = pathToScenario(outlineOf(text));
     if (!path) {
@@ -96,18 +105,25 @@ function addToScenario(text, key, code) {
         const expect = group.entries.findIndex((candidate) => candidate.key === 'expect');
         return addItem(text, group, `${key} = { ${item} }`, expect > 0 ? expect - 1 : undefined);
     }
-    if (isPlainTable(entry)) {
-        const last = entry.groups[0].entries.at(-1), head = last?.groups[0]?.head ?? '';
-        const canBeMany = last?.key === '' && (head.endsWith('table.unpack') || last.tokens[0]?.text === '...' || localNames(path).has(head));
-        /* Only the last entry of a table keeps all its values. */
-        return canBeMany ? replaceRange(text, last.from, last.from, `${item}, `) : addItem(text, entry.groups[0], item);
+    if (!isPlainTable(entry)) {
+        const { from } = entry.tokens[0], to = endOfValue(entry);
+        return replaceRange(text, from, to, `{ ${text.slice(from, to)} or {}, ${item} }`);
     }
-    const from = entry.tokens[0].from, to = endOfValue(entry);
-    return replaceRange(text, from, to, `{ ${item}, ${withoutHiddenNames(text, 'table.unpack')}(${text.slice(from, to)} or {}) }`);
+    const [table] = entry.groups, last = table.entries.at(-1);
+    if (!last?.tokens.length || isOneValue(last, localNames(path))) {
+        return addItem(text, table, item);
+    }
+    /* Only the last entry of a table keeps all its values. */
+    const { from } = last, to = endOfValue(last);
+    if (key !== 'faults') {
+        return replaceRange(text, from, from, `${item}, `);
+    }
+    const isComplete = last.groups.every((nested) => nested.to >= 0);
+    return isComplete ? addToScenario(replaceRange(text, from, to, `{ ${text.slice(from, to)} }`), key, code) : null;
 }
 
 /* Not if the scenario has the key already, for example with a variable as its value. Nor if the links are
- * computed: table.unpack() would drop their keys, such as the latency. */
+ * computed: only `faults` can contain lists. */
 function canAddLoss(text) {
     const links = pathToScenario(outlineOf(text))?.at(-1).entries.find(({ key }) => key === 'links');
     const hasRoom = !links || (isPlainTable(links) && !links.groups[0].entries.some(({ key }) => key === 'loss'));

@@ -473,15 +473,22 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
     }
 }
 
-void faults_read(const reader *r, scenario *out)
+enum { LIST_DEPTH_MAX = 16 };
+
+/* Reads the list on top of the stack, and pops it. A list in it stands for its entries. */
+static void read_list(lua_State *L, const location *of_list, int depth, scenario *out)
 {
-    lua_State *L = r->L;
     location p;
-    if (!reader_get(r, "faults", &p)) {
-        return;
+    reader list = reader_of_value(L, -1, of_list, NULL, true);
+    if (depth > LIST_DEPTH_MAX) {
+        fail_at(L, list.line, "the lists in faults are nested more than %d deep", LIST_DEPTH_MAX);
     }
-    reader list = reader_of_value(L, -1, &p, NULL, true);
     for (size_t i = 1; reader_entry(&list, i, &p); i++) {
+        if (lua_istable(L, -1)) {
+            sandbox_charge(L, 20);
+            read_list(L, &p, depth + 1, out);
+            continue;
+        }
         const fault_handle *h = handle_at(L, -1, HANDLE_FAULT);
         if (h == NULL) {
             if (handle_at(L, -1, HANDLE_ACTION)) {
@@ -499,6 +506,14 @@ void faults_read(const reader *r, scenario *out)
         }
     }
     lua_pop(L, 1);
+}
+
+void faults_read(const reader *r, scenario *out)
+{
+    location p;
+    if (reader_get(r, "faults", &p)) {
+        read_list(r->L, &p, 1, out);
+    }
 }
 
 const language_function fault_functions[] = {

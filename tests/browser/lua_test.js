@@ -99,8 +99,11 @@ function faultsAreAdded() {
         'a table in one line': ['scenario { faults = { at("1s", heal()) } }', 'scenario { faults = { at("1s", heal()), NEW } }'],
         'a line for each': ['scenario {\n  faults = {\n    one, -- why\n  },\n}', 'scenario {\n  faults = {\n    one, -- why\n    NEW,\n  },\n}'],
         'no faults': ['scenario {\n  nodes = 2,\n  expect = {},\n}', 'scenario {\n  nodes = 2,\n  faults = { NEW },\n  expect = {},\n}'],
-        'a variable': ['scenario { faults = list }', 'scenario { faults = { NEW, table.unpack(list or {}) } }'],
-        'a table that ends in a list': ['scenario { faults = { one, table.unpack(list) } }', 'scenario { faults = { one, NEW, table.unpack(list) } }'],
+        'a variable': ['scenario { faults = list }', 'scenario { faults = { list or {}, NEW } }'],
+        'a table that ends in a list': ['scenario { faults = { one, table.unpack(list) } }', 'scenario { faults = { one, { table.unpack(list) }, NEW } }'],
+        'a table that ends in a call': ['scenario { faults = { my.faults(3) } }', 'scenario { faults = { { my.faults(3) }, NEW } }'],
+        'a table that can end in nil': ['scenario { faults = { a and drop() or nil } }', 'scenario { faults = { { a and drop() or nil }, NEW } }'],
+        'a fault that was added': ['scenario { faults = { list or {}, _ENV.drop() } }', 'scenario { faults = { list or {}, _ENV.drop(), NEW } }'],
         'a table in brackets': ['scenario({ faults = {} })', 'scenario({ faults = { NEW } })'],
         'a key in brackets': ['scenario { ["faults"] = {} }', 'scenario { ["faults"] = { NEW } }'],
         'none of two scenarios': ['if a then return scenario {} else return scenario {} end', null],
@@ -118,9 +121,23 @@ function faultsAreAdded() {
     equal(refused.map(({ name }) => name), [], 'dasim reads every lesson to which a fault was added');
 }
 
+function faultsKeepTheirPlaces() {
+    const file = path.join(work, 'places.lua'), random = 'chaos { pause = { every = exponential("10ms"), down = "8ms" } }';
+    const digestWith = (faults) => {
+        const text = `local list = { ${random}, ${random} } function both() return table.unpack(list) end
+            return scenario { nodes = 3, run = mutex.coordinator {}, duration = "100ms", workload = lock_clients {}, faults = ${faults} }`;
+        fs.writeFileSync(file, ['at("90ms", crash(2))', 'at("95ms", crash(1))'].reduce((before, line) => viewer.addToScenario(before, 'faults', line), text));
+        return /digest +(\w+)/.exec(run(file).stdout)[1];
+    };
+    const expected = digestWith('{ list[1], list[2] }');
+    for (const faults of ['list', '{ table.unpack(list) }', '{ both() }']) {
+        equal(digestWith(faults), expected, `two new faults come after those of ${faults}`);
+    }
+}
+
 function hiddenNamesAreAvoided() {
     const file = path.join(work, 'hidden.lua'), body = 'return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { entries = 1 }, faults = none }';
-    const texts = [[`local none, drop = nil, 1 ${body}`, 1], [`local none local function nth() end local table = 1 ${body}`, 2],
+    const texts = [[`local none, drop = nil, 1 ${body}`, 1], [`local none local function nth() end local table = 1 ${body}`, 1],
         [`local function make(none, drop) ${body} end return make()`, 1], [`local none local function other() local drop end ${body}`, 0]];
     for (const [text, count] of texts) {
         const added = viewer.addToScenario(text, 'faults', 'drop("GRANT", nth(1), { to = 0 })');
@@ -148,5 +165,5 @@ function settingsAreRead() {
 }
 
 module.exports = {
-    luaIsRead, slidersWriteExactly, faultsHitTheirMessage, faultsAreAdded, hiddenNamesAreAvoided, timesAreRound, settingsAreRead,
+    luaIsRead, slidersWriteExactly, faultsHitTheirMessage, faultsAreAdded, faultsKeepTheirPlaces, hiddenNamesAreAvoided, timesAreRound, settingsAreRead,
 };
