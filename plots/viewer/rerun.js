@@ -20,7 +20,23 @@ function settingsOf(version) {
 }
 
 function requestOf(version, others = {}) {
-    return { files: version.files, seed: version.seed, settings: settingsOf(version), maxRecords: RECORDS_MAX, onlyVerdicts: false, ...others };
+    return { files: version.files, seed: version.seed, textSeed: version.textSeed, settings: settingsOf(version), maxRecords: RECORDS_MAX, onlyVerdicts: false, ...others };
+}
+
+/* The version still makes the same run, but the next edit starts from these seeds. */
+function learnSeeds(version, seed, textSeed) {
+    const isOther = seed !== version.seed;
+    Object.assign(version, { seed, textSeed });
+    if (isOther) {
+        renderEditTools();
+        keepAddress();
+    }
+}
+
+/* The present version with a seed that the user has chosen. */
+function versionWithSeed(seed) {
+    const { now } = versions, known = rerun.known.find(({ version }) => version.files === now.files);
+    return { ...now, seed, textSeed: known?.version.textSeed ?? null };
 }
 
 async function runVersion(version) {
@@ -37,6 +53,7 @@ async function runVersion(version) {
         showNote(`The run is longer than this page can show: it was ended after ${groupThousands(RECORDS_MAX)} records.`);
     }
     const run = indexRun(readRun(reply.about, reply.columns)), { explanation } = run.about;
+    learnSeeds(version, run.about.seed, reply.textSeed);
     remember(version, run, reply);
     showError(/^[^:]*\.lua:\d+: /.test(explanation) ? explanation : '', { isStale: false });
     await showVersionRun(version);
@@ -154,7 +171,7 @@ function versionOf(about) {
             delete settings[name];
         }
     }
-    return { files, seed: about.seed, settings };
+    return { files, seed: about.seed, textSeed: null, settings };
 }
 
 /* A run lists all its parameters as settings. One that the text computes anyway must follow the text. */
@@ -184,7 +201,8 @@ async function startEditor() {
     const tooLarge = about.files.find(({ text }) => text === null);
     const reason = tooLarge ? `${tooLarge.name} is too large for it` : await whyNotRun(requestOf(versions.now));
     if (reason === '') {
-        startVersions(await withoutComputedSettings(versions.now));
+        const { textSeed = null } = await simulate(requestOf(versions.now, { maxRecords: 1, onlyVerdicts: true }));
+        startVersions({ ...await withoutComputedSettings(versions.now), textSeed });
         rerun.known[0].version = versions.now;
     }
     rerun.isLive = reason === '';

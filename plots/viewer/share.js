@@ -61,10 +61,10 @@ function writeAddress(changes) {
     }
 }
 
-/* What differs from the page: {files: [[index, text]], seed}. */
-async function encodeVersion({ files, seed }) {
+/* What differs from the page: {files: [[index, text]], seed, textSeed}. */
+async function encodeVersion({ files, seed, textSeed }) {
     const changed = files.map(({ text }, i) => [i, text]).filter(([i, text]) => text !== versions.first.files[i].text);
-    const bytes = new TextEncoder().encode(JSON.stringify({ files: changed, seed }));
+    const bytes = new TextEncoder().encode(JSON.stringify({ files: changed, seed, textSeed }));
     return (await compressBytes(bytes, 'deflate-raw')).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
@@ -72,9 +72,10 @@ async function encodeVersion({ files, seed }) {
 async function decodeVersion(words) {
     try {
         const bytes = Uint8Array.from(atob(words.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
-        const { files, seed } = JSON.parse(await decompress(bytes, 'deflate-raw', SHARED_BYTES_MAX));
-        const isValid = /^\d{1,20}$/.test(seed) && files.every(([i, text]) => i in versions.first.files && typeof text === 'string');
-        return isValid ? { files: files.reduce((all, [i, text]) => withText(all, i, text), versions.first.files), seed } : null;
+        const { files, seed, textSeed = null } = JSON.parse(await decompress(bytes, 'deflate-raw', SHARED_BYTES_MAX));
+        const isValid = [seed, textSeed ?? 0].every((number) => /^\d{1,20}$/.test(number))
+            && files.every(([i, text]) => i in versions.first.files && typeof text === 'string');
+        return isValid ? { files: files.reduce((all, [i, text]) => withText(all, i, text), versions.first.files), seed, textSeed } : null;
     } catch {
         return null;
     }

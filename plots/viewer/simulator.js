@@ -8,11 +8,13 @@
  *
  * request: { files: [{ name, text }],     the scenario, then its data files, as in run.about.files
  *            seed: '1',                   a string, because a seed can have 64 bits
+ *            textSeed: '1',               if the scenario's own seed is not this one, it replaces `seed`; null: it never does
  *            settings: { name: value },   for param(); the name '--chaos' is that option
  *            maxRecords: 200000,          the run ends there
  *            onlyVerdicts: false }        true: in the background, with verdicts, but without records
  * reply:   { about, columns,              for readRun()
  *            report,                      the text that `dasim run` prints
+ *            textSeed,                    the scenario's own seed
  *            isCut,                       the run was ended by maxRecords
  *            milliseconds }
  *       or { error }                      one line, "file.lua:12: message"

@@ -45,7 +45,7 @@ const versionWith = (control, option) => versionWithText(control, control.option
 function versionWithText(control, text) {
     const { now } = versions, before = now.files[0].text;
     if (control.id === 'seed') {
-        return { ...now, seed: text };
+        return versionWithSeed(text);
     }
     const after = control.places.length === 0 ? addToScenario(before, 'links', `loss = ${text}`)
         : [...control.places].sort((a, b) => b.from - a.from).reduce((result, { from, to }) => replaceRange(result, from, to, text), before);

@@ -1,7 +1,10 @@
 /*
  * The versions of the scenario: each edit makes a new one, and undo returns to the one before. A version
- * is everything that determines a run: {files, seed, settings}. It never changes, so that a run, a saved
- * page and the history can share it.
+ * is everything that determines a run: {files, seed, textSeed, settings}. Its run never changes, so that a run, a
+ * saved page and the history can share it.
+ *
+ * `seed` counts until an edit changes the scenario's own seed, `textSeed` (null: not known yet). Only the
+ * simulator can know that seed, so learnSeeds() updates both after the run.
  */
 
 const VERSIONS_MAX = 500, SAME_EDIT_MS = 1000;

@@ -108,7 +108,7 @@ function runScenario(module, request) {
         for (const [name, value] of Object.entries(request.settings ?? {})) {
             live.live_set(simulator.putText(name), simulator.putText(String(value)));
         }
-        if (!live.live_run(BigInt(request.seed ?? 1), BigInt(request.maxRecords ?? 0), request.onlyVerdicts ? 1 : 0)) {
+        if (!live.live_run(BigInt(request.seed ?? 1), BigInt(request.textSeed ?? -1), BigInt(request.maxRecords ?? 0), request.onlyVerdicts ? 1 : 0)) {
             return { error: simulator.text(live.live_text()), milliseconds: performance.now() - start };
         }
     } catch (thrown) {
@@ -119,6 +119,7 @@ function runScenario(module, request) {
         about: simulator.text(live.live_about()),
         columns: simulator.bytes(live.live_columns(), live.live_columns_size()),
         report: simulator.text(live.live_text()),
+        textSeed: live.live_text_seed() < 0 ? null : String(live.live_text_seed()),
         isCut: live.live_is_cut() !== 0,
         milliseconds: performance.now() - start,
     };

@@ -4,6 +4,7 @@
 #include "export/html.h"
 #include "run/about.h"
 #include "run/summary.h"
+#include "script/files.h"
 
 static scenario_files *files;
 static char *scenario_name;
@@ -16,6 +17,7 @@ static size_t columns_size;
 static bool with_records;
 static uint64_t records, records_max; /* records_max 0: no maximum */
 static char *text;
+static uint64_t own_seed;
 
 void live_add_file(const char *name, const char *bytes, uint32_t size)
 {
@@ -94,16 +96,32 @@ static bool fail(GError *error)
     return false;
 }
 
-bool live_run(uint64_t seed, uint64_t max_records, bool only_verdicts)
+/* Replaces `seed` by that of the text if this is no longer `text_seed`. */
+static scenario *load(uint64_t *seed, int64_t text_seed, catalogue *modules, GError **error)
+{
+    const scenario_setting *list = settings ? (const void *)settings->data : NULL;
+    const size_t count = settings ? settings->len : 0;
+    const bool is_given = text_seed < 0 || *seed != (uint64_t)text_seed;
+    scenario *s = scenario_load_with_its_seed_from(files, scenario_name, list, count, modules,
+                                                   is_given ? NULL : error);
+    own_seed = s ? s->seed : (uint64_t)text_seed;
+    if (s && text_seed >= 0 && own_seed != (uint64_t)text_seed) {
+        *seed = own_seed;
+    }
+    if (!is_given || (s && (s->serves_all_seeds || *seed == own_seed))) {
+        return s;
+    }
+    scenario_free(s); /* a text that fails with its own seed can work with the given one */
+    return scenario_load_from(files, scenario_name, list, count, *seed, modules, error);
+}
+
+bool live_run(uint64_t seed, int64_t text_seed, uint64_t max_records, bool only_verdicts)
 {
     GError *error = NULL;
     GString *summary = g_string_new(NULL);
     catalogue *modules = catalogue_new(NULL);
     scenario_files_close(files, "the page does not contain it");
-    scenario *s =
-        scenario_load_from(files, scenario_name,
-                           settings ? (const scenario_setting *)(void *)settings->data : NULL,
-                           settings ? settings->len : 0, seed, modules, &error);
+    scenario *s = load(&seed, text_seed, modules, &error);
     if (s == NULL) {
         return fail(error);
     }
@@ -125,6 +143,11 @@ bool live_run(uint64_t seed, uint64_t max_records, bool only_verdicts)
 const char *live_text(void)
 {
     return text;
+}
+
+int64_t live_text_seed(void)
+{
+    return (int64_t)own_seed;
 }
 
 bool live_is_cut(void)

@@ -16,4 +16,9 @@ bool files_recall(const scenario_files *files, const char *path, char **text, gs
 /* NULL: a file that was not kept can be read. Otherwise it must not be, and these words say why. */
 const char *files_missing(const scenario_files *files);
 
+/* scenario_load_with_its_seed() with the `files` of scenario_load_from(). */
+scenario *scenario_load_with_its_seed_from(scenario_files *files, const char *file,
+                                           const scenario_setting *settings, size_t count,
+                                           catalogue *modules, GError **error);
+
 #endif

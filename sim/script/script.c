@@ -413,16 +413,23 @@ scenario *scenario_load(const char *file, const scenario_setting *settings, size
     return load(NULL, file, settings, count, &seed, modules, error);
 }
 
-scenario *scenario_load_with_its_seed(const char *file, const scenario_setting *settings,
-                                      size_t count, catalogue *modules, GError **error)
+scenario *scenario_load_with_its_seed_from(scenario_files *files, const char *file,
+                                           const scenario_setting *settings, size_t count,
+                                           catalogue *modules, GError **error)
 {
-    scenario *s = load(NULL, file, settings, count, NULL, modules, error);
+    scenario *s = load(files, file, settings, count, NULL, modules, error);
     if (s == NULL || s->serves_all_seeds || s->seed == seed_in_text(&s->script->text)) {
         return s;
     }
     uint64_t computed = s->seed;
     scenario_free(s);
-    return load(NULL, file, settings, count, &computed, modules, error);
+    return load(files, file, settings, count, &computed, modules, error);
+}
+
+scenario *scenario_load_with_its_seed(const char *file, const scenario_setting *settings,
+                                      size_t count, catalogue *modules, GError **error)
+{
+    return scenario_load_with_its_seed_from(NULL, file, settings, count, modules, error);
 }
 
 bool scenario_reserves(const char *word)

@@ -210,6 +210,43 @@ async function computedDefaultsFollow(browser, name) {
     await page.close();
 }
 
+/* The text draws a random number, so the digest also shows with which seed it was loaded. */
+async function seedsFollowText(browser, name) {
+    const file = path.join(work, `seeds-${browser.name}.lua`), other = `${file}.other.lua`;
+    const textWith = (seed) => `local base = 4 return scenario { nodes = 2, run = mutex.coordinator {}, ${seed}
+        workload = lock_clients { think = exponential("5ms"), hold = math.random(1000) * us, entries = 1 } }`;
+    fs.writeFileSync(file, textWith('seed = 2,'));
+    const html = writePage(file, `${file}.html`, '--seed', '7');
+    let page = await openLive(browser, html);
+    const runsAs = async (words, action, ...options) => {
+        await changesRun(page, action);
+        fs.writeFileSync(other, await shownText(page));
+        const { stdout } = spawnSync(DASIM, ['run', other, ...options], { encoding: 'utf8' });
+        claim(stdout.includes((await digest(page)).slice(0, 16)), `${name}: ${words}`, stdout);
+    };
+    const edit = (from, to) => async () => setText(page, (await shownText(page)).replace(from, to));
+    await runsAs('--seed outlasts an edit', edit('"5ms"', '"6ms"'), '--seed', '7');
+    for (const seed of ['seed = 11,', 'seed = 2,', '', 'seed = base,', 'seed = param("s", 12),']) {
+        await runsAs(`the text wins with '${seed}'`, () => setText(page, textWith(seed)));
+    }
+    await runsAs('the slider wins', () => page.evaluate('viewer.moveSlider("seed", 4)'), '--seed', '5');
+    await runsAs('the slider outlasts an edit', edit('"5ms"', '"6ms"'), '--seed', '5');
+    await page.evaluate('viewer.copyLink()');
+    const hash = await page.evaluate('location.hash'), shared = await digest(page);
+    const saved = await savedFile(page, `seeds-${browser.name}.html`);
+    await page.evaluate('viewer.endEdit()');
+    await runsAs('the text wins over the slider', edit('12', '13'));
+    await runsAs('undo returns to the seed of the slider', () => page.click('#undo'), '--seed', '5');
+    await page.close();
+    for (const [words, where, options] of [['a link', html, { hash }], ['a saved page', saved, {}]]) {
+        page = await openLive(browser, where, options);
+        await until(async () => await digest(page) === shared);
+        await runsAs(`${words} keeps the seed of the slider`, edit('"6ms"', '"7ms"'), '--seed', '5');
+        await runsAs(`the text wins in ${words}`, edit('12', '13'));
+        await page.close();
+    }
+}
+
 async function refusalsAreVisible(browser, name) {
     const file = path.join(work, `refused-${browser.name}.lua`);
     fs.writeFileSync(file, `-- Is \u202e this safe?
@@ -270,6 +307,6 @@ async function commandRepeatsRun(browser, name) {
 }
 
 module.exports = {
-    refusalsAreVisible, computedDefaultsFollow, deadSlidersClaimNothing, commandRepeatsRun,
+    refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };

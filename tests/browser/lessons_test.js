@@ -54,6 +54,9 @@ async function lessonsKeepSeeds(browser, name) {
     await showsLesson(page, path.basename(second, '.lua'));
     equal(await page.evaluate('[viewer.app.run.about.scenario, viewer.app.run.about.seed, viewer.app.run.nodes]'), [path.basename(second), '7', 3],
         `${name}: a later lesson has its seed and its settings`);
+    await page.of('#text', '(element.value = element.value.replace("seed = 7", "seed = 8").replace("1s", "2s"), element.dispatchEvent(new InputEvent("input")))');
+    await until(() => page.evaluate('viewer.app.run.about.files[0].text.includes("2s")'));
+    equal(await page.evaluate('viewer.app.run.about.seed'), '8', `${name}: an edit changes the seed of a lesson`);
     await page.close();
 }
 

@@ -156,7 +156,7 @@ function timesAreRound() {
 function settingsAreRead() {
     equal(viewer.readSettings("a=1 b='x y' c='it'\\''s' d=1%"), { a: '1', b: 'x y', c: "it's", d: '1%' }, 'settings are the words of a shell');
     const text = 'local a, b = param("a", 5), param("b", "1%", "loss")\nreturn scenario {}', files = [{ name: 'x.lua', text }];
-    equal(viewer.versionOf({ files, seed: '1', settings: 'a=7 b=2% c=x' }), { files: [{ name: 'x.lua', text: text.replace('5', '7').replace('1%', '2%') }], seed: '1', settings: { c: 'x' } },
+    equal(viewer.versionOf({ files, seed: '1', settings: 'a=7 b=2% c=x' }), { files: [{ name: 'x.lua', text: text.replace('5', '7').replace('1%', '2%') }], seed: '1', textSeed: null, settings: { c: 'x' } },
         'settings of the run become defaults in the text');
     const written = (code, settings) => viewer.versionOf({ files: [{ name: 'x.lua', text: code }], settings }).files[0].text;
     equal(['a=70ms', 'a=1.1s', 'a=250us', 'a=2ms'].map((settings) => written('param("a", 2*ms)', settings)),
