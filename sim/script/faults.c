@@ -475,6 +475,19 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
 
 enum { LIST_DEPTH_MAX = 16 };
 
+/* A table with only names as keys, such as { at = "1s" }, is meant as one fault. */
+static bool is_list(lua_State *L)
+{
+    if (!lua_istable(L, -1)) {
+        return false;
+    }
+    const int top = lua_gettop(L);
+    lua_pushnil(L);
+    const bool is = lua_rawlen(L, top) > 0 || lua_next(L, top) == 0;
+    lua_settop(L, top);
+    return is;
+}
+
 /* Reads the list on top of the stack, and pops it. A list in it stands for its entries. */
 static void read_list(lua_State *L, const location *of_list, int depth, scenario *out)
 {
@@ -484,7 +497,7 @@ static void read_list(lua_State *L, const location *of_list, int depth, scenario
         fail_at(L, list.line, "the lists in faults are nested more than %d deep", LIST_DEPTH_MAX);
     }
     for (size_t i = 1; reader_entry(&list, i, &p); i++) {
-        if (lua_istable(L, -1)) {
+        if (is_list(L)) {
             sandbox_charge(L, 20);
             read_list(L, &p, depth + 1, out);
             continue;
