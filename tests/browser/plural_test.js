@@ -14,7 +14,7 @@ const COUNT = /(?<![\w#.,=])(\d[\d,]*) (node|record|message|event|lane|byte)(s?)
 const RUNS = {
     record: ['nodes = 1, run = mutex.coordinator {}, duration = "1s"', ['1 node', '1 record', '0 messages', '1 event']],
     message: [`nodes = 2, run = { channel.mailbox {}, channel.pipe {} }, processes = { process(0, function(p)
-        local r, w = p:pipe() p:send(1, "a") p:write(w, "b") p:sleep("5ms") end) }`, ['2 nodes', '1 node', '1 message', '1 byte']],
+        local r, w = p:pipe() p:send(1, "a") p:write(w, "b") p:serve() p:read((p:pipe())) end) }`, ['2 nodes', '1 node', '1 message', '1 byte']],
 };
 
 /* Runs in the page. It selects the last record and hides node 1, and returns the texts of all tabs and of the stage. */
