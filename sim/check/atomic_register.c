@@ -165,11 +165,6 @@ static const char *missing(const world_config *config)
     return result.parts == 0 ? "READ_OK needs a field `value`" : NULL;
 }
 
-static bool applies(const world_config *config)
-{
-    return missing(config) == NULL;
-}
-
 static void free_register(void *each)
 {
     register_orders_free(((one_register *)each)->orders);
@@ -561,7 +556,6 @@ const property atomic_register = {
               "field `key`, each key is a register of its own.",
     .reference = "Maelstrom, doc/workloads.md, lin-kv",
     .operations = &of_registers,
-    .applies = applies,
     .missing = missing,
     .make = make,
     .on_record = on_record,

@@ -238,7 +238,6 @@ void broadcasts_clear(void *state)
     broadcasts *self = state;
     value_texts_clear(&self->texts);
     finding_clear(&self->postponed);
-    finding_clear(&self->doubt);
     map_clear(&self->known);
     map_clear(&self->namesakes);
     map_clear(&self->repetitions);

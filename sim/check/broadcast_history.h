@@ -94,7 +94,6 @@ typedef struct broadcasts {
     map namesakes;         /* index of that message and another sender -> index + 1 */
     bool has_wrong_origin; /* the field has named a node that had not broadcast the value */
     finding postponed;     /* see broadcasts_step() */
-    finding doubt;   /* of no_duplication: the first repeated delivery from a Byzantine sender */
     map repetitions; /* first message and n -> index of the n-th broadcast of its value, n > 1 */
     map by_number;   /* sender and number -> index */
     map deliveries;  /* message and node -> delivery */

@@ -369,20 +369,10 @@ static const char *too_many_nodes(const world_config *config)
     return config->nodes > 20000 ? "the property can follow at most 20,000 nodes" : NULL;
 }
 
-static bool applies(const world_config *config)
-{
-    return too_many_nodes(config) == NULL;
-}
-
 static const char *fifo_missing(const world_config *config)
 {
     const char *missing = too_many_nodes(config);
     return missing ? missing : broadcasts_missing_origin(config, &fifo_order);
-}
-
-static bool fifo_applies(const world_config *config)
-{
-    return fifo_missing(config) == NULL;
 }
 
 static const char *causal_missing(const world_config *config)
@@ -390,11 +380,6 @@ static const char *causal_missing(const world_config *config)
     return config->byzantine.count > 0 ? "the property does not apply with `byzantine`: it is not "
                                          "known what such a node has sent or delivered"
                                        : too_many_nodes(config);
-}
-
-static bool causal_applies(const world_config *config)
-{
-    return causal_missing(config) == NULL;
 }
 
 BROADCAST_RULE(fifo_rule, broadcasts_start_orders, step_fifo, finish_fifo, 0);
@@ -409,7 +394,6 @@ const property fifo_order = {
     .outlives_clients = true,
     .knows_byzantine = true,
     .operations = &of_broadcasts,
-    .applies = fifo_applies,
     .missing = fifo_missing,
     .rule = &fifo_rule,
     BROADCAST_FUNCTIONS,
@@ -423,7 +407,6 @@ const property causal_order = {
     .outlives_clients = true,
     .knows_byzantine = true,
     .operations = &of_broadcasts,
-    .applies = causal_applies,
     .missing = causal_missing,
     .rule = &causal_rule,
     BROADCAST_FUNCTIONS,
@@ -437,7 +420,6 @@ const property total_order = {
     .outlives_clients = true,
     .knows_byzantine = true,
     .operations = &of_deliveries,
-    .applies = applies,
     .missing = too_many_nodes,
     .rule = &total_rule,
     BROADCAST_FUNCTIONS,

@@ -55,17 +55,7 @@ static bool step_duplication(void *state, const world *w, const record *r, findi
     (void)w;
     broadcasts *self = state;
     uint32_t index;
-    if (!broadcasts_take(self, r, &index)) {
-        return false;
-    }
-    if (broadcasts_is_of_byzantine(self, r)) {
-        if (delivery_of(self, index, r->node)->times > 1 && self->doubt.reason == NULL) {
-            self->doubt = (finding){
-                VERDICT_INCONCLUSIVE, r->number, r->at,
-                delivery_sentence(self, r, index,
-                                  "for the second time, but its Byzantine sender can have "
-                                  "broadcast it twice")};
-        }
+    if (!broadcasts_take(self, r, &index) || broadcasts_is_of_byzantine(self, r)) {
         return false;
     }
     uint64_t times = delivery_of(self, index, r->node)->times;
@@ -93,10 +83,7 @@ static void finish_duplication(void *state, const world *w, finding *result)
 {
     const broadcasts *self = state;
     broadcasts_finish(state, w, result);
-    if (self->doubt.reason) {
-        *result = self->doubt;
-        result->reason = g_strdup(self->doubt.reason);
-    }
+    broadcasts_doubt_repetitions(self, result);
     broadcasts_qualify(self, can_be_duplicate, result);
 }
 
@@ -106,19 +93,9 @@ static const char *creation_missing(const world_config *config)
     return broadcasts_missing_origin(config, &no_creation);
 }
 
-static bool creation_applies(const world_config *config)
-{
-    return creation_missing(config) == NULL;
-}
-
 static const char *duplication_missing(const world_config *config)
 {
     return broadcasts_missing_origin(config, &no_duplication);
-}
-
-static bool duplication_applies(const world_config *config)
-{
-    return duplication_missing(config) == NULL;
 }
 
 BROADCAST_RULE(creation_rule, start_creation, step_creation, broadcasts_finish,
@@ -134,7 +111,6 @@ const property no_creation = {
     .outlives_clients = true,
     .knows_byzantine = true,
     .operations = &of_broadcasts,
-    .applies = creation_applies,
     .missing = creation_missing,
     .rule = &creation_rule,
     BROADCAST_FUNCTIONS,
@@ -148,7 +124,6 @@ const property no_duplication = {
     .outlives_clients = true,
     .knows_byzantine = true,
     .operations = &of_broadcasts,
-    .applies = duplication_applies,
     .missing = duplication_missing,
     .rule = &duplication_rule,
     BROADCAST_FUNCTIONS,

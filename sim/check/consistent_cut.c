@@ -105,20 +105,14 @@ static uint32_t find_marker(const dasim_algorithm *a)
     return type;
 }
 
-static bool applies(const world_config *config)
-{
-    operation_reader reader;
-    if (!operations_find(config, &consistent_cut, &reader)) {
-        return false;
-    }
-    const dasim_algorithm *a = config->stack[reader.component].algorithm;
-    return a->messages && a->messages[find_marker(a)].name;
-}
-
 static const char *missing(const world_config *config)
 {
-    (void)config;
-    return "the property needs a message with the name MARKER";
+    operation_reader reader;
+    const dasim_algorithm *a = operations_find(config, &consistent_cut, &reader)
+                                   ? config->stack[reader.component].algorithm
+                                   : NULL;
+    bool has_marker = a && a->messages && a->messages[find_marker(a)].name;
+    return has_marker ? NULL : "the property needs a message with the name MARKER";
 }
 
 static void start(void *state, const world *w)
@@ -532,7 +526,6 @@ const property consistent_cut = {
                  "Distributed Systems\", ACM Transactions on Computer Systems 3(1), 1985",
     .outlives_clients = true,
     .operations = &of_snapshots,
-    .applies = applies,
     .missing = missing,
     .rule = &rule,
     SAFETY_FUNCTIONS,

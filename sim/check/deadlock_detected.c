@@ -251,9 +251,9 @@ static void destroy(void *state)
     g_free(self);
 }
 
-static bool applies(const world_config *config)
+static const char *missing(const world_config *config)
 {
-    return deadlock_detector(config, property_component(config, &deadlock_detected));
+    return missing_deadlock_detector(config, &deadlock_detected);
 }
 
 const property deadlock_detected = {
@@ -264,7 +264,7 @@ const property deadlock_detected = {
                  "1(2), 1983",
     .liveness = true,
     .service = DASIM_MUTEX,
-    .applies = applies,
+    .missing = missing,
     .make = make,
     .on_record = on_record,
     .records = WAIT_RECORDS | MESSAGE_RECORDS,

@@ -433,11 +433,6 @@ static const char *validity_missing(const world_config *config)
                  "each is a consensus of its own, give the request a field `index`, too";
 }
 
-static bool validity_applies(const world_config *config)
-{
-    return validity_missing(config) == NULL;
-}
-
 static bool step_validity(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
@@ -494,7 +489,6 @@ const property validity = {
     .outlives_clients = true,
     .knows_byzantine = true,
     .operations = &of_validity,
-    .applies = validity_applies,
     .missing = validity_missing,
     .rule = &validity_rule,
     SAFETY_FUNCTIONS,

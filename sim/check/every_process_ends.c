@@ -469,15 +469,9 @@ static void destroy(void *state)
     process_graph_free(state);
 }
 
-static bool has_processes(const world_config *config)
-{
-    return config->processes > 0;
-}
-
 static const char *missing(const world_config *config)
 {
-    (void)config;
-    return "the property needs processes = { ... }";
+    return config->processes > 0 ? NULL : "the property needs processes = { ... }";
 }
 
 const property every_process_ends = {
@@ -487,7 +481,6 @@ const property every_process_ends = {
                  "Surveys 4(3), 1972",
     .liveness = true,
     .service = NULL,
-    .applies = has_processes,
     .missing = missing,
     .make = make,
     .on_record = on_record,

@@ -30,15 +30,9 @@ typedef struct answers {
     waiting_requests deferred;
 } answers;
 
-static bool applies(const world_config *config)
-{
-    return config->answering > 0;
-}
-
 static const char *missing(const world_config *config)
 {
-    (void)config;
-    return "the property needs workload = request_clients { ... }";
+    return config->answering > 0 ? NULL : "the property needs workload = request_clients { ... }";
 }
 
 static void *make(const property *p, const world *w)
@@ -144,7 +138,6 @@ const property every_request_answered = {
               "The line \"given up\" of `dasim run` shows that.",
     .reference = CACHIN "section 4.2, termination",
     .liveness = true,
-    .applies = applies,
     .missing = missing,
     .make = make,
     .on_record = on_record,

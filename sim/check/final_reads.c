@@ -627,16 +627,6 @@ static const char *missing_of_counters(const world_config *config)
     return missing_of(config, &exact_sum);
 }
 
-static bool applies_to_sets(const world_config *config)
-{
-    return missing_of_sets(config) == NULL;
-}
-
-static bool applies_to_counters(const world_config *config)
-{
-    return missing_of_counters(config) == NULL;
-}
-
 #define FINAL_READ                                                                                 \
     FINAL_WORDS("read")                                                                            \
     "Other reads are not checked. A change without an acknowledgement may count or not.\n"         \
@@ -655,7 +645,6 @@ const property every_value_read = {
     .liveness = true,
     .checks_answers = true,
     .operations = &of_sets,
-    .applies = applies_to_sets,
     .missing = missing_of_sets,
     .make = make,
     .on_record = on_record,
@@ -674,7 +663,6 @@ const property exact_sum = {
     .liveness = true,
     .checks_answers = true,
     .operations = &of_counters,
-    .applies = applies_to_counters,
     .missing = missing_of_counters,
     .make = make,
     .on_record = on_record,

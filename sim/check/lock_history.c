@@ -49,10 +49,13 @@ lock_step waiting_clients_change(waiting_clients *self, uint32_t resources, cons
                                      : LOCK_OTHER;
 }
 
-bool deadlock_detector(const world_config *config, uint32_t lock)
+const char *missing_deadlock_detector(const world_config *config, const property *p)
 {
+    static const char missing[] = "the property needs a lock that detects deadlocks: one that "
+                                  "promises it, or uses another lock";
+    const uint32_t lock = property_component(config, p);
     if (lock == STACK_MAX) {
-        return false;
+        return missing;
     }
     const dasim_algorithm *a = config->stack[lock].algorithm;
     /* A lock can also detect deadlocks without another one. */
@@ -61,5 +64,5 @@ bool deadlock_detector(const world_config *config, uint32_t lock)
     for (const dasim_use *use = a->uses; use && use->service; use++) {
         detects |= service_is(use->service, DASIM_MUTEX);
     }
-    return detects;
+    return detects ? NULL : missing;
 }

@@ -112,8 +112,8 @@ static inline lock_step waiting_clients_step(waiting_clients *self, uint32_t com
                : lock_step_of(component, resources, r, resource);
 }
 
-/* Returns true if this lock (STACK_MAX: none) uses another lock. Such a lock can see the
- * wait-for graph, so the properties of deadlock detectors apply. */
-bool deadlock_detector(const world_config *config, uint32_t lock);
+/* For `missing` of a property of deadlock detectors. It applies to a lock that uses another lock,
+ * because such a lock can see the wait-for graph. */
+const char *missing_deadlock_detector(const world_config *config, const property *p);
 
 #endif

@@ -213,9 +213,9 @@ static const safety_rule rule = {
     .clear = clear,
 };
 
-static bool applies(const world_config *config)
+static const char *missing(const world_config *config)
 {
-    return deadlock_detector(config, property_component(config, &no_phantom_deadlock));
+    return missing_deadlock_detector(config, &no_phantom_deadlock);
 }
 
 const property no_phantom_deadlock = {
@@ -225,7 +225,7 @@ const property no_phantom_deadlock = {
     .reference = "K. M. Chandy, J. Misra, L. M. Haas, \"Distributed Deadlock Detection\", ACM TOCS "
                  "1(2), 1983",
     .service = DASIM_MUTEX,
-    .applies = applies,
+    .missing = missing,
     .rule = &rule,
     .deciding = WAIT_RECORDS,
     .observe_messages = observe_messages,

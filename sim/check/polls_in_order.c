@@ -664,19 +664,9 @@ static const char *missing_of_order(const world_config *config)
     return missing_of(config, &polls_in_order);
 }
 
-static bool applies_to_order(const world_config *config)
-{
-    return missing_of_order(config) == NULL;
-}
-
 static const char *missing_of_final_polls(const world_config *config)
 {
     return missing_of(config, &polls_catch_up);
-}
-
-static bool applies_to_final_polls(const world_config *config)
-{
-    return missing_of_final_polls(config) == NULL;
 }
 
 const property polls_in_order = {
@@ -693,7 +683,6 @@ const property polls_in_order = {
         "is not found.",
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .operations = &of_streams,
-    .applies = applies_to_order,
     .missing = missing_of_order,
     .make = make,
     .on_record = on_record,
@@ -711,7 +700,6 @@ const property polls_catch_up = {
     .reference = "Maelstrom, doc/workloads.md, kafka",
     .liveness = true,
     .operations = &of_streams,
-    .applies = applies_to_final_polls,
     .missing = missing_of_final_polls,
     .make = make,
     .on_record = on_record,

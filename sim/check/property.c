@@ -104,3 +104,10 @@ uint32_t property_component(const world_config *config, const property *p)
     bool is_clear = candidates != 0 && !stack_are_several(candidates);
     return is_clear ? (uint32_t)__builtin_ctz(candidates) : STACK_MAX;
 }
+
+char *property_never_tested(const property *p, const world_config *config)
+{
+    bool leaves_out = p->knows_byzantine && config->byzantine.count > 0;
+    return g_strdup_printf("never tested: there is no %s%s", p->subject,
+                           leaves_out ? "; Byzantine nodes do not count" : "");
+}

@@ -102,9 +102,8 @@ struct property {
     const operation_names *operations;
     /* Has the algorithm what the property reads? NULL: it has if it provides the service. */
     bool (*fits)(const dasim_algorithm *a);
-    bool (*applies)(const world_config *config); /* further condition; NULL: there is none */
-    /* What an algorithm would have to declare, if it provides the service but the property does not
-     * apply. NULL: nothing helps. */
+    /* A further condition: returns why the property does not apply, or NULL if it does. NULL: there
+     * is no such condition. */
     const char *(*missing)(const world_config *config);
     const safety_rule *rule; /* of a property with SAFETY_FUNCTIONS, see check/safety.h */
 
@@ -124,6 +123,15 @@ struct property {
     void (*judge)(void *self, const world *w, run_end end, finding *result);
     void (*destroy)(void *self);
 };
+
+/* What `missing` returns; NULL if the property has no such condition. */
+static inline const char *property_missing(const property *p, const world_config *config)
+{
+    return p->missing ? p->missing(config) : NULL;
+}
+
+/* The remark about a run without the `subject` of the property. The caller frees it. */
+char *property_never_tested(const property *p, const world_config *config);
 
 /* The table of all properties, sorted by name. Each name is that of a `const property`. */
 #define PROPERTIES(X)                                                                              \

@@ -77,15 +77,11 @@ static bool has_spurious_wakeups(const component_config *memory)
     return has;
 }
 
-static bool applies(const world_config *config)
-{
-    return find_memory(config) != STACK_MAX;
-}
-
 static const char *missing(const world_config *config)
 {
-    (void)config;
-    return "the property checks only the accesses to channel.shared_memory";
+    return find_memory(config) != STACK_MAX
+               ? NULL
+               : "the property checks only the accesses to channel.shared_memory";
 }
 
 static visible_ends ends_in(const char *channel)
@@ -328,7 +324,6 @@ const property race_free = {
                  "Precise Dynamic Race Detection\", PLDI 2009",
     .service = DASIM_CHANNEL,
     .fits = fits,
-    .applies = applies,
     .missing = missing,
     .rule = &rule,
     SAFETY_FUNCTIONS,

@@ -71,18 +71,16 @@ static role_field find_holder(const world_config *config)
     return role_find(config, &single_token, "token_holder");
 }
 
-static bool applies(const world_config *config)
-{
-    role_field holder = find_holder(config);
-    return holder.field && holder.values >= config->resources;
-}
-
 static const char *missing(const world_config *config)
 {
+    role_field holder = find_holder(config);
+    if (holder.field && holder.values >= config->resources) {
+        return NULL;
+    }
     uint32_t component = property_component(config, &single_token);
     bool has_tokens = component < STACK_MAX && role_sends_token(config->stack[component].algorithm);
     return !has_tokens ? "no message is declared as a token; in Lua: tokens = { \"TOKEN\" }"
-           : find_holder(config).field
+           : holder.field
                ? "the field token_holder needs a value for each resource"
                : "no field of `state` says which node has the token; in Lua: token_holder = false";
 }
@@ -357,7 +355,6 @@ const property single_token = {
     .reads_state = true,
     .service = DASIM_MUTEX,
     .fits = role_sends_token,
-    .applies = applies,
     .missing = missing,
     .rule = &rule,
     SAFETY_FUNCTIONS,

@@ -53,7 +53,10 @@ static size_t arrays(const world *w)
 
 static const char *missing(const world_config *config)
 {
-    (void)config;
+    uint32_t component = property_component(config, &single_writer_or_readers);
+    if (component < STACK_MAX && fits(config->stack[component].algorithm)) {
+        return NULL;
+    }
     return "the property does not apply: the algorithm does not declare state fields with the "
            "roles \"reader\" and \"writer\" (an algorithm in Lua never does)";
 }

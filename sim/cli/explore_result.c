@@ -195,7 +195,9 @@ static void append_verdicts(const exploration *x, GString *text)
                                    p->name);
         }
         if (!is_tested && x->first.end == SEARCH_COMPLETE) {
-            g_string_append_printf(text, "      never tested: there is no %s\n", p->subject);
+            char *untested = property_never_tested(p, &x->config);
+            g_string_append_printf(text, "      %s\n", untested);
+            g_free(untested);
         }
     }
     for (guint i = 0; i < x->expected->len; i++) {

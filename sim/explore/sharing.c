@@ -85,7 +85,7 @@ bool sharing_restore_tables(exploration *x)
 /* Is the property about this scenario, and must it hold? */
 static bool is_wanted(const exploration *x, const property *p)
 {
-    return (p->applies == NULL || p->applies(&x->config)) && properties_concern_clients(x, p) &&
+    return !property_missing(p, &x->config) && properties_concern_clients(x, p) &&
            !explore_allows_violation(x->scenario, p->name);
 }
 

@@ -66,7 +66,7 @@ static bool applies(const world *w, const property *p)
     const world_config *config = world_config_of(w);
     const dasim_algorithm *a = judged_algorithm(config, p);
     return is_provided(config, p) && (p->service == NULL || (a && property_fits(p, a))) &&
-           (p->applies == NULL || p->applies(config));
+           !property_missing(p, config);
 }
 
 /* `candidates` has at least two bits. */
@@ -99,12 +99,13 @@ char *verdicts_missing_part(const world *w, const property *p)
                                "component, name the property in `expect` instead",
                                a->name, p->service);
     }
-    if (a && p->service && p->missing == NULL && config->stack_size > 1) {
+    const char *missing = property_missing(p, config);
+    if (a && p->service && missing == NULL && config->stack_size > 1) {
         return g_strdup_printf("the property does not apply to %s, the component that it judges",
                                a->name);
     }
-    return g_strdup(p->missing ? p->missing(config)
-                               : "the property does not apply to the algorithms of this run");
+    return g_strdup(missing ? missing
+                            : "the property does not apply to the algorithms of this run");
 }
 
 /* A trace can be without the states of the nodes, which some properties need. */
@@ -465,7 +466,7 @@ void checker_finish(checker *c, const world *w, run_end end, GArray *verdicts)
         }
         v.as_expected = verdict_is_expected(v.finding.verdict, v.expected);
         if (v.finding.is_empty && v.finding.verdict == VERDICT_HOLDS && v.finding.reason == NULL) {
-            v.finding.reason = g_strdup_printf("never tested: there is no %s", (*p)->subject);
+            v.finding.reason = property_never_tested(*p, world_config_of(w));
         }
         if (v.finding.is_empty &&
             verdicts_is_optional(w, *p, c->expectations, c->expectation_count)) {

@@ -175,7 +175,7 @@ static bool counts_byzantine(const scenario *s, const property *p)
         return false;
     }
     if (p->service == NULL && p->operations == NULL) {
-        return (p->applies == NULL || p->applies(&s->world)) && has_byzantine_client(s);
+        return !property_missing(p, &s->world) && has_byzantine_client(s);
     }
     bool is_expected = e != NULL;
     for (uint32_t i = 0; i < s->world.stack_size; i++) {

@@ -37,7 +37,7 @@ Test (property, records_without_a_lock_are_ignored) {
     record_script h = records_of(2, 1);
     for (const property *const *p = property_all(); *p; p++) {
         if (!service_is((*p)->service, DASIM_MUTEX) ||
-            ((*p)->applies && !(*p)->applies(world_config_of(h.world)))) {
+            property_missing(*p, world_config_of(h.world))) {
             continue;
         }
         h.self = (*p)->make(*p, h.world);

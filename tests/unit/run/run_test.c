@@ -25,7 +25,7 @@ Test (run, promises_of_the_algorithm_are_expected_by_default) {
     outcome o = locks("", 1, NULL);
     guint of_locks = 0;
     for (const property *const *p = property_all(); *p; p++) {
-        of_locks += service_is((*p)->service, DASIM_MUTEX) && (*p)->applies == NULL;
+        of_locks += service_is((*p)->service, DASIM_MUTEX) && (*p)->missing == NULL;
     }
     cr_assert_eq(o.result->verdicts->len, of_locks);
     cr_expect_eq(verdict_of(&o, "mutual_exclusion")->expected, EXPECT_HOLDS);
