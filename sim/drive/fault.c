@@ -286,17 +286,40 @@ static bool sort_by_kind(faults *f)
     return count > 0;
 }
 
+/* Can its times or its nodes depend on its number? */
+static bool is_random(const fault *t)
+{
+    const action *a = &t->action;
+    return (t->trigger == TRIGGER_EVERY && t->every.kind != DISTRIBUTION_FIXED) ||
+           a->who.kind == TARGET_RANDOM || a->whom.kind == TARGET_RANDOM ||
+           (a->kind == ACTION_PARTITION && (a->groups == NULL || a->chosen_count > 0));
+}
+
+/* The faults that get their numbers one group after the other. A call, or a fixed fault at the end
+ * of the list, must not change the draws of other faults, including those of drive/chaos.h. */
+enum { NUMBERED_FIRST, NUMBERED_CALL, NUMBERED_FIXED, NUMBERED_GROUPS };
+
+static int group_of(const fault *t, bool is_after_random)
+{
+    return t->action.kind == ACTION_CALL    ? NUMBERED_CALL
+           : is_after_random && t->line > 0 ? NUMBERED_FIXED
+                                            : NUMBERED_FIRST;
+}
+
 static void number_faults(faults *f)
 {
-    uint32_t count = f->config.fault_count, omitted = 0, next = 0;
+    uint32_t count = f->config.fault_count, omitted = 0, next = 0, fixed_from = 0;
     for (uint32_t i = 0; i < count; i++) {
-        omitted += f->config.faults[i].omitted_before;
+        const fault *t = &f->config.faults[i];
+        omitted += t->omitted_before;
+        fixed_from =
+            t->line > 0 && t->action.kind != ACTION_CALL && is_random(t) ? i + 1 : fixed_from;
     }
     f->numbers = g_new(uint32_t, count + 1u);
     f->with_number = g_new(uint32_t, count + omitted + 1u);
-    for (int calls = 0; calls < 2; calls++) {
+    for (int group = 0; group < NUMBERED_GROUPS; group++) {
         for (uint32_t i = 0; i < count; i++) {
-            if ((f->config.faults[i].action.kind == ACTION_CALL) == calls) {
+            if (group_of(&f->config.faults[i], i >= fixed_from) == group) {
                 next += f->config.faults[i].omitted_before;
                 f->numbers[i] = next;
                 f->with_number[next++] = i;

@@ -138,8 +138,8 @@ struct faults {
     prolonging last_prolonging;
     const action *link_action; /* see faults_link_action() */
     GHashTable *request_index; /* index + 1 by the address of the fault or the argument */
-    /* The number of each fault for its random draws and alarms, and the fault of each number. Calls
-     * have the last numbers, so that a function that only watches changes no draw of a fault. */
+    /* The number of each fault for its random draws and alarms, and the fault of each number; see
+     * number_faults(). */
     uint32_t *numbers, *with_number;
     matcher *matchers;                /* of the faults, then of the rules */
     uint32_t *by_kind;                /* faults with TRIGGER_WHEN, sorted by kind of record */
