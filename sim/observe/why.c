@@ -303,8 +303,26 @@ static void append_wait(const why *y, const lock_span *wait, const GPtrArray *bl
     }
 }
 
+/* The last wait of the holder itself during `wait`, if another client has made it wait. */
+static const lock_span *finished_wait(const why *y, const lock_span *wait, const lock_span *holder)
+{
+    const guint from = first_after(y, MAX(wait->first, holder->first));
+    for (guint i = (guint)(holder - y->locks); i > from; i--) {
+        const lock_span *lock = lock_at(y, i - 1);
+        if (lock->kind == INTERVAL_WAITING && lock->node == holder->node &&
+            lock->client == holder->client && lock->last > 0 &&
+            (wait->last == 0 || lock->first < wait->last) && !is_immediate(y, lock)) {
+            GPtrArray *blockers = blockers_during(y, lock);
+            bool was_blocked = blockers->len > 0;
+            g_ptr_array_free(blockers, TRUE);
+            return was_blocked ? lock : NULL;
+        }
+    }
+    return NULL;
+}
+
 /* What the blocker waits for at the time of the record or, if it waits for nothing then, at the end
- * of `wait`. */
+ * of `wait`, or before. */
 static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
                                         const lock_span *blocker)
 {
@@ -317,7 +335,8 @@ static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
     uint64_t end = wait->last > 0 ? wait->last - 1 : UINT64_MAX;
     const lock_span *now = waiting_at(y, blocker->node, blocker->client, y->number);
     const lock_span *next = now ? now : waiting_at(y, blocker->node, blocker->client, end);
-    return next && ends_after(blocker, next->first) ? next : NULL; /* else it has released before */
+    bool still_holds = next && ends_after(blocker, next->first);
+    return still_holds ? next : finished_wait(y, wait, blocker);
 }
 
 static bool is_acquire(const record *r)
@@ -404,8 +423,8 @@ static GPtrArray *select_blockers(const why *y, const lock_span *wait, const GPt
     guint count = is_immediate(y, wait) ? 0 : all->len;
     for (guint i = 0; i < count; i++) {
         const lock_span *lock = all->pdata[i];
-        if (ends_after(lock, y->number) &&
-            (lock->first <= y->number || ends_after(lock, wait->last - 1) || i + 1 == count)) {
+        if (i + 1 == count || (ends_after(lock, y->number) &&
+                               (lock->first <= y->number || ends_after(lock, wait->last - 1)))) {
             g_ptr_array_add(selected, all->pdata[i]);
         }
     }
