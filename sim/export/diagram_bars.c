@@ -125,7 +125,8 @@ int64_t diagram_gantt_step(const drawing *d)
 }
 
 /* An interval that began before the diagram, or goes on after it, has its true length as far as the
- * lines of the nodes reach. One that never ends reaches their end. */
+ * lines of the nodes reach. One that never ends reaches their end, unless the run ended early: then
+ * nobody knows how long it goes on. */
 static int64_t left_of(const drawing *d, const interval *i)
 {
     return diagram_x_with_margins(d, i->from);
@@ -133,7 +134,7 @@ static int64_t left_of(const drawing *d, const interval *i)
 
 static int64_t right_of(const drawing *d, const interval *i)
 {
-    return i->last == 0 ? d->right : diagram_x_with_margins(d, i->to);
+    return i->last == 0 && !d->picture->cut ? d->right : diagram_x_with_margins(d, i->to);
 }
 
 GArray *diagram_plan_bars(drawing *d)
