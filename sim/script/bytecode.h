@@ -36,6 +36,7 @@ typedef enum fact_kind {
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
     FACT_READS_BELOW_ONE,  /* reads the entry `index` of `path`, written as [0] or [-1] */
     FACT_CALLS_METHOD,     /* calls the method `name` of `object` */
+    FACT_ONLY_TESTS,       /* calls the global function `name` before `and` or `then` */
     FACT_DISCARDS          /* calls the global function `name`, and does not use its result */
 } fact_kind;
 

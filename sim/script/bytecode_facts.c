@@ -444,6 +444,15 @@ static void read_use(const input *in, const body *b, size_t n, const variable *u
     }
 }
 
+/* The call at n stands before `and` or `then`, so its result is dropped if it is true. */
+static bool is_before_and(const body *b, size_t n)
+{
+    const decoded call = decode(b, n);
+    const decoded next = n + 1 < b->count ? decode(b, n + 1) : call;
+    return next.operation == OP_TEST && !next.k && next.a == call.a &&
+           !flow_local(b, call.a, n + 1);
+}
+
 void bytecode_report(const input *in, const body *code, const variable *variables)
 {
     const text none = {.size = 0};
@@ -488,8 +497,8 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             read_index(in, code, n);
             break;
         case OP_CALL:
-            if (c == 1) { /* 1 + the number of results */
-                f.kind = FACT_DISCARDS;
+            if (c == 1 || is_before_and(code, n)) { /* C: 1 + the number of results */
+                f.kind = c == 1 ? FACT_DISCARDS : FACT_ONLY_TESTS;
                 report_name(in, f, before, none, none);
             }
             if (c == 1 && b != 1 && text_is(before, "assert")) { /* B: 1 + that of arguments */

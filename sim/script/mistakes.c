@@ -109,6 +109,11 @@ static const char *key_for_result(const char *function)
     return NULL;
 }
 
+static bool makes_part_of_scenario(const char *function)
+{
+    return key_for_result(function) || action_is_name(function) || is_in(fault_functions, function);
+}
+
 static void check_discarded(lua_State *L, const fact *f)
 {
     if (key_for_result(f->name)) {
@@ -205,9 +210,7 @@ static bool is_part_of_scenario(const source *text, const source_variable *v)
     static const char *const keys[] = {"faults",    "links",  "topology", "clocks", "workload",
                                        "processes", "expect", "reach",    NULL};
     return g_strv_contains(keys, v->name) ||
-           ((key_for_result(v->maker) || action_is_name(v->maker) ||
-             is_in(fault_functions, v->maker)) &&
-            !source_has_local(text, v->at, v->maker));
+           (makes_part_of_scenario(v->maker) && !source_has_local(text, v->at, v->maker));
 }
 
 /* Only a remark: dasim itself leaves such variables behind when it shrinks a scenario. */
@@ -232,6 +235,12 @@ static void on_fact(void *context, const fact *f)
     lua_State *L = ((key_variables *)context)->L;
     if (f->kind == FACT_DISCARDS) {
         check_discarded(L, f);
+    }
+    if (f->kind == FACT_ONLY_TESTS && makes_part_of_scenario(f->name)) {
+        fail_at(L, f->line,
+                "%s() before `and` or `then` does nothing, because Lua only tests its result and "
+                "drops it; to list several things, write a comma between them",
+                f->name);
     }
     if (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_READS_GLOBAL) {
         note_key_variable(context, f);

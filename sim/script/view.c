@@ -40,8 +40,7 @@ unsigned char *view_bytes(lua_State *L, const view *v)
     if (v->list && v->list->parts->moves != v->moves) {
         fail_at(L, line_of_caller(L),
                 "this entry of %s was removed, replaced or has moved; use what remove() returns, "
-                "or look it up "
-                "again",
+                "look it up again, or take it from a copy that sub(1) has made before",
                 shape_words(v->list));
     }
     if (v->shape->moves != v->version) {

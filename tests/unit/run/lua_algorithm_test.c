@@ -259,9 +259,8 @@ Test (lua_algorithm, mistakes_have_their_line) {
          "the entry has no field \"trem\"; it has term, value; did you mean 'term'?"},
         {"for i = 1, 4 do me.queue:add(i - 1) end", "queue is full: it has room for 3 entries"},
         {"me.log:add { term = 1 } local e = me.log[1] me.log:remove(1) e.term = 2",
-         "this entry of log was removed, replaced or has moved; use what remove() returns, or look "
-         "it up "
-         "again"},
+         "this entry of log was removed, replaced or has moved; use what remove() returns, look it "
+         "up again, or take it from a copy that sub(1) has made before"},
         {"me.queue = { [0] = 1 }",
          "queue has other keys than 1, 2, ..., but must be a list of entries"},
         {"me.on = 2 > me.who", "nobody is no number; first test the node with `~= nobody`"},
@@ -281,8 +280,8 @@ Test (lua_algorithm, mistakes_have_their_line) {
         {"me:indicate('TOLD', { who = 9 })", "who is 9, but must be a node from 0 to 3, or nobody"},
         {"me.send(2, 'HI')", "this is a method: write me:send(3, \"REQUEST\", { time = 5 })"},
         {"me.log = { { term = 1 }, { term = 2 } } me.log[1], me.log[2] = me.log[2], me.log[1]",
-         "this entry of log was removed, replaced or has moved; use what remove() returns, or look "
-         "it up again"},
+         "this entry of log was removed, replaced or has moved; use what remove() returns, look it "
+         "up again, or take it from a copy that sub(1) has made before"},
         {"local old = me.votes me.votes = {} me:send(old, 'BYE')",
          "votes was replaced after this value was taken from it, which refers to the field; use it "
          "before, or copy what you need"},
