@@ -85,6 +85,7 @@ typedef struct registers {
     map by_key;     /* key -> one_register * */
     GArray *open;   /* open_request, the oldest first */
     pairing *pairing;
+    old_answers old;
     batch **batches; /* [node][register_kind]: the last one, or NULL */
     GPtrArray *all_batches;
     GArray *doubts;       /* doubt */
@@ -188,6 +189,7 @@ static void *make(const property *p, const world *w)
     map_init(&self->by_key, sizeof(uint64_t));
     self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
     self->pairing = pairing_new(w, false);
+    old_answers_init(&self->old);
     self->batches = g_new0(batch *, (gsize)world_nodes(w) * (CAS + 1));
     self->all_batches = g_ptr_array_new_with_free_func(g_free);
     self->doubts = g_array_new(FALSE, FALSE, sizeof(doubt));
@@ -449,6 +451,7 @@ static void on_record(void *state, const world *w, const record *r)
     registers *self = state;
     pairing_record(self->pairing, r,
                    r->kind == RECORD_REQUEST && r->component == self->readers[READ].component);
+    operations_count_old(w, &self->change, r, &self->old);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_CRASH) {
@@ -528,6 +531,7 @@ static void judge(void *state, const world *w, run_end run, finding *result)
                        : self->has_uncertain_read && !self->has_result ? "read"
                                                                        : NULL;
     operations_apply_doubt(&self->unjudged, result);
+    operations_apply_old(&self->old, VERDICT_HOLDS, result);
 }
 
 static void destroy(void *state)
@@ -537,6 +541,7 @@ static void destroy(void *state)
     value_texts_clear(&self->key_texts);
     g_ptr_array_free(self->all, TRUE);
     pairing_free(self->pairing);
+    old_answers_clear(&self->old);
     g_free(self->batches);
     g_ptr_array_free(self->all_batches, TRUE);
     g_array_free(self->doubts, TRUE);

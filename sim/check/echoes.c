@@ -3,7 +3,7 @@
  *
  * ECHO has a value, and ECHO_OK should have the same. A node can answer its requests in any order.
  * If it writes a NOTE "answers ..." together with a wrong answer, this says more than the values: a
- * program answers with texts.
+ * program answers with texts. A request from before a crash needs no answer, but may get one.
  */
 #include "check/lasting_faults.h"
 #include "check/operations.h"
@@ -23,6 +23,7 @@ typedef struct pending_echo {
 typedef struct node_echoes {
     GArray *pending; /* pending_echo, the oldest first; NULL: no request waits */
     guint given_up;  /* how many of them */
+    GArray *lost;    /* pending_echo: those that a crash has ended; NULL: none */
 } node_echoes;
 
 typedef struct echoes {
@@ -57,15 +58,26 @@ static char *words_of(const echoes *self, const record *r, int64_t given, int64_
                                  value_text_of(&self->texts, value).text, at.text);
 }
 
-/* An answer belongs to the oldest request with its value. If there is none, it is wrong, and
- * belongs to the oldest request. */
+/* The index of the oldest request with this value; their count if there is none. */
+static guint find_value(const GArray *requests, int64_t value)
+{
+    guint i = 0;
+    while (i < requests->len && g_array_index(requests, pending_echo, i).value != value) {
+        i++;
+    }
+    return i;
+}
+
+/* An answer belongs to the oldest pending request with its value, or else to such a lost one. If
+ * there is none, it is wrong, and belongs to the oldest pending request. */
 static void take_answer(echoes *self, const record *r, int64_t value)
 {
-    GArray *pending = self->of_node[r->node].pending;
+    GArray *pending = self->of_node[r->node].pending, *lost = self->of_node[r->node].lost;
     const pending_echo *all = (const pending_echo *)(const void *)pending->data;
-    guint i = 0;
-    while (i < pending->len && all[i].value != value) {
-        i++;
+    guint i = find_value(pending, value);
+    if (i == pending->len && lost && find_value(lost, value) < lost->len) {
+        g_array_remove_index(lost, find_value(lost, value));
+        return;
     }
     if (i == pending->len && self->wrong.record == 0) {
         self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
@@ -107,10 +119,13 @@ static void on_record(void *state, const world *w, const record *r)
                n->pending && operations_gives_up(w, r, self->reader.request_op)) {
         self->is_given_up = true;
         n->given_up++;
+    } else if (r->kind == RECORD_CRASH && n->pending) {
+        n->lost = n->lost ? n->lost : g_array_new(FALSE, FALSE, sizeof(pending_echo));
+        g_array_append_vals(n->lost, n->pending->data, n->pending->len);
     }
     if (n->pending && (r->kind == RECORD_CRASH || n->pending->len == n->given_up)) {
         g_array_unref(n->pending);
-        *n = (node_echoes){0};
+        *n = (node_echoes){.lost = n->lost};
     }
 }
 
@@ -142,6 +157,7 @@ static void destroy(void *state)
     echoes *self = state;
     for (uint32_t node = 0; node < self->nodes; node++) {
         g_clear_pointer(&self->of_node[node].pending, g_array_unref);
+        g_clear_pointer(&self->of_node[node].lost, g_array_unref);
     }
     waiting_requests_clear(&self->deferred);
     finding_clear(&self->wrong);

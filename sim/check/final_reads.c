@@ -81,6 +81,7 @@ typedef struct final_reads {
     node_state *of_node; /* [node] */
     finding unjudged;    /* see operations_check_answer() */
     unknown_request unknown;
+    old_answers old;
 
     /* Unless an acknowledgement has shown that it does not repeat the added value. */
     bool names_values;
@@ -109,6 +110,7 @@ static void *make(const property *p, const world *w)
     self->changes = g_array_new(FALSE, FALSE, sizeof(change));
     self->instant = instant_new(self->reader.nodes);
     self->stragglers = stragglers_new(self->reader.nodes);
+    old_answers_init(&self->old);
     self->last_answers = g_array_new(FALSE, FALSE, sizeof(instant_event));
     self->names_values = operations_has_field(self->reader.request, "value");
     map_init(&self->latest, sizeof(uint64_t));
@@ -130,6 +132,7 @@ static void destroy(void *state)
     map_clear(&self->latest);
     instant_free(self->instant);
     stragglers_free(self->stragglers);
+    old_answers_clear(&self->old);
     g_array_free(self->last_answers, TRUE);
     g_free(self->of_node);
     g_array_free(self->changes, TRUE);
@@ -262,6 +265,7 @@ static void on_record(void *state, const world *w, const record *r)
 {
     final_reads *self = state;
     stragglers_record(self->stragglers, r);
+    operations_count_old(w, &self->reader, r, &self->old);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
@@ -554,6 +558,7 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
         }
     }
     judge_reads(self, end, judge_set, result);
+    operations_apply_old(&self->old, VERDICT_HOLDS, result);
     g_hash_table_destroy(self->known);
     g_ptr_array_free(self->batches, TRUE);
 }
@@ -564,6 +569,7 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     self->world = w;
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
+    operations_apply_old(&self->old, VERDICT_HOLDS, result);
     map_clear(&self->sums);
     /* The value in ADD_OK can be something else, such as the new sum, and be equal by chance. */
     if (result->verdict == VERDICT_VIOLATED && self->names_values && self->has_mixed_batch) {

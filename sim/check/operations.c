@@ -676,6 +676,37 @@ void operations_apply_doubt(const finding *doubt, finding *result)
     }
 }
 
+void operations_count_old(const world *w, const operation_reader *reader, const record *r,
+                          old_answers *old)
+{
+    const dasim_algorithm *a = world_config_of(w)->stack[reader->component].algorithm;
+    old_answers_record(old, r->component == reader->component ? a : NULL, r);
+}
+
+void operations_apply_old(const old_answers *old, verdict unjudged, finding *result)
+{
+    if (old->first.record == 0) {
+        return;
+    }
+    const moment_of_run doubted = old_answers_doubted(old);
+    char *fact = g_strdup_printf("at %s, node %" PRIu32 " answers a request from before its crash",
+                                 duration_format(old->first.at).text, old->node);
+    if (result->verdict == VERDICT_VIOLATED && doubted.record > 0 &&
+        doubted.record <= result->record) {
+        const finding doubt =
+            {VERDICT_INCONCLUSIVE, result->record, result->at,
+             g_strdup_printf("%s; but %s, so answers from %s on can belong to other requests",
+                             result->reason, fact, duration_format(doubted.at).text),
+             .is_ambiguous = true};
+        finding_clear(result);
+        *result = doubt;
+    } else if (result->verdict == VERDICT_HOLDS && result->reason == NULL) {
+        result->reason = g_strconcat(fact, "; the property does not judge this answer", NULL);
+        result->verdict = unjudged;
+    }
+    g_free(fact);
+}
+
 static const dasim_message *request_of(const world *w, const record *r)
 {
     return operation_of(world_config_of(w)->stack[r->component].algorithm, true, r->type);

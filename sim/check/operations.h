@@ -17,6 +17,8 @@
 
 #include "check/property.h"
 
+#include "observe/old_answers.h"
+
 /* What a property reads of a request or an answer, see operations_mention_ignored(). */
 typedef struct operation_use {
     const char *name;
@@ -142,6 +144,13 @@ void operations_check_answer(const world *w, const record *indication, const cha
 bool operations_gives_up(const world *w, const record *indication, uint32_t op);
 /* A property that holds becomes inconclusive if `doubt` has a record. */
 void operations_apply_doubt(const finding *doubt, finding *result);
+
+/* Calls old_answers_record() for the component of the reader. */
+void operations_count_old(const world *w, const operation_reader *reader, const record *r,
+                          old_answers *old);
+/* A violation becomes inconclusive if it follows an answer that can have counted for a wrong
+ * request. After any old answer, a property that holds gets a remark and the verdict `unjudged`. */
+void operations_apply_old(const old_answers *old, verdict unjudged, finding *result);
 
 /* A request that the property does not know, but that can change the data: DELETE, INCREMENT. */
 typedef struct unknown_request {

@@ -86,6 +86,7 @@ typedef struct streams {
     finding wrong;
     finding unjudged; /* see operations_check_answer() */
     unknown_request unknown;
+    old_answers old;
     bool has_polled; /* a poll has returned a message */
     bool has_uncertain_send;
 } streams;
@@ -115,6 +116,7 @@ static void *make(const property *p, const world *w)
     self->last_answers = g_array_new(FALSE, FALSE, sizeof(instant_event));
     self->instant = instant_new(self->reader.nodes);
     self->stragglers = stragglers_new(self->reader.nodes);
+    old_answers_init(&self->old);
     self->last = g_new0(last_requests, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
         self->last[node].from = g_array_new(FALSE, FALSE, sizeof(int64_t));
@@ -137,6 +139,7 @@ static void destroy(void *state)
     g_array_free(self->last_answers, TRUE);
     instant_free(self->instant);
     stragglers_free(self->stragglers);
+    old_answers_clear(&self->old);
     finding_clear(&self->wrong);
     finding_clear(&self->unjudged);
     g_free(self);
@@ -303,6 +306,7 @@ static void on_record(void *state, const world *w, const record *r)
     static const char *const known[] = {"POLL", "COMMIT", "COMMITTED", NULL};
     streams *self = state;
     stragglers_record(self->stragglers, r);
+    operations_count_old(w, &self->reader, r, &self->old);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_CRASH) {
@@ -583,6 +587,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     result->given_up = given_up(self);
     operations_apply_unknown(&self->unknown, result);
     operations_apply_doubt(&self->unjudged, result);
+    operations_apply_old(&self->old, VERDICT_HOLDS, result);
     operations_doubt(&self->overlap, result);
 }
 
@@ -643,6 +648,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
                   "nothing");
     }
     operations_apply_doubt(&self->unjudged, result);
+    operations_apply_old(&self->old, VERDICT_HOLDS, result);
     operations_doubt(&self->overlap, result);
 }
 

@@ -11,6 +11,7 @@ void transactions_init(transaction_history *h, const property *p, const world *w
     h->parts = g_array_new(FALSE, FALSE, sizeof(part));
     h->values = g_array_new(FALSE, FALSE, sizeof(int64_t));
     h->ended = g_array_new(FALSE, FALSE, sizeof(guint));
+    old_answers_init(&h->old);
 }
 
 void transactions_clear(transaction_history *h)
@@ -23,6 +24,7 @@ void transactions_clear(transaction_history *h)
         g_array_free(arrays[i], TRUE);
     }
     instant_free(h->instant);
+    old_answers_clear(&h->old);
     finding_clear(&h->unjudged);
     g_free(h->open);
 }
@@ -99,6 +101,7 @@ static void take_failure(transaction_history *h, const world *w, const record *r
 void transactions_record(transaction_history *h, const world *w, const record *r)
 {
     const operation_reader *reader = &h->reader;
+    operations_count_old(w, reader, r, &h->old);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(h->instant, r);
     } else if (r->kind == RECORD_CRASH) {

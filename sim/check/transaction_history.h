@@ -37,6 +37,7 @@ typedef struct transaction_history {
     record overlap;   /* see operations_doubt() */
     finding unjudged; /* see operations_check_answer() */
     unknown_request unknown;
+    old_answers old;
 } transaction_history;
 
 void transactions_init(transaction_history *h, const property *p, const world *w);

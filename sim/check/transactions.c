@@ -661,6 +661,8 @@ static void judge(transactions *self, const world *w, unsigned kinds, finding *r
     result->given_up = has_only_uncertain_appends(&self->history) ? "append" : NULL;
     operations_apply_unknown(&self->history.unknown, result);
     operations_apply_doubt(&self->history.unjudged, result);
+    /* An old TXN_ABORTED makes earlier reads wrong, and an old TXN_OK has reads of its own. */
+    operations_apply_old(&self->history.old, VERDICT_INCONCLUSIVE, result);
     operations_doubt(&self->history.overlap, result);
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "observe/early_waits.h"
+#include "observe/old_answers.h"
 #include "observe/pairing.h"
 #include "observe/paused_requests.h"
 #include "plugin/plugin.h"
@@ -19,6 +20,7 @@ struct responses {
     int64_t work_ends_at;
     int64_t guessed_at; /* the last answer whose request is a guess; -1: none */
     pairing *pairing;
+    old_answers old;
     map waiting;    /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
     map unanswered; /* number of a request -> its time */
 };
@@ -49,6 +51,7 @@ responses *responses_new(const world *w)
         x->work_ends_at = INT64_MAX;
         x->guessed_at = -1;
         x->pairing = pairing_new(w, true);
+        old_answers_init(&x->old);
         map_init(&x->waiting, sizeof(int64_t));
         map_init(&x->unanswered, sizeof(int64_t));
     }
@@ -61,6 +64,7 @@ void responses_free(responses *x)
         map_clear(&x->waiting);
         map_clear(&x->unanswered);
         pairing_free(x->pairing);
+        old_answers_clear(&x->old);
         g_free(x->open_counts);
         g_free(x->early_until);
         g_free(x);
@@ -86,6 +90,7 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     const dasim_algorithm *a = x->algorithms[r->component];
     bool begins = r->kind == RECORD_REQUEST && a;
     pairing_record(x->pairing, r, begins);
+    old_answers_record(&x->old, a, r);
     int64_t made_at = paused_requests_record(&x->waiting, r);
     x->last_ended = 0;
     if (r->kind == RECORD_CRASH) {
@@ -132,6 +137,11 @@ uint64_t responses_stray_answers(const responses *x)
 bool responses_are_guessed(const responses *x, int64_t from)
 {
     return x->guessed_at >= from;
+}
+
+bool responses_can_be_old(const responses *x)
+{
+    return old_answers_doubted(&x->old).record > 0;
 }
 
 void responses_note_early_answer(responses *x, const record *r)

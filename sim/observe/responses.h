@@ -27,6 +27,8 @@ uint64_t responses_open(const responses *x); /* requests in progress, of all nod
 uint64_t responses_stray_answers(const responses *x);
 /* Since this time, has an answer ended a request only because it was the oldest of several? */
 bool responses_are_guessed(const responses *x, int64_t from);
+/* Can an answer to a request from before a crash have ended a newer one? */
+bool responses_can_be_old(const responses *x);
 /* Later requests, such as final reads, do not count as unanswered. */
 void responses_end_work(responses *x, int64_t at);
 /* Number of requests since this time that have no answer: they are still in progress, their client

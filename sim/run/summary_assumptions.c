@@ -698,8 +698,14 @@ static void put_wrong_request(page *p, const scenario *s, const run_result *r)
 static void put_guessed_pairs(page *p, const run_result *r)
 {
     const metrics *m = r->metrics;
-    if (m && m->responses && responses_are_guessed(m->responses, m->warm_up) &&
-        histogram_count(m->response) > 0) {
+    if (m == NULL || m->responses == NULL || histogram_count(m->response) == 0) {
+        return;
+    }
+    if (responses_can_be_old(m->responses)) {
+        put_remark(p, "guessed_pairs", "guessed pairs",
+                   g_strdup("the response times can be too short: the service answers requests "
+                            "from before a crash, and such an answer can end a newer request"));
+    } else if (responses_are_guessed(m->responses, m->warm_up)) {
         put_remark(p, "guessed_pairs", "guessed pairs",
                    g_strdup("the response times rest on a guess: if an answer fitted several "
                             "requests of its node, dasim took the oldest. They are exact if each "

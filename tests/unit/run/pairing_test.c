@@ -168,3 +168,92 @@ Test (pairing, a_register_does_not_hold_because_its_answers_have_a_wrong_key) {
                          "value = 5 })), at('2ms', request(1, 'READ', { key = 1 })) }"),
                     VERDICT_INCONCLUSIVE);
 }
+
+/* One node executes its log, an entry in 10 ms. It crashes during the first request, and then
+ * redoes it. `apply`: what it does with entry `x`. */
+#define REDOES(property, operations, entry, apply, requests)                                       \
+    "local v, l = { value = 0 }, { values = list(8, 0) }\n"                                        \
+    "local function go(me) if #me.log > 0 then me:arm('t', '10ms') end end\n"                      \
+    "local function add(me, m) me.log:add(" entry ") if #me.log == 1 then go(me) end end\n"        \
+    "local function ask(t, name, m) return at(t * ms, request(0, name, m)) end\n"                  \
+    "local a = algorithm { name = 'a', promises = { '" property "' }, " operations ",\n"           \
+    "stable = { log = list(8, 0), x = 0 }, on_boot = go,\n"                                        \
+    "on_timer = { t = function(me) local x = me.log:remove(1) " apply " go(me) end } }\n"          \
+    "return scenario { nodes = 1, run = a {}, duration = '1s',\n"                                  \
+    "faults = { at('2ms', crash(0, { lasts = '1ms' })), " requests " } }"
+
+static void expect_after_redo(const char *text, const char *name, verdict expected, bool is_guessed)
+{
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, name)->finding.verdict, expected, "%s", text);
+    cr_expect_eq(o.result->remarks && strstr(o.result->remarks, "guessed_pairs"), is_guessed, "%s",
+                 text);
+    outcome_clear(&o);
+}
+
+#define REDOES_WRITE(apply, requests)                                                              \
+    REDOES("atomic_register",                                                                      \
+           "requests = { WRITE = v, READ = {} }, indications = { WRITE_OK = {}, READ_OK = v },\n"  \
+           "answers = { WRITE = 'WRITE_OK', READ = 'READ_OK' }, on_request = { WRITE = add,\n"     \
+           "READ = function(me) me:indicate('READ_OK', { value = me.x }) end }",                   \
+           "m.value", apply, "ask(1, 'WRITE', { value = 7 }), " requests)
+#define WRITES_8 "ask(5, 'WRITE', { value = 8 }), ask(15, 'READ'), ask(30, 'READ')"
+
+Test (pairing, a_redone_write_is_no_violation) {
+    expect_after_redo(REDOES_WRITE("me.x = x me:indicate('WRITE_OK')", WRITES_8), "atomic_register",
+                      VERDICT_INCONCLUSIVE, true);
+}
+
+Test (pairing, a_violation_after_a_crash_remains_if_no_answer_is_in_doubt) {
+    expect_after_redo(REDOES_WRITE("if x == 8 then me:indicate('WRITE_OK') end", WRITES_8),
+                      "atomic_register", VERDICT_VIOLATED, false);
+    expect_after_redo(REDOES_WRITE("me:indicate('WRITE_OK')",
+                                   "ask(15, 'WRITE', { value = 8 }), ask(30, 'READ')"),
+                      "atomic_register", VERDICT_VIOLATED, false);
+}
+
+#define REDOES_TXN(apply, time)                                                                    \
+    REDOES("serializable",                                                                         \
+           "requests = { TXN = l }, indications = { TXN_OK = l, TXN_ABORTED = {} },\n"             \
+           "answers = { TXN = { 'TXN_OK', 'TXN_ABORTED' } }, on_request = { TXN = add }",          \
+           "m.values[2]",                                                                          \
+           "if x == 0 then me:indicate('TXN_OK', { values = { 1, 7 } }) else " apply " end",       \
+           "ask(1, 'TXN', { values = { 1, 7 } }), ask(" time ", 'TXN', { values = { 1, 0 } })")
+
+Test (pairing, a_redone_transaction_is_inconclusive) {
+    expect_after_redo(REDOES_TXN("me:indicate('TXN_OK')", "5"), "serializable",
+                      VERDICT_INCONCLUSIVE, true);
+    expect_after_redo(REDOES_TXN("me:indicate('TXN_ABORTED')", "20"), "serializable",
+                      VERDICT_INCONCLUSIVE, false);
+}
+
+#define REDOES_ECHO(value)                                                                         \
+    REDOES("echo_repeats",                                                                         \
+           "requests = { ECHO = v }, indications = { ECHO_OK = v }, on_request = { ECHO = add }",  \
+           "m.value", "me:indicate('ECHO_OK', { value = " value " })",                             \
+           "ask(1, 'ECHO', { value = 7 }), ask(5, 'ECHO', { value = 8 })")
+
+Test (pairing, an_echo_from_before_a_crash_may_come_once) {
+    expect_after_redo(REDOES_ECHO("x"), "echo_repeats", VERDICT_HOLDS, false);
+    expect_after_redo(REDOES_ECHO("7"), "echo_repeats", VERDICT_VIOLATED, false);
+}
+
+Test (pairing, a_read_between_an_old_and_a_new_acknowledgement_is_no_violation) {
+    expect_after_redo(
+        REDOES("exact_sum",
+               "requests = { ADD = v, READ = {} }, indications = { ADD_OK = {}, READ_OK = v },\n"
+               "on_request = { ADD = add,\n"
+               "READ = function(me) me:indicate('READ_OK', { value = me.x }) end }",
+               "m.value", "me.x = me.x + x me:indicate('ADD_OK')",
+               "ask(1, 'ADD', { value = 7 }), ask(5, 'ADD', { value = 8 }), ask(15, 'READ')"),
+        "exact_sum", VERDICT_INCONCLUSIVE, false);
+}
+
+Test (pairing, a_redone_send_is_no_violation) {
+    expect_after_redo(REDOES("polls_in_order",
+                             "requests = { SEND = { stream = 0, value = 0 } },\n"
+                             "indications = { SEND_OK = v }, on_request = { SEND = add }",
+                             "m.value", "me:indicate('SEND_OK', { value = x })",
+                             "ask(1, 'SEND', { value = 7 }), ask(5, 'SEND', { value = 8 })"),
+                      "polls_in_order", VERDICT_INCONCLUSIVE, false);
+}
