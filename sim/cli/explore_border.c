@@ -21,6 +21,7 @@ typedef struct border_run {
     int64_t tick;       /* of the last search; 0: times do not matter */
     GError *error;      /* why the last value could not be explored */
     bool has_begun, is_written;
+    bool reorders;    /* a violation was found with explore_reorders_after_pause() */
     bool has_unknown; /* a search was inconclusive */
     uint64_t states;  /* of the longest search */
     uint64_t searches;
@@ -80,6 +81,10 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
                            plural_s(x->result.states));
     if (x->options.times.tick > 0) {
         g_string_append_printf(text, ", ticks of %s", duration_format(x->times.tick).text);
+    }
+    if (verdict_of(x) == BORDER_VIOLATED && explore_reorders_after_pause(x)) {
+        g_string_append(text, " (*)");
+        r->reorders = true;
     }
     const char *reason = x->doubt[0] ? x->doubt : explore_limit(x);
     if (verdict_of(x) == BORDER_UNKNOWN && reason) {
@@ -258,6 +263,12 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
     char safe[32], violated[32];
     GString *text = g_string_new(r->assumption->str);
     g_string_append(text, text->len > 0 ? "\n\n" : "\n");
+    if (r->reorders) {
+        g_string_append(text,
+                        "(*) In the run that was found, an event overtakes one that has "
+                        "waited longer during a pause.\nA real process can do that, but "
+                        "`dasim run` keeps their order, so these values can be safe there.\n");
+    }
     g_string_append(text, r->has_fractions ? "Only whole numbers were tried.\n" : "");
     if (is_found) {
         value_text(r, found->safe, safe);

@@ -330,6 +330,8 @@ static void append_cases(const exploration *x, GString *text)
                                    x->case_seeds[i]);
         } else if (c->has_read_time) {
             g_string_append(text, "not checked: it reads a time of a node\n");
+        } else if (x->case_in_run && x->case_in_run[i]) {
+            g_string_append(text, "reached in the run below\n");
         } else if (g_array_index(cases, uint32_t, i) > 0) {
             g_string_append(text, "not reached in a run, but the search cannot exclude it\n");
         } else {

@@ -193,15 +193,39 @@ static bool still_fails(exploration *x, trial *t, const char *text)
     return !is_true && !t->error;
 }
 
-/* The steps of a search do not show that a full mailbox discards a text, but a run does. */
-static void keep_warning(exploration *x, trial *t, const char *text)
+/* A step includes the messages of its node to itself, so a search can find the violation before it
+ * has seen the states between them. */
+static void keep_cases(exploration *x, const run_result *r, uint32_t attempt)
+{
+    uint32_t count = 0;
+    const reached_case *cases = r && r->reach ? reach_cases(r->reach, &count) : NULL;
+    bool has_own = false;
+    for (guint i = 0; i < x->result.steps->len; i++) {
+        has_own |= step_at(x, i)->sends_own || step_at(x, i)->own_until_failure > 0;
+    }
+    schedule t = {0};
+    if (count > 0 && has_own && schedule_make(&t, x, attempt)) {
+        x->case_in_run = g_new0(bool, x->scenario->cases->len);
+        for (uint32_t i = 0; i < MIN(count, x->scenario->cases->len); i++) {
+            x->case_in_run[i] = cases[i].record != 0 && cases[i].at < schedule_end(x, &t);
+        }
+    }
+    g_free(t.at);
+}
+
+/* Keeps what a run shows, but the steps of a search do not: that a full mailbox discards a text,
+ * and the cases within a step. */
+static void keep_details(exploration *x, trial *t, const char *text, uint32_t attempt)
 {
     const run_options options = {.events = REPEATED_EVENTS, .interrupted = x->options.interrupted};
-    scenario *s = x->scenario->process_count > 0 ? trial_load(t, text, NULL) : NULL;
+    const bool can_have = x->scenario->process_count > 0 || x->scenario->cases->len > 0;
+    scenario *s = can_have ? trial_load(t, text, NULL) : NULL;
     run_result *r = s ? run_scenario(s, t->seed, &options, NULL) : NULL;
-    const channel_warning *first = r ? notes_warning(r->notes, 0) : NULL;
+    const channel_warning *first =
+        r && x->scenario->process_count > 0 ? notes_warning(r->notes, 0) : NULL;
     char *words = first ? warning_words(first) : g_strdup("");
     g_strlcpy(x->warning, words, sizeof x->warning);
+    keep_cases(x, r, attempt);
     g_free(words);
     run_result_free(r);
     scenario_free(s);
@@ -323,7 +347,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
     if (same) {
         keep_reason(x, t.reason);
         keep_failure(x, &t, text);
-        keep_warning(x, &t, text);
+        keep_details(x, &t, text, attempt);
     } else if (text && t.error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
     }

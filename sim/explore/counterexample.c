@@ -149,24 +149,14 @@ static int64_t delay_of(const exploration *x, const schedule *t, const search_me
     return MAX(latency - latency_of(x, t, m->from, m->to), 0);
 }
 
-/* A copy takes the additional time from the sending of the message itself. */
-static const search_message *original_of(const exploration *x, const search_message *copy)
-{
-    const search_message *m = (const search_message *)(const void *)x->result.messages->data;
-    while (m->is_copy || m->from != copy->from || m->to != copy->to || m->nth != copy->nth ||
-           m->component != copy->component || m->type != copy->type) {
-        m++;
-    }
-    return m;
-}
-
 static void append_message(const exploration *x, const schedule *t, const search_message *m,
                            GString *out)
 {
     const char *name = x->config.stack[m->component].algorithm->messages[m->type].name;
     const char *call = m->is_copy ? "duplicate" : m->is_lost ? "drop" : "delay";
     search_message sent = *m;
-    sent.sent = m->is_copy ? original_of(x, m)->sent : m->sent;
+    /* A copy takes the additional time from the sending of the message itself. */
+    sent.sent = m->is_copy ? search_original(&x->result, m)->sent : m->sent;
     g_string_append_printf(out, "    %s(\"%s\", nth(%u), ", call, name, m->nth);
     if (!m->is_lost) {
         write_quantity(out, DIMENSION_DURATION, delay_of(x, t, &sent));

@@ -75,6 +75,8 @@ typedef struct exploration {
     char property_error[400]; /* with which a function fails at the end of a random run; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;
                            * NULL: there were no such runs */
+    bool *case_in_run; /* the same: the scenario that repeats the violation reaches it by its last
+                        * step; NULL: not known, see keep_cases() */
     uint32_t *case_steps; /* as `cases` of the result, but 0 if no run repeats the steps */
     GPtrArray *tested;    /* const property *: by one of these runs; NULL likewise */
     world *world;         /* after the search: for world_failure() */
@@ -150,6 +152,9 @@ void explore_append_assumption(const exploration *x, GString *text);
  * of uint64_t, at first empty, in which it remembers these fields for each type of message. */
 void explore_append_message(const exploration *x, const search_message *m, map *shown,
                             GString *text);
+/* In the run that violates the property, does a step after a pause overtake a message or an action
+ * of a client that has waited longer? */
+bool explore_reorders_after_pause(const exploration *x);
 /* The steps of the run that violates the property, a line each, after `indent`. `has_lines`: they
  * name the lines of the scenario. */
 void explore_append_steps(const exploration *x, const char *indent, bool has_lines, GString *text);

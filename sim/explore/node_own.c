@@ -92,6 +92,7 @@ bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
         s->clock_readers |= steps_clock_readers(s->world);
         node_steps_begin_event(s);
         const guint facts = s->facts->len;
+        s->own_handled++;
         fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, i), false);
         if (s->facts->len > facts && (has_booted || facts > s->first_fact)) {
             node_steps_omit(s, OMITS_OWN_ORDER);

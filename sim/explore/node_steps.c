@@ -410,7 +410,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
         return true;
     }
     s->doom = s->client.doom;
-    s->client.doom = s->events = 0;
+    s->client.doom = s->events = s->own_handled = 0;
     node_steps_begin_event(s);
     s->hands = (token_hands){s->mark_fields.followed & FOLLOW_TOKENS
                                  ? marks_of(&s->mark_fields, s->world, id).tokens
@@ -528,6 +528,7 @@ static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *
         s->readers_in_c |= has_handler ? readers & s->times.in_c : 0;
         if (!fine) {
             s->fails_at_random |= s->choices.drawn > 0;
+            s->own_until_failure = s->own_handled;
             node_steps_note_failure(s, node, input, has_read);
             return false;
         }
@@ -715,6 +716,11 @@ bool node_steps_are_sampled(const node_steps *s)
 bool node_steps_fail_at_random(const node_steps *s)
 {
     return s->fails_at_random;
+}
+
+uint32_t node_steps_own_until_failure(const node_steps *s)
+{
+    return s->own_until_failure;
 }
 
 large_draw node_steps_large_draw(const node_steps *s)

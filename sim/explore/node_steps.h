@@ -282,6 +282,8 @@ large_draw node_steps_large_draw(const node_steps *s);
 int64_t node_steps_drawn_timer(const node_steps *s);
 bool node_steps_are_sampled(const node_steps *s);    /* a few values of such numbers were tried */
 bool node_steps_fail_at_random(const node_steps *s); /* the failed step has drawn a number */
+/* How many messages of its node to itself the failed step has included. The last one has failed. */
+uint32_t node_steps_own_until_failure(const node_steps *s);
 
 typedef enum step_problem {
     STEP_FINE,

@@ -63,6 +63,8 @@ struct node_steps {
     uint32_t reversed; /* the ties of the present step that get the other result, a bit for each */
     uint32_t used;     /* see node_steps_used() */
     bool fails_at_random;
+    uint32_t own_handled;         /* messages of the node to itself, in the present step */
+    uint32_t own_until_failure;   /* see node_steps_own_until_failure() */
     bool has_extra_grants;        /* in any step so far */
     uint32_t omissions;           /* the same: OMITS_... */
     const char *uncertain_answer; /* see node_steps_uncertain_answer() */

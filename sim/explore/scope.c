@@ -281,6 +281,9 @@ void explore_append_bounds(const exploration *x, GString *text)
     }
     append_crashes(x, text);
     append_broken(x, text);
+    if (x->options.pauses > 0 && x->options.times.tick > 0) {
+        g_string_append(text, "; after a pause, the events that have waited happen in any order");
+    }
     g_string_append(text, x->options.calls_elections
                               ? "; each node without a leader calls an election"
                               : "");

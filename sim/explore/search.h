@@ -107,6 +107,7 @@ typedef struct search_message {
     uint32_t nth;  /* 1, 2, ...: of this type from this node to that one, in the order of sending */
     uint32_t sent; /* index of the step that sent it */
     uint32_t arrived;    /* index of the step in which it arrived or was lost; 0: it did not */
+    uint32_t overtaken;  /* the first step that overtakes it after a pause, see story.c; 0: none */
     uint32_t body, size; /* its bytes in `bodies` */
     bool is_lost;
     bool is_copy; /* of an earlier one that was duplicated, which has the same `nth` */
@@ -143,6 +144,7 @@ typedef struct search_step {
     uint32_t tied_to;
     bool is_message;
     bool passes_timer;   /* a timer of its node is due, but does not expire in this step */
+    bool passes_client;  /* after a pause, it overtakes an action of the client, see story.c */
     bool is_duplicated;  /* the message has not arrived, but now there is another copy of it */
     bool loses_unsynced; /* the node crashes, and loses such writes */
     bool is_random;      /* what happens depends on random numbers */
@@ -150,8 +152,9 @@ typedef struct search_step {
     bool is_ignored;     /* the message or the request finds its node down */
     bool crashes;        /* the node crashes within the step */
     search_crash crash;
-    bool has_own;     /* messages of the node to itself wait afterwards */
-    bool sends_own;   /* it sends such messages, whether they wait or not */
+    uint32_t own_until_failure; /* if it fails: see node_steps_own_until_failure() */
+    bool has_own;               /* messages of the node to itself wait afterwards */
+    bool sends_own;             /* it sends such messages, whether they wait or not */
     bool is_first;    /* those of any node wait, so the next step happens at the same instant */
     bool is_of_start; /* it happens at the instant at which the nodes start */
     bool is_granted;  /* the client of the node receives a resource */
@@ -214,5 +217,7 @@ typedef struct search_result {
  * cleared with search_clear(). */
 void search_run(world *w, uint32_t component, const search_options *o, search_result *result);
 void search_clear(search_result *result);
+/* The message of the run of which this one is a copy. */
+const search_message *search_original(const search_result *r, const search_message *copy);
 
 #endif

@@ -168,6 +168,12 @@ static void append_step(const exploration *x, const search_step *step, bool has_
     } else {
         append_timer(x, step, text);
     }
+    if (step->own_until_failure > 0) {
+        g_string_append_printf(text,
+                               "; then node %" PRIu32 " receives %" PRIu32 " message%s from itself",
+                               step->node, step->own_until_failure,
+                               plural_s(step->own_until_failure));
+    }
     if (step->crashes) {
         append_crash(step->node, &step->crash, text);
     }
@@ -183,6 +189,37 @@ static void append_step(const exploration *x, const search_step *step, bool has_
         g_string_append(text, " can continue");
     }
     append_grants(x, step, is_action, text);
+}
+
+/* What step i overtakes after a pause. */
+static void append_overtaken(const exploration *x, guint i, map *shown, GString *text)
+{
+    const gsize before = text->len;
+    const char *const first = "; this overtakes ";
+    for (guint k = 0; i > 0 && x->options.pauses > 0 && k < x->result.messages->len; k++) {
+        const search_message *m = &g_array_index(x->result.messages, search_message, k);
+        if (m->overtaken == i) {
+            g_string_append(text, text->len == before ? first : " and ");
+            explore_append_message(x, m, shown, text);
+            g_string_append_printf(text, " from node %" PRIu32, m->from);
+        }
+    }
+    if (g_array_index(x->result.steps, search_step, i).passes_client) {
+        g_string_append(text, text->len == before ? first : " and ");
+        g_string_append(text, "an action of the client");
+    }
+}
+
+bool explore_reorders_after_pause(const exploration *x)
+{
+    bool reorders = false;
+    for (guint i = 0; x->result.steps && i < x->result.steps->len; i++) {
+        reorders |= g_array_index(x->result.steps, search_step, i).passes_client;
+    }
+    for (guint i = 0; x->result.steps && i < x->result.messages->len; i++) {
+        reorders |= g_array_index(x->result.messages, search_message, i).overtaken > 0;
+    }
+    return reorders;
 }
 
 /* What is wrong while the rest of the steps repeats. */
@@ -260,6 +297,7 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
             }
             GString *words = g_string_new(NULL);
             append_step(x, step, has_lines, &shown, words);
+            append_overtaken(x, i, &shown, words);
             append_visible(text, words->str); /* a line end would end a comment of Lua */
             g_string_free(words, TRUE);
             g_string_append_c(text, '\n');
@@ -271,6 +309,14 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
         append_refused(x, indent, &shown, text);
     }
     map_clear(&shown);
+    if (explore_reorders_after_pause(x)) {
+        g_string_append_printf(
+            text,
+            "%sAfter the pause, an event overtakes one that has waited longer. A real process can "
+            "do that,\n%sbut `dasim run` keeps their order: it has these steps only if the earlier "
+            "event is delayed\n%sby more than the scenario allows.\n",
+            indent, indent, indent);
+    }
     if (end == SEARCH_JUDGED && x->result.stops_clients) {
         g_string_append_printf(text,
                                "%sThe clients think until `duration` is over, and make no %s.\n",

@@ -2,6 +2,7 @@
 
 #include "base/map.h"
 #include "explore/answers.h"
+#include "explore/client_state.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "explore/schedule.h"
@@ -11,6 +12,7 @@
 
 typedef struct story {
     node_steps *steps;
+    const search_options *options;
     const property_judge *judge;
     search_result *result;
     uint32_t nodes[SEARCH_NODES_MAX]; /* what each node is */
@@ -22,7 +24,11 @@ typedef struct story {
     uint32_t armed[SEARCH_NODES_MAX][64];   /* the step that armed each timer */
     uint32_t pending[SEARCH_NODES_MAX][64]; /* 1 + its index in `timers` of the result; 0: none */
     uint64_t late[SEARCH_NODES_MAX];        /* timers that have expired while their node paused */
-    process_steps *processes;               /* NULL: there are none */
+    /* Ticks since the start: when each timer and each client is due, and each node has resumed. */
+    uint32_t timer_due[SEARCH_NODES_MAX][64];
+    time_bounds client_due[SEARCH_NODES_MAX];
+    uint32_t resumed[SEARCH_NODES_MAX];
+    process_steps *processes; /* NULL: there are none */
     uint32_t numbers_of_processes[SEARCH_PROCESSES_MAX];
     int64_t slept[SEARCH_PROCESSES_MAX]; /* ns, before the next call of each process */
     uint32_t triggers[SEARCH_NODES_MAX][RECORD_KINDS]; /* counts, see node_steps_triggers() */
@@ -68,7 +74,7 @@ static uint32_t add_copy(story *s, uint32_t index, uint32_t sent)
     uint32_t number = g_array_index(s->numbers, uint32_t, index);
     copy.is_copy = true;
     copy.sent = sent;
-    copy.arrived = 0;
+    copy.arrived = copy.overtaken = 0;
     return append_message(s, copy, number);
 }
 
@@ -113,6 +119,7 @@ static void take_message(story *s, uint32_t index, fate f)
     search_message *m = message_at(s, index);
     m->arrived = s->result->steps->len;
     m->is_lost = f == FATE_LOST;
+    m->overtaken = m->is_lost ? 0 : m->overtaken; /* it has never arrived */
     if (!m->is_lost) {
         hand_on(s, index);
     }
@@ -163,6 +170,9 @@ static void note_timers(story *s, const origin *o, uint32_t before, const node_r
         if (o->input != INPUT_TIMER + i && left_before == 0 && left != 0) {
             step->stops = 1 + s->armed[o->node][i];
         }
+        if (o->input == INPUT_TIMER + i || left != left_before) {
+            s->timer_due[o->node][i] = s->now + left;
+        }
         if (o->input == INPUT_TIMER + i || left != left_before || was_late || new.duration > 0) {
             end_timer(s, o, i);
             if (left != UINT32_MAX) {
@@ -183,6 +193,74 @@ static void note_due_timers(story *s)
                 g_array_index(s->result->timers, search_timer, s->pending[node][i] - 1).is_due =
                     node_steps_view(s->steps, s->nodes[node])->timers >> i & 1;
             }
+        }
+    }
+}
+
+/* In ticks. */
+static time_bounds due_after(time_bounds start, interval wait)
+{
+    const int64_t max = wait.max == INTERVAL_ENDLESS ? INT64_MAX : wait.max;
+    return bounds_sum(start, (time_bounds){wait.min, max});
+}
+
+/* When the message can reach its node, in ticks. A copy has the times of its original, unless
+ * messages stay. */
+static time_bounds message_due(const story *s, const search_message *m)
+{
+    if (m->is_copy && s->keeps) {
+        return (time_bounds){0, INT64_MAX};
+    }
+    const search_message *original = m->is_copy ? search_original(s->result, m) : m;
+    const int64_t sent = g_array_index(s->result->steps, search_step, original->sent).at;
+    return due_after((time_bounds){sent, sent}, s->options->latency[m->from * s->n + m->to].all);
+}
+
+/* `before`: what the node was before the step. */
+static void note_client_due(story *s, const origin *o, uint32_t before)
+{
+    const node_view *a = node_steps_view(s->steps, before),
+                    *b = node_steps_view(s->steps, s->nodes[o->node]);
+    const client_program *p = s->options->clients ? &s->options->clients[o->node] : NULL;
+    const bool acts = input_action(o->input) != UINT32_MAX;
+    time_bounds *due = &s->client_due[o->node];
+    if (client_acts_apart(p) && o->input != INPUT_BOOT) { /* a pause does not move its times */
+        *due = acts ? due_after(*due, p->actions[b->current].wait) : *due;
+    } else if (acts || o->input == INPUT_BOOT || a->action != b->action ||
+               a->client.max != b->client.max) {
+        *due = due_after((time_bounds){s->now, s->now}, b->client);
+    }
+}
+
+/* After a pause, the search lets the events that have waited happen in any order. Notes the
+ * messages and the action of the client that a run would handle before this step, whatever their
+ * times are. A counterexample delays them. It cannot delay a timer, so timers are not noted. */
+static void note_overtaken(story *s, const origin *o, search_step *step)
+{
+    const node_view v = *node_steps_view(s->steps, s->nodes[o->node]);
+    if (s->now == 0 || s->resumed[o->node] != s->now || !v.is_up || o->fate == FATE_LOST ||
+        o->fate == FATE_DUPLICATE) {
+        return;
+    }
+    const int64_t earliest = step->is_message ? message_due(s, message_at(s, step->input)).min
+                             : input_is_timer(o->input)
+                                 ? s->timer_due[o->node][o->input - INPUT_TIMER]
+                             : input_action(o->input) != UINT32_MAX ? s->client_due[o->node].min
+                                                                    : 0;
+    step->passes_client = v.action != 0 && s->client_due[o->node].max < earliest;
+    uint32_t blocked = 0; /* a bit for each sender whose messages wait behind a refused one */
+    for (guint k = 0; k < s->present->len; k++) {
+        const guint i = present_at(s, k);
+        search_message *m = message_at(s, i);
+        if (m->to != o->node || m->arrived > 0 || m->overtaken > 0 || (blocked >> m->from & 1) ||
+            message_due(s, m).max >= earliest) {
+            continue;
+        }
+        if (node_steps_accepts(s->steps, s->nodes[o->node],
+                               g_array_index(s->numbers, uint32_t, i))) {
+            m->overtaken = s->result->steps->len;
+        } else {
+            blocked |= (uint32_t)s->options->fifo << m->from;
         }
     }
 }
@@ -261,6 +339,9 @@ static void tell_step(story *s, const origin *o)
     }
     const bool is_up = before->is_up;
     uint64_t due = before->timers;
+    const uint32_t node_before = s->nodes[o->node];
+    s->resumed[o->node] = o->input == INPUT_RESUME ? s->now : s->resumed[o->node];
+    note_overtaken(s, o, &step);
     step.is_ignored = !is_up && (step.is_message || input_action(o->input) != UINT32_MAX);
     if (o->input >= INPUT_CALL) {
         begin_call(s, o->node, o->input - INPUT_CALL, &step);
@@ -303,6 +384,7 @@ static void tell_step(story *s, const origin *o)
         }
         step.is_random &= index == 0 || r.has_drawn;
         step.sends_own = r.has_own;
+        step.own_until_failure = index == 0 ? node_steps_own_until_failure(s->steps) : 0;
         step.loses_unsynced = r.loses_unsynced;
         tell_answers(s, &r, &step);
         count_triggers(s, o->node, &r, &step.crash);
@@ -320,6 +402,7 @@ static void tell_step(story *s, const origin *o)
     for (uint32_t i = 0; i < s->n && o->fate == FATE_FIRST && !step.is_of_start; i++) {
         step.is_first |= node_steps_view(s->steps, s->nodes[i])->has_own;
     }
+    note_client_due(s, o, node_before);
     g_array_append_val(s->result->steps, step);
 }
 
@@ -373,10 +456,21 @@ static void tie_steps(const search_result *result, uint32_t node, bool is_timed)
     g_free(arming);
 }
 
+const search_message *search_original(const search_result *r, const search_message *copy)
+{
+    const search_message *m = (const search_message *)(const void *)r->messages->data;
+    while (m->is_copy || m->from != copy->from || m->to != copy->to || m->nth != copy->nth ||
+           m->component != copy->component || m->type != copy->type) {
+        m++;
+    }
+    return m;
+}
+
 void story_tell(const story_source *from, uint32_t state, const GArray *cycle,
                 search_result *result)
 {
     story s = {.steps = from->nodes,
+               .options = from->options,
                .judge = from->options->judge,
                .result = result,
                .numbers = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
