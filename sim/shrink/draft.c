@@ -459,6 +459,34 @@ GArray *draft_entries_new(void)
     return entries;
 }
 
+/* `depth`: of this list in `faults`, from 0; -1: another list, in which a table is an entry. */
+static void add_entries(const source *s, size_t inside, int depth, GArray *entries)
+{
+    const spot list = find_in_table(s, inside, "");
+    for (size_t at = inside, begin, end; source_next_entry(s, &at, &begin, &end);) {
+        if (depth >= 0 && s->text[begin] == '{' &&
+            find_in_table(s, begin + 1, "").closing + 1 == end) {
+            add_entries(s, begin + 1, depth + 1, entries);
+            continue;
+        }
+        draft_entry entry = {g_strndup(s->text + begin, end - begin), source_line(s, begin),
+                             source_line(s, end - 1)};
+        if (depth > 0 && begin == list.last && !draft_is_fault_call(entry.text)) {
+            char *all = g_strdup_printf("{ %s }", entry.text); /* a call keeps all its values */
+            g_free(entry.text);
+            entry.text = all;
+        }
+        g_array_append_val(entries, entry);
+    }
+}
+
+bool draft_is_fault_call(const char *entry)
+{
+    return g_regex_match_simple(
+        "^(_G\\.|_ENV\\.)?(at|every|when|chaos|change|delay|drop|duplicate)\\s*[({]", entry,
+        G_REGEX_RAW, 0);
+}
+
 GArray *draft_entries(const char *text, const char *path)
 {
     source s = source_of(text);
@@ -468,19 +496,14 @@ GArray *draft_entries(const char *text, const char *path)
         return entries;
     }
     bool is_call = list.has_key && g_str_has_prefix(text + list.value, "programs");
-    size_t begin, end,
-        at = is_call        ? source_inside_call(&s, list.value)
-             : list.has_key ? source_inside(&s, list.value)
-                            : SOURCE_NOWHERE;
+    size_t at = is_call        ? source_inside_call(&s, list.value)
+                : list.has_key ? source_inside(&s, list.value)
+                               : SOURCE_NOWHERE;
     if (at == SOURCE_NOWHERE) {
         g_array_unref(entries);
         return NULL;
     }
-    while (source_next_entry(&s, &at, &begin, &end)) {
-        draft_entry entry = {g_strndup(text + begin, end - begin), source_line(&s, begin),
-                             source_line(&s, end - 1)};
-        g_array_append_val(entries, entry);
-    }
+    add_entries(&s, at, g_str_equal(path, "faults") ? 0 : -1, entries);
     return entries;
 }
 

@@ -60,8 +60,12 @@ typedef struct draft_entry {
 } draft_entry;
 
 /* The entries of a list as they are written; empty if there is no such key. NULL: the value is
- * neither a table nor `programs { ... }`. A GArray of draft_entry, for g_array_unref(). */
+ * neither a table nor `programs { ... }`. A GArray of draft_entry, for g_array_unref().
+ * In `faults`, a list { ... } stands for its entries. */
 GArray *draft_entries(const char *text, const char *path);
+/* Returns true for `at(...)`, `chaos { ... }` and so on. Other entries of `faults` are computed:
+ * they can be lists or nil, and their faults can come from other lines. */
+bool draft_is_fault_call(const char *entry);
 GArray *draft_entries_new(void); /* an empty list */
 
 /* A fault or a process in a world without this node: those with higher IDs have moved down. NULL if

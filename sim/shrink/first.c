@@ -17,7 +17,8 @@ typedef struct first_run {
     witness *messages;
     GArray *log;              /* fault: what the faults have done */
     GArray *entries;          /* draft_entry: `faults` as the user has written them */
-    bool has_made_entries;    /* by make_entries(): each entry is one fault or rule */
+    GArray *parts;            /* draft_entry: the same as single faults, as far as possible */
+    bool lacks_text;          /* a random part cannot be written */
     GHashTable *random_lines; /* the set of lines that have a random fault */
     bool keeps_random;        /* random entries stay as they are */
     uint64_t later_faults;    /* that the last plan leaves out */
@@ -63,8 +64,8 @@ static bool line_is_random(const first_run *run, int line)
 {
     bool is = line == 0;
     bool can_be = g_hash_table_size(run->random_lines) > 0;
-    for (guint i = 0; i < run->entries->len && can_be && !is; i++) {
-        const draft_entry *e = &g_array_index(run->entries, draft_entry, i);
+    for (guint i = 0; i < run->parts->len && can_be && !is; i++) {
+        const draft_entry *e = &g_array_index(run->parts, draft_entry, i);
         is = has_line(e, line) && entry_is_random(run, e);
     }
     return is;
@@ -91,74 +92,13 @@ static void add_text(GArray *plan, const char *text)
     g_array_append_val(plan, p);
 }
 
-/* The scenario with only the first entries; NULL: it is invalid, or a signal has arrived. */
-static scenario *load_first(trial *t, const first_run *run, guint count)
+static void add_written(const first_run *run, GArray *plan)
 {
-    if (t->interrupted && *t->interrupted) {
-        return NULL;
-    }
-    GString *list = g_string_new("{ ");
-    for (guint i = 0; i < count; i++) {
-        g_string_append_printf(list, "%s,\n", g_array_index(run->entries, draft_entry, i).text);
-    }
-    g_string_append_c(list, '}');
-    char *text = draft_set(run->text, "faults", list->str);
-    scenario *s = text ? trial_load(t, text, NULL) : NULL;
-    g_free(text);
-    g_string_free(list, TRUE);
-    return s;
-}
-
-/* Finds the faults of the scenario among which those of the entry are the only ones in its lines.
- * Returns false if they are not known, or if the entry has rules, too. */
-static bool find_faults(trial *t, const first_run *run, guint index, guint *begin, guint *end)
-{
-    const draft_entry *e = &g_array_index(run->entries, draft_entry, index);
-    bool shares_line = (index > 0 && e[-1].last_line >= e->first_line) ||
-                       (index + 1 < run->entries->len && e[1].first_line <= e->last_line);
-    *begin = 0;
-    *end = run->scenario->faults->len;
-    if (!shares_line) {
-        return true;
-    }
-    scenario *without = load_first(t, run, index), *with = load_first(t, run, index + 1);
-    bool is_known =
-        without && with && with->rules->len == without->rules->len && with->faults->len <= *end;
-    *begin = is_known ? without->faults->len : 0;
-    *end = is_known ? with->faults->len : 0;
-    scenario_free(without);
-    scenario_free(with);
-    return is_known;
-}
-
-/* Several faults of one entry, as in at("1s", crash(0), crash(1)), become entries, so that each can
- * be removed. Any other entry stays as the user has written it. */
-static void add_parts(trial *t, const first_run *run, guint index, GArray *plan)
-{
-    const draft_entry *e = &g_array_index(run->entries, draft_entry, index);
-    guint begin = 0, end = 0, before = plan->len;
-    bool can_split = !run->has_made_entries && find_faults(t, run, index, &begin, &end);
-    for (guint i = begin; i < end && can_split; i++) {
-        const fault *f = &g_array_index(run->scenario->faults, fault, i);
-        if (has_line(e, f->line)) {
-            GString *code = g_string_new(NULL);
-            can_split = write_fault(code, f, &run->scenario->world);
-            char *text = for_file(run, code);
-            add_text(plan, text);
-            g_free(text);
-        }
-    }
-    if (!can_split || plan->len < before + 2) {
-        g_array_set_size(plan, before);
-        add_text(plan, e->text);
-    }
-}
-
-static void add_written(trial *t, const first_run *run, GArray *plan)
-{
-    for (guint i = 0; i < run->entries->len; i++) {
-        if (!entry_is_random(run, &g_array_index(run->entries, draft_entry, i))) {
-            add_parts(t, run, i, plan);
+    const GArray *list = run->keeps_random && run->lacks_text ? run->entries : run->parts;
+    for (guint i = 0; i < list->len; i++) {
+        const draft_entry *e = &g_array_index(list, draft_entry, i);
+        if (!entry_is_random(run, e)) {
+            add_text(plan, e->text);
         }
     }
 }
@@ -228,7 +168,7 @@ static bool fails_with_plan(first_run *run, bool with_messages, trial *t, GPtrAr
                             candidate *c)
 {
     g_array_set_size(c->plan, 0);
-    add_written(t, run, c->plan);
+    add_written(run, c->plan);
     add_happened(run, with_messages, pool, c->plan);
     if (with_messages) {
         add_messages(run, c->plan);
@@ -372,51 +312,119 @@ static bool run_first(const shrink_options *o, trial *t, first_run *run, GError 
     return false;
 }
 
-/* Adds the text of a fault that the file does not contain as an entry of `faults`. Takes `text`. */
-static void add_entry(first_run *run, GString *text, int line)
+/* A position in the faults and in the rules of the scenario. */
+typedef struct position {
+    guint faults, rules;
+} position;
+
+static position end_of(const scenario *s)
 {
-    draft_entry e = {for_file(run, text), line, line};
-    g_array_append_val(run->entries, e);
+    return (position){s->faults->len, s->rules->len};
 }
 
-/* `faults` is a variable or a function: makes entries of its value. Returns false and an error if a
- * fault is more than data. */
-static bool make_entries(const shrink_options *o, first_run *run, GError **error)
+/* Finds the position after the first entries, by loading the scenario with only these. Returns
+ * false if it is invalid, or if a signal has arrived. */
+static bool find_position(trial *t, const first_run *run, guint count, position *out)
+{
+    if (t->interrupted && *t->interrupted) {
+        return false;
+    }
+    GString *list = g_string_new("{ ");
+    for (guint i = 0; i < count; i++) {
+        g_string_append_printf(list, "%s,\n", g_array_index(run->entries, draft_entry, i).text);
+    }
+    /* Only the last entry of a table keeps all its values. */
+    g_string_append(list, count < run->entries->len ? "nil }" : "}");
+    char *text = draft_set(run->text, "faults", list->str);
+    scenario *s = text ? trial_load(t, text, NULL) : NULL;
+    const position all = end_of(run->scenario);
+    bool is_valid = s && s->faults->len <= all.faults && s->rules->len <= all.rules;
+    *out = is_valid ? end_of(s) : all;
+    scenario_free(s);
+    g_free(text);
+    g_string_free(list, TRUE);
+    return is_valid;
+}
+
+static bool find_range(trial *t, const first_run *run, guint index, position *begin, position *end)
+{
+    return find_position(t, run, index, begin) && find_position(t, run, index + 1, end);
+}
+
+/* Takes `code`. */
+static void add_part(first_run *run, GString *code, int first_line, int last_line)
+{
+    draft_entry e = {for_file(run, code), first_line, last_line};
+    g_array_append_val(run->parts, e);
+}
+
+/* Several faults of one call, as in at("1s", crash(0), crash(1)), become parts, so that each can be
+ * removed. Returns false if the entry must stay as it is. */
+static bool split_call(trial *t, first_run *run, guint index)
+{
+    const draft_entry *e = &g_array_index(run->entries, draft_entry, index);
+    bool shares_line = (index > 0 && e[-1].last_line >= e->first_line) ||
+                       (index + 1 < run->entries->len && e[1].first_line <= e->last_line);
+    position begin = {0}, end = end_of(run->scenario);
+    const guint before = run->parts->len;
+    bool can_split =
+        !shares_line || (find_range(t, run, index, &begin, &end) && begin.rules == end.rules);
+    for (guint i = begin.faults; i < end.faults && can_split; i++) {
+        const fault *f = &g_array_index(run->scenario->faults, fault, i);
+        if (has_line(e, f->line)) {
+            GString *code = g_string_new(NULL);
+            can_split = write_fault(code, f, &run->scenario->world);
+            add_part(run, code, e->first_line, e->last_line);
+        }
+    }
+    return can_split && run->parts->len >= before + 2;
+}
+
+/* Makes a part of each fault and rule that a variable or a function gives. Returns the line of one
+ * that is more than data; 0: there is none. */
+static int split_value(first_run *run, position begin, position end)
 {
     const scenario *s = run->scenario;
     int wrong = 0;
-    run->entries = draft_entries_new();
-    run->has_made_entries = true;
-    for (guint i = 0; i < s->faults->len; i++) {
+    for (guint i = begin.faults; i < end.faults; i++) {
         const fault *f = &g_array_index(s->faults, fault, i);
-        GString *text = g_string_new(NULL);
-        wrong = write_fault(text, f, &s->world) || is_random(f) ? wrong : f->line;
-        add_entry(run, text, f->line);
+        GString *code = g_string_new(NULL);
+        if (!write_fault(code, f, &s->world)) {
+            bool is_logged = is_random(f) && f->action.kind != ACTION_CALL;
+            run->lacks_text |= is_logged;
+            wrong = is_logged ? wrong : f->line;
+        }
+        add_part(run, code, f->line, f->line);
     }
-    for (guint i = 0; i < s->rules->len; i++) {
+    for (guint i = begin.rules; i < end.rules; i++) {
         const message_rule *rule = &g_array_index(s->rules, message_rule, i);
-        GString *text = g_string_new(NULL);
-        wrong = write_rule(text, rule) ? wrong : rule->line;
-        add_entry(run, text, rule->line);
+        GString *code = g_string_new(NULL);
+        wrong = write_rule(code, rule) ? wrong : rule->line;
+        add_part(run, code, rule->line, rule->line);
     }
-    if (wrong > 0) {
-        g_set_error(
-            error, SHRINK_ERROR, SHRINK_ERROR_BAD,
-            "%s:%d: dasim shrink can keep this fault only if it stands in scenario { faults "
-            "= { ... } }",
-            o->file, wrong);
-    }
-    return wrong == 0;
+    return wrong;
 }
 
-/* Do the first entries give all faults and rules of the scenario? */
-static bool are_enough(trial *t, const first_run *run, guint count)
+static void split_entries(trial *t, first_run *run)
 {
-    scenario *s = load_first(t, run, count);
-    bool are = s && s->faults->len == run->scenario->faults->len &&
-               s->rules->len == run->scenario->rules->len;
-    scenario_free(s);
-    return are;
+    for (guint i = 0; i < run->entries->len;) {
+        const draft_entry *e = &g_array_index(run->entries, draft_entry, i);
+        const guint before = run->parts->len;
+        position begin, end;
+        bool is_split = draft_is_fault_call(e->text) ? split_call(t, run, i)
+                                                     : find_range(t, run, i, &begin, &end) &&
+                                                           split_value(run, begin, end) == 0;
+        if (!is_split) {
+            const draft_entry whole = {g_strdup(e->text), e->first_line, e->last_line};
+            g_array_set_size(run->parts, before);
+            g_array_append_val(run->parts, whole);
+        }
+        if (run->parts->len == before) { /* it can be nil, which no fault may follow */
+            g_array_remove_index(run->entries, i);
+        } else {
+            i++;
+        }
+    }
 }
 
 static bool read_entries(const shrink_options *o, trial *t, const char *text, first_run *run,
@@ -427,12 +435,23 @@ static bool read_entries(const shrink_options *o, trial *t, const char *text, fi
         return false;
     }
     run->random_lines = random_lines_of(run->scenario);
+    run->parts = draft_entries_new();
     run->entries = draft_entries(text, "faults");
-    /* The last entries can be nil, as `wanted and at(...) or nil` is. No fault may follow them. */
-    while (run->entries && run->entries->len > 0 && are_enough(t, run, run->entries->len - 1)) {
-        g_array_remove_index(run->entries, run->entries->len - 1);
+    if (run->entries) {
+        split_entries(t, run);
+        return true;
     }
-    return run->entries || make_entries(o, run, error);
+    const draft_entry all = {.text = draft_value(text, "faults")}; /* a variable or a call */
+    run->entries = g_array_append_val(draft_entries_new(), all);
+    int wrong = split_value(run, (position){0}, end_of(run->scenario));
+    if (wrong > 0) {
+        g_set_error(
+            error, SHRINK_ERROR, SHRINK_ERROR_BAD,
+            "%s:%d: dasim shrink can keep this fault only if it stands in scenario { faults "
+            "= { ... } }",
+            o->file, wrong);
+    }
+    return wrong == 0;
 }
 
 /* Returns false and an error if a random fault cannot be written as a single one. */
@@ -531,6 +550,7 @@ bool first_candidate(const shrink_options *o, trial *t, GPtrArray *pool, candida
     *later_faults = run.later_faults;
     if (run.entries) {
         g_array_unref(run.entries);
+        g_array_unref(run.parts);
     }
     g_clear_pointer(&run.random_lines, g_hash_table_destroy);
     if (run.messages) {

@@ -696,6 +696,46 @@ static void shrink_all(search *s)
     reduce_all(s);
 }
 
+static void count_action(shrink_size *size, const fault *f)
+{
+    action_kind kind = f->action.kind;
+    size->requests += kind == ACTION_REQUEST;
+    size->faults += kind != ACTION_REQUEST && kind != ACTION_CALL; /* its act() counts */
+}
+
+/* If every() or chaos {} has stayed in the text, only a run shows how often it acts. The log of
+ * that run has only the lines of the faults, so it counts for all faults of such a line. */
+static void count_actions(search *s, scenario *of, shrink_size *size)
+{
+    GHashTable *repeating = g_hash_table_new(NULL, NULL); /* a set of lines */
+    GArray *log = g_array_new(FALSE, FALSE, sizeof(fault));
+    for (guint i = 0; i < of->faults->len; i++) {
+        const fault *f = &g_array_index(of->faults, fault, i);
+        if (f->trigger == TRIGGER_EVERY) {
+            g_hash_table_add(repeating, GINT_TO_POINTER(f->line));
+        }
+    }
+    /* SIGINT does not end this run, because the result needs its count also then. */
+    const run_options options = {.faults_log = log, .events = TRIAL_EVENTS_LONG};
+    run_result *result =
+        g_hash_table_size(repeating) > 0 ? run_scenario(of, s->best.seed, &options, NULL) : NULL;
+    for (guint i = 0; i < of->faults->len; i++) {
+        const fault *f = &g_array_index(of->faults, fault, i);
+        if (!g_hash_table_contains(repeating, GINT_TO_POINTER(f->line))) {
+            count_action(size, f);
+        }
+    }
+    for (guint i = 0; i < log->len; i++) {
+        const fault *f = &g_array_index(log, fault, i);
+        if (g_hash_table_contains(repeating, GINT_TO_POINTER(f->line))) {
+            count_action(size, f);
+        }
+    }
+    run_result_free(result);
+    g_array_unref(log);
+    g_hash_table_destroy(repeating);
+}
+
 /* One entry of a list in the text can be several faults or processes, and the file can compute
  * with its numbers. So this loads the text. */
 static shrink_size size_of(search *s)
@@ -713,11 +753,7 @@ static shrink_size size_of(search *s)
                         .nodes = loaded.nodes,
                         .entries = candidate_entries(&loaded),
                         .has_accesses = g_strcmp0(c->entries_path, "workload.accesses") == 0};
-    for (guint i = 0; i < of->faults->len; i++) {
-        action_kind kind = g_array_index(of->faults, fault, i).action.kind;
-        size.requests += kind == ACTION_REQUEST;
-        size.faults += kind != ACTION_REQUEST && kind != ACTION_CALL; /* its act() counts */
-    }
+    count_actions(s, of, &size);
     for (guint i = 0; i < c->plan->len; i++) { /* they stand for random delays, see delays.c */
         const planned *p = &g_array_index(c->plan, planned, i);
         size.late_messages += p->kind == PLANNED_RULE && p->rule.what.delay > 0;
