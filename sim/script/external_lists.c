@@ -41,7 +41,13 @@ void transaction_write(const number_list *list, GString *text)
 
 bool is_list(const char *value)
 {
-    return value && (*value == '[' || strncmp(value, "null", 4) == 0);
+    return json_is_null(value) || (value && *value == '[');
+}
+
+/* Go also writes an empty map as null. */
+static bool is_object(const char *value)
+{
+    return json_is_null(value) || (value && *value == '{');
 }
 
 /* Adds the length of the list and its values. */
@@ -118,12 +124,12 @@ static const char *member_of_stream(const char *object, uint32_t stream)
 
 bool offsets_read(const char *answer, program_reply *a)
 {
-    bool good = answer && *answer == '{';
+    bool good = is_object(answer);
     a->argument.values.count = 0;
     for (uint32_t i = 0; i < STREAMS && good; i++) {
         const char *member = member_of_stream(answer, i);
         int64_t offset = -1;
-        good = member == NULL || json_integer(member, &offset);
+        good = member == NULL || json_is_null(member) || json_integer(member, &offset);
         add_number(a, offset);
     }
     return end_numbers(a) && good;
@@ -131,7 +137,7 @@ bool offsets_read(const char *answer, program_reply *a)
 
 bool messages_read(const char *answer, program_reply *a)
 {
-    bool good = answer && *answer == '{';
+    bool good = is_object(answer);
     a->argument.values.count = 0;
     for (uint32_t i = 0; i < STREAMS; i++) {
         const char *list = member_of_stream(answer, i);

@@ -407,11 +407,30 @@ static bool read_any(const char *value, program_reply *a)
     return true;
 }
 
+/* Sets the result of a read of a key that has no value yet. False: it is another request. */
+static bool read_no_value(const struct request_kind *k, const open_request *r, program_reply *a)
+{
+    if (k->form != FORM_NUMBER || k->result == NULL) {
+        return false;
+    }
+    if (strcmp(k->service, DASIM_MEMORY) == 0) {
+        a->argument.access = (dasim_access){r->object, r->tag, 0};
+        a->size = sizeof a->argument.access;
+    } else {
+        a->argument.value = strcmp(k->service, "register") == 0 ? NO_VALUE : 0;
+        a->size = sizeof a->argument.value;
+    }
+    return true;
+}
+
 /* Sets the argument of the indication. False: the result is missing or has a wrong type. */
 static bool read_result(const struct request_kind *k, const open_request *r, const char *body,
                         program_reply *a)
 {
     const char *result = k->result ? json_member(body, k->result) : NULL;
+    if (json_is_null(result) && read_no_value(k, r, a)) {
+        return true;
+    }
     if (strcmp(k->service, DASIM_MUTEX) == 0) {
         a->argument.lock = (dasim_lock){.resource = r->object};
         a->size = sizeof a->argument.lock;
@@ -464,24 +483,17 @@ void reply_uncertain(const open_request *r, program_reply *a)
 static void read_error(const struct request_kind *k, const open_request *r, int64_t code,
                        program_reply *a)
 {
-    bool is_read = k->request == DASIM_READ && strcmp(k->service, DASIM_MEMORY) == 0;
     error_meaning meaning = meaning_of(code);
     bool is_compared = code == KEY_DOES_NOT_EXIST || code == PRECONDITION_FAILED;
-    if (strcmp(k->service, "register") == 0 && code == KEY_DOES_NOT_EXIST && k->result) {
-        a->argument.value = NO_VALUE;
-        a->size = sizeof a->argument.value;
-    } else if (strcmp(k->service, "counter") == 0 && code == KEY_DOES_NOT_EXIST && k->result) {
-        a->argument.value = 0;
-        a->size = sizeof a->argument.value;
-    } else if (k->form == FORM_CAS && is_compared) {
+    if (code == KEY_DOES_NOT_EXIST && read_no_value(k, r, a)) {
+        return;
+    }
+    if (k->form == FORM_CAS && is_compared) {
         a->op = OWN(3);
         a->size = 0;
     } else if (k->form == FORM_TRANSACTION && (code == ABORT || code == TXN_CONFLICT)) {
         a->op = OWN(2);
         a->size = 0;
-    } else if (code == KEY_DOES_NOT_EXIST && is_read) {
-        a->argument.access = (dasim_access){r->object, r->tag, 0}; /* no value yet */
-        a->size = sizeof a->argument.access;
     } else if (meaning == ERROR_USELESS) {
         *a = (program_reply){.kind = REPLY_WRONG, .error = "that it does not know a request"};
     } else if (meaning == ERROR_REFUSED || !k->is_done_once) {

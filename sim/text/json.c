@@ -2,7 +2,6 @@
 
 #include "text/order.h"
 
-#include <errno.h>
 #include <glib.h>
 #include <stdlib.h>
 #include <string.h>
@@ -269,15 +268,41 @@ char *json_normal(const char *value)
     return g_string_free(text, FALSE);
 }
 
+bool json_is_null(const char *value)
+{
+    return value && strncmp(value, "null", 4) == 0;
+}
+
+/* Returns false if the result has more than 64 bits. */
+static bool append_digit(uint64_t *number, int digit)
+{
+    return !__builtin_mul_overflow(*number, 10, number) &&
+           !__builtin_add_overflow(*number, digit, number);
+}
+
+/* A double would round large numbers, and fractions that are nearly whole. */
 bool json_number(const char *value, uint64_t *number)
 {
-    char *end;
     if (value == NULL || *value < '0' || *value > '9') {
         return false;
     }
-    errno = 0;
-    *number = strtoull(value, &end, 10);
-    return errno == 0 && strchr(".eE", *end) == NULL;
+    const long whole = (long)strspn(value, "0123456789");
+    const char *end = value + whole;
+    end += *end == '.' ? 1 + strspn(end + 1, "0123456789") : 0;
+    const long exponent = *end == 'e' || *end == 'E' ? strtol(end + 1, NULL, 10) : 0;
+    long before_point = whole + CLAMP(exponent, INT32_MIN / 2, INT32_MAX / 2); /* digits to come */
+    uint64_t sum = 0;
+    bool good = true;
+    for (const char *p = value; p < end && good; p++) {
+        good = *p == '.' || (before_point-- > 0 ? append_digit(&sum, *p - '0') : *p == '0');
+    }
+    while (good && sum > 0 && before_point-- > 0) {
+        good = append_digit(&sum, 0);
+    }
+    if (good) {
+        *number = sum;
+    }
+    return good;
 }
 
 bool json_integer(const char *value, int64_t *number)

@@ -35,7 +35,10 @@ void json_copy(const char *value, char *to);
 char *json_normal(const char *value);
 /* Copies a string, as UTF-8; false if it is none, is too long or contains a zero byte. */
 bool json_string(const char *value, char *to, size_t size);
-/* Reads a whole number from 0 to 2^64-1; false if it is none. */
+/* Is the value null? False for NULL. */
+bool json_is_null(const char *value);
+/* Reads a whole number from 0 to 2^64-1, in any spelling: 20, 20.0, 2e1. If it is none, returns
+ * false and does not change *number. */
 bool json_number(const char *value, uint64_t *number);
 /* The same from -2^63 to 2^63-1. */
 bool json_integer(const char *value, int64_t *number);

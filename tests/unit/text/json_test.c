@@ -62,6 +62,21 @@ Test (json, takes_only_what_fits) {
     cr_assert(!json_number("18446744073709551616", &number) && !json_number(NULL, &number));
 }
 
+Test (json, a_whole_number_can_have_any_spelling) {
+    static const char *const whole[] = {"20", "20.0,", "2e1}", "2.0E+1", "200e-1", "0.020e3"};
+    static const char *const others[] = {"2e-1", "1.0000000000000000000001", "2e19",
+                                         "1e99999999999999999999", "1e-99999999999999999999"};
+    uint64_t number;
+    for (size_t i = 0; i < G_N_ELEMENTS(whole); i++) {
+        cr_assert(json_number(whole[i], &number) && number == 20, "%s", whole[i]);
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(others); i++) {
+        cr_assert(!json_number(others[i], &number) && number == 20, "%s", others[i]);
+    }
+    cr_assert(json_number("0e99999999999999999999", &number) && number == 0);
+    cr_assert(json_number("1.8446744073709551615e19", &number) && number == UINT64_MAX);
+}
+
 Test (json, reads_escape_sequences) {
     char word[16];
     const char *value = json_member("{\"\\u0061\": \"\\/\\n\\u00e9\\u20AC\\ud83d\\ude00\"}", "a");
