@@ -15,7 +15,7 @@
 #include <time.h>
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static char *second_word;
+static char *second_word, *unknown_error;
 static int64_t first_date, first_uptime;
 
 static void check_random_numbers(void)
@@ -123,6 +123,8 @@ static void on_boot(dasim_node *self, bool recovering)
     strtol("99999999999999999999", NULL, 10);
     dasim_note(self, "a record, which dasim can write to a file");
     assert(errno == ERANGE);
+    unknown_error = strerror(1000 + (int)self->id);
+    assert(strcmp(strerror(EDOM), strerror(ERANGE)) != 0);
     errno = (int)self->id + 1;
     first_date = milliseconds(CLOCK_REALTIME);
     first_uptime = milliseconds(CLOCK_MONOTONIC);
@@ -144,6 +146,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
 {
     (void)timer;
     assert(errno == (int)self->id + 1);
+    assert(atoi(unknown_error + strlen("Unknown error")) == 1000 + (int)self->id);
     second_word = strtok(NULL, ",");
     assert(strcmp(second_word, "two") == 0);
     printf("last words");
