@@ -39,6 +39,9 @@ static bool carry_out(const external_request *r, int socket, char *text, GString
         *p = start(text, r->now, reply);
         return *p != NULL;
     }
+    if (r->kind == EXTERNAL_END) {
+        return *p != NULL && program_end_input(*p, socket, reply);
+    }
     text[r->size] = '\n';
     return program_continue(*p, socket, r->kind == EXTERNAL_TELL ? text : NULL, r->now, r->stepped,
                             reply, wake);

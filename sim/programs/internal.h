@@ -73,6 +73,7 @@ struct program {
     gint64 measured_at;       /* its memory; real time in us */
     bool has_begun;           /* the program itself has started */
     bool has_ended;
+    bool runs_on; /* it has neither ended nor waited after the end of its input */
     int status;   /* of waitpid() */
     char *ending; /* how it has ended, in words; NULL: not yet */
 };
@@ -117,8 +118,9 @@ typedef enum threads_end {
 
 /* The process is new, and only its first thread is there. */
 void threads_begin(program *p);
-/* Lets them run until all wait. `owner`, `wake`: see program_continue(). */
-threads_end threads_run(program *p, int owner, int64_t *wake);
+/* Lets them run until all wait, but at most for `patience_s` seconds of the machine. `owner`,
+ * `wake`: see program_continue(). */
+threads_end threads_run(program *p, int owner, int patience_s, int64_t *wake);
 void threads_kill(program *p);
 /* Makes the program end for this reason, which it then owns. */
 void threads_abort(program *p, char *reason);

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 enum { OUTPUT_MAX = 1 << 20, INPUT_MAX = 16 << 20, STATUS_UNWATCHED = 126, STATUS_UNKNOWN = 127 };
+enum { PATIENCE_S = 10, PATIENCE_AT_END_S = 2 };
 enum { KEPT_MAX = 1 << 14 }; /* bytes of last_remarks */
 enum { SUBSTITUTE = 0x1A };  /* for a zero byte, which would end the text */
 
@@ -60,6 +61,7 @@ static char **make_environment(uint64_t seed)
     all = g_environ_setenv(all, "PYTHONHASHSEED", text, TRUE);
     all = g_environ_setenv(all, "PERL_HASH_SEED", text, TRUE);
     all = g_environ_setenv(all, "PERL_PERTURB_KEYS", "0", TRUE); /* it can depend on addresses */
+    all = g_environ_unsetenv(all, "PYTHONUNBUFFERED");           /* it would hide a missing flush */
     all = g_environ_setenv(all, "TZ", "UTC", TRUE);
     return g_environ_setenv(all, "GOMAXPROCS", "1", TRUE);
 }
@@ -313,7 +315,7 @@ static threads_end give(program *p, int owner, const char *line, int64_t *wake)
     fill_pipe(p);
     do {
         p->steps++;
-        end = threads_run(p, owner, wake);
+        end = threads_run(p, owner, PATIENCE_S, wake);
     } while (end == THREADS_WAIT && fill_pipe(p));
     return end;
 }
@@ -346,10 +348,30 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     return failure == NULL;
 }
 
+bool program_end_input(program *p, int owner, GString *reply)
+{
+    if (p->in >= 0) {
+        int64_t wake;
+        gsize before = p->lines->len;
+        close(p->in);
+        p->in = -1;
+        p->steps++;
+        threads_end end = threads_run(p, owner, PATIENCE_AT_END_S, &wake);
+        p->runs_on = end != THREADS_ENDED && end != THREADS_WAIT;
+        threads_kill(p);
+        program_collect(p);
+        bool has_written = !p->runs_on && p->lines->len > before;
+        g_string_truncate(p->lines, has_written ? MIN(strcspn(p->lines->str, "\n"), KEPT_MAX) : 0);
+    }
+    g_string_append(reply, p->lines->str);
+    return !p->runs_on;
+}
+
 void program_end(program *p)
 {
     if (p) {
         threads_kill(p);
+        g_ptr_array_free(p->threads, TRUE);
         close(p->in);
         close(p->in_there);
         close(p->out);

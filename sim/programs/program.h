@@ -33,6 +33,11 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
 bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
                       GString *reply, int64_t *wake);
 
+/* After the run: ends the input of the program, so that it empties its buffers. Appends the first
+ * line that it writes then, if any. Returns false if it neither ends nor waits soon. The program
+ * cannot continue afterwards, but another call has the same result. */
+bool program_end_input(program *p, int owner, GString *reply);
+
 /* Ends the program and its child processes. NULL is allowed. */
 void program_end(program *p);
 

@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <time.h>
 
-enum { PATIENCE_S = 10, PAUSE_NS = 2000000, ALONE_US = 1000000, ROUND_MAX_US = 1000000 };
+enum { PAUSE_NS = 2000000, ALONE_US = 1000000, ROUND_MAX_US = 1000000 };
 
 static GHashTable *all_threads; /* ID -> thread *, of all programs */
 
@@ -343,7 +343,7 @@ static void on_silence(program *p, gint64 *since)
     }
 }
 
-threads_end threads_run(program *p, int owner, int64_t *wake)
+threads_end threads_run(program *p, int owner, int patience_s, int64_t *wake)
 {
     struct pollfd dasim = {.fd = owner, .events = POLLIN};
     gint64 begin = g_get_monotonic_time(), last_round = begin, silent_since = -1;
@@ -352,7 +352,7 @@ threads_end threads_run(program *p, int owner, int64_t *wake)
         begin += MAX(now - last_round - ROUND_MAX_US, 0); /* dasim was stopped, as by Ctrl-Z */
         last_round = now;
         limit_memory(p, now);
-        if (now - begin > PATIENCE_S * G_USEC_PER_SEC) {
+        if (now - begin > patience_s * G_USEC_PER_SEC) {
             return count_running(p, true) > 0 ? THREADS_BLOCK : THREADS_RUN_ON;
         }
         if (take_event(p)) {
@@ -394,5 +394,4 @@ void threads_kill(program *p)
             wait_for_event();
         }
     }
-    g_ptr_array_free(p->threads, TRUE);
 }

@@ -29,6 +29,10 @@ static const int64_t repeat_after = 10000000; /* ns */
 
 int external_launcher = -1;
 static const volatile sig_atomic_t *run_interrupted;
+static char answer_text[EXTERNAL_TEXT_MAX + 1]; /* the last one of the launcher */
+static bool is_answer_left;                     /* by a run that was interrupted */
+
+#define FLUSH_HINT "does it write each line at once, as with flush=True or fflush(stdout)?"
 
 /* An answer that cannot be meant for the client that has received it. */
 typedef struct stray_answer {
@@ -118,8 +122,7 @@ static bool await_answer(void)
 static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size,
                           bool *has_failed)
 {
-    static char lines[EXTERNAL_TEXT_MAX + 1];
-    static bool is_answer_left; /* by a run that was interrupted */
+    char *lines = answer_text;
     int64_t now = external_now(self);
     /* dasim_clock() also keeps run/repetition.h from taking `state` for that of the program. */
     external_request request = {kind, self->id, (uint32_t)size, 0, now, dasim_clock(self) - now};
@@ -465,12 +468,10 @@ static void check_answers(dasim_node *self)
 {
     const state *my = self->state;
     if (!my->written && !my->sleeps && my->has_remarks) {
-        fail(self, "its program has not answered init; does it write each line at once, as "
-                   "with flush=True or fflush(stdout)? It has written to its standard "
-                   "error: `--trace -` shows that");
+        fail(self, "its program has not answered init; " FLUSH_HINT " It has written to its "
+                   "standard error: `--trace -` shows that");
     } else if (!my->written && !my->sleeps) {
-        fail(self, "its program has not answered init; does it write each line at once, as "
-                   "with flush=True or fflush(stdout)?");
+        fail(self, "its program has not answered init; " FLUSH_HINT);
     }
 }
 
@@ -740,6 +741,30 @@ char *external_missing_answer(const scenario *s, const world *w)
                                        "attempt has an answer",
                                        node);
             }
+        }
+    }
+    return NULL;
+}
+
+char *external_buffered_line(const scenario *s, const world *w)
+{
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        const external_request request = {.kind = EXTERNAL_END, .node = node};
+        external_answer a;
+        char shown[128];
+        if (((const state *)world_state(w, node, find_component(s)))->init == 0) {
+            continue; /* the launcher can still have a program of an earlier run */
+        }
+        if (is_answer_left || !transfer_send(external_launcher, &request, sizeof request) ||
+            !receive_answer(&a, answer_text) || a.failed) {
+            break; /* each other program would probably take as long to fail */
+        }
+        answer_text[a.size] = '\0';
+        if (json_is_object(answer_text) && json_member(answer_text, "dest")) {
+            return g_strdup_printf("the program of node %" PRIu32
+                                   " has written a message only after"
+                                   " the run, when its input ended: %s; " FLUSH_HINT,
+                                   node, quote(answer_text, a.size, shown));
         }
     }
     return NULL;

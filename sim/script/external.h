@@ -21,6 +21,8 @@ typedef enum external_kind {
     EXTERNAL_TELL,  /* the text is a line for the program. The answer has the lines that it writes
                      * until it waits for the next one */
     EXTERNAL_WAKE,  /* the same without a line: the time has come that the program waits for */
+    EXTERNAL_END,   /* after the run: its input ends. The answer is the first line that it writes
+                     * then, if any */
     EXTERNAL_DIGEST /* the text is a path. The answer is only the digest_value of that file */
 } external_kind;
 
@@ -66,6 +68,10 @@ bool external_has_remarks(const scenario *s, const world *w);
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
 char *external_missing_answer(const scenario *s, const world *w);
+
+/* The same about the first program that writes a message only when its input ends. The run must be
+ * over: its programs cannot continue afterwards. */
+char *external_buffered_line(const scenario *s, const world *w);
 
 /* The declaration of SERVICE.external, for `dasim doc`. False: programs cannot provide it. */
 bool external_declaration(const char *service, dasim_algorithm *a);
