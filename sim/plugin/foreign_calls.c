@@ -13,7 +13,7 @@ static const char allowed[] =
     " memcpy memmove memset memcmp memchr memrchr memmem mempcpy rawmemchr bcmp bcopy bzero"
     " explicit_bzero strlen strnlen strcpy stpcpy strncpy stpncpy strcat strncat strcmp strncmp"
     " strcasecmp strncasecmp strchr strrchr strchrnul strstr strcasestr strspn strcspn strpbrk"
-    " strsep strtok_r __strtok_r strcoll __strerror_r __xpg_basename"
+    " strsep strtok_r __strtok_r strcoll strerror __strerror_r __xpg_basename"
     /* text and numbers */
     " snprintf vsnprintf sprintf vsprintf __vsscanf"
     " atoi atol atoll atof strtol strtoll strtoul strtoull strtod strtof strtoimax"
