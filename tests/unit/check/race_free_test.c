@@ -126,5 +126,5 @@ Test (race_free, the_sentence_names_processes_lines_object_and_times) {
 Test (race_free, it_does_not_apply_without_shared_memory) {
     world_config config = {.nodes = 1, .resources = 1, .stack_size = 1};
     config.stack[0].algorithm = &stub_lock;
-    cr_expect_not(race_free.applies(&config));
+    cr_expect_not_null(race_free.missing(&config));
 }

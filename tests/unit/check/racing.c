@@ -200,7 +200,7 @@ finding racing_judge(const char *text)
     finding f;
     h = (record_script){.world = world_new(&config, &error), .watch = race_free.on_record};
     cr_assert_not_null(h.world, "%s", error ? error : "no reason given");
-    cr_assert(race_free.applies(&config));
+    cr_assert_null(race_free.missing(&config));
     h.self = race_free.make(&race_free, h.world);
     now = 0;
     memset(has_begun, 0, sizeof has_begun);

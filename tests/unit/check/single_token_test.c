@@ -101,9 +101,9 @@ Test (single_token, it_applies_only_if_a_lock_declares_a_token) {
     const dasim_algorithm *tops[] = {&stub_lock, &no_field, &stub_application};
     for (size_t i = 0; i < G_N_ELEMENTS(tops); i++) {
         world_config config = {.stack_size = 1, .stack = {{.algorithm = tops[i]}}};
-        cr_expect_not(single_token.applies(&config));
+        cr_expect_not_null(single_token.missing(&config));
         config.stack[config.stack_size++].algorithm = &token_lock;
-        cr_expect(single_token.applies(&config));
+        cr_expect_null(single_token.missing(&config));
     }
 }
 
