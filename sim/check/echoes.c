@@ -59,10 +59,10 @@ static char *words_of(const echoes *self, const record *r, int64_t given, int64_
 }
 
 /* The index of the oldest request with this value; their count if there is none. */
-static guint find_value(const GArray *requests, int64_t value)
+static guint find_value(const GArray *list, int64_t value)
 {
     guint i = 0;
-    while (i < requests->len && g_array_index(requests, pending_echo, i).value != value) {
+    while (i < list->len && g_array_index(list, pending_echo, i).value != value) {
         i++;
     }
     return i;
