@@ -16,6 +16,8 @@ enum { COPIED_MAX = 1 << 20 };
 
 /* The same for timeouts; then the last one that is kept stands for the whole run. */
 enum { TIMEOUTS_MAX = 1 << 10 };
+/* The same for wrong suspicions; later ones are not kept. */
+enum { SUSPICIONS_MAX = 1 << 16 };
 
 /* Of messages to a node that is down, which were lost for another reason. */
 typedef struct early_losses {
@@ -31,6 +33,7 @@ typedef struct component_breaches {
     series_log *series;            /* see breaches_loss_series() */
     record loss, crash, overtaken; /* number 0: there is none */
     GArray *timeouts;              /* expired_timeout, in the order of their ends */
+    GArray *suspicions;            /* wrong_suspicion */
     uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
     uint64_t indicated;            /* a bit for each indication below DASIM_OWN that has occurred */
     bool needs_order, is_detector, is_channel, has_request;
@@ -119,11 +122,17 @@ breaches *breaches_new(const world *w)
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(expired_timeout));
+        b->components[i].suspicions = g_array_new(FALSE, FALSE, sizeof(wrong_suspicion));
         const uint32_t assumes = component_assumes(&config->stack[i]);
-        if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) && (assumes & DASIM_TIMELY)) {
-            b->components[i].series = series_log_new();
+        const int64_t timeout = component_timeout(&config->stack[i]);
+        if (b->components[i].is_detector && timeout > 0) { /* to follow heartbeats is too slow */
+            b->components[i].series = series_log_new(timeout);
+        } else if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) &&
+                   (assumes & DASIM_TIMELY)) {
+            b->components[i].series = series_log_new(0);
+            b->sees_messages = true;
         }
-        b->sees_messages |= b->components[i].needs_order || b->components[i].series;
+        b->sees_messages |= b->components[i].needs_order;
         map_init(&b->components[i].early, sizeof(early_losses));
         map_init(&b->components[i].links, sizeof(uint64_t));
         map_init(&b->components[i].calls, sizeof(uint64_t));
@@ -141,6 +150,7 @@ void breaches_free(breaches *b)
 {
     for (uint32_t i = 0; b && i < b->count; i++) {
         g_array_free(b->components[i].timeouts, TRUE);
+        g_array_free(b->components[i].suspicions, TRUE);
         series_log_free(b->components[i].series);
         map_clear(&b->components[i].early);
         map_clear(&b->components[i].links);
@@ -363,7 +373,7 @@ static void on_clock(breaches *b, const world *w, const record *r, int64_t step)
 {
     moment_of_run now = {r->number, r->at};
     if (step != 0) {
-        b->others.has_step = true;
+        b->others.step = b->others.step.record > 0 ? b->others.step : now;
         add_timing(b, (timing_fault){TIMING_STEP, r->node, now, MAX(step, -INT64_MAX),
                                      !world_is_involved(w, r->node)});
     }
@@ -400,8 +410,14 @@ const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count)
 }
 
 /* A pause explains a violation by itself, but the detector has made a mistake all the same. */
-static void on_wrong_suspicion(disturbances *d, const record *r, uint32_t node, bool is_paused)
+static void on_wrong_suspicion(breaches *b, const record *r, uint32_t node, bool is_paused)
 {
+    disturbances *d = &b->others;
+    GArray *all = b->components[r->component].suspicions;
+    if (!is_paused && all->len < SUSPICIONS_MAX) {
+        const wrong_suspicion next = {{r->number, r->at}, r->node, node};
+        g_array_append_val(all, next);
+    }
     if (!is_paused && d->suspicion.number == 0) {
         d->suspected = node;
         keep(&d->suspicion, r);
@@ -432,7 +448,7 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
                r->type == DASIM_SUSPECT && r->size == sizeof node) {
         memcpy(&node, r->body, sizeof node);
         if (node < b->nodes && world_is_up(w, node)) {
-            on_wrong_suspicion(d, r, node, world_is_paused(w, node));
+            on_wrong_suspicion(b, r, node, world_is_paused(w, node));
         }
     }
 }
@@ -558,6 +574,11 @@ int64_t breaches_led_at(const breaches *b, uint32_t node)
 const GArray *breaches_timeouts(const breaches *b, uint32_t component)
 {
     return b->components[component].has_timeouts ? b->components[component].timeouts : NULL;
+}
+
+const GArray *breaches_suspicions(const breaches *b, uint32_t component)
+{
+    return b->components[component].suspicions;
 }
 
 bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,

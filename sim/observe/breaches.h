@@ -34,8 +34,8 @@ bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record 
  * DASIM_RELIABLE if such messages count, too; NULL: there is none. */
 const record *breaches_doubtful_loss(const breaches *b, uint32_t component);
 
-/* The losses of messages to nodes that were up. NULL, unless the component has timeouts, and
- * parameters that let it survive losses. */
+/* The losses of messages to nodes that were up. NULL, unless the component has timeouts, and is a
+ * failure detector or has parameters that let it survive losses. */
 const series_log *breaches_loss_series(const breaches *b, uint32_t component);
 
 /* The SEND of the first duplicated message of the component that has at least two copies which are
@@ -61,6 +61,15 @@ typedef struct expired_timeout {
 /* These timeouts, in the order of their ends. If there are too many, the last one stands for all
  * later ones and ends at INT64_MAX. NULL: the component has no timers. */
 const GArray *breaches_timeouts(const breaches *b, uint32_t component);
+
+/* A SUSPECT of a node that is up and not paused. */
+typedef struct wrong_suspicion {
+    moment_of_run when;
+    uint32_t node, suspected;
+} wrong_suspicion;
+
+/* Those of the component, in their order. A long run keeps only its first ones. */
+const GArray *breaches_suspicions(const breaches *b, uint32_t component);
 
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
@@ -102,7 +111,7 @@ bool breaches_was_involved(const breaches *b, const world *w, uint32_t node, uin
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {
     int64_t changed_at;      /* the last fault or repair of a node, a link or a disk */
-    bool has_step;           /* a clock has jumped */
+    moment_of_run step;      /* the first jump of a clock */
     record lost_stable;      /* the first CRASH that loses the stable storage */
     record suspicion;        /* the first SUSPECT of a node that is up and not paused */
     uint32_t suspected;      /* this node */

@@ -519,7 +519,7 @@ static bool ignores_steps(const scenario *s)
 /* Without this line, a run with step_clock() would look like a test that was passed. */
 static void put_ignored_step(page *p, const scenario *s, const run_result *r)
 {
-    bool has_stepped = r->breaches && breaches_disturbances(r->breaches)->has_step;
+    bool has_stepped = r->breaches && breaches_disturbances(r->breaches)->step.record > 0;
     for (guint i = 0; has_stepped && ignores_steps(s) && i < s->faults->len; i++) {
         const fault *f = &g_array_index(s->faults, fault, i);
         if (f->action.kind == ACTION_STEP && f->line > 0) {

@@ -38,21 +38,26 @@ static bool is_surprise(const run_verdict *v)
 }
 
 /* The moment up to which a fault can be the reason of a violation; record 0: there is no violation.
- * A later fault cannot explain why a safety property is violated.
+ * A later fault cannot explain why a safety property is violated. But it can have prevented the end
+ * of a wait; so for a liveness property, this moment is not before `of_wait`.
  *
  * A violation counts if the scenario does not expect it, and if the component promises the
  * property, or one above it. `or_unpromised`: or if no component promises the property. */
 static moment_of_run last_violation(const world_config *config, uint32_t component,
-                                    const GArray *verdicts, bool or_unpromised)
+                                    const GArray *verdicts, bool or_unpromised,
+                                    moment_of_run of_wait)
 {
     moment_of_run last = {0};
     for (guint i = 0; i < verdicts->len; i++) {
         const run_verdict *v = &g_array_index(verdicts, run_verdict, i);
         if (is_surprise(v) && (is_promised(config, component, v->property) ||
                                (or_unpromised && !is_promised(config, 0, v->property)))) {
-            bool is_dated = !v->property->liveness && v->finding.record > 0;
+            bool is_dated = v->finding.record > 0;
             take_later(&last,
                        is_dated ? (moment_of_run){v->finding.record, v->finding.at} : whole_run);
+            if (v->property->liveness) {
+                take_later(&last, of_wait);
+            }
         }
     }
     return last;
@@ -212,6 +217,17 @@ static bool fails_to_elect(const run_result *r, uint32_t component)
     return (has_waited || r->no_events_left) && has_connected_majority(w);
 }
 
+/* A fault after this moment has made no timeout of the component expire. */
+static moment_of_run last_timeout(const run_result *r, uint32_t component)
+{
+    const GArray *all = r->breaches ? breaches_timeouts(r->breaches, component) : NULL;
+    if (all == NULL || all->len == 0) {
+        return all ? (moment_of_run){0} : whole_run;
+    }
+    const moment_of_run end = g_array_index(all, expired_timeout, all->len - 1).end;
+    return end.at < INT64_MAX ? end : whole_run;
+}
+
 /* The moment up to which a breach of this assumption can explain a violation or a failure. Its
  * record is 0 if there is nothing to explain, or if `flag` is 0. */
 static moment_of_run relevant_until(const scenario *s, const run_result *r, uint32_t component,
@@ -225,7 +241,8 @@ static moment_of_run relevant_until(const scenario *s, const run_result *r, uint
     return flag == 0 ? (moment_of_run){0}
            : needs_cause && !is_vague
                ? whole_run
-               : last_violation(&s->world, component, r->verdicts, !is_vague);
+               : last_violation(&s->world, component, r->verdicts, !is_vague,
+                                is_about_time ? last_timeout(r, component) : whole_run);
 }
 
 /* How the run has broken an assumption that can explain a violation or a failure. NULL: it has not.
@@ -351,20 +368,37 @@ static uint64_t last_unsafe_record(const scenario *s, const run_result *r, uint3
     return last;
 }
 
+/* The number of wrong suspicions of the component up to this record. */
+static uint32_t count_suspicions(const run_result *r, uint32_t component, uint64_t until)
+{
+    const GArray *all = breaches_suspicions(r->breaches, component);
+    uint32_t count = 0;
+    while (count < all->len && g_array_index(all, wrong_suspicion, count).when.record <= until) {
+        count++;
+    }
+    return count;
+}
+
 /* A component that repeats its messages does not assume that they arrive. But its timeouts cannot
  * distinguish a series of losses from a crash. The reason of a liveness property names the losses
  * itself. `has_other_cause`: then only a series counts that has lasted for half a timeout, as for
- * the delay of a message. */
+ * the delay of a message. So it is for a failure detector, which must also have made a mistake. */
 static void put_loss_series(page *p, const scenario *s, const run_result *r, uint32_t component,
                             bool has_other_cause)
 {
     enum { NAMED_MAX = 3 };
     loss_series named[NAMED_MAX];
     const series_log *log = r->breaches ? breaches_loss_series(r->breaches, component) : NULL;
-    int64_t length = has_other_cause ? component_timeout(&s->world.stack[component]) / 2 : 0;
-    uint32_t count =
-        log ? series_log_find(log, last_unsafe_record(s, r, component), length, named, NAMED_MAX)
-            : 0;
+    const component_config *c = &s->world.stack[component];
+    const bool is_detector = algorithm_provides(c->algorithm, DASIM_DETECTOR);
+    const uint64_t until = last_unsafe_record(s, r, component);
+    if (log == NULL || (is_detector && count_suspicions(r, component, until) == 0)) {
+        return;
+    }
+    /* The next heartbeat comes one interval after the last loss. */
+    int64_t length =
+        has_other_cause || is_detector ? component_timeout(c) / 2 - timing_interval(c) : 0;
+    uint32_t count = series_log_find(log, until, length, named, NAMED_MAX);
     if (count == 0) {
         return;
     }
@@ -407,7 +441,7 @@ static void put_timeout_rules(page *p, const scenario *s, const run_result *r, u
         return;
     }
     GArray *verdicts = verdicts_of_timeouts(r);
-    moment_of_run until = last_violation(&s->world, component, verdicts, true);
+    moment_of_run until = last_violation(&s->world, component, verdicts, true, whole_run);
     g_array_free(verdicts, TRUE);
     if (until.record == 0 ||
         !breaches_overlaps_timeout(r->breaches, component, 0, whole_run, until.record)) {
@@ -708,22 +742,47 @@ static void put_guessed_pairs(page *p, const run_result *r)
     }
 }
 
-/* Algorithms also rely on their failure detector and on their stable storage. */
-static void put_disturbances(page *p, const scenario *s, const run_result *r, uint32_t component)
+/* Names the latest ones before the violation. If there is none, a wait can still last because of
+ * the first one after its beginning. */
+static void put_suspicions(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
-    moment_of_run until = last_violation(&s->world, component, r->verdicts, true);
+    enum { NAMED_MAX = 3 };
+    if (r->breaches == NULL) {
+        return;
+    }
+    moment_of_run begin =
+        last_violation(&s->world, component, r->verdicts, true, (moment_of_run){0});
+    moment_of_run end = last_violation(&s->world, component, r->verdicts, true, whole_run);
+    if (count_suspicions(r, component, end.record) == 0) {
+        return;
+    }
+    const uint32_t before = count_suspicions(r, component, begin.record), count = MAX(before, 1);
+    const GArray *all = breaches_suspicions(r->breaches, component);
+    GString *text = g_string_new(s->world.stack[component].algorithm->name);
+    for (uint32_t i = 0; i < MIN(count, NAMED_MAX); i++) {
+        const wrong_suspicion *each = &g_array_index(all, wrong_suspicion, count - 1 - i);
+        g_string_append(text, i == 0 ? " on " : i == 1 ? "; before that, " : ", and ");
+        g_string_append_printf(text, "node %" PRIu32 " suspected node %" PRIu32 " at %s%s",
+                               each->node, each->suspected, duration_format(each->when.at).text,
+                               i == 0 ? ", although that node was up" : "");
+    }
+    if (count > NAMED_MAX) {
+        g_string_append_printf(text, "; the first wrong suspicion was at %s",
+                               duration_format(g_array_index(all, wrong_suspicion, 0).when.at)
+                                   .text);
+    }
+    put_remark(p, "wrong_suspicion", "wrong suspicion", g_string_free(text, FALSE));
+}
+
+/* Algorithms also rely on their stable storage. */
+static void put_lost_storage(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    moment_of_run until = last_violation(&s->world, component, r->verdicts, true, whole_run);
     if (r->breaches == NULL || until.record == 0) {
         return;
     }
     const component_config *c = &s->world.stack[component];
     const disturbances *d = breaches_disturbances(r->breaches);
-    if (is_until(&d->suspicion, until) && d->suspicion.component == component) {
-        put_remark(p, "wrong_suspicion", "wrong suspicion",
-                   g_strdup_printf("%s on node %" PRIu32 " suspected node %" PRIu32
-                                   " at %s, although that node was up",
-                                   c->algorithm->name, d->suspicion.node, d->suspected,
-                                   duration_format(d->suspicion.at).text));
-    }
     if (is_until(&d->lost_stable, until) && c->algorithm->stable_size &&
         !(component_assumes(c) & DASIM_NO_CRASH)) {
         put_remark(p, "lost_storage", "stable storage",
@@ -1105,7 +1164,8 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         put_loss_series(p, s, r, i, is_explained);
         put_timeout_rules(p, s, r, i);
         put_short_timeout(p, s, r, i);
-        put_disturbances(p, s, r, i);
+        put_suspicions(p, s, r, i);
+        put_lost_storage(p, s, r, i);
         put_lone_detector(p, s, r, i);
     }
 }

@@ -30,7 +30,7 @@ typedef struct timing {
     int64_t drift;       /* in ppb, that the component allows for; -1: it has no `drift` */
     bool is_monotonic;   /* the component only measures durations */
     bool sees_steps;
-    bool was_right; /* a failure detector that has not suspected a running node */
+    bool was_right; /* a failure detector that has suspected no running node until the violation */
 } timing;
 
 static const int64_t *find_param(const component_config *c, uint32_t unit, const char *name)
@@ -104,8 +104,9 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     if (t.timeout > t.interval) {
         t.clock_slack = MIN(t.clock_slack, t.timeout - t.interval);
     }
+    const record *suspicion = &breaches_disturbances(r->breaches)->suspicion;
     t.was_right = algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
-                  breaches_disturbances(r->breaches)->suspicion.number == 0;
+                  (suspicion->number == 0 || suspicion->at > until);
     t.is_monotonic = c->algorithm->assumes & DASIM_MONOTONIC_CLOCK;
     t.sees_steps = !t.is_monotonic || world_config_of(r->world)->clocks.lacks_monotonic;
     return t;
@@ -119,6 +120,21 @@ typedef struct wrong_clock {
     int64_t error;  /* by which the timeout was too short or too long */
 } wrong_clock;
 
+/* The time between two heartbeats of the node, in simulated time. */
+static int64_t interval_of(const timing *t, const wrong_clock *c)
+{
+    const __int128 scaled = (__int128)t->interval * c->length / t->timeout;
+    return (int64_t)MIN(scaled, INT64_MAX);
+}
+
+/* A slow clock makes no suspicion wrong while its heartbeats arrive within half of the timeout. The
+ * other half is left for a fast clock of the receiver. */
+static bool beats_in_time(const timing *t, const wrong_clock *c)
+{
+    return t->interval > 0 && c->length > t->timeout &&
+           interval_of(t, c) < t->timeout / 2 - t->slowest;
+}
+
 /* Has the clock made a timeout wrong that ends at the time `at`, or should end then? Only its mean
  * rate from the start of this timeout until `at` counts. */
 static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
@@ -130,7 +146,8 @@ static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong
     /* A slow clock needs longer to make up what it has lost. */
     c->error = (int64_t)MIN(ABS(gain) * MAX(length, t->timeout) / t->timeout, INT64_MAX);
     const bool is_allowed = t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / 1000000000;
-    return !is_allowed && c->error > 1 && c->error >= t->clock_slack - 1; /* 1 ns: rounding */
+    const bool is_large = c->error > 1 && c->error >= t->clock_slack - 1; /* 1 ns: rounding */
+    return is_large && !is_allowed && !beats_in_time(t, c);
 }
 
 /* A node suspects too early if its own clock is fast, or that of the other node is slow. */
@@ -237,8 +254,7 @@ static void append_clock(GString *text, const timing *t, const wrong_clock *c)
 {
     const bool is_fast = c->length < t->timeout;
     if (!is_fast && t->interval > 0) {
-        const __int128 scaled = (__int128)t->interval * c->length / t->timeout;
-        const int64_t interval = (int64_t)MIN(scaled, INT64_MAX);
+        const int64_t interval = interval_of(t, c);
         g_string_append_printf(text,
                                "the slow clock of node %" PRIu32 " lengthens its interval to %s",
                                c->node, duration_format_beside(interval, t->timeout).text);
@@ -446,7 +462,8 @@ bool can_have_expired(const run_result *r, int64_t timeout, int64_t until)
     for (uint32_t i = 0; i < count; i++) {
         gain = MAX(gain, clock_history_gain(h, nodes[i], 0, at));
     }
-    return breaches_disturbances(r->breaches)->has_step || timeout - gain <= at;
+    const moment_of_run step = breaches_disturbances(r->breaches)->step;
+    return (step.record > 0 && step.at <= at) || timeout - gain <= at;
 }
 
 bool summary_doubts_timing(const run_result *r, moment_of_run until)

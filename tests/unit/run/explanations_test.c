@@ -1104,3 +1104,46 @@ Test (explanations, a_log_without_a_timeout_can_lose_its_leader) {
     expect_words(CALLED("at('500ms', crash(0)), at('999ms', elect(1))"), "has no leader", false);
     expect_words(CALLED(""), "has no leader", false);
 }
+
+#define CUT_OFF_LEADER(more)                                                                       \
+    ELECTION("bully { failure_detector = failure_detector.heartbeat {} }",                         \
+             "faults = { at('250ms', cut(2, 0), cut(2, 1)), " more " }")
+
+Test (explanations, a_fault_after_the_last_timeout_does_not_explain_a_wait) {
+    expect_words(CUT_OFF_LEADER("at('1500ms', set_drift(2, '-40%'))"), "slow clock", false);
+    expect_words(CUT_OFF_LEADER("at(0, set_drift(1, '-40%'))"), "slow clock of node 1", true);
+}
+
+#define TRUSTING(nodes, faults)                                                                    \
+    "return scenario { nodes = " nodes ", duration = '3s', run = mutex.ricart_agrawala { "         \
+    "request_timeout = '20ms', failure_detector = failure_detector.heartbeat {} }, "               \
+    "workload = lock_clients { clients = { 0, 1 }, hold = '50ms' }, faults = { " faults " } }"
+#define BRIEF_SPLIT "at('250ms', partition({ 0 }, { lasts = '500ms' })), "
+
+Test (explanations, the_latest_wrong_suspicions_before_the_violation_are_named) {
+    static const char text[] =
+        TRUSTING("4", "at('100ms', cut(2, 3, { lasts = '300ms' })), "
+                      "at('2s', cut(0, 1, { both = true, lasts = '500ms' })), "
+                      "at('2600ms', cut(3, 2, { lasts = '300ms' }))");
+    expect_words(text,
+                 "at 2.15 s, although that node was up; before that, node 0 suspected node 1 at "
+                 "2.15 s, and node 3 suspected node 2 at 251 ms",
+                 true);
+    expect_words(text, "node 2 suspected node 3", false);
+}
+
+Test (explanations, a_slow_clock_whose_heartbeats_are_in_time_is_no_cause) {
+    expect_words(TRUSTING("2", BRIEF_SPLIT "at(0, set_drift(0, '-40%'))"), "slow clock", false);
+    expect_words(LOCK(WATCHED("interval = '150ms'"), "at(0, set_drift(0, '-50%'))"),
+                 "its interval to 300 ms", true);
+}
+
+Test (explanations, the_lost_heartbeats_before_a_wrong_suspicion_are_named) {
+    expect_words(TRUSTING("2", BRIEF_SPLIT),
+                 "heartbeat can fail if messages are lost until a timeout expires; possible cause: "
+                 "HEARTBEAT from node 0 to node 1 was lost at 250 ms",
+                 true);
+    expect_words(
+        TRUSTING("2", "at('1s', partition({ 0 }, { lasts = '500ms' })), drop('HEARTBEAT', nth(1))"),
+        "also possible", false);
+}
