@@ -334,6 +334,9 @@ static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
     }
     uint64_t end = wait->last > 0 ? wait->last - 1 : UINT64_MAX;
     const lock_span *now = waiting_at(y, blocker->node, blocker->client, y->number);
+    if (now && !ends_after(now, blocker->first)) { /* it does not hold the resource yet */
+        now = NULL;
+    }
     const lock_span *next = now ? now : waiting_at(y, blocker->node, blocker->client, end);
     bool still_holds = next && ends_after(blocker, next->first);
     return still_holds ? next : finished_wait(y, wait, blocker);

@@ -763,7 +763,8 @@ char *external_buffered_line(const scenario *s, const world *w)
         if (json_is_object(answer_text) && json_member(answer_text, "dest")) {
             return g_strdup_printf("the program of node %" PRIu32
                                    " has written a message only after"
-                                   " the run, when its input ended: %s; " FLUSH_HINT,
+                                   " the run, when its input ended: %s; if the program was to send "
+                                   "that earlier, " FLUSH_HINT,
                                    node, quote(answer_text, a.size, shown));
         }
     }

@@ -459,22 +459,30 @@ GArray *draft_entries_new(void)
     return entries;
 }
 
-/* `depth`: of this list in `faults`, from 0; -1: another list, in which a table is an entry. */
-static void add_entries(const source *s, size_t inside, int depth, GArray *entries)
+/* Does this entry of `faults` end like `...`, or like a call of a function of the file? */
+static bool can_have_several_values(const char *entry)
+{
+    const char last = entry[strlen(entry) - 1];
+    return !g_ascii_isalnum(last) && last != '_' && !draft_is_fault_call(entry);
+}
+
+/* `of_faults`: a table in this list stands for its entries. */
+static void add_entries(const source *s, size_t inside, bool of_faults, GArray *entries)
 {
     const spot list = find_in_table(s, inside, "");
     for (size_t at = inside, begin, end; source_next_entry(s, &at, &begin, &end);) {
-        if (depth >= 0 && s->text[begin] == '{' &&
+        if (of_faults && s->text[begin] == '{' &&
             find_in_table(s, begin + 1, "").closing + 1 == end) {
-            add_entries(s, begin + 1, depth + 1, entries);
+            add_entries(s, begin + 1, true, entries);
             continue;
         }
         draft_entry entry = {g_strndup(s->text + begin, end - begin), source_line(s, begin),
                              source_line(s, end - 1)};
-        if (depth > 0 && begin == list.last && !draft_is_fault_call(entry.text)) {
-            char *all = g_strdup_printf("{ %s }", entry.text); /* a call keeps all its values */
+        if (of_faults && can_have_several_values(entry.text)) {
+            /* Only the last entry of a table keeps them all, but entries move and disappear. */
+            char *kept = g_strdup_printf(begin == list.last ? "{ %s }" : "(%s)", entry.text);
             g_free(entry.text);
-            entry.text = all;
+            entry.text = kept;
         }
         g_array_append_val(entries, entry);
     }
@@ -503,7 +511,7 @@ GArray *draft_entries(const char *text, const char *path)
         g_array_unref(entries);
         return NULL;
     }
-    add_entries(&s, at, g_str_equal(path, "faults") ? 0 : -1, entries);
+    add_entries(&s, at, g_str_equal(path, "faults"), entries);
     return entries;
 }
 

@@ -333,8 +333,7 @@ static bool find_position(trial *t, const first_run *run, guint count, position 
     for (guint i = 0; i < count; i++) {
         g_string_append_printf(list, "%s,\n", g_array_index(run->entries, draft_entry, i).text);
     }
-    /* Only the last entry of a table keeps all its values. */
-    g_string_append(list, count < run->entries->len ? "nil }" : "}");
+    g_string_append_c(list, '}');
     char *text = draft_set(run->text, "faults", list->str);
     scenario *s = text ? trial_load(t, text, NULL) : NULL;
     const position all = end_of(run->scenario);
