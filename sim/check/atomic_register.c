@@ -88,15 +88,18 @@ typedef struct registers {
     old_answers old;
     batch **batches; /* [node][register_kind]: the last one, or NULL */
     GPtrArray *all_batches;
-    GArray *doubts;       /* doubt */
-    GHashTable *suspects; /* unanswered requests that led to an answer with another key */
-    map last_reads;       /* read_key() -> the value of the last READ_OK */
-    bool *has_lost_read;  /* by node */
-    finding unrequested;  /* the first such READ_OK; record 0: none */
-    finding unjudged;     /* the first answer that cannot be judged; record 0: none */
-    bool has_result;      /* of a READ or CAS */
-    bool has_write;       /* a WRITE or CAS was requested */
-    bool has_change;      /* an answer shows that a WRITE or CAS has taken effect */
+    GArray *doubts;          /* doubt */
+    GHashTable *suspects;    /* unanswered requests that led to an answer with another key */
+    map last_reads;          /* read_key() -> the value of the last READ_OK */
+    bool *has_lost_read;     /* by node */
+    finding unrequested;     /* the first such READ_OK; record 0: none */
+    map written;             /* the values of all requests WRITE and CAS, with any key */
+    finding unwritten;       /* the first read of another value; record 0: none ... */
+    int64_t unwritten_value; /* ... and this value */
+    finding unjudged;        /* the first answer that cannot be judged; record 0: none */
+    bool has_result;         /* of a READ or CAS */
+    bool has_write;          /* a WRITE or CAS was requested */
+    bool has_change;         /* an answer shows that a WRITE or CAS has taken effect */
     bool has_uncertain_read, has_uncertain_change;
 
     unknown_request unknown; /* the first one that can change any register */
@@ -185,6 +188,7 @@ static void *make(const property *p, const world *w)
     self->open = g_array_new(FALSE, FALSE, sizeof(open_request));
     self->pairing = pairing_new(w, false);
     old_answers_init(&self->old);
+    map_init(&self->written, sizeof(int64_t));
     self->batches = g_new0(batch *, (gsize)world_nodes(w) * (CAS + 1));
     self->all_batches = g_ptr_array_new_with_free_func(g_free);
     self->doubts = g_array_new(FALSE, FALSE, sizeof(doubt));
@@ -278,6 +282,9 @@ static void on_request(registers *self, const record *r, register_kind kind, int
     register_orders *orders = register_of(self, reader, r)->orders;
     int64_t from = operations_field(reader, r, "from", &self->texts);
     int64_t to = kind == CAS ? operations_field(reader, r, "to", &self->texts) : value;
+    if (kind != READ) {
+        map_put(&self->written, operation_key(to), 1);
+    }
     uint32_t operation = register_orders_begin(orders, r, self->instant, call, kind, from, to);
     const open_request new = {orders, {r->number, r->at}, kind, r->node, operation};
     g_array_append_val(self->open, new);
@@ -346,6 +353,21 @@ static void add_doubt(registers *self, const open_request *request, const record
     g_array_append_val(self->doubts, new);
 }
 
+static void note_if_unwritten(registers *self, const record *r, int64_t value)
+{
+    if (self->unwritten.record == 0 && value != NO_VALUE &&
+        value != operations_zero(&self->readers[READ]) &&
+        !map_find(&self->written, operation_key(value))) {
+        self->unwritten_value = value;
+        self->unwritten =
+            (finding){VERDICT_VIOLATED, r->number, r->at,
+                      g_strdup_printf("node %" PRIu32
+                                      " reads %s at %s, but no request writes this value",
+                                      r->node, value_text_of(&self->texts, value).text,
+                                      duration_format(r->at).text)};
+    }
+}
+
 static void on_answer(registers *self, const record *r, const operation_reader *reader,
                       uint32_t kind, int64_t value)
 {
@@ -387,6 +409,7 @@ static void on_answer(registers *self, const record *r, const operation_reader *
         g_hash_table_add(self->suspects, g_memdup2(&new.suspect, sizeof new.suspect));
     }
     if (kind == READ) {
+        note_if_unwritten(self, r, value);
         *(int64_t *)map_at(&self->last_reads, read_key(r->node, key)) = value;
     }
 }
@@ -483,6 +506,17 @@ static bool is_worse(const finding *a, const finding *b)
             (a->verdict == b->verdict ? a->record < b->record : a->verdict == VERDICT_VIOLATED));
 }
 
+/* Such a read is wrong with any pairing, even if old answers count. */
+static bool has_unwritten_read(const registers *self)
+{
+    bool has = self->unwritten.record > 0 && self->unknown.name == NULL &&
+               !map_find(&self->written, operation_key(self->unwritten_value));
+    for (guint i = 0; i < self->all->len && has; i++) {
+        has = ((const one_register *)self->all->pdata[i])->unknown.name == NULL;
+    }
+    return has;
+}
+
 static void judge(void *state, const world *w, run_end run, finding *result)
 {
     registers *self = state;
@@ -526,7 +560,13 @@ static void judge(void *state, const world *w, run_end run, finding *result)
                        : self->has_uncertain_read && !self->has_result ? "read"
                                                                        : NULL;
     operations_apply_doubt(&self->unjudged, result);
+    const bool was_violated = result->verdict == VERDICT_VIOLATED;
     operations_apply_old(&self->old, VERDICT_HOLDS, result);
+    if (was_violated && result->is_ambiguous && has_unwritten_read(self)) {
+        finding_clear(result);
+        *result = self->unwritten;
+        result->reason = g_strdup(result->reason);
+    }
 }
 
 static void destroy(void *state)
@@ -537,6 +577,8 @@ static void destroy(void *state)
     g_ptr_array_free(self->all, TRUE);
     pairing_free(self->pairing);
     old_answers_clear(&self->old);
+    map_clear(&self->written);
+    finding_clear(&self->unwritten);
     g_free(self->batches);
     g_ptr_array_free(self->all_batches, TRUE);
     g_array_free(self->doubts, TRUE);

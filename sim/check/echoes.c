@@ -7,6 +7,7 @@
  */
 #include "check/lasting_faults.h"
 #include "check/operations.h"
+#include "check/stragglers.h"
 
 #include "observe/names.h"
 
@@ -23,6 +24,7 @@ typedef struct pending_echo {
 typedef struct node_echoes {
     GArray *pending; /* pending_echo, the oldest first; NULL: no request waits */
     guint given_up;  /* how many of them */
+    guint misled;    /* old answers since a request waits: a client takes them for its own */
     GArray *lost;    /* pending_echo: those that a crash has ended; NULL: none */
 } node_echoes;
 
@@ -77,6 +79,7 @@ static void take_answer(echoes *self, const record *r, int64_t value)
     guint i = find_value(pending, value);
     if (i == pending->len && lost && find_value(lost, value) < lost->len) {
         g_array_remove_index(lost, find_value(lost, value));
+        self->of_node[r->node].misled++;
         return;
     }
     if (i == pending->len && self->wrong.record == 0) {
@@ -134,19 +137,23 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     echoes *self = state;
     *result = self->wrong;
     self->wrong.reason = NULL;
-    for (uint32_t node = 0; node < world_nodes(w) && result->record == 0; node++) {
-        const GArray *pending = self->of_node[node].pending;
-        if (pending) {
-            const pending_echo *e =
-                &g_array_index(pending, pending_echo, self->of_node[node].given_up);
+    result->verdict = result->record > 0 ? result->verdict : VERDICT_HOLDS;
+    for (uint32_t node = 0; node < world_nodes(w) && result->verdict != VERDICT_VIOLATED; node++) {
+        const node_echoes *n = &self->of_node[node];
+        if (n->pending) {
+            const pending_echo *e = &g_array_index(n->pending, pending_echo, n->given_up);
             GString *text = g_string_new(NULL);
             g_string_printf(text, "node %" PRIu32 " has not answered ECHO %s since %s", node,
                             value_text_of(&self->texts, e->value).text,
                             duration_format(e->since).text);
-            *result = finding_at_end(end, e->record, e->since, text);
+            run_end for_node = end;
+            if (end.has_events && n->pending->len - n->given_up <= n->misled) {
+                g_string_append(text, ", but its client has got an answer from before a crash");
+                for_node.is_short = true;
+            }
+            stragglers_keep_worse(result, finding_at_end(for_node, e->record, e->since, text));
         }
     }
-    result->verdict = result->record > 0 ? result->verdict : VERDICT_HOLDS;
     result->is_empty = !self->has_answer;
     result->given_up = result->is_empty && self->is_given_up ? "request" : NULL;
     lasting_faults_judge_waiting(&self->deferred, w, end, result);

@@ -689,13 +689,15 @@ void operations_apply_old(const old_answers *old, verdict unjudged, finding *res
         return;
     }
     const moment_of_run doubted = old_answers_doubted(old);
-    char *fact = g_strdup_printf("at %s, node %" PRIu32 " answers a request from before its crash",
-                                 duration_format(old->first.at).text, old->node);
+    char *fact = g_strdup_printf("at %s, node %" PRIu32 " has answered %s more often than it was "
+                                 "requested since the crash of this node",
+                                 duration_format(old->first.at).text, old->node, old->request);
     if (result->verdict == VERDICT_VIOLATED && doubted.record > 0 &&
         doubted.record <= result->record) {
         const finding doubt =
             {VERDICT_INCONCLUSIVE, result->record, result->at,
-             g_strdup_printf("%s; but %s, so answers from %s on can belong to other requests",
+             g_strdup_printf("%s; but %s; if it answers requests from before the crash, answers "
+                             "from %s on can belong to other requests",
                              result->reason, fact, duration_format(doubted.at).text),
              .is_ambiguous = true};
         finding_clear(result);

@@ -675,6 +675,17 @@ static const char *missing_of_final_polls(const world_config *config)
     return missing_of(config, &polls_catch_up);
 }
 
+/* The order needs no instants and no stragglers. */
+static void on_record_of_order(void *state, const world *w, const record *r)
+{
+    streams *self = state;
+    if (RECORDS(r->kind) & CAUSE_RECORDS) {
+        operations_count_old(w, &self->reader, r, &self->old);
+    } else {
+        on_record(state, w, r);
+    }
+}
+
 const property polls_in_order = {
     .name = "polls_in_order",
     .subject = "poll that returns a message",
@@ -691,8 +702,9 @@ const property polls_in_order = {
     .operations = &of_streams,
     .missing = missing_of_order,
     .make = make,
-    .on_record = on_record,
+    .on_record = on_record_of_order,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .tie_records = CAUSE_RECORDS,
     .judge = judge,
     .destroy = destroy,
 };

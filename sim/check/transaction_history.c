@@ -104,6 +104,8 @@ void transactions_record(transaction_history *h, const world *w, const record *r
     operations_count_old(w, reader, r, &h->old);
     if (RECORDS(r->kind) & INSTANT_RECORDS) {
         instant_record(h->instant, r);
+    } else if (RECORDS(r->kind) & CAUSE_RECORDS) {
+        return;
     } else if (r->kind == RECORD_CRASH) {
         h->open[r->node] = 0;
     } else if (operations_is_unknown(w, reader, r, (const char *const[]){NULL})) {

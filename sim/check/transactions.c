@@ -691,7 +691,7 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
         .reference = "A. Adya, \"Weak consistency\", PhD thesis, MIT, 1999",                       \
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
-        .tie_records = INSTANT_RECORDS, .judge = its_judge, .destroy = destroy,                    \
+        .tie_records = INSTANT_RECORDS | CAUSE_RECORDS, .judge = its_judge, .destroy = destroy,    \
         .allows_later_writes = !(in_real_time)                                                     \
     }
 

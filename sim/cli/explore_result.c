@@ -428,12 +428,15 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
                         "spin loop, the search has no end either:\n  limit the loop, or use "
                         "assert() instead of the property.\n");
     }
+    /* The violation in another run does not confirm these steps. */
+    const bool is_unconfirmed = x->witness[0] && r->steps && r->repeats == r->steps->len;
     if (r->steps) {
         violation v;
         explore_violation(x, &v);
         g_string_append_printf(text,
-                               x->doubt[0] ? "\nThe search suspects a run that %s:\n"
-                                           : "\nThe shortest run that %s:\n",
+                               x->doubt[0] || is_unconfirmed
+                                   ? "\nThe search suspects a run that %s:\n"
+                                   : "\nThe shortest run that %s:\n",
                                v.run);
         explore_append_steps(x, "  ", true, text);
     }
@@ -456,7 +459,9 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
         append_line("\nThis proves nothing: ", x->doubt, ".", text);
     } else if (x->witness[0]) {
         g_string_append_printf(
-            text, "\ndasim has found no scenario that shows exactly this run%s, but %s, too.\n",
-            x->lacks_time ? " in the time that it had" : "", x->witness);
+            text, "\ndasim has found no scenario that shows exactly this run%s%s %s%s.\n",
+            x->lacks_time ? " in the time that it had" : "",
+            is_unconfirmed ? ", so it may be no violation.\nBut" : ", but", x->witness,
+            is_unconfirmed ? "" : ", too");
     }
 }

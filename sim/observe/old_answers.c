@@ -1,14 +1,25 @@
 #include "observe/old_answers.h"
 
+#include "observe/origins.h"
 #include "plugin/plugin.h"
 
 #include <glib.h>
 #include <string.h>
 
+enum { RECENT_MAX = 16 };
+
+typedef struct recent_request {
+    uint64_t number;   /* of its record */
+    bool has_answered; /* it has led to an answer */
+} recent_request;
+
 /* The requests of one kind on one node that have no answer. */
 typedef struct unanswered {
     int64_t crash;       /* the record of the last crash that these counts include */
     uint32_t lost, open; /* from before this crash, and since */
+    uint32_t taken;      /* requests that a repetition has ended; their own answers can follow */
+    uint32_t requests;   /* since the crash; the last ones are in `recent` */
+    recent_request recent[RECENT_MAX];
 } unanswered;
 
 void old_answers_init(old_answers *self)
@@ -20,6 +31,7 @@ void old_answers_init(old_answers *self)
 
 void old_answers_clear(old_answers *self)
 {
+    origins_free(self->origins);
     map_clear(&self->counts);
     map_clear(&self->crashes);
 }
@@ -54,32 +66,61 @@ static uint32_t answered_request(const dasim_algorithm *a, uint32_t indication)
     return OPERATIONS_MAX;
 }
 
-static void on_answer(old_answers *self, unanswered *u, const record *r)
+/* NULL: it is no recent request of this kind and node. */
+static recent_request *find_recent(unanswered *u, uint64_t number)
 {
+    for (uint32_t i = 0; number > 0 && i < RECENT_MAX; i++) {
+        if (u->recent[i].number == number) {
+            return &u->recent[i];
+        }
+    }
+    return NULL;
+}
+
+/* `cause`: the request that has led to the answer; 0: none is known. */
+static void on_answer(old_answers *self, const dasim_algorithm *a, const record *r, uint32_t op,
+                      uint64_t cause)
+{
+    unanswered *u = counts_of(self, r, op);
+    recent_request *own = find_recent(u, cause);
+    const bool repeats = own && own->has_answered;
+    if (own) {
+        own->has_answered = true;
+        origins_forget_handler(self->origins, r);
+    }
     if (u->lost > 0 && u->lost + u->open > 1 && self->unclear.record == 0) {
         self->unclear = (moment_of_run){r->number, r->at};
     }
     if (u->open > 0) {
         u->open--;
-    } else if (u->lost > 0) {
+        u->taken += repeats;
+    } else if (own && !repeats && u->taken > 0) {
+        u->taken--;
+    } else if (u->lost > 0 && !repeats) {
         u->lost--;
         if (self->first.record == 0) {
             self->first = (moment_of_run){r->number, r->at};
             self->node = r->node;
+            self->request = operation_of(a, true, op)->name;
         }
     }
 }
 
 void old_answers_record(old_answers *self, const dasim_algorithm *a, const record *r)
 {
+    const bool is_request = a && r->kind == RECORD_REQUEST;
+    const uint64_t cause = self->origins ? origins_record(self->origins, r, is_request).request : 0;
     if (r->kind == RECORD_CRASH) {
+        self->origins = self->origins ? self->origins : origins_new();
         map_put(&self->crashes, r->node, (int64_t)r->number);
-    } else if (a && r->kind == RECORD_REQUEST) {
-        counts_of(self, r, r->type)->open++;
+    } else if (is_request) {
+        unanswered *u = counts_of(self, r, r->type);
+        u->open++;
+        u->recent[u->requests++ % RECENT_MAX] = (recent_request){r->number};
     } else if (a && r->kind == RECORD_INDICATION) {
         uint32_t op = answered_request(a, r->type);
         if (op < OPERATIONS_MAX) {
-            on_answer(self, counts_of(self, r, op), r);
+            on_answer(self, a, r, op, cause);
         }
     }
 }

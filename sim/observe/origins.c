@@ -70,3 +70,10 @@ origin origins_record(origins *o, const record *r, bool is_request)
     o->steps[r->number % o->slots] = (step){r->number, of, false};
     return of;
 }
+
+void origins_forget_handler(origins *o, const record *r)
+{
+    for (uint64_t n = r->number; r->cause > 0 && n >= r->cause && r->number - n < o->slots; n--) {
+        o->steps[n % o->slots].origin = (origin){0, NOBODY, false};
+    }
+}

@@ -22,5 +22,7 @@ void origins_free(origins *o); /* NULL is allowed */
 /* To be called for each record of a run, in order. `is_request`: the record is a request of a
  * client, so what follows belongs to this one. */
 origin origins_record(origins *o, const record *r, bool is_request);
+/* What the handler that has written this last record has started belongs to no request. */
+void origins_forget_handler(origins *o, const record *r);
 
 #endif

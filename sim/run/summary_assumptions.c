@@ -737,8 +737,9 @@ static void put_guessed_pairs(page *p, const run_result *r)
     }
     if (responses_can_be_old(m->responses)) {
         put_remark(p, "guessed_pairs", "guessed pairs",
-                   g_strdup("the response times can be too short: the service answers requests "
-                            "from before a crash, and such an answer can end a newer request"));
+                   g_strdup("the response times can be too short: a restarted node has given more "
+                            "answers than it has got requests; an answer to a request from before "
+                            "its crash can end a newer request"));
     } else if (responses_are_guessed(m->responses, m->warm_up)) {
         put_remark(p, "guessed_pairs", "guessed pairs",
                    g_strdup("the response times rest on a guess: if an answer fitted several "

@@ -2,7 +2,7 @@
 -- They do not fit into a scenario file, so
 -- only a random run confirms the violation.
 -- explore | 1 | ^ *60000  node 0 receives PING k=60000 from node 1
--- explore --set last=6000 | 1 | --seed 1.* fails, too
+-- explore --set last=6000 | 1 | ^But .*--seed 1.* fails\.$
 -- explore --set last=6000 --set rare=true | 3 | too many for a scenario file
 local last, rare = param("last", 60000), param("rare", false)
 local ping = algorithm {

@@ -257,3 +257,49 @@ Test (pairing, a_redone_send_is_no_violation) {
                              "ask(1, 'SEND', { value = 7 }), ask(5, 'SEND', { value = 8 })"),
                       "polls_in_order", VERDICT_INCONCLUSIVE, false);
 }
+
+Test (pairing, a_value_that_no_request_writes_is_a_violation_despite_old_answers) {
+    expect_after_redo(REDOES_WRITE("me.x = x + 70 me:indicate('WRITE_OK')", WRITES_8),
+                      "atomic_register", VERDICT_VIOLATED, true);
+}
+
+/* The crash ends the first write. A new one sends `copies` messages, each of which is answered
+ * after `also`. The node never stores a value. */
+#define ACKNOWLEDGES(copies, also)                                                                 \
+    "local v = { value = 0 }\n"                                                                    \
+    "local a = algorithm { name = 'a', promises = { 'atomic_register' }, messages = { M = 'm' "    \
+    "},\n"                                                                                         \
+    "requests = { WRITE = v, READ = {} }, indications = { WRITE_OK = {}, READ_OK = v },\n"         \
+    "answers = { WRITE = 'WRITE_OK', READ = 'READ_OK' }, state = { n = 0 }, on_request = {\n"      \
+    "WRITE = function(me, m) for i = 1, m.value == 8 and " copies " or 0 do me:send(1, 'M') end\n" \
+    "end, READ = function(me) me:indicate('READ_OK') end },\n"                                     \
+    "on_message = { M = function(me) if me.id == 1 then return me:send(0, 'M') end\n"              \
+    "me.n = me.n + 1 " also " me:indicate('WRITE_OK') end } }\n"                                   \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', links = { latency = '1ms' },\n"     \
+    "faults = { at('1ms', request(0, 'WRITE', { value = 7 })),\n"                                  \
+    "at('2ms', crash(0, { lasts = '1ms' })), at('5ms', request(0, 'WRITE', { value = 8 })),\n"     \
+    "at('30ms', request(0, 'READ')) } }"
+
+Test (pairing, a_repeated_acknowledgement_is_no_old_answer) {
+    expect_after_redo(ACKNOWLEDGES("2", ""), "atomic_register", VERDICT_VIOLATED, false);
+}
+
+Test (pairing, the_handler_of_an_answer_can_start_the_next_entry_of_a_log) {
+    expect_after_redo(ACKNOWLEDGES("1", "if me.n == 1 then me:send(1, 'M') end"), "atomic_register",
+                      VERDICT_INCONCLUSIVE, true);
+}
+
+Test (pairing, an_echo_is_not_missing_because_its_client_has_taken_an_old_one) {
+    expect_after_redo(
+        "local v = { value = 0 }\n"
+        "local function go(me) if #me.log > 0 then me:arm('t', '20ms') end end\n"
+        "local a = algorithm { name = 'a', promises = { 'echo_repeats' }, on_boot = go,\n"
+        "requests = { ECHO = v }, indications = { ECHO_OK = v }, answers = { ECHO = 'ECHO_OK' },\n"
+        "stable = { log = list(9, 0) }, on_request = { ECHO = function(me, m)\n"
+        "me.log:add(m.value) if #me.log == 1 then go(me) end end }, on_timer = {\n"
+        "t = function(me) me:indicate('ECHO_OK', { value = me.log:remove(1) }) go(me) end } }\n"
+        "return scenario { nodes = 1, run = a {},\n"
+        "workload = request_clients { think = '1ms', requests = 3 },\n"
+        "faults = { at('10ms', crash(0, { lasts = '1ms' })) } }",
+        "echo_repeats", VERDICT_INCONCLUSIVE, false);
+}
