@@ -3,6 +3,7 @@
 #include "base/map.h"
 #include "base/service.h"
 #include "observe/notes.h"
+#include "observe/suspicions.h"
 #include "plugin/plugin.h"
 
 #include <dasim_channel.h>
@@ -16,8 +17,6 @@ enum { COPIED_MAX = 1 << 20 };
 
 /* The same for timeouts; then the last one that is kept stands for the whole run. */
 enum { TIMEOUTS_MAX = 1 << 10 };
-/* The same for wrong suspicions; later ones are not kept. */
-enum { SUSPICIONS_MAX = 1 << 16 };
 
 /* Of messages to a node that is down, which were lost for another reason. */
 typedef struct early_losses {
@@ -33,7 +32,7 @@ typedef struct component_breaches {
     series_log *series;            /* see breaches_loss_series() */
     record loss, crash, overtaken; /* number 0: there is none */
     GArray *timeouts;              /* expired_timeout, in the order of their ends */
-    GArray *suspicions;            /* wrong_suspicion */
+    suspicion_log *suspicions;     /* see breaches_suspicions() */
     uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
     uint64_t indicated;            /* a bit for each indication below DASIM_OWN that has occurred */
     bool needs_order, is_detector, is_channel, has_request;
@@ -122,17 +121,13 @@ breaches *breaches_new(const world *w)
         b->components[i].is_channel =
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(expired_timeout));
-        b->components[i].suspicions = g_array_new(FALSE, FALSE, sizeof(wrong_suspicion));
+        b->components[i].suspicions = suspicion_log_new();
         const uint32_t assumes = component_assumes(&config->stack[i]);
-        const int64_t timeout = component_timeout(&config->stack[i]);
-        if (b->components[i].is_detector && timeout > 0) { /* to follow heartbeats is too slow */
-            b->components[i].series = series_log_new(timeout);
-        } else if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) &&
-                   (assumes & DASIM_TIMELY)) {
-            b->components[i].series = series_log_new(0);
-            b->sees_messages = true;
+        if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) && (assumes & DASIM_TIMELY) &&
+            !b->components[i].is_detector) {
+            b->components[i].series = series_log_new();
         }
-        b->sees_messages |= b->components[i].needs_order;
+        b->sees_messages |= b->components[i].needs_order || b->components[i].series;
         map_init(&b->components[i].early, sizeof(early_losses));
         map_init(&b->components[i].links, sizeof(uint64_t));
         map_init(&b->components[i].calls, sizeof(uint64_t));
@@ -150,7 +145,7 @@ void breaches_free(breaches *b)
 {
     for (uint32_t i = 0; b && i < b->count; i++) {
         g_array_free(b->components[i].timeouts, TRUE);
-        g_array_free(b->components[i].suspicions, TRUE);
+        suspicion_log_free(b->components[i].suspicions);
         series_log_free(b->components[i].series);
         map_clear(&b->components[i].early);
         map_clear(&b->components[i].links);
@@ -258,6 +253,8 @@ static void on_lost(breaches *b, const world *w, const record *r)
         r->reason == REASON_DOWN || (can_be_down && r->peer < b->nodes && !world_is_up(w, r->peer));
     if (c->series && !is_down) {
         series_log_add(c->series, r);
+    } else if (c->is_detector && !is_down) {
+        suspicion_log_add_loss(c->suspicions, r);
     }
     if (r->reason == REASON_DOWN && !c->needs_receiver) {
         find_gap(b, w,
@@ -409,17 +406,29 @@ const timing_fault *breaches_timing_faults(const breaches *b, uint32_t *count)
     return (const timing_fault *)(const void *)b->timing->data;
 }
 
-/* A pause explains a violation by itself, but the detector has made a mistake all the same. */
-static void on_wrong_suspicion(breaches *b, const record *r, uint32_t node, bool is_paused)
+/* Has the node been paused for at least `length` ns, until now? */
+static bool is_paused_for(const breaches *b, const world *w, uint32_t node, int64_t length)
+{
+    int64_t index;
+    return map_get(&b->lasting, (uint64_t)TIMING_PAUSE << 32 | node, &index)
+               ? world_now(w) - g_array_index(b->timing, timing_fault, index).since.at >= length
+               : world_is_paused(w, node);
+}
+
+/* Without losses, a pause of half a timeout explains a violation by itself, but the detector has
+ * made a mistake all the same. */
+static void on_wrong_suspicion(breaches *b, const world *w, const record *r, uint32_t node)
 {
     disturbances *d = &b->others;
-    GArray *all = b->components[r->component].suspicions;
-    if (!is_paused && all->len < SUSPICIONS_MAX) {
-        const wrong_suspicion next = {{r->number, r->at}, r->node, node};
-        g_array_append_val(all, next);
-    }
-    if (!is_paused && d->suspicion.number == 0) {
-        d->suspected = node;
+    suspicion_log *log = b->components[r->component].suspicions;
+    const int64_t timeout = component_timeout(&world_config_of(w)->stack[r->component]);
+    const __int128 billion = 1000000000, rate = billion + world_clock_drift(w, r->node);
+    const int64_t waited = (int64_t)MIN((timeout * billion + rate - 1) / rate, r->at);
+    const wrong_suspicion next =
+        suspicion_log_examine(log, r, node, timeout > 0 ? r->at - waited : INT64_MAX);
+    if (next.losses > 0 || !is_paused_for(b, w, node, timeout / 2)) {
+        suspicion_log_add(log, &next);
+        d->suspected = d->suspicion.number == 0 ? node : d->suspected;
         keep(&d->suspicion, r);
     }
     if (d->mistakes == 0 || d->first_mistake.component == r->component) {
@@ -445,10 +454,12 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
     } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
         keep(&d->lost_stable, r);
     } else if (r->kind == RECORD_INDICATION && b->components[r->component].is_detector &&
-               r->type == DASIM_SUSPECT && r->size == sizeof node) {
+               (r->type == DASIM_SUSPECT || r->type == DASIM_RESTORE) && r->size == sizeof node) {
         memcpy(&node, r->body, sizeof node);
-        if (node < b->nodes && world_is_up(w, node)) {
-            on_wrong_suspicion(b, r, node, world_is_paused(w, node));
+        if (r->type == DASIM_RESTORE) {
+            suspicion_log_end(b->components[r->component].suspicions, r->node, node);
+        } else if (node < b->nodes && world_is_up(w, node)) {
+            on_wrong_suspicion(b, w, r, node);
         }
     }
 }
@@ -576,7 +587,7 @@ const GArray *breaches_timeouts(const breaches *b, uint32_t component)
     return b->components[component].has_timeouts ? b->components[component].timeouts : NULL;
 }
 
-const GArray *breaches_suspicions(const breaches *b, uint32_t component)
+const suspicion_log *breaches_suspicions(const breaches *b, uint32_t component)
 {
     return b->components[component].suspicions;
 }

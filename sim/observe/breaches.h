@@ -34,8 +34,8 @@ bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record 
  * DASIM_RELIABLE if such messages count, too; NULL: there is none. */
 const record *breaches_doubtful_loss(const breaches *b, uint32_t component);
 
-/* The losses of messages to nodes that were up. NULL, unless the component has timeouts, and is a
- * failure detector or has parameters that let it survive losses. */
+/* The losses of messages to nodes that were up. NULL, unless the component has timeouts, and
+ * parameters that let it survive losses. */
 const series_log *breaches_loss_series(const breaches *b, uint32_t component);
 
 /* The SEND of the first duplicated message of the component that has at least two copies which are
@@ -62,14 +62,8 @@ typedef struct expired_timeout {
  * later ones and ends at INT64_MAX. NULL: the component has no timers. */
 const GArray *breaches_timeouts(const breaches *b, uint32_t component);
 
-/* A SUSPECT of a node that is up and not paused. */
-typedef struct wrong_suspicion {
-    moment_of_run when;
-    uint32_t node, suspected;
-} wrong_suspicion;
-
-/* Those of the component, in their order. A long run keeps only its first ones. */
-const GArray *breaches_suspicions(const breaches *b, uint32_t component);
+/* See observe/suspicions.h. It lacks the suspicions that a pause of the suspected node explains. */
+const struct suspicion_log *breaches_suspicions(const breaches *b, uint32_t component);
 
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
@@ -113,7 +107,7 @@ typedef struct disturbances {
     int64_t changed_at;      /* the last fault or repair of a node, a link or a disk */
     moment_of_run step;      /* the first jump of a clock */
     record lost_stable;      /* the first CRASH that loses the stable storage */
-    record suspicion;        /* the first SUSPECT of a node that is up and not paused */
+    record suspicion;        /* the first SUSPECT of breaches_suspicions() */
     uint32_t suspected;      /* this node */
     record first_mistake;    /* the first SUSPECT of a node that is up, even if it is paused */
     uint32_t first_mistaken; /* this node */

@@ -16,14 +16,12 @@ struct series_log {
     GArray *all; /* loss_series */
     map open;    /* pair of nodes -> open_series */
     uint64_t longest;
-    int64_t gap;
 };
 
-series_log *series_log_new(int64_t gap)
+series_log *series_log_new(void)
 {
     series_log *log = g_new0(series_log, 1);
     log->all = g_array_new(FALSE, FALSE, sizeof(loss_series));
-    log->gap = gap;
     map_init(&log->open, sizeof(open_series));
     return log;
 }
@@ -39,14 +37,11 @@ void series_log_free(series_log *log)
 
 static void add_loss(series_log *log, open_series *open, const record *lost)
 {
-    if (log->gap > 0 && lost->at - open->series.ended_at > log->gap) {
-        *open = (open_series){0};
-    }
     if (open->series.count++ == 0) {
         open->series.first = *lost;
         open->series.first.body = NULL;
+        open->series.ended_at = INT64_MAX;
     }
-    open->series.ended_at = log->gap > 0 ? lost->at : INT64_MAX;
     open->arrived = 0;
     if (open->kept > 0) {
         g_array_index(log->all, loss_series, open->kept - 1) = open->series;
@@ -65,7 +60,7 @@ void series_log_add(series_log *log, const record *r)
                                                                     : map_find(&log->open, pair);
     if (open && is_loss) {
         add_loss(log, open, r);
-    } else if (open && log->gap == 0) {
+    } else if (open) {
         open->arrived |= r->node < r->peer ? 1 : 2;
         if (open->arrived == BOTH_DIRECTIONS) {
             if (open->kept > 0) {

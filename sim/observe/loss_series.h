@@ -16,9 +16,7 @@ typedef struct loss_series {
 
 typedef struct series_log series_log;
 
-/* `gap` > 0: the log needs no RECEIVE. A series then ends with its last loss, if no other one
- * follows within `gap` ns. */
-series_log *series_log_new(int64_t gap);
+series_log *series_log_new(void);
 void series_log_free(series_log *log);                 /* NULL is allowed */
 void series_log_add(series_log *log, const record *r); /* LOST or RECEIVE */
 

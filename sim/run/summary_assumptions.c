@@ -10,6 +10,7 @@
 #include "drive/request_clients.h"
 #include "kernel/backlogs.h"
 #include "observe/breaches.h"
+#include "observe/suspicions.h"
 #include "observe/names.h"
 #include "observe/stack_name.h"
 #include "plugin/plugin.h"
@@ -368,52 +369,83 @@ static uint64_t last_unsafe_record(const scenario *s, const run_result *r, uint3
     return last;
 }
 
-/* The number of wrong suspicions of the component up to this record. */
-static uint32_t count_suspicions(const run_result *r, uint32_t component, uint64_t until)
+enum { LOSSES_NAMED_MAX = 3 };
+
+/* Appends cause number `index`, which counts from 0. `where`: words after "3 losses". */
+static void append_losses(GString *text, const world *w, uint32_t index, const record *first,
+                          uint64_t count, const char *where)
 {
-    const GArray *all = breaches_suspicions(r->breaches, component);
-    uint32_t count = 0;
-    while (count < all->len && g_array_index(all, wrong_suspicion, count).when.record <= until) {
-        count++;
+    char *loss = loss_words(w, first);
+    g_string_append_printf(text, "; %s%s", index == 0 ? POSSIBLE_CAUSE : ALSO_POSSIBLE, loss);
+    if (count > 1) {
+        g_string_append_printf(text, ", the first of %" PRIu64 " losses %s", count, where);
+    }
+    g_free(loss);
+}
+
+/* A component that repeats its messages does not assume that they arrive. But its timeouts cannot
+ * distinguish a series of losses from a crash. `length`: a shorter series does not count. Returns
+ * the number of series. */
+static uint32_t append_series(GString *text, const run_result *r, const series_log *log,
+                              uint64_t until, int64_t length)
+{
+    loss_series named[LOSSES_NAMED_MAX];
+    const uint32_t count = series_log_find(log, until, length, named, LOSSES_NAMED_MAX);
+    for (uint32_t i = 0; i < MIN(count, LOSSES_NAMED_MAX); i++) {
+        append_losses(text, r->world, i, &named[i].first, named[i].count, "between these nodes");
     }
     return count;
 }
 
-/* A component that repeats its messages does not assume that they arrive. But its timeouts cannot
- * distinguish a series of losses from a crash. The reason of a liveness property names the losses
- * itself. `has_other_cause`: then only a series counts that has lasted for half a timeout, as for
- * the delay of a message. So it is for a failure detector, which must also have made a mistake. */
-static void put_loss_series(page *p, const scenario *s, const run_result *r, uint32_t component,
-                            bool has_other_cause)
+/* The losses before the latest wrong suspicions, once for each pair of nodes. Returns the number of
+ * these pairs, but stops at the first one that is not named. */
+static uint32_t append_lost_heartbeats(GString *text, const run_result *r, const suspicion_log *log,
+                                       uint64_t until)
 {
-    enum { NAMED_MAX = 3 };
-    loss_series named[NAMED_MAX];
-    const series_log *log = r->breaches ? breaches_loss_series(r->breaches, component) : NULL;
-    const component_config *c = &s->world.stack[component];
-    const bool is_detector = algorithm_provides(c->algorithm, DASIM_DETECTOR);
-    const uint64_t until = last_unsafe_record(s, r, component);
-    if (log == NULL || (is_detector && count_suspicions(r, component, until) == 0)) {
-        return;
-    }
-    /* The next heartbeat comes one interval after the last loss. */
-    int64_t length =
-        has_other_cause || is_detector ? component_timeout(c) / 2 - timing_interval(c) : 0;
-    uint32_t count = series_log_find(log, until, length, named, NAMED_MAX);
-    if (count == 0) {
-        return;
-    }
-    GString *text = g_string_new("messages are lost until a timeout expires");
-    for (uint32_t i = 0; i < MIN(count, NAMED_MAX); i++) {
-        char *loss = loss_words(r->world, &named[i].first);
-        g_string_append_printf(text, "; %s%s", i == 0 ? POSSIBLE_CAUSE : ALSO_POSSIBLE, loss);
-        if (named[i].count > 1) {
-            g_string_append_printf(text, ", the first of %" PRIu64 " losses between these nodes",
-                                   named[i].count);
+    uint64_t pairs[LOSSES_NAMED_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = suspicion_log_count(log, until); i-- > 0;) {
+        const wrong_suspicion *each = suspicion_log_get(log, i);
+        const uint64_t pair =
+            (uint64_t)MIN(each->node, each->suspected) << 32 | MAX(each->node, each->suspected);
+        bool is_new = each->losses > 0;
+        for (uint32_t k = 0; k < count; k++) {
+            is_new &= pairs[k] != pair;
         }
-        g_free(loss);
+        if (is_new && count == LOSSES_NAMED_MAX) {
+            return count + 1;
+        }
+        if (is_new) {
+            char *where = g_strdup_printf("within the timeout that expired at %s",
+                                          duration_format(each->when.at).text);
+            append_losses(text, r->world, count, &each->first_loss, each->losses, where);
+            pairs[count++] = pair;
+            g_free(where);
+        }
     }
-    g_string_append(text, count > NAMED_MAX ? "; " MORE_POSSIBLE : "");
-    put_broken(p, s, component, can_fail, g_string_free(text, FALSE));
+    return count;
+}
+
+/* The reason of a liveness property names the losses itself. `has_other_cause`: then only a series
+ * counts that has lasted for half a timeout, as for the delay of a message. */
+static void put_losses(page *p, const scenario *s, const run_result *r, uint32_t component,
+                       bool has_other_cause)
+{
+    if (r->breaches == NULL) {
+        return;
+    }
+    const series_log *log = breaches_loss_series(r->breaches, component);
+    const uint64_t until = last_unsafe_record(s, r, component);
+    const int64_t length = has_other_cause ? component_timeout(&s->world.stack[component]) / 2 : 0;
+    GString *text = g_string_new("messages are lost until a timeout expires");
+    const uint32_t count =
+        log ? append_series(text, r, log, until, length)
+            : append_lost_heartbeats(text, r, breaches_suspicions(r->breaches, component), until);
+    g_string_append(text, count > LOSSES_NAMED_MAX ? "; " MORE_POSSIBLE : "");
+    char *words = g_string_free(text, count == 0);
+    if (words) {
+        put_broken(p, s, component, can_fail, words);
+    }
 }
 
 /* The verdicts that a longer timeout could change, to be freed. No timeout ends a wait for a fault
@@ -759,14 +791,14 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
     moment_of_run begin =
         last_violation(&s->world, component, r->verdicts, true, (moment_of_run){0});
     moment_of_run end = last_violation(&s->world, component, r->verdicts, true, whole_run);
-    if (count_suspicions(r, component, end.record) == 0) {
+    const suspicion_log *log = breaches_suspicions(r->breaches, component);
+    if (suspicion_log_count(log, end.record) == 0) {
         return;
     }
-    const uint32_t before = count_suspicions(r, component, begin.record), count = MAX(before, 1);
-    const GArray *all = breaches_suspicions(r->breaches, component);
+    const uint32_t before = suspicion_log_count(log, begin.record), count = MAX(before, 1);
     GString *text = g_string_new(s->world.stack[component].algorithm->name);
     for (uint32_t i = 0; i < MIN(count, NAMED_MAX); i++) {
-        const wrong_suspicion *each = &g_array_index(all, wrong_suspicion, count - 1 - i);
+        const wrong_suspicion *each = suspicion_log_get(log, count - 1 - i);
         g_string_append(text, i == 0 ? " on " : i == 1 ? "; before that, " : ", and ");
         g_string_append_printf(text, "node %" PRIu32 " suspected node %" PRIu32 " at %s%s",
                                each->node, each->suspected, duration_format(each->when.at).text,
@@ -774,8 +806,7 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
     }
     if (count > NAMED_MAX) {
         g_string_append_printf(text, "; the first wrong suspicion was at %s",
-                               duration_format(g_array_index(all, wrong_suspicion, 0).when.at)
-                                   .text);
+                               duration_format(suspicion_log_get(log, 0)->when.at).text);
     }
     put_remark(p, "wrong_suspicion", "wrong suspicion", g_string_free(text, FALSE));
 }
@@ -1167,7 +1198,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
             put_broken(p, s, i, "assumes that", drift);
             is_explained = true;
         }
-        put_loss_series(p, s, r, i, is_explained);
+        put_losses(p, s, r, i, is_explained);
         put_timeout_rules(p, s, r, i);
         put_short_timeout(p, s, r, i);
         put_suspicions(p, s, r, i);

@@ -12,6 +12,7 @@
 #include "base/duration.h"
 #include "script/units.h"
 #include "observe/breaches.h"
+#include "observe/suspicions.h"
 #include "plugin/plugin.h"
 
 #include <inttypes.h>
@@ -127,17 +128,17 @@ static int64_t interval_of(const timing *t, const wrong_clock *c)
     return (int64_t)MIN(scaled, INT64_MAX);
 }
 
-/* A slow clock makes no suspicion wrong while its heartbeats arrive within half of the timeout. The
- * other half is left for a fast clock of the receiver. */
+/* Without losses, a slow clock makes no suspicion wrong while its heartbeats arrive within half of
+ * the timeout. The other half is left for a fast clock of the receiver. */
 static bool beats_in_time(const timing *t, const wrong_clock *c)
 {
     return t->interval > 0 && c->length > t->timeout &&
            interval_of(t, c) < t->timeout / 2 - t->slowest;
 }
 
-/* Has the clock made a timeout wrong that ends at the time `at`, or should end then? Only its mean
- * rate from the start of this timeout until `at` counts. */
-static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
+/* Measures a timeout that ends at the time `at`, or should end then. Only the mean rate of the
+ * clock from its start until `at` counts. Returns true if `drift` allows for this rate. */
+static bool measure(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
 {
     const int64_t start = MAX(clock_history_start(h, c->node, at, t->timeout), at - t->timeout);
     const int64_t gain = clock_history_gain(h, c->node, start, at);
@@ -145,7 +146,13 @@ static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong
     c->length = (int64_t)MIN(length, INT64_MAX);
     /* A slow clock needs longer to make up what it has lost. */
     c->error = (int64_t)MIN(ABS(gain) * MAX(length, t->timeout) / t->timeout, INT64_MAX);
-    const bool is_allowed = t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / 1000000000;
+    return t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / 1000000000;
+}
+
+/* Has the clock made this timeout wrong? */
+static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
+{
+    const bool is_allowed = measure(t, h, at, c);
     const bool is_large = c->error > 1 && c->error >= t->clock_slack - 1; /* 1 ns: rounding */
     return is_large && !is_allowed && !beats_in_time(t, c);
 }
@@ -157,6 +164,36 @@ static bool fits_suspicion(const timing *t, const breaches *b, moment_of_run unt
     return d->suspicion.number > 0 && d->suspicion.at <= until.at &&
            was_wrong(t, breaches_clocks(b), d->suspicion.at, c) &&
            c->node == (c->length < t->timeout ? d->suspicion.node : d->suspected);
+}
+
+/* Lost heartbeats can leave a part of the timeout, so that they explain a suspicion only together
+ * with the clocks. Of the two clocks, one then uses up at least half of this rest. */
+static bool adds_to_losses(const timing *t, const clock_history *h, const wrong_suspicion *s,
+                           wrong_clock *c)
+{
+    const __int128 intervals = (__int128)s->losses + s->later_losses + 1;
+    const __int128 rest = t->timeout - intervals * t->interval;
+    if (s->losses == 0 || t->interval == 0 || rest <= 0 ||
+        (c->node != s->node && c->node != s->suspected)) {
+        return false;
+    }
+    const bool is_allowed = measure(t, h, s->when.at, c);
+    const __int128 used =
+        c->node == s->node ? t->timeout - c->length : intervals * (interval_of(t, c) - t->interval);
+    return !is_allowed && 2 * used >= rest;
+}
+
+/* The same for the latest ones of the first `count` wrong suspicions. */
+static bool adds_to_latest_losses(const timing *t, const breaches *b, uint32_t count,
+                                  wrong_clock *c)
+{
+    const suspicion_log *log = breaches_suspicions(b, t->component);
+    for (uint32_t i = 0; i < MIN(count, FAULTS_NAMED_MAX); i++) {
+        if (adds_to_losses(t, breaches_clocks(b), suspicion_log_get(log, count - 1 - i), c)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Finds the last time at which the clock of c->node was wrong and that mattered: at the violation,
@@ -212,10 +249,13 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
     const clock_history *h = breaches_clocks(r->breaches);
     uint32_t count;
     const uint32_t *nodes = clock_history_nodes(h, &count);
+    const uint32_t suspicions =
+        suspicion_log_count(breaches_suspicions(r->breaches, t->component), until.record);
     until.at = MIN(until.at, world_now(r->world));
     for (uint32_t i = 0; t->timeout > 0 && !t->was_right && i < count; i++) {
         wrong_clock c = {.node = nodes[i]};
-        c.fits_suspicion = fits_suspicion(t, r->breaches, until, &c);
+        c.fits_suspicion = fits_suspicion(t, r->breaches, until, &c) ||
+                           adds_to_latest_losses(t, r->breaches, suspicions, &c);
         if (c.fits_suspicion ||
             (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
              can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c))) {

@@ -1147,3 +1147,41 @@ Test (explanations, the_lost_heartbeats_before_a_wrong_suspicion_are_named) {
         TRUSTING("2", "at('1s', partition({ 0 }, { lasts = '500ms' })), drop('HEARTBEAT', nth(1))"),
         "also possible", false);
 }
+
+#define BEATING(timeout, faults)                                                                   \
+    "local function lose(...) return drop('HEARTBEAT', nth(...), { from = 0, to = 1 }) end "       \
+    "return scenario { nodes = 2, duration = '1s', links = { latency = '1ms' }, "                  \
+    "run = mutex." WATCHED(                                                                        \
+        "interval = '10ms', timeout = '" timeout                                                   \
+        "'") ", faults = { " faults                                                                \
+             " }, workload = lock_clients { think = '10ms', hold = '200ms', entries = 1 } }"
+
+Test (explanations, only_the_losses_within_the_timeout_explain_a_suspicion) {
+    expect_words(BEATING("35ms", "lose(2), lose(4), lose(6), lose(8, 3)"),
+                 "lost at 70.0 ms, the first of 3 losses within the timeout that expired at 96.0",
+                 true);
+    expect_words(BEATING("35ms", "lose(5, 3), lose(9, 20)"),
+                 "lost at 40.0 ms, the first of 3 losses", true);
+}
+
+Test (explanations, a_pause_of_the_suspected_node_hides_no_other_cause) {
+    expect_words(BEATING("35ms", "lose(5, 20), at('65ms', pause(0, { lasts = '2ms' }))"),
+                 "lost at 40.0 ms, the first of 3 losses", true);
+    expect_words(BEATING("35ms", "lose(5), at('45ms', pause(0, { lasts = '22ms' }))"),
+                 "lost at 40.0 ms", true);
+    expect_words(BEATING("15ms", "at(0, set_drift(0, '-50%')), "
+                                 "at('15ms', pause(0, { lasts = '2ms' }))"),
+                 "slow clock of node 0", true);
+}
+
+Test (explanations, a_clock_is_named_if_the_losses_alone_are_too_few) {
+    static const char fast[] = BEATING("28ms", "at(0, set_drift(1, '50%')), lose(5)");
+    expect_words(fast, "fast clock of node 1", true);
+    expect_words(fast, "lost at 40.0 ms", true);
+    static const char slow[] = BEATING("50ms", "at(0, set_drift(0, '-50%')), lose(3, 2)");
+    expect_words(slow, "slow clock of node 0", true);
+    expect_words(slow, "lost at 40.0 ms, the first of 2 losses", true);
+    expect_words(BEATING("50ms", "at(0, set_drift(0, '-50%')), lose(3, 2), lose(6, 9)"),
+                 "slow clock of node 0", true);
+    expect_words(BEATING("50ms", "at(0, set_drift(0, '-50%')), lose(3, 9)"), "slow clock", false);
+}
