@@ -2,6 +2,7 @@
 #include "observe/origins.h"
 
 #include <glib.h>
+#include <string.h>
 
 enum { SLOTS_FIRST = 1 << 8, SLOTS_MAX = 1 << 17 };
 
@@ -32,33 +33,31 @@ void origins_free(origins *o)
     }
 }
 
-static void remember_more(origins *o)
+/* No record is forgotten before the table has its largest size. */
+static void make_room(origins *o, uint64_t number)
 {
-    step *old = o->steps;
-    uint64_t count = o->slots;
-    o->slots *= 2;
-    o->steps = g_new0(step, o->slots);
-    for (uint64_t i = 0; i < count; i++) {
-        o->steps[old[i].number % o->slots] = old[i];
+    while (number >= o->slots && o->slots < SLOTS_MAX) {
+        o->steps = g_renew(step, o->steps, 2 * o->slots);
+        memset(o->steps + o->slots, 0, o->slots * sizeof(step));
+        o->slots *= 2;
     }
-    g_free(old);
+}
+
+static step *slot_of(const origins *o, uint64_t number)
+{
+    return &o->steps[number & (o->slots - 1)];
 }
 
 /* What is known of the cause of a record; NULL: nothing, or no longer. */
-static step *find(origins *o, uint64_t number)
+static step *find(const origins *o, uint64_t number)
 {
-    step *found = &o->steps[number % o->slots];
-    if (number > 0 && found->number == number) {
-        return found;
-    }
-    if (number > 0 && found->number > number && o->slots < SLOTS_MAX) {
-        remember_more(o); /* too late for this one */
-    }
-    return NULL;
+    step *found = slot_of(o, number);
+    return number > 0 && found->number == number ? found : NULL;
 }
 
 origin origins_record(origins *o, const record *r, bool is_request)
 {
+    make_room(o, r->number);
     step *cause = find(o, r->cause);
     origin of = cause ? cause->origin : (origin){0, NOBODY, false};
     if (is_request) {
@@ -67,13 +66,13 @@ origin origins_record(origins *o, const record *r, bool is_request)
         of.is_repeated |= cause->has_arrived;
         cause->has_arrived = true;
     }
-    o->steps[r->number % o->slots] = (step){r->number, of, false};
+    *slot_of(o, r->number) = (step){r->number, of, false};
     return of;
 }
 
 void origins_forget_handler(origins *o, const record *r)
 {
     for (uint64_t n = r->number; r->cause > 0 && n >= r->cause && r->number - n < o->slots; n--) {
-        o->steps[n % o->slots].origin = (origin){0, NOBODY, false};
+        slot_of(o, n)->origin = (origin){0, NOBODY, false};
     }
 }

@@ -1,7 +1,7 @@
 /*
  * Which request of a client led to which record? A request leads to the messages that its handler
- * sends, these to what their receivers do, and so on, also after a timer. The last records are
- * remembered, more of them if they are needed.
+ * sends, these to what their receivers do, and so on, also after a timer. The last 131,072
+ * records are remembered.
  */
 #ifndef DASIM_OBSERVE_ORIGINS_H
 #define DASIM_OBSERVE_ORIGINS_H

@@ -303,3 +303,14 @@ Test (pairing, an_echo_is_not_missing_because_its_client_has_taken_an_old_one) {
         "faults = { at('10ms', crash(0, { lasts = '1ms' })) } }",
         "echo_repeats", VERDICT_INCONCLUSIVE, false);
 }
+
+Test (pairing, an_answer_finds_its_cause_among_hundreds_of_requests_in_flight) {
+    run_has(
+        "local a = algorithm { name = 'a', requests = { JOB = {} }, indications = { OK = {} },\n"
+        "answers = { JOB = 'OK' }, messages = { M = 'm' },\n"
+        "on_request = { JOB = function(me) me:send(0, 'M') end }, on_message = {\n"
+        "M = function(me) if me.id == 0 then me:send(1, 'M') else me:indicate('OK') end end } }\n"
+        "return scenario { nodes = 2, run = a {}, links = { latency = '400ms' },\n"
+        "duration = '2s', faults = { every('1ms', request(1, 'JOB')), drop('M', nth(1)) } }",
+        "response_ns", "800000000");
+}
