@@ -275,7 +275,7 @@ static const dasim_field stable_fields[] = {
     {"term", DASIM_U32, offsetof(stable, term)},
     {"voted", DASIM_NODE, offsetof(stable, voted), .help = "for which node in this term"},
     {"length", DASIM_U32, offsetof(stable, length), .help = "number of entries in the log"},
-    {"log", DASIM_I64, LOG_FIELD(value), .help = "the first values", .used = "length"},
+    {"log", DASIM_I64, LOG_FIELD(value), .help = "the first 64 values", .used = "length"},
     {"log_terms", DASIM_U32, LOG_FIELD(term), .help = "their terms", .used = "length"},
     {0},
 };

@@ -148,10 +148,14 @@ void pattern_take(lua_State *L, int index, const location *p, record_kind usual,
     }
     char hint[96];
     const bool has_programs = source_mentions(&script_of(L)->text, "external");
-    fail_value(L, index, p,
-               has_programs && usual != RECORD_INDICATION
-                   ? "; to select the lines of a program, write \"LINE\" and { type = \"NAME\" }"
-                   : did_you_mean(text, words, hint),
+    const char *advice = did_you_mean(text, words, hint);
+    if (usual == RECORD_INDICATION && advice[0] == '\0') { /* `at` of a property */
+        advice = "; to check all states, describe the bad one as a case that no run may reach: "
+                 "reach = { [\"two leaders\"] = function(run) ... end }";
+    } else if (usual != RECORD_INDICATION && has_programs) {
+        advice = "; to select the lines of a program, write \"LINE\" and { type = \"NAME\" }";
+    }
+    fail_value(L, index, p, advice,
                "%s, a kind of record such as \"crash\", or a table such as "
                "{ received = \"GRANT\", to = 3 }",
                usual == RECORD_INDICATION ? "an operation such as \"GRANTED\""

@@ -17,6 +17,7 @@
 
 #include "base/duration.h"
 
+#include <inttypes.h>
 #include <lauxlib.h>
 #include <string.h>
 
@@ -315,12 +316,30 @@ void run_reads_up(lua_State *L, uint32_t node)
     searched_reads_nodes(s);
 }
 
+/* An algorithm can declare only the beginning of a list, and a trace contains no more. Two such
+ * beginnings can be equal although the lists differ. */
+static void refuse_cut_list(lua_State *L, uint32_t node, state_field f, const void *block)
+{
+    const world_config *config = world_config_of(script_of(L)->world);
+    const uint32_t nodes = config->nodes, resources = config->resources;
+    const uint32_t shown = field_count(&f.fields[f.index], nodes, resources);
+    const uint64_t all = field_length(block, SIZE_MAX, f.fields, f.index, nodes, resources);
+    if (all > shown) {
+        fail_at(L, line_of_caller(L),
+                "`%s` of node %u has %" PRIu64 " values, but its algorithm shows only the first "
+                "%u; read one of these with state(%u, \"%s\", i)%s",
+                string_at(L, 2), node, all, shown, node, string_at(L, 2),
+                script_of(L)->asked ? "" : ", or use the operations in run.history");
+    }
+}
+
 static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
 {
     run_reads_field(L, node, f);
     if (f.is_stable || world_is_up(s->world, node)) {
-        push_field(L, 2 * f.component + f.is_stable, f.fields, f.index,
-                   state_field_block(L, s->world, node, f), SIZE_MAX);
+        const void *block = state_field_block(L, s->world, node, f);
+        refuse_cut_list(L, node, f, block);
+        push_field(L, 2 * f.component + f.is_stable, f.fields, f.index, block, SIZE_MAX);
     } else {
         s->nil_field = f.fields[f.index].name;
         s->down_node = node;
