@@ -7,13 +7,22 @@
 
 #include <inttypes.h>
 
+/* A bit for each process that uses a condition of a monitor in this way. */
+typedef struct condition_users {
+    uint32_t waiters;
+    uint32_t signallers; /* they wake only the first process */
+    uint32_t outsiders;  /* they signal or broadcast outside of the monitor */
+} condition_users;
+
 /* The moves as a graph. The arrays have an entry for each position, except `sibling`. */
 typedef struct graph {
     process_steps *p;
-    uint32_t *first;   /* its first move, as index + 1; 0: none */
-    uint32_t *sibling; /* for each move: the next one from the same position, likewise */
-    uint32_t *hint;    /* a hint on which the position depends, likewise */
-    uint32_t passed;   /* a hint that can reach other processes, likewise */
+    uint32_t *first;     /* its first move, as index + 1; 0: none */
+    uint32_t *sibling;   /* for each move: the next one from the same position, likewise */
+    uint32_t *hint;      /* a hint on which the position depends, likewise */
+    uint32_t passed;     /* a hint that can reach other processes, likewise */
+    uint32_t *condition; /* that it signals or waits for: an index in `users`; 0: none */
+    GArray *users;       /* condition_users */
 } graph;
 
 static const position *position_at(const process_steps *p, uint32_t index)
@@ -44,6 +53,48 @@ void process_steps_note_no_room(process_steps *p, uint32_t node)
     p->lacked_room |= UINT32_C(1) << node;
 }
 
+static void find_conditions(graph *g)
+{
+    numbers *conditions = numbers_new();
+    for (uint32_t i = 1; i < g->p->positions->len; i++) {
+        const position *at = position_at(g->p, i);
+        const process_call *c = call_at(g->p, at);
+        bool is_inside;
+        const uint32_t monitor = process_signal_monitor(g->p, &at->view, &is_inside);
+        if (monitor == 0) {
+            continue;
+        }
+        g->condition[i] =
+            process_number(g->p, conditions, &monitor, sizeof monitor, c + 1, c->call.size);
+        g_array_set_size(g->users, MAX(g->users->len, g->condition[i] + 1));
+        condition_users *u = &g_array_index(g->users, condition_users, g->condition[i]);
+        if (at->view.awaits) {
+            u->waiters |= 1u << at->process;
+        } else {
+            u->signallers |= (uint32_t) !(c->call.flags & DASIM_POST_ALL) << at->process;
+            u->outsiders |= (uint32_t)!is_inside << at->process;
+        }
+    }
+    numbers_free(conditions);
+}
+
+/* Can a signal reach this process only because a signal that is not ordered before it has woken an
+ * earlier waiter? If two of these four roles belong to one process, the signals are ordered. */
+static bool can_move_up(const condition_users *u, uint32_t process)
+{
+    const uint32_t others = ~(1u << process);
+    for (uint32_t outsider = 1; outsider <= u->outsiders; outsider <<= 1) {
+        for (uint32_t signaller = 1; signaller <= u->signallers; signaller <<= 1) {
+            if ((outsider & u->outsiders & others) &&
+                (signaller & u->signallers & others & ~outsider) &&
+                (u->waiters & others & ~outsider & ~signaller)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* Can the answer, or what it leads to, need a step of another process that is not ordered before
  * it? An answer that only says that something has not happened yet needs none. */
 static bool is_hint(const graph *g, const process_move *m)
@@ -52,6 +103,10 @@ static bool is_hint(const graph *g, const process_move *m)
     const process_call *c = call_at(g->p, at);
     const int64_t result = process_steps_result(g->p, m->answer);
     bool has_alternative = g->sibling[g->first[m->from] - 1] != 0;
+    if (at->view.awaits && g->condition[m->from] != 0) {
+        return can_move_up(&g_array_index(g->users, condition_users, g->condition[m->from]),
+                           at->process);
+    }
     if (c->kind != PROCESS_MAKES_CALL || m->to == m->from) { /* a retry changes nothing */
         return false;
     }
@@ -147,7 +202,9 @@ static char *sentence(const graph *g, uint32_t hint, uint32_t index, uint32_t ot
 {
     const process_move *m = move_at(g->p, hint);
     const position *at = position_at(g->p, m->from);
-    const char *cause = call_at(g->p, at)->op == DASIM_INPUT
+    const char *cause = at->view.awaits
+                            ? "A signal from outside of the monitor can let it move up in the queue"
+                        : call_at(g->p, at)->op == DASIM_INPUT
                             ? "The answer can depend on the end of a process, which makes room "
                               "in the full mailbox"
                             : "The answer depends on another process";
@@ -204,11 +261,16 @@ char *hidden_race(const exploration *x)
     graph g = {.p = p,
                .first = g_new0(uint32_t, p->positions->len),
                .sibling = g_new0(uint32_t, p->moves->len),
-               .hint = g_new0(uint32_t, p->positions->len)};
+               .hint = g_new0(uint32_t, p->positions->len),
+               .condition = g_new0(uint32_t, p->positions->len),
+               .users = g_array_new(FALSE, TRUE, sizeof(condition_users))};
+    find_conditions(&g);
     follow_hints(&g);
     char *text = find_pair(&g);
     g_free(g.first);
     g_free(g.sibling);
     g_free(g.hint);
+    g_free(g.condition);
+    g_array_free(g.users, TRUE);
     return text;
 }

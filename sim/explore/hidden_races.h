@@ -11,6 +11,10 @@
  * The room is a hint only if this mailbox loses a text in some run. Otherwise it behaves as one
  * without a limit, also in the run without that end, and the removed texts concern no other
  * process.
+ *
+ * The end of a wait for a condition is a hint if the process can have become the first in the queue
+ * by a signal from outside of the monitor: such a signal orders only the process that it wakes. A
+ * signal from inside is ordered before all processes that enter later.
  */
 #ifndef DASIM_EXPLORE_HIDDEN_RACES_H
 #define DASIM_EXPLORE_HIDDEN_RACES_H

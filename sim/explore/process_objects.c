@@ -444,6 +444,24 @@ static const int64_t *param_of(const process_steps *p, uint32_t component, const
     return params && params[i].name ? &memory->params[i] : NULL;
 }
 
+uint32_t process_signal_monitor(const process_steps *p, const process_view *v, bool *is_inside)
+{
+    uint32_t size;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    bool signals = c->kind == PROCESS_MAKES_CALL && c->op == DASIM_POST && c->call.size > 0;
+    const open_object *o = signals || v->awaits ? find(p, v->objects, c) : NULL;
+    const int64_t *spurious = o ? param_of(p, o->component, "spurious") : NULL;
+    if (o == NULL || (spurious && *spurious)) {
+        return 0;
+    }
+    const open_object *all = numbers_bytes(p->objects, v->objects, &size);
+    *is_inside = false;
+    for (uint32_t i = 0; i < size / sizeof *all; i++) {
+        *is_inside |= all[i].name == o->name && all[i].depth > 0;
+    }
+    return o->name;
+}
+
 /* Have the processes of the node named more objects than it has room for? */
 static bool can_be_full(const process_steps *p, const process_call *c)
 {

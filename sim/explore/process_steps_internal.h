@@ -102,6 +102,9 @@ bool process_converts_lock(const process_steps *p, uint32_t objects, const proce
 bool process_opens_disputed(process_steps *p, const process_view *v);
 /* The mutex that it locks next, or tries to lock: its number in `names`; 0: none. */
 uint32_t process_wanted_mutex(const process_steps *p, const process_view *v);
+/* The monitor whose condition it signals next, or waits for: likewise. 0 also if a wait can end
+ * without a signal. `is_inside`: the process has locked it. */
+uint32_t process_signal_monitor(const process_steps *p, const process_view *v, bool *is_inside);
 /* Does it end or close something next, only in a shared memory, and while it holds no lock? */
 bool process_only_closes(const process_steps *p, const process_view *v);
 /* Is a mutex locked in both of these lists of open objects? */
