@@ -442,16 +442,18 @@ static char *suffered(const execution *x)
 }
 
 /* A second phase that was too short does not matter to the verdicts if nothing was missing at its
- * end. `cuts_servers`: the explanation says why the first phase has ended, which remains true. */
+ * end. But the functions of the scenario can ask for anything about the end, so they get a remark.
+ * `cuts_servers`: the explanation says why the first phase has ended, which remains true. */
 static void forget_short_end(execution *x, bool cuts_servers)
 {
     run_result *r = x->result;
-    bool is_missing = false;
+    bool is_missing = false, own_holds = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         bool saw_end = r->epilogue.record == 0 || scenario_owns(v->property);
         is_missing |= saw_end && v->finding.verdict == VERDICT_INCONCLUSIVE &&
                       (v->property->liveness || v->expected != EXPECT_ANY);
+        own_holds |= scenario_owns(v->property) && v->finding.verdict == VERDICT_HOLDS;
     }
     if (r->status != RUN_SHORT || is_missing) {
         return;
@@ -461,6 +463,10 @@ static void forget_short_end(execution *x, bool cuts_servers)
         if (*measures_of(x->scenario)) {
             r->measure_remark =
                 g_strconcat("can have another value in a longer run; ", r->explanation, NULL);
+        }
+        if (own_holds) {
+            r->property_remark =
+                g_strconcat("can be violated in a longer run; ", r->explanation, NULL);
         }
         execution_end_early(x, RUN_DONE, NULL);
     }
@@ -627,6 +633,7 @@ void run_result_free(run_result *r)
     }
     g_free(r->explanation);
     g_free(r->measure_remark);
+    g_free(r->property_remark);
     g_free(r->suffered);
     g_free(r->reached);
     g_free(r->missed_faults);

@@ -664,6 +664,9 @@ static void put_warnings(page *p, const scenario *s, const run_result *r)
 static void put_remarks(page *p, const scenario *s, const run_result *r)
 {
     put_warnings(p, s, r);
+    if (r->property_remark) {
+        put_remark(p, "cut_property", "property()", g_strdup(r->property_remark));
+    }
     if (r->measure_remark) {
         put_remark(p, "cut_measure", "measure()", g_strdup(r->measure_remark));
     }

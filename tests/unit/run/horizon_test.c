@@ -256,6 +256,37 @@ Test (horizon, a_remark_says_that_a_longer_run_can_change_a_measure) {
     outcome_clear(&whole);
 }
 
+/* The property becomes false when the counter reaches 90, after 9 s. */
+#define SILENCE(limit, options, more)                                                              \
+    "property('p', 'x', function(run) if run.nodes[0].n >= 90 then return 'no' end end" options    \
+    ") "                                                                                           \
+    "local function tick(me) me.n = math.min(me.n + 1, " limit ") me:arm('t', '100ms') end "       \
+    "local a = algorithm { name = 'a', state = { n = 0 }, on_boot = tick, "                        \
+    "on_timer = { t = tick } } return scenario { nodes = 1, run = a {}, duration = '1s', " more    \
+    " }"
+
+Test (horizon, a_remark_says_that_a_longer_run_can_violate_a_property_of_the_scenario) {
+    static const struct {
+        const char *text;
+        verdict verdict;
+        bool has_remark;
+    } cases[] = {
+        {SILENCE("100", ", { liveness = true }", ""), VERDICT_HOLDS, true},
+        {SILENCE("100", "", ""), VERDICT_HOLDS, true},
+        {SILENCE("3", "", ""), VERDICT_HOLDS, false},
+        {SILENCE("100", "", "settle = '5s'"), VERDICT_HOLDS, false},
+        {SILENCE("100", "", "settle = '60s'"), VERDICT_VIOLATED, false},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "p")->finding.verdict, cases[i].verdict, "case %zu", i);
+        cr_expect_eq(o.result->exit_status, cases[i].verdict == VERDICT_VIOLATED, "case %zu", i);
+        cr_expect_eq(strstr(o.result->remarks, "longer run; stopped after 30 rounds") != NULL,
+                     cases[i].has_remark, "case %zu: %s", i, o.result->remarks);
+        outcome_clear(&o);
+    }
+}
+
 Test (horizon, endless_crashes_after_the_clients_do_not_fill_the_log_of_raft) {
     expect_end("return scenario { nodes = 3, run = log.raft {}, processes = { process(1, "
                "function(p) p:ask('APPEND', { value = 1 }) end) }, faults = { every('300ms', "
