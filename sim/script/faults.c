@@ -144,6 +144,10 @@ static int make_when(lua_State *L)
         pattern_narrow(&r, &plan.pattern);
         first++;
     }
+    const fault_handle *inner = handle_at(L, last, HANDLE_FAULT);
+    if (inner && inner->fault_count > 0 && inner->faults[0].fault.trigger == TRIGGER_AT) {
+        fail_at(L, line_of_caller(L), "when() cannot contain at(); " HOW_TO_ACT_LATER);
+    }
     if (first == 2 && last > 1 && !handle_at(L, 2, HANDLE_ACTION)) {
         location second = argument_of(L, "when", 2);
         fail_value(L, 2, &second, "", "nth(3), each() or an action such as crash(3)");

@@ -33,6 +33,9 @@ void only_in_file(lua_State *L, const char *function)
     if (script_of(L)->running && did_you_mean_method(function, hint)[0]) {
         fail_at(L, line_of_caller(L), "%s() needs a process%s", function, hint);
     }
+    if (script_of(L)->loaded && strcmp(function, "at") == 0) {
+        fail_at(L, line_of_caller(L), "at() cannot be called during the run; " HOW_TO_ACT_LATER);
+    }
     if (script_of(L)->loaded) {
         fail_at(L, line_of_caller(L),
                 "%s() cannot be called during the run; call it outside of the functions for on(), "

@@ -333,6 +333,10 @@ const char *name_set_words(const name_set *all, char words[200]); /* "a, b, c" o
 
 /* Raises an error during the run, for functions that only the file itself may call. */
 void only_in_file(lua_State *L, const char *function);
+/* The advice for an at() that is meant to follow an event. */
+#define HOW_TO_ACT_LATER                                                                           \
+    "to act some time after an event, store the time in a function for on(), and wait for it "     \
+    "with every(\"1ms\", call(...))"
 
 /* A function of the language. */
 typedef struct language_function {
