@@ -33,6 +33,7 @@
 #define DASIM_CHECK_BROADCAST_HISTORY_H
 
 #include "check/operations.h"
+#include "check/pace.h"
 #include "check/precedents.h"
 #include "check/safety.h"
 #include "check/setbacks.h"
@@ -111,6 +112,7 @@ typedef struct broadcasts {
     GArray *omissions;  /* omission */
 
     setbacks *setbacks;   /* of a liveness property */
+    pace pace;            /* the same; of the first delivery of each value at each node */
     precedents *requests; /* of no_creation and no_duplication: by the index of the first message */
 } broadcasts;
 

@@ -146,7 +146,9 @@ static void record_delivery(void *state, const world *w, const record *r)
     uint32_t index;
     (void)w;
     setbacks_record(self->setbacks, r);
-    broadcasts_take(self, r, &index);
+    if (broadcasts_take(self, r, &index) && delivery_of(self, index, r->node)->total == 1) {
+        pace_serve(&self->pace, message_at(self, index)->at, r);
+    }
 }
 
 static void destroy_delivery(void *state)
@@ -218,8 +220,8 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
 
 /* A value that was broadcast several times: has a live node delivered it less often than another
  * node? Deliveries that a node repeats after a crash do not count against the others. */
-static void find_unequal(broadcasts *self, uint32_t index, run_end end, bool uniform,
-                         finding *result)
+static void find_unequal(broadcasts *self, const world *w, uint32_t index, run_end end,
+                         bool uniform, finding *result)
 {
     const message *m = message_at(self, index);
     uint64_t most = 0;
@@ -233,7 +235,9 @@ static void find_unequal(broadcasts *self, uint32_t index, run_end end, bool uni
     }
     for (uint32_t node = 0; most > 1 && node < self->nodes; node++) {
         uint64_t total = delivery_of(self, index, node)->total;
-        if (self->up[node] && total < most) {
+        if (self->up[node] && total < most &&
+            !pace_excuses(&self->pace, w, self->reader.component,
+                          message_at(self, nth_broadcast(self, index, total + 1))->at, &end)) {
             GString *text = g_string_new(NULL);
             g_string_printf(text,
                             "node %" PRIu32 " has delivered %" PRIu64 " of the %" PRIu64
@@ -269,11 +273,14 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
             continue;
         }
         uint32_t node = find_lacking(self, i);
+        run_end its_end = end;
         result->is_empty = false;
         if (node == NOBODY) {
-            find_unequal(self, i, end, uniform, result);
+            find_unequal(self, w, i, end, uniform, result);
+        } else if (pace_excuses(&self->pace, w, self->reader.component, due->at, &its_end)) {
+            continue;
         } else if (!broadcasts_can_be_retry(self, due, node)) {
-            *result = missing_delivery(self, w, node, due, witnesses[i], end);
+            *result = missing_delivery(self, w, node, due, witnesses[i], its_end);
         } else if (retry == NULL) {
             retry = due;
         }

@@ -7,6 +7,7 @@
  * would have come, so this is no violation. But the verdict is inconclusive if such a cycle has
  * lasted much longer than the timers and messages of a detector need.
  */
+#include "check/pace.h"
 #include "check/wait_case.h"
 
 typedef struct detection {
@@ -157,6 +158,17 @@ static wait_evidence evidence_of_report(const detection *self, const GArray *cyc
     return best;
 }
 
+/* The time of the last request of a node in the cycle. */
+static int64_t last_request(const detection *self, const GArray *cycle)
+{
+    int64_t last = 0;
+    for (guint i = 0; i < cycle->len; i++) {
+        uint32_t node = wait_graph_node(self->graph, g_array_index(cycle, wait_edge, i).client);
+        last = MAX(last, self->requested_at[node]);
+    }
+    return last;
+}
+
 /* Changes the result if a cycle of the case is not reported. Returns true if that is certain. */
 static bool judge_case(const detection *self, const wait_case *cycles, const world *w, run_end end,
                        finding *result)
@@ -169,6 +181,8 @@ static bool judge_case(const detection *self, const wait_case *cycles, const wor
     wait_evidence reported = evidence_of_report(self, cycle, w, &end);
     bool is_missed = evidence == WAIT_SHOWN && reported == WAIT_ABSENT;
     if (is_missed) {
+        /* Without a pace, a new cycle is not excused, but it is no certain violation. */
+        pace_excuses(&(pace){0}, w, self->component, last_request(self, cycle), &end);
         char *text = wait_graph_sentence(self->graph, cycle, world_now(w));
         GString *reason = g_string_new(text);
         g_string_append(reason, "; none of them has reported the deadlock");

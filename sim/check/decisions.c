@@ -18,6 +18,7 @@
  * The state is not flat: a log can have any number of decisions.
  */
 #include "check/operations.h"
+#include "check/pace.h"
 #include "check/precedents.h"
 #include "check/safety.h"
 #include "check/setbacks.h"
@@ -509,6 +510,7 @@ typedef struct deciding {
     GArray *decided;   /* bool, `nodes` for each instance */
     bool *up;          /* by node */
     moment_of_run first_request;
+    pace pace;
     setbacks *setbacks;
     const char *shared; /* a further field of both operations; NULL: there is none */
     GArray *requested;  /* int64_t: the different values of that field in requests */
@@ -578,6 +580,7 @@ static void record_termination(void *state, const world *w, const record *r)
     moment_of_run *since = &g_array_index(self->instances, instance, *known - 1).since;
     if (s.direction == DIRECTION_INDICATION) {
         g_array_index(self->decided, bool, (*known - 1) * self->nodes + r->node) = true;
+        pace_serve(&self->pace, since->record > 0 ? since->at : r->at, r);
     } else if (since->record == 0) {
         *since = (moment_of_run){r->number, r->at};
     }
@@ -598,7 +601,8 @@ static void judge_instance(const deciding *self, const world *w, guint position,
             g_string_append_printf(text, "%s%" PRIu32, waiting++ > 0 ? ", " : "", node);
         }
     }
-    if (since.record == 0 || waiting == 0) {
+    if (since.record == 0 || waiting == 0 ||
+        pace_excuses(&self->pace, w, self->reader.component, since.at, &end)) {
         g_string_free(text, TRUE);
         return;
     }

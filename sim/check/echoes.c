@@ -7,6 +7,7 @@
  */
 #include "check/lasting_faults.h"
 #include "check/operations.h"
+#include "check/pace.h"
 
 #include "observe/names.h"
 
@@ -34,6 +35,7 @@ typedef struct echoes {
     bool is_given_up; /* a request is */
     uint64_t noted;   /* the cause of the last such NOTE ... */
     char *note;       /* ... and its text; NULL: none yet */
+    pace pace;
     waiting_requests deferred;
     uint32_t nodes;
     node_echoes of_node[];
@@ -83,7 +85,9 @@ static void take_answer(echoes *self, const record *r, int64_t value)
         self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
         self->wrong.reason = words_of(self, r, value, all[0].value);
     }
-    g_array_remove_index(pending, i < pending->len ? i : 0);
+    i = i < pending->len ? i : 0;
+    pace_serve(&self->pace, all[i].since, r);
+    g_array_remove_index(pending, i);
 }
 
 /* All notes of a handler come before its answers. The first is about the first wrong answer. */
@@ -134,16 +138,22 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     echoes *self = state;
     *result = self->wrong;
     self->wrong.reason = NULL;
-    for (uint32_t node = 0; node < world_nodes(w) && result->record == 0; node++) {
+    for (uint32_t node = 0; node < world_nodes(w) && result->verdict != VERDICT_VIOLATED; node++) {
         const GArray *pending = self->of_node[node].pending;
         if (pending) {
             const pending_echo *e =
                 &g_array_index(pending, pending_echo, self->of_node[node].given_up);
+            run_end its_end = end;
+            if (pace_excuses(&self->pace, w, self->reader.component, e->since, &its_end) ||
+                (result->record > 0 && (its_end.is_short || !end.settled))) {
+                continue;
+            }
+            finding_clear(result);
             GString *text = g_string_new(NULL);
             g_string_printf(text, "node %" PRIu32 " has not answered ECHO %s since %s", node,
                             value_text_of(&self->texts, e->value).text,
                             duration_format(e->since).text);
-            *result = finding_at_end(end, e->record, e->since, text);
+            *result = finding_at_end(its_end, e->record, e->since, text);
         }
     }
     result->verdict = result->record > 0 ? result->verdict : VERDICT_HOLDS;

@@ -6,6 +6,7 @@
  * begins as in every_request_granted.c.
  */
 #include "check/memory_history.h"
+#include "check/pace.h"
 #include "check/setbacks.h"
 
 #include "base/service.h"
@@ -26,6 +27,7 @@ typedef struct completion {
     uint32_t component; /* the memory whose clients are checked */
     GArray *pending;    /* pending_access, oldest first; there are only few at any time */
     uint64_t served;    /* see endless_wait */
+    pace pace;
     setbacks *setbacks;
     waiting_requests deferred;
 } completion;
@@ -59,6 +61,7 @@ static void on_done(completion *self, const record *r, const dasim_access *acces
         bool is_its = a->node == r->node && a->tag == access->tag && access_ends(r->type, a->op);
         if (is_its && a->object == access->object) {
             setbacks_served(self->setbacks, a->record);
+            pace_serve(&self->pace, a->since, r);
             self->served = MAX(self->served, a->record);
             g_array_remove_index(self->pending, i);
             return;
@@ -134,7 +137,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const completion *self = state;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->served == 0};
-    if (self->pending->len > 0) {
+    if (self->pending->len > 0 &&
+        !pace_excuses(&self->pace, w, self->component,
+                      g_array_index(self->pending, pending_access, 0).since, &end)) {
         pending_access first = g_array_index(self->pending, pending_access, 0);
         GString *reason = sentence(self->pending);
         setbacks_begin_reason(self->setbacks, end);

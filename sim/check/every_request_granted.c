@@ -10,6 +10,7 @@
  * its node crashed or was paused, or with another fault; see setbacks.h.
  */
 #include "check/lock_history.h"
+#include "check/pace.h"
 #include "check/setbacks.h"
 #include "check/wait_graph.h"
 
@@ -41,6 +42,7 @@ typedef struct granting {
     map paused; /* node -> moment_of_run */
     map ended;  /* client of `graph`, a process that has ended -> moment_of_run */
     bool has_served;
+    pace pace;
 } granting;
 
 static void *make(const property *p, const world *w)
@@ -142,6 +144,7 @@ static void on_step(granting *self, const record *r)
     case LOCK_GRANTED:
         if (map_take(&self->pending, key_of(self, r->node, resource), &served)) {
             setbacks_served(self->setbacks, served.record);
+            pace_serve(&self->pace, served.since, r);
             self->erased[r->node] = 0;
             self->has_served = true;
         } else if (self->unasked.record == 0 && self->repeated.record == 0 &&
@@ -387,7 +390,8 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     const granting *self = state;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = !self->has_served};
     GArray *requests = find_requests(self);
-    if (requests->len > 0) {
+    if (requests->len > 0 && !pace_excuses(&self->pace, w, self->component,
+                                           g_array_index(requests, request, 0).since, &end)) {
         request first = g_array_index(requests, request, 0);
         GString *reason = sentence(self->graph, requests);
         setbacks_begin_reason(self->setbacks, end);

@@ -45,14 +45,15 @@ typedef struct execution {
     progress_watch progress;
     map *stages; /* see progress_watch_gives_up() */
     horizon horizon;
-    int64_t settles_until; /* the latest end of the second phase, if that has begun */
-    bool was_complete;     /* the workload, when the world stopped the last time */
-    int64_t completed_at;  /* when the workload became complete, the last time */
-    bool is_blocked;       /* the first phase ended because the clients seemed to be blocked */
-    bool leaves_servers;   /* it ended while only servers were still at work */
-    bool cuts_measures;    /* a limit has ended an epilogue that only measure() needs */
-    unseen unseen;         /* when the first phase ended */
-    bool is_at_rest;       /* clients have sent no new requests for a while */
+    bool needs_whole_settle; /* see hides_waits() */
+    int64_t settles_until;   /* the latest end of the second phase, if that has begun */
+    bool was_complete;       /* the workload, when the world stopped the last time */
+    int64_t completed_at;    /* when the workload became complete, the last time */
+    bool is_blocked;         /* the first phase ended because the clients seemed to be blocked */
+    bool leaves_servers;     /* it ended while only servers were still at work */
+    bool cuts_measures;      /* a limit has ended an epilogue that only measure() needs */
+    unseen unseen;           /* when the first phase ended */
+    bool is_at_rest;         /* clients have sent no new requests for a while */
     repetition repetition;
     marks marks;
 } execution;
@@ -78,6 +79,9 @@ static inline const property *const *measures_of(const scenario *s)
 
 /* horizon.c */
 bool has_election(const scenario *s);
+/* Can something be unfinished although no client waits: an election, or a request of a component to
+ * a lower one that a property wants to be served? */
+bool hides_waits(const execution *x);
 bool has_final_reads(const scenario *s);
 bool clients_use(const world *w, const char *service);
 /* No client says when a request of a fault is complete, or one that a process has left. */

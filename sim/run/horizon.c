@@ -2,6 +2,7 @@
 #include "run/execution.h"
 
 #include "base/duration.h"
+#include "check/pace.h"
 #include "drive/request_clients.h"
 
 bool has_election(const scenario *s)
@@ -12,6 +13,21 @@ bool has_election(const scenario *s)
         }
     }
     return false;
+}
+
+static bool judges_upper_client(const execution *x, const property *p)
+{
+    return has_upper_client(x->session->world, property_component(&x->scenario->world, p));
+}
+
+bool hides_waits(const execution *x)
+{
+    const GArray *all = x->scenario->expectations;
+    return has_election(x->scenario) || judges_upper_client(x, &every_request_granted) ||
+           judges_upper_client(x, &every_access_completed) ||
+           (expectation_find((const expectation *)(const void *)all->data, all->len,
+                             echo_repeats.name) &&
+            judges_upper_client(x, &echo_repeats));
 }
 
 bool has_final_reads(const scenario *s)
@@ -111,7 +127,7 @@ static bool ends_with_clients(const execution *x)
 {
     const scenario *s = x->scenario;
     bool become_idle = s->workload.make == request_clients_make && !has_final_reads(s);
-    return session_is_complete(x->session) && !has_election(s) &&
+    return session_is_complete(x->session) && !x->needs_whole_settle &&
            (become_idle || session_is_idle(x->session));
 }
 

@@ -598,6 +598,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.stages = map_new();
     observers_make(&x);
     x.horizon = horizon_at_start(&x);
+    x.needs_whole_settle = hides_waits(&x);
     prepare_world(&x);
     observers_begin(&x);
     world_start(x.session->world);

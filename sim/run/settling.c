@@ -20,11 +20,11 @@ static bool is_cut(const execution *x, uint32_t rounds)
     return rounds >= ROUNDS_AFTER_CLIENTS && !x->scenario->has_settle;
 }
 
-/* An election cannot be asked whether it is finished, so the second phase with an election lasts
- * until no events are left or `settle` has passed. */
+/* An election, or a component that uses a lock, cannot be asked whether it is finished. With these,
+ * the second phase lasts until no events are left or `settle` has passed. */
 static bool is_idle(const execution *x, uint32_t rounds)
 {
-    return !has_election(x->scenario) && session_is_idle(x->session) &&
+    return !x->needs_whole_settle && session_is_idle(x->session) &&
            (x->horizon < HORIZON_QUIET || x->result->no_events_left || is_cut(x, rounds));
 }
 
@@ -148,7 +148,7 @@ static char *why_cut_too_early(const execution *x, uint32_t rounds)
     const session *s = x->session;
     bool is_over = world_now(s->world) >= x->settles_until;
     uint32_t components = is_over ? repetition_needed(s) : WHOLE_WORLD;
-    bool is_cut_off = is_over ? (x->horizon >= HORIZON_QUIET || has_election(x->scenario)) &&
+    bool is_cut_off = is_over ? (x->horizon >= HORIZON_QUIET || x->needs_whole_settle) &&
                                     rounds <= ROUNDS_AFTER_CLIENTS && components != 0 &&
                                     world_look_ahead(s->world).last_step >= 0
                               : x->horizon >= HORIZON_QUIET && is_cut(x, rounds);
@@ -295,7 +295,7 @@ static char *run_settling(execution *x, int64_t since)
                     !has_had_rounds && !is_idle(x, rounds);
     /* While clients wait, the default `settle` covers all timeouts, but no steps of clocks. */
     bool needs_timeouts = session_is_idle(x->session)
-                              ? has_election(x->scenario)
+                              ? x->needs_whole_settle
                               : x->scenario->has_settle || load_set_back(x->session->world) > 0;
     if ((is_short || (needs_timeouts && settling_misses_timeout(x->session, last_change))) &&
         x->result->status == RUN_DONE) {

@@ -1,0 +1,31 @@
+/*
+ * A component that is the client of another one does not stop its requests when faults stop. So
+ * some of them can be pending at the end of any run, however long it is. The pace at which the
+ * lower component has served other requests shows whether such a wait says anything.
+ */
+#ifndef DASIM_CHECK_PACE_H
+#define DASIM_CHECK_PACE_H
+
+#include "check/property.h"
+
+typedef struct pace {
+    int64_t served_at; /* the last request; 0: none */
+    int64_t longest;   /* wait of a served request */
+} pace;
+
+/* Does another component use this one? False for STACK_MAX. */
+bool has_upper_client(const world *w, uint32_t component);
+
+/* The record serves a request that was made at the time `since`. */
+static inline void pace_serve(pace *self, int64_t since, const record *r)
+{
+    self->served_at = r->at;
+    self->longest = MAX(self->longest, r->at - since);
+}
+
+/* For a request to the component that has been pending since this time. Returns true if it is only
+ * in progress, so the property must ignore it. Sets `end->is_short` if that is not known. */
+bool pace_excuses(const pace *self, const world *w, uint32_t component, int64_t since,
+                  run_end *end);
+
+#endif
