@@ -7,6 +7,7 @@
  */
 #include "check/lasting_faults.h"
 #include "check/operations.h"
+#include "check/pace.h"
 #include "check/stragglers.h"
 
 #include "observe/names.h"
@@ -36,6 +37,7 @@ typedef struct echoes {
     bool is_given_up; /* a request is */
     uint64_t noted;   /* the cause of the last such NOTE ... */
     char *note;       /* ... and its text; NULL: none yet */
+    pace pace;
     waiting_requests deferred;
     uint32_t nodes;
     node_echoes of_node[];
@@ -86,7 +88,9 @@ static void take_answer(echoes *self, const record *r, int64_t value)
         self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
         self->wrong.reason = words_of(self, r, value, all[0].value);
     }
-    g_array_remove_index(pending, i < pending->len ? i : 0);
+    i = i < pending->len ? i : 0;
+    pace_serve(&self->pace, all[i].since, r);
+    g_array_remove_index(pending, i);
 }
 
 /* All notes of a handler come before its answers. The first is about the first wrong answer. */
@@ -142,11 +146,14 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         const node_echoes *n = &self->of_node[node];
         if (n->pending) {
             const pending_echo *e = &g_array_index(n->pending, pending_echo, n->given_up);
+            run_end for_node = end;
+            if (pace_excuses(&self->pace, w, self->reader.component, e->since, &for_node)) {
+                continue;
+            }
             GString *text = g_string_new(NULL);
             g_string_printf(text, "node %" PRIu32 " has not answered ECHO %s since %s", node,
                             value_text_of(&self->texts, e->value).text,
                             duration_format(e->since).text);
-            run_end for_node = end;
             if (end.has_events && n->pending->len - n->given_up <= n->misled) {
                 g_string_append(text, ", but its client has got an answer from before a crash");
                 for_node.is_short = true;
