@@ -1,5 +1,6 @@
 #include "observe/breaches.h"
 
+#include "base/duration.h"
 #include "base/map.h"
 #include "base/service.h"
 #include "observe/notes.h"
@@ -254,7 +255,10 @@ static void on_lost(breaches *b, const world *w, const record *r)
     if (c->series && !is_down) {
         series_log_add(c->series, r);
     } else if (c->is_detector && !is_down) {
-        suspicion_log_add_loss(c->suspicions, r);
+        const bool is_just_sent = r->cause + 1 == r->number && r->peer < b->nodes;
+        const int64_t latency =
+            is_just_sent ? distribution_sample(&world_quality(w, r->node, r->peer)->delay, 0) : 0;
+        suspicion_log_add_loss(c->suspicions, r, duration_after(r->at, latency));
     }
     if (r->reason == REASON_DOWN && !c->needs_receiver) {
         find_gap(b, w,

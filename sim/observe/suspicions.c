@@ -9,6 +9,7 @@ enum { SUSPICIONS_MAX = 1 << 16, LOSSES_MAX = 1 << 16, LINKS_MAX = 1 << 20 };
 /* Losses and suspicions are numbered from 1; 0: there is none. */
 typedef struct kept_loss {
     record lost;
+    int64_t due_at;
     uint64_t previous; /* on the same link */
 } kept_loss;
 
@@ -46,7 +47,7 @@ void suspicion_log_free(suspicion_log *log)
     g_free(log);
 }
 
-void suspicion_log_add_loss(suspicion_log *log, const record *lost)
+void suspicion_log_add_loss(suspicion_log *log, const record *lost, int64_t due_at)
 {
     const uint64_t key = link_key(lost->node, lost->peer);
     watched_link *link =
@@ -57,7 +58,7 @@ void suspicion_log_add_loss(suspicion_log *log, const record *lost)
     if (link->suspicion > 0) {
         g_array_index(log->all, wrong_suspicion, link->suspicion - 1).later_losses++;
     }
-    kept_loss next = {*lost, link->last_loss};
+    kept_loss next = {*lost, due_at, link->last_loss};
     next.lost.body = NULL;
     if (log->losses < LOSSES_MAX) {
         g_array_append_val(log->recent, next);
@@ -74,11 +75,15 @@ wrong_suspicion suspicion_log_examine(const suspicion_log *log, const record *su
     const watched_link *link = map_find(&log->links, link_key(suspected, suspect->node));
     for (uint64_t number = link ? link->last_loss : 0; number > log->losses - log->recent->len;) {
         const kept_loss *each = &g_array_index(log->recent, kept_loss, (number - 1) % LOSSES_MAX);
-        if (each->lost.at < since) {
+        if (each->due_at < since) {
             break;
         }
-        found.losses++;
-        found.first_loss = each->lost;
+        if (each->due_at <= suspect->at) {
+            found.losses++;
+            found.first_loss = each->lost;
+        } else {
+            found.later_losses++;
+        }
         number = each->previous;
     }
     return found;

@@ -1164,6 +1164,16 @@ Test (explanations, only_the_losses_within_the_timeout_explain_a_suspicion) {
                  "lost at 40.0 ms, the first of 3 losses", true);
 }
 
+Test (explanations, a_loss_counts_at_the_time_at_which_the_heartbeat_was_due) {
+    static const char text[] =
+        "return scenario { nodes = 2, links = { latency = '14ms' }, duration = '1s',\n"
+        "run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat {\n"
+        "interval = '10ms', timeout = '16ms' } },\n"
+        "workload = lock_clients { think = '1ms', hold = '200ms', entries = 1 },\n"
+        "faults = { drop('HEARTBEAT', nth(6), { from = 0, to = 1 }) } }";
+    expect_words(text, "lost at 50.0 ms", true);
+}
+
 Test (explanations, a_pause_of_the_suspected_node_hides_no_other_cause) {
     expect_words(BEATING("35ms", "lose(5, 20), at('65ms', pause(0, { lasts = '2ms' }))"),
                  "lost at 40.0 ms, the first of 3 losses", true);
