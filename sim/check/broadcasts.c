@@ -235,15 +235,15 @@ static void find_unequal(broadcasts *self, const world *w, uint32_t index, run_e
     }
     for (uint32_t node = 0; most > 1 && node < self->nodes; node++) {
         uint64_t total = delivery_of(self, index, node)->total;
-        if (self->up[node] && total < most &&
-            !pace_excuses(&self->pace, w, self->reader.component,
-                          message_at(self, nth_broadcast(self, index, total + 1))->at, &end)) {
+        if (self->up[node] && total < most) {
             GString *text = g_string_new(NULL);
             g_string_printf(text,
                             "node %" PRIu32 " has delivered %" PRIu64 " of the %" PRIu64
                             " broadcasts of %s, but node %" PRIu32 " has delivered %" PRIu64,
                             node, total, m->times, message_text(self, m).text, ahead, most);
             *result = finding_at_end(end, m->record, m->at, text);
+            pace_doubt(&self->pace, w, self->reader.component,
+                       message_at(self, nth_broadcast(self, index, total + 1))->at, end, result);
             return;
         }
     }
@@ -273,14 +273,12 @@ static void judge_delivery(broadcasts *self, const world *w, run_end end, bool u
             continue;
         }
         uint32_t node = find_lacking(self, i);
-        run_end its_end = end;
         result->is_empty = false;
         if (node == NOBODY) {
             find_unequal(self, w, i, end, uniform, result);
-        } else if (pace_excuses(&self->pace, w, self->reader.component, due->at, &its_end)) {
-            continue;
         } else if (!broadcasts_can_be_retry(self, due, node)) {
-            *result = missing_delivery(self, w, node, due, witnesses[i], its_end);
+            *result = missing_delivery(self, w, node, due, witnesses[i], end);
+            pace_doubt(&self->pace, w, self->reader.component, due->at, end, result);
         } else if (retry == NULL) {
             retry = due;
         }

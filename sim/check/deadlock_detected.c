@@ -181,13 +181,12 @@ static bool judge_case(const detection *self, const wait_case *cycles, const wor
     wait_evidence reported = evidence_of_report(self, cycle, w, &end);
     bool is_missed = evidence == WAIT_SHOWN && reported == WAIT_ABSENT;
     if (is_missed) {
-        /* Without a pace, a new cycle is not excused, but it is no certain violation. */
-        pace_excuses(&(pace){0}, w, self->component, last_request(self, cycle), &end);
         char *text = wait_graph_sentence(self->graph, cycle, world_now(w));
         GString *reason = g_string_new(text);
         g_string_append(reason, "; none of them has reported the deadlock");
         finding_clear(result);
         *result = finding_at_end(end, 0, world_now(w), reason);
+        pace_doubt(&(pace){0}, w, self->component, last_request(self, cycle), end, result);
         g_free(text);
     } else if (reported != WAIT_SHOWN && result->verdict == VERDICT_HOLDS) {
         *result = wait_case_doubt(evidence == WAIT_SHOWN ? reported : evidence,

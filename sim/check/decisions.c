@@ -601,8 +601,7 @@ static void judge_instance(const deciding *self, const world *w, guint position,
             g_string_append_printf(text, "%s%" PRIu32, waiting++ > 0 ? ", " : "", node);
         }
     }
-    if (since.record == 0 || waiting == 0 ||
-        pace_excuses(&self->pace, w, self->reader.component, since.at, &end)) {
+    if (since.record == 0 || waiting == 0) {
         g_string_free(text, TRUE);
         return;
     }
@@ -615,8 +614,9 @@ static void judge_instance(const deciding *self, const world *w, guint position,
                            duration_format(since.at).text);
     setbacks_begin_reason(self->setbacks, end);
     endless_wait wait = {first, NOBODY, since, since.record, .is_common = true};
-    since = setbacks_find(self->setbacks, w, &wait, text);
-    *result = finding_at_end(end, since.record, since.at, text);
+    const moment_of_run hopeless = setbacks_find(self->setbacks, w, &wait, text);
+    *result = finding_at_end(end, hopeless.record, hopeless.at, text);
+    pace_doubt(&self->pace, w, self->reader.component, since.at, end, result);
 }
 
 /* The position of the instance in which most live nodes have decided. */

@@ -147,9 +147,6 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         if (n->pending) {
             const pending_echo *e = &g_array_index(n->pending, pending_echo, n->given_up);
             run_end for_node = end;
-            if (pace_excuses(&self->pace, w, self->reader.component, e->since, &for_node)) {
-                continue;
-            }
             GString *text = g_string_new(NULL);
             g_string_printf(text, "node %" PRIu32 " has not answered ECHO %s since %s", node,
                             value_text_of(&self->texts, e->value).text,
@@ -158,7 +155,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                 g_string_append(text, ", but its client has got an answer from before a crash");
                 for_node.is_short = true;
             }
-            stragglers_keep_worse(result, finding_at_end(for_node, e->record, e->since, text));
+            finding found = finding_at_end(for_node, e->record, e->since, text);
+            pace_doubt(&self->pace, w, self->reader.component, e->since, end, &found);
+            stragglers_keep_worse(result, found);
         }
     }
     result->is_empty = !self->has_answer;

@@ -137,15 +137,14 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const completion *self = state;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->served == 0};
-    if (self->pending->len > 0 &&
-        !pace_excuses(&self->pace, w, self->component,
-                      g_array_index(self->pending, pending_access, 0).since, &end)) {
+    if (self->pending->len > 0) {
         pending_access first = g_array_index(self->pending, pending_access, 0);
         GString *reason = sentence(self->pending);
         setbacks_begin_reason(self->setbacks, end);
         endless_wait wait = {first.node, NOBODY, {first.record, first.since}, self->served};
         moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
         *result = finding_at_end(end, since.record, since.at, reason);
+        pace_doubt(&self->pace, w, self->component, first.since, end, result);
     }
     lasting_faults_judge_waiting(&self->deferred, w, end, result);
 }

@@ -390,13 +390,14 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     const granting *self = state;
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = !self->has_served};
     GArray *requests = find_requests(self);
-    if (requests->len > 0 && !pace_excuses(&self->pace, w, self->component,
-                                           g_array_index(requests, request, 0).since, &end)) {
+    if (requests->len > 0) {
         request first = g_array_index(requests, request, 0);
         GString *reason = sentence(self->graph, requests);
         setbacks_begin_reason(self->setbacks, end);
         find_beginning(self, w, &first, end.notes, reason);
         *result = finding_at_end(end, first.record, first.since, reason);
+        pace_doubt(&self->pace, w, self->component, g_array_index(requests, request, 0).since, end,
+                   result);
     }
     g_array_free(requests, TRUE);
     lasting_faults_judge_waiting(&self->deferred, w, end, result);

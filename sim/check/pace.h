@@ -9,8 +9,7 @@
 #include "check/property.h"
 
 typedef struct pace {
-    int64_t served_at; /* the last request; 0: none */
-    int64_t longest;   /* wait of a served request */
+    int64_t longest; /* wait of a served request */
 } pace;
 
 /* Does another component use this one? False for STACK_MAX. */
@@ -19,13 +18,13 @@ bool has_upper_client(const world *w, uint32_t component);
 /* The record serves a request that was made at the time `since`. */
 static inline void pace_serve(pace *self, int64_t since, const record *r)
 {
-    self->served_at = r->at;
     self->longest = MAX(self->longest, r->at - since);
 }
 
-/* For a request to the component that has been pending since this time. Returns true if it is only
- * in progress, so the property must ignore it. Sets `end->is_short` if that is not known. */
-bool pace_excuses(const pace *self, const world *w, uint32_t component, int64_t since,
-                  run_end *end);
+/* `result` is about a request to the component that has been pending since this time. A violation
+ * becomes inconclusive if the request is recent, or has waited at most twice as long as a served
+ * one. It never holds: a deadlock or a lost request looks the same at first. */
+void pace_doubt(const pace *self, const world *w, uint32_t component, int64_t since, run_end end,
+                finding *result);
 
 #endif

@@ -34,6 +34,7 @@ else
   below = lower(request, answer, service == "echo")
 end
 local waits = service == "mutex" or service == "memory"
+local requests = param("requests", 1000000)
 local function ignore() end
 local handlers = service == "memory" and { READ_DONE = ignore, WRITE_UNCERTAIN = ignore } or {}
 handlers[answer] = waits and function(me) me:arm("next", "50ms") end or ignore
@@ -45,6 +46,7 @@ local upper = algorithm {
     beat = function(me) me:arm("beat", "100ms") end, -- the run always has events
     next = function(me)
       if service == "mutex" and me.count > 0 then me:request(service, "RELEASE", {}) end
+      if me.count == requests then return end
       me.count = me.count + 1
       local value = me.count * 3 + me.id
       me:request(service, request, service == "mutex" and {} or
@@ -60,6 +62,6 @@ return scenario {
   settle = param("settle", "") ~= "" and param("settle", "") or nil,
   run = upper { [service] = below },
   faults = param("lose", false) and
-    { at("900ms", set_links({ loss = "100%" }, { lasts = "80ms" })) } or {},
+    { at(param("at", "900ms"), set_links({ loss = "100%" }, { lasts = "80ms" })) } or {},
   expect = { [param("property", "every_request_granted")] = "holds" },
 }
