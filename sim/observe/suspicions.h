@@ -24,8 +24,8 @@ void suspicion_log_free(suspicion_log *log);
 
 /* `due_at`: the earliest time at which the message could have arrived. */
 void suspicion_log_add_loss(suspicion_log *log, const record *lost, int64_t due_at);
-/* The suspicion of this SUSPECT, with the lost messages that were due from the time `since` on. Only
- * the last 65,536 losses of the detector are known. */
+/* The suspicion of this SUSPECT, with the lost messages that were due from the time `since` on.
+ * Only the last 65,536 losses of the detector are known. */
 wrong_suspicion suspicion_log_examine(const suspicion_log *log, const record *suspect,
                                       uint32_t suspected, int64_t since);
 /* A long run keeps only its first ones. */

@@ -322,7 +322,7 @@ static const lock_span *finished_wait(const why *y, const lock_span *wait, const
 }
 
 /* What the blocker waits for at the time of the record or, if it waits for nothing then, at the end
- * of `wait`, or before. */
+ * of `wait`, or before. A wait that ends before it gets the resource is the last choice. */
 static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
                                         const lock_span *blocker)
 {
@@ -334,12 +334,13 @@ static const lock_span *wait_of_blocker(const why *y, const lock_span *wait,
     }
     uint64_t end = wait->last > 0 ? wait->last - 1 : UINT64_MAX;
     const lock_span *now = waiting_at(y, blocker->node, blocker->client, y->number);
-    if (now && !ends_after(now, blocker->first)) { /* it does not hold the resource yet */
-        now = NULL;
+    bool is_before = now && !ends_after(now, blocker->first);
+    const lock_span *next =
+        now && !is_before ? now : waiting_at(y, blocker->node, blocker->client, end);
+    if (next == NULL || !ends_after(blocker, next->first)) { /* or it has released before */
+        next = finished_wait(y, wait, blocker);
     }
-    const lock_span *next = now ? now : waiting_at(y, blocker->node, blocker->client, end);
-    bool still_holds = next && ends_after(blocker, next->first);
-    return still_holds ? next : finished_wait(y, wait, blocker);
+    return next == NULL && is_before ? now : next;
 }
 
 static bool is_acquire(const record *r)
