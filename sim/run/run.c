@@ -466,7 +466,7 @@ static void forget_short_end(execution *x, bool cuts_servers)
         }
         if (own_holds) {
             r->property_remark =
-                g_strconcat("can be violated in a longer run; ", r->explanation, NULL);
+                g_strconcat("can be false in a longer run; ", r->explanation, NULL);
         }
         execution_end_early(x, RUN_DONE, NULL);
     }

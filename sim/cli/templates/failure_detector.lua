@@ -82,5 +82,4 @@ return scenario {
   links = { latency = exponential("2ms") },
   faults = { at("300ms", crash(3)), at("500ms", crash(1, { lasts = "400ms" })) },
   duration = "2s",
-  settle = "2s", -- after the duration; then the properties are judged
 }
