@@ -20,7 +20,8 @@
  *  - Times are int64_t nanoseconds on the clock of the node, which may run too fast or too slowly.
  *    A node cannot read the simulated time.
  *  - A module links against nothing: a call of rand(), time() or malloc() is a linker error. Only
- *    memcpy(), memmove(), memset() and memcmp() exist, because compilers generate calls to them.
+ *    memcpy(), memmove(), memset(), memcmp(), strlen() and wcslen() exist, because compilers
+ *    generate calls to them.
  *  - To test a C library that needs more, see `foreign` in dasim_algorithm.
  */
 #ifndef DASIM_H
@@ -29,7 +30,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-#include <string.h> /* a module can call only the four functions named above */
+#include <string.h> /* a module can call only the functions named above */
 
 /* Lists such as {"wants", DASIM_BOOL, 0} leave members out on purpose. */
 #if defined(__GNUC__)

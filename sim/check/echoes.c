@@ -8,7 +8,6 @@
 #include "check/lasting_faults.h"
 #include "check/operations.h"
 #include "check/pace.h"
-#include "check/stragglers.h"
 
 #include "observe/names.h"
 
@@ -157,7 +156,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
             }
             finding found = finding_at_end(for_node, e->record, e->since, text);
             pace_doubt(&self->pace, w, self->reader.component, e->since, end, &found);
-            stragglers_keep_worse(result, found);
+            finding_keep_worse(result, found);
         }
     }
     result->is_empty = !self->has_answer;

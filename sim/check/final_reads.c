@@ -362,7 +362,7 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
                                                        read, answer, text)
                                     : finding_at_end(end, answer.record, answer.at, text);
             operations_apply_unknown(&self->unknown, &found);
-            if (stragglers_keep_worse(result, found)) {
+            if (finding_keep_worse(result, found)) {
                 return;
             }
         }

@@ -633,7 +633,7 @@ static void judge_final_polls(void *state, const world *w, run_end end, finding 
                                          self->last[node].poll_began_at};
             finding found = stragglers_judge(self->stragglers, w, end, node, began, answer, text);
             operations_apply_unknown(&self->unknown, &found);
-            if (stragglers_keep_worse(result, found)) {
+            if (finding_keep_worse(result, found)) {
                 break;
             }
         }

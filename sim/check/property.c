@@ -35,6 +35,18 @@ void finding_interrupt(finding *f)
     f->is_interrupted = true;
 }
 
+bool finding_keep_worse(finding *result, finding found)
+{
+    bool is_violation = found.verdict == VERDICT_VIOLATED;
+    if (is_violation || result->verdict == VERDICT_HOLDS) {
+        finding_clear(result);
+        *result = found;
+    } else {
+        finding_clear(&found);
+    }
+    return is_violation;
+}
+
 run_end end_of_status(run_status status)
 {
     return (run_end){.settled = status == RUN_DONE || status == RUN_SHORT,

@@ -45,6 +45,9 @@ typedef struct finding {
 void finding_clear(finding *f);
 /* Replaces the finding by that of a check which an interrupt has ended. */
 void finding_interrupt(finding *f);
+/* An inconclusive case must not hide a violation in another one. Takes `found`, and keeps it unless
+ * `result` is as bad already. Returns true if it is a violation. */
+bool finding_keep_worse(finding *result, finding found);
 
 /* How the run ended; liveness properties need it. */
 typedef struct run_end {

@@ -164,18 +164,6 @@ finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint3
     return (finding){VERDICT_INCONCLUSIVE, answer.record, answer.at, g_string_free(reason, FALSE)};
 }
 
-bool stragglers_keep_worse(finding *result, finding found)
-{
-    bool is_violation = found.verdict == VERDICT_VIOLATED;
-    if (is_violation || result->verdict == VERDICT_HOLDS) {
-        finding_clear(result);
-        *result = found;
-    } else {
-        finding_clear(&found);
-    }
-    return is_violation;
-}
-
 finding stragglers_without_read(const stragglers *s, const world *w, run_end end,
                                 const char *reason)
 {

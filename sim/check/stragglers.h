@@ -39,9 +39,6 @@ void stragglers_acknowledge(stragglers *s, const record *r);
 finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
                          moment_of_run read, moment_of_run answer, GString *reason);
 
-/* An excused read must not hide a wrong one of another node. Takes `found`, and keeps it unless
- * `result` is as bad already. Returns true if it is a violation. */
-bool stragglers_keep_worse(finding *result, finding found);
 /* The finding about a run without a final read. If it was too short, this names a straggler. */
 finding stragglers_without_read(const stragglers *s, const world *w, run_end end,
                                 const char *reason);
