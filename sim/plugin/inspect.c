@@ -197,6 +197,15 @@ static bool inspect_entries(const report *r, const elf_file *e)
 
 /* ----------------------------------------------------------------------- symbols, relocations */
 
+/* `list` has a blank before and after each name. */
+static bool is_listed(const char *list, const char *name)
+{
+    char *word = g_strdup_printf(" %.80s ", name);
+    bool is = strstr(list, word) != NULL;
+    g_free(word);
+    return is;
+}
+
 /* For functions that a module cannot call: the one of dasim.h to use instead. */
 static const char *advice(const char *function)
 {
@@ -214,12 +223,10 @@ static const char *advice(const char *function)
         {" sqrt pow exp log log2 sin cos floor ceil ",
          ": calculate with integers, which are the same on every machine"},
     };
-    char *word = g_strdup_printf(" %.80s ", function);
     const char *words = "";
     for (size_t i = 0; i < G_N_ELEMENTS(table); i++) {
-        words = strstr(table[i].functions, word) ? table[i].words : words;
+        words = is_listed(table[i].functions, function) ? table[i].words : words;
     }
-    g_free(word);
     return words;
 }
 
@@ -242,8 +249,15 @@ static bool inspect_symbol(const report *r, const elf_file *e, uint64_t i)
         return reason == NULL || refuse(r, "the module needs %.80s: %s%s", name, reason,
                                         is_weak ? OMIT_WEAK_SYMBOLS : "");
     }
-    return INSTRUMENTED || i == 0 || *name == '\0' ||
-           refuse(r, "the module uses %.80s, but it may call only the functions of dasim.h%s", name,
+    if (INSTRUMENTED || i == 0 || *name == '\0') {
+        return true;
+    }
+    static const char in_module_library[] = /* module_memory.c and module_canary.c */
+        " memcpy memmove memset memcmp bcmp strlen wcslen __stack_chk_fail __stack_chk_guard ";
+    if (is_listed(in_module_library, name)) {
+        return refuse(r, "the module needs %.80s, but does not contain it; " USE_FLAGS, name);
+    }
+    return refuse(r, "the module uses %.80s, but it may call only the functions of dasim.h%s", name,
                   advice(name));
 }
 

@@ -12,6 +12,8 @@ void *memmove(void *to, const void *from, size_t size);
 void *memset(void *to, int byte, size_t size);
 int memcmp(const void *a, const void *b, size_t size);
 int bcmp(const void *a, const void *b, size_t size);
+size_t strlen(const char *text);
+size_t wcslen(const wchar_t *text);
 
 typedef uint64_t __attribute__((may_alias, aligned(1))) word;
 
@@ -86,4 +88,24 @@ __attribute__((visibility("hidden"))) int memcmp(const void *a, const void *b, s
 __attribute__((visibility("hidden"))) int bcmp(const void *a, const void *b, size_t size)
 {
     return memcmp(a, b, size);
+}
+
+/* Compilers replace a loop that searches the first 0 by a call to one of these two. They are weak
+ * because a module can have its own. */
+__attribute__((visibility("hidden"), weak)) size_t strlen(const char *text)
+{
+    size_t length = 0;
+    while (text[length] != 0) {
+        length++;
+    }
+    return length;
+}
+
+__attribute__((visibility("hidden"), weak)) size_t wcslen(const wchar_t *text)
+{
+    size_t length = 0;
+    while (text[length] != 0) {
+        length++;
+    }
+    return length;
 }
