@@ -244,22 +244,40 @@ static bool has_whole_list(dasim_node *self, const dasim_message *m, uint32_t in
                   m->name, list->used, length, size, sent, plural_s(sent), list->name);
 }
 
+/* `length`: how many values of the field are in use. */
+static bool refuse_unset(dasim_node *self, const dasim_message *m, const dasim_field *f,
+                         uint32_t index, uint64_t length)
+{
+    if (index >= length) {
+        return misuse(self,
+                      "it sent %s with %s = %" PRIu64 ", but has not set %s[%" PRIu32
+                      "]; unused values must be 0",
+                      m->name, f->used, length, f->name, index);
+    }
+    return f->used || length > 1
+               ? misuse(self, "it sent %s, but has not set %s[%" PRIu32 "]", m->name, f->name,
+                        index)
+               : misuse(self, "it sent %s, but has not set the field %s", m->name, f->name);
+}
+
 /* Only `dasim verify` takes the time for this. */
 COLD static bool has_set_fields(dasim_node *self, const dasim_message *m, const unsigned char *body,
                                 size_t size)
 {
     const world *w = handler_of(self)->world;
+    const uint32_t nodes = w->node_count, resources = w->config.resources;
     for (uint32_t i = 0; m->fields && m->fields[i].name; i++) {
         const dasim_field *f = &m->fields[i];
         if (f->used && !has_whole_list(self, m, i, body, size, false)) {
             return false;
         }
         uint32_t bytes = field_type_size(f->type), stride = f->stride ? f->stride : bytes;
-        uint64_t at = field_offset(m->fields, i, w->node_count, w->config.resources);
-        for (uint32_t left = field_count(f, w->node_count, w->config.resources);
-             left > 0 && at + bytes <= size; left--, at += stride) {
+        uint64_t at = field_offset(m->fields, i, nodes, resources);
+        const uint32_t count = field_count(f, nodes, resources);
+        for (uint32_t k = 0; k < count && at + bytes <= size; k++, at += stride) {
             if (is_unset(f->type, body + at)) {
-                return misuse(self, "it sent %s, but has not set the field %s", m->name, f->name);
+                return refuse_unset(self, m, f, k,
+                                    field_length(body, size, m->fields, i, nodes, resources));
             }
         }
     }
