@@ -218,7 +218,7 @@ static int find_global(lua_State *L)
         }
         if (is_called && hint[0] == '\0') {
             fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",
-                    quote(name, lua_rawlen(L, 2), found), PLUGIN_PATH_HINT);
+                    quote(name, lua_rawlen(L, 2), found), hint_for_own_module());
         }
     } else if (hint[0] == '\0' && is_in_capitals(name)) {
         g_strlcpy(hint,

@@ -1,5 +1,7 @@
 #include "script/hints.h"
 
+#include "script/script.h"
+
 #include <glib.h>
 #include <string.h>
 
@@ -56,4 +58,10 @@ const char *refusal_of_name(const char *file)
         return "this is a results database, not a scenario; use dasim report";
     }
     return NULL;
+}
+
+const char *hint_for_own_module(void)
+{
+    return script_is_untrusted() ? "With --untrusted, only the modules of dasim itself can run"
+                                 : PLUGIN_PATH_HINT;
 }

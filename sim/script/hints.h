@@ -21,4 +21,7 @@ bool has_source_extension(const char *file);
  * NULL. */
 const char *refusal_of_name(const char *file);
 
+/* The last sentence of the message about an unknown algorithm or service. */
+const char *hint_for_own_module(void);
+
 #endif

@@ -5,6 +5,7 @@
 #include "sandbox/sandbox.h"
 #include "script/algorithm.h"
 #include "script/external.h"
+#include "script/hints.h"
 #include "script/script.h"
 #include "text/nearest.h"
 
@@ -281,7 +282,8 @@ G_GNUC_NORETURN static void fail_unknown(lua_State *L, const char *service, cons
     suggest_in_service(L, service, name, hint);
     quote(name, strlen(name), found);
     fail_at(L, line_of_caller(L), "unknown algorithm %s.%.*s%s %s", service, (int)strlen(found) - 2,
-            found + 1, hint[0] ? hint : "; dasim list shows all algorithms.", PLUGIN_PATH_HINT);
+            found + 1, hint[0] ? hint : "; dasim list shows all algorithms.",
+            hint_for_own_module());
 }
 
 static const dasim_algorithm *load(lua_State *L, const char *service, const char *name)
