@@ -35,13 +35,13 @@ static void append_missing_target(GString *text, const missed_fault *missed)
 /* Why did an action change nothing that needs a node in another state? */
 static const char *wrong_state(action_kind kind)
 {
-    return kind == ACTION_RECOVER     ? ": the node was up already"
-           : kind == ACTION_RESUME    ? ": the node was not paused"
-           : kind == ACTION_REQUEST   ? ": the node of the request was down"
-           : kind == ACTION_MEND      ? ": the link to mend was not cut in this direction"
-           : kind == ACTION_CUT       ? ": the link was cut already"
-           : kind == ACTION_HEAL      ? ": there was no partition, and no link was cut"
-           : kind == ACTION_SLOW      ? ": the node was not slow"
+    return kind == ACTION_RECOVER   ? ": the node was up already"
+           : kind == ACTION_RESUME  ? ": the node was not paused"
+           : kind == ACTION_REQUEST ? ": the node of the request was down"
+           : kind == ACTION_MEND    ? ": there was no cut in this direction; heal() ends partitions"
+           : kind == ACTION_CUT     ? ": the link was cut already"
+           : kind == ACTION_HEAL    ? ": there was no partition, and no link was cut"
+           : kind == ACTION_SLOW    ? ": the node was not slow"
            : kind == ACTION_PARTITION ? ": all nodes were in one group"
            : kind == ACTION_PAUSE     ? ": the node was down, or paused already"
                                       : ": the node was down already";

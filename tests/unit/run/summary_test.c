@@ -565,7 +565,9 @@ Test (summary, a_fault_of_a_link_that_does_not_exist_is_named) {
 
 Test (summary, faults_without_an_effect_have_their_true_reason) {
     summary_has(LOCK("faults = { at('1ms', mend(0, 2)) }"),
-                DID_NOT "the link to mend was not cut in this direction\n");
+                DID_NOT "there was no cut in this direction; heal() ends partitions\n");
+    summary_has(LOCK("faults = { at('1ms', partition({ 0 })), at('2ms', mend(0, 2)) }"),
+                "heal() ends partitions\n");
     summary_has(LOCK("faults = { every('1h', pause(1)) }"),
                 DID_NOT "the workload ended before it, at 8.00 ms\n");
     summary_has(LOCK("faults = { at(0, crash(1, { after_sends = 5 })), at('1ms', crash(1)) }"),
