@@ -11,6 +11,13 @@
 void world_node_backlogs(const world *w, map *lengths);
 void world_link_backlogs(const world *w, map *lengths);
 
+/* The queue in which most messages wait now, with a key as above; of equal ones, the lowest key. */
+typedef struct fullest_queue {
+    uint64_t key, messages;
+} fullest_queue;
+fullest_queue world_fullest_node(const world *w);
+fullest_queue world_fullest_link(const world *w);
+
 /* Have messages passed a limited rate, and did all of them have 0 bytes, including the header? */
 bool world_rates_had_no_bytes(const world *w);
 

@@ -95,6 +95,34 @@ void world_link_backlogs(const world *w, map *lengths)
     map_each(&w->transmitters, note_backlog, &(backlog_search){w, lengths});
 }
 
+typedef struct fullest_search {
+    const world *w;
+    fullest_queue fullest;
+} fullest_search;
+
+static void count_waiting(void *context, uint64_t key, int64_t unused)
+{
+    (void)unused;
+    fullest_search *s = context;
+    const transmitter *t = map_find(&s->w->transmitters, key);
+    uint64_t messages = 0;
+    for (uint32_t i = t->first; i != t->end; i++) {
+        const waiting_message *message = map_find(&s->w->waiting, waiting_key(t, i));
+        messages += message->begins > s->w->g.now;
+    }
+    if (messages > s->fullest.messages ||
+        (messages == s->fullest.messages && key < s->fullest.key)) {
+        s->fullest = (fullest_queue){key, messages};
+    }
+}
+
+fullest_queue world_fullest_link(const world *w)
+{
+    fullest_search search = {w, {0}};
+    map_each(&w->transmitters, count_waiting, &search);
+    return search.fullest;
+}
+
 typedef struct byte_search {
     const world *w;
     bool has_found;

@@ -130,6 +130,22 @@ void world_node_backlogs(const world *w, map *lengths)
     }
 }
 
+fullest_queue world_fullest_node(const world *w)
+{
+    fullest_queue fullest = {0};
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        uint64_t messages = 0;
+        uint32_t slot = first_waiting(w, core_of(w, node));
+        for (; slot != SLAB_NONE; slot = event_at(w, slot)->next) {
+            messages += is_message(event_at(w, slot));
+        }
+        if (messages > fullest.messages) {
+            fullest = (fullest_queue){node, messages};
+        }
+    }
+    return fullest;
+}
+
 void wait_put(world *w, core *c, uint32_t slot)
 {
     event_at(w, slot)->next = SLAB_NONE;

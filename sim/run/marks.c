@@ -121,7 +121,7 @@ static void look_at_queue(void *context, uint64_t key, int64_t unused)
     }
 }
 
-static char *queue_name(queue_kind kind, uint64_t key)
+char *queue_name(queue_kind kind, uint64_t key)
 {
     const uint32_t from = (uint32_t)(key >> 32), to = (uint32_t)key;
     if (kind == QUEUE_OF_NODE) {

@@ -37,4 +37,7 @@ bool marks_show_slow_message(const marks *m, const world *w, int64_t settle);
  * freed. NULL: there is none. The marks do not show whether it has levelled off at the end. */
 char *marks_growing_queue(const marks *m, int64_t settle);
 
+/* For example "the queue of node 2", to be freed. `key`: see kernel/backlogs.h. */
+char *queue_name(queue_kind kind, uint64_t key);
+
 #endif

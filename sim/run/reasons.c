@@ -2,8 +2,10 @@
 
 #include "base/duration.h"
 #include "base/plural.h"
+#include "kernel/backlogs.h"
 #include "kernel/short_timers.h"
 #include "observe/names.h"
+#include "run/marks.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -38,6 +40,23 @@ char *stuck_words(const session *s)
 
 #define ROUTES_MULTIPLY "each link of a route can duplicate the duplicates again"
 
+/* Names the queue that contains most of the pending events; NULL: there is none. */
+static char *full_queue_words(const world *w, uint64_t pending)
+{
+    const fullest_queue node = world_fullest_node(w), link = world_fullest_link(w);
+    const bool is_node = node.messages >= link.messages;
+    if (MAX(node.messages, link.messages) <= pending / 2) {
+        return NULL;
+    }
+    char *name =
+        is_node ? queue_name(QUEUE_OF_NODE, node.key) : queue_name(QUEUE_OF_LINK, link.key);
+    const bool is_paused = is_node && world_is_paused(w, (uint32_t)node.key);
+    char *words =
+        g_strdup_printf("most messages wait in %s%s", name, is_paused ? ", which is paused" : "");
+    g_free(name);
+    return words;
+}
+
 /* Typical first mistakes: every message causes several others, or a timer has no time. */
 char *flood_words(const session *s)
 {
@@ -56,10 +75,14 @@ char *flood_words(const session *s)
     bool by_routes = world_route_links(s->world) > 1 && world_duplicate(s->world, f.component, 0);
     const char *hint = by_timer ? "the last handler was on_timer: is the time of a timer too short?"
                                 : "does a node answer each of them with several others?";
-    return g_strdup_printf("stopped because of a flood: %" PRIu64
-                           " %s messages of %s are in flight; %s%s",
-                           f.messages, a->messages[f.type].name, a->name,
-                           by_routes ? ROUTES_MULTIPLY "; otherwise, " : "", hint);
+    char *queue = by_routes ? NULL : full_queue_words(s->world, f.pending);
+    char *words =
+        g_strdup_printf("stopped because of a flood: %" PRIu64
+                        " %s messages of %s are in flight; %s%s",
+                        f.messages, a->messages[f.type].name, a->name,
+                        by_routes ? ROUTES_MULTIPLY "; otherwise, " : "", queue ? queue : hint);
+    g_free(queue);
+    return words;
 }
 
 /* What has failed, and where. */

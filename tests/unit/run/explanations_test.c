@@ -162,6 +162,35 @@ Test (explanations, many_messages_that_are_not_delivered_at_the_end_are_counted)
                  false);
 }
 
+/* A timer sends long messages from node 0 to node 1. With little memory, few are a flood. */
+static void expect_flood(const char *keys, const char *words)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'p', "
+        "messages = { M = { 'm', l = list(2000, 0) } }, on_message = { M = function() end }, "
+        "on_boot = function(me) if me.id == 0 then me:arm('t', '1ms') end end, "
+        "on_timer = { t = function(me) me:arm('t', '1ms'); me:send(1, 'M') end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '10s', %s }",
+        keys);
+    outcome o = perform(text, 1, &(run_options){.memory = 1 << 24});
+    GString *json = g_string_new(NULL);
+    result_append_json(o.scenario, o.result, json);
+    cr_expect(strstr(json->str, words), "%s\n%s", words, json->str);
+    g_string_free(json, TRUE);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (explanations, a_flood_names_the_queue_in_which_most_messages_wait) {
+    expect_flood("faults = { at('1ms', pause(1)) }",
+                 "in flight; most messages wait in the queue of node 1, which is paused\"");
+    expect_flood("faults = { at('1ms', slow(1, '1s')) }", "wait in the queue of node 1\"");
+    expect_flood("links = { bandwidth = '1kB/s' }", "queue of the link from node 0 to node 1");
+    expect_flood("links = { uplink = '1kB/s' }", "queue of the uplink of node 0");
+    expect_flood("links = { downlink = '1kB/s' }", "queue of the downlink of node 1");
+    expect_flood("links = { latency = '5s' }", "is the time of a timer too short?");
+}
+
 #define LONG_ROUTE "nodes = 200, topology = line(), routing = 'shortest', events = 30000"
 
 Test (explanations, a_limit_of_events_names_copies_that_multiply_on_a_route) {
