@@ -3,6 +3,7 @@
 #include "base/access_tags.h"
 #include "base/map.h"
 #include "base/service.h"
+#include "check/pace.h"
 
 /* ------------------------------------------------------------------------------- collecting */
 
@@ -11,6 +12,7 @@ void *memory_history_make(const property *p, const world *w)
     memory_history *h = g_new0(memory_history, 1);
     h->component = property_component(world_config_of(w), p);
     h->objects = world_config_of(w)->resources;
+    h->is_below = has_upper_client(w, h->component);
     h->accesses = g_array_new(FALSE, FALSE, sizeof(memory_access));
     h->clients = g_array_new(FALSE, TRUE, sizeof(memory_client));
     h->by_tag = map_new();
@@ -115,9 +117,10 @@ static void on_request(memory_history *h, const record *r, const dasim_access *a
                        .done = MEMORY_NEVER,
                        .past = call.past};
     if (a.shares_tag && h->clash == NULL) {
+        const char *advice = ": above 1000000 if they belong to one client";
         h->clash = g_strdup_printf("two pending accesses of node %" PRIu32 " have the tag %" PRIu32
-                                   ", so an answer can belong to either; give each its own tag",
-                                   r->node, access->tag);
+                                   ", so an answer can belong to either; give each its own tag%s",
+                                   r->node, access->tag, h->is_below ? advice : "");
     }
     client_at(h, group)->has_others |= a.client != group;
     h->pasts += instant_past_size(a.past);

@@ -13,6 +13,11 @@
  * they overlap (base/access_tags.h). Within a group, an access that has ended before the call of
  * another one comes first.
  *
+ * If a component makes the accesses, its tags can stand for independent clients, or for the
+ * accesses of one program. Not even causes show which: a queue begins the access of one client when
+ * that of another one ends. So the verdict is inconclusive if it depends on this. A component says
+ * that it is one client by the tags of a group: 0, and those above REQUEST_TAG.
+ *
  * An access is given up if its node crashes or if the answer is WRITE_UNCERTAIN. If an access was
  * given up or never completed, it may have taken effect at any time after its request, or never:
  * such a write is used if it helps to explain a read, and such a read means nothing. Indications
@@ -64,6 +69,7 @@ typedef struct memory_client {
 
 typedef struct memory_history {
     uint32_t component, objects;
+    bool is_below;    /* another component makes the accesses */
     GArray *accesses; /* memory_access, in the order of their requests */
     GArray *clients;  /* memory_client, by ID */
     map *by_tag;      /* node and tag -> ID of the first client */

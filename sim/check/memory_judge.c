@@ -5,6 +5,7 @@
  */
 #include "check/memory_order.h"
 
+#include "base/access_tags.h"
 #include "check/lock_history.h"
 
 #include <stdlib.h>
@@ -443,7 +444,7 @@ static void find_early_violation(const memory_history *h, const world *w, memory
     *result = is_earlier ? early : *result;
 }
 
-void memory_history_decide(const memory_history *h, const world *w, memory_model model,
+static void decide_or_stop(const memory_history *h, const world *w, memory_model model,
                            uint64_t effort, finding *result)
 {
     decide(h, w, model, effort, result);
@@ -454,5 +455,91 @@ void memory_history_decide(const memory_history *h, const world *w, memory_model
         }
         result->is_interrupted = true; /* a violation is certain, but need not be the earliest */
         world_begin_check(w);          /* so the caller keeps the result */
+    }
+}
+
+/* ------------------------------------------------------------------ the tags of a component */
+
+static bool has_node_with_several_groups(const memory_history *h)
+{
+    map *groups = map_new(); /* node -> group */
+    bool has = false;
+    for (guint i = 0; i < h->accesses->len && !has; i++) {
+        const memory_access *a = &g_array_index(h->accesses, memory_access, i);
+        int64_t group;
+        has = map_get(groups, a->node, &group) && group != a->group;
+        map_put(groups, a->node, a->group);
+    }
+    map_free(groups);
+    return has;
+}
+
+/* The same history with one group for each node. Each client makes the search slower, so an access
+ * continues the client that was used least recently, if that one is free. Free both arrays. */
+static memory_history grouped_by_node(const memory_history *h, uint32_t nodes)
+{
+    memory_history copy = *h;
+    copy.accesses = g_array_new(FALSE, FALSE, sizeof(memory_access));
+    copy.clients = g_array_new(FALSE, TRUE, sizeof(memory_client));
+    g_array_append_vals(copy.accesses, h->accesses->data, h->accesses->len);
+    GQueue *last = g_new0(GQueue, nodes); /* the last completed access of each client */
+    map *groups = map_new();              /* node -> group */
+    for (guint i = 0; i < copy.accesses->len; i++) {
+        memory_access *a = &g_array_index(copy.accesses, memory_access, i);
+        const memory_access *oldest = g_queue_peek_head(&last[a->node]);
+        const bool is_free = oldest && oldest->done < a->asked;
+        int64_t group = a->client = is_free ? oldest->client : copy.clients->len;
+        g_array_set_size(copy.clients, copy.clients->len + !is_free);
+        map_get(groups, a->node, &group);
+        map_put(groups, a->node, group);
+        a->group = (uint32_t)group;
+        g_array_index(copy.clients, memory_client, a->group).has_others |= a->client != a->group;
+        if (a->done != MEMORY_NEVER) {
+            if (is_free) {
+                g_queue_pop_head(&last[a->node]);
+            }
+            g_queue_push_tail(&last[a->node], a);
+        }
+    }
+    for (uint32_t i = 0; i < nodes; i++) {
+        while (g_queue_pop_head(&last[i])) {
+        }
+    }
+    g_free(last);
+    map_free(groups);
+    return copy;
+}
+
+/* An order that is right if each node is one client is also right for any other clients. */
+void memory_history_decide(const memory_history *h, const world *w, memory_model model,
+                           uint64_t effort, finding *result)
+{
+    if (model == MEMORY_LINEARIZABLE || !h->is_below || !has_node_with_several_groups(h)) {
+        decide_or_stop(h, w, model, effort, result);
+        return;
+    }
+    memory_history by_node = grouped_by_node(h, world_nodes(w));
+    decide(&by_node, w, model, effort, result);
+    g_array_free(by_node.accesses, TRUE);
+    g_array_free(by_node.clients, TRUE);
+    if (result->verdict == VERDICT_HOLDS) {
+        return;
+    }
+    finding by_tag;
+    decide_or_stop(h, w, model, effort, &by_tag);
+    if (by_tag.verdict == VERDICT_VIOLATED || by_tag.is_interrupted) {
+        finding_clear(result);
+        *result = by_tag;
+        return;
+    }
+    finding_clear(&by_tag);
+    if (result->verdict == VERDICT_VIOLATED) {
+        g_free(result->reason);
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = g_strdup_printf(
+            "it is violated if the component above the memory is one client on each node, but its "
+            "tags can also stand for independent clients; for one client, use only the tag 0 and "
+            "tags above %d",
+            REQUEST_TAG);
     }
 }
