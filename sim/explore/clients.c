@@ -106,10 +106,19 @@ static GArray *new_actions(void)
 
 /* ------------------------------------------------------------------------------- lock_clients */
 
+/* The only resource of the clients, if fault_of() accepts them. */
+static uint32_t resource_of(const lock_clients_config *c)
+{
+    return c->pick == PICK_FIXED ? c->resource : 0;
+}
+
 static const char *fault_of(const scenario *s, const lock_clients_config *c)
 {
-    if (s->world.resources > 1 || c->together > 1) {
+    if ((s->world.resources > 1 && c->pick != PICK_FIXED) || c->together > 1) {
         return "its `lock_clients` use more than one resource; use processes";
+    }
+    if (resource_of(c) >= CLIENT_RESOURCES_MAX) {
+        return "its `lock_clients` use a resource with a number above 31";
     }
     return c->isolated ? "its clients are `isolated`" : NULL;
 }
@@ -118,7 +127,7 @@ static const char *fault_of(const scenario *s, const lock_clients_config *c)
 static GArray *entry_actions(const world *w, const lock_clients_config *c)
 {
     GArray *actions = new_actions();
-    client_action a = lock_action(w, 0, false, bounds_of(&c->think), "think");
+    client_action a = lock_action(w, resource_of(c), false, bounds_of(&c->think), "think");
     if (c->shared < UINT64_MAX) {
         g_array_append_val(actions, a);
     }
@@ -127,7 +136,7 @@ static GArray *entry_actions(const world *w, const lock_clients_config *c)
         a.is_other = actions->len > 0;
         g_array_append_val(actions, a);
     }
-    a = lock_action(w, 0, true, bounds_of(&c->hold), "hold");
+    a = lock_action(w, resource_of(c), true, bounds_of(&c->hold), "hold");
     return g_array_append_val(actions, a);
 }
 
