@@ -2,6 +2,7 @@
 #include "cli/explore.h"
 
 #include "base/plural.h"
+#include "observe/stack_name.h"
 #include "base/duration.h"
 #include "explore/hidden_races.h"
 #include "explore/judge.h"
@@ -250,6 +251,35 @@ static void append_unchecked(const exploration *x, GString *text)
     }
 }
 
+/* Has the search a line about this property of the component? */
+static bool is_reported(const exploration *x, const property *p, uint32_t component)
+{
+    return (explore_decides(x, p) || g_ptr_array_find(x->expected, p, NULL)) &&
+           (p == &nodes_agree || property_component(&x->config, p) == component);
+}
+
+/* Only promises to clients are expected to hold. Without these lines, the search would seem to
+ * cover every component of a stack. */
+static void append_lower_promises(const exploration *x, GString *text)
+{
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        const dasim_algorithm *a = x->config.stack[i].algorithm;
+        GString *words = g_string_new(NULL);
+        for (const char *const *name = a->promises; name && *name; name++) {
+            const property *p = property_find(*name);
+            if (p && !world_is_heard(x->world, i) && !is_reported(x, p, i)) {
+                g_string_append_printf(words, "%s%s", words->len > 0 ? ", " : "", *name);
+            }
+        }
+        if (words->len > 0) {
+            g_string_append_printf(words, " of %s", stack_component_name(&x->config, i).text);
+            append_line("  not checked             ", words->str,
+                        ", which is below another component", text);
+        }
+        g_string_free(words, TRUE);
+    }
+}
+
 /* A run also has verdicts for properties that nothing promises or expects. Without these lines, the
  * search would seem to have found no violation of them. */
 static void append_without_expectation(const exploration *x, GString *text)
@@ -402,6 +432,7 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     append_verdicts(x, text);
     append_unchecked(x, text);
     if (!r->steps) {
+        append_lower_promises(x, text);
         append_without_expectation(x, text);
         append_given_up(x, text);
     }

@@ -792,6 +792,19 @@ static void put_command(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* Can a promise make a violation of this run an error? Only promises to clients count. */
+static bool can_be_promised(const scenario *s, const run_result *r)
+{
+    bool can = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        const uint32_t component = property_component(&s->world, v->property);
+        can |= v->finding.verdict == VERDICT_VIOLATED && !is_in_expect(s, v->property) &&
+               (component == STACK_MAX || world_is_heard(r->world, component));
+    }
+    return can;
+}
+
 static void put_end(page *p, const scenario *s, const run_result *r)
 {
     char words[33];
@@ -812,11 +825,14 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     put_remarks(p, s, r);
     if (r->exit_status == 0 && expects_nothing(s, r->verdicts)) {
         put_label(p, "exit status 0");
-        put_wrapped_as(
-            p, YELLOW,
+        char *advice = g_strconcat(
             "a violation is an error only if the property is expected to hold: name it in "
-            "`expect` of the scenario, or in `promises` of the algorithm",
-            LABEL_WIDTH + 2);
+            "`expect` of the scenario",
+            can_be_promised(s, r) ? ", or in `promises` of the algorithm"
+                                  : "; the promises of a component below another one do not count",
+            NULL);
+        put_wrapped_as(p, YELLOW, advice, LABEL_WIDTH + 2);
+        g_free(advice);
         g_string_append_c(p->text, '\n');
     }
     put_label(p, "digest");

@@ -1,9 +1,10 @@
 -- A search sees the accesses of a component to the memory below it.
 -- explore | 1 | linearizable +violated
 -- explore --set value=0 | 0 | linearizable +holds in all runs
+-- explore --set expects=false | 0 | not checked +linearizable of constant, which is below another
 local value = param("value", 5)
 local constant = algorithm {
-  name = "constant", provides = "memory",
+  name = "constant", provides = "memory", promises = { "linearizable" },
   on_request = {
     READ = function(me, m)
       me:indicate("READ_DONE", { object = m.object, tag = m.tag, value = value })
@@ -19,5 +20,6 @@ local reader = algorithm {
 }
 return scenario {
   nodes = 2, duration = "1s", run = reader { memory = constant {} },
-  faults = { at("1ms", request(0, "GO")) }, expect = { linearizable = "holds" },
+  faults = { at("1ms", request(0, "GO")) },
+  expect = param("expects", true) and { linearizable = "holds" } or nil,
 }

@@ -823,6 +823,20 @@ Test (summary, a_violation_that_nobody_expects_is_explained) {
         "exit status 0           a violation is an error only if the property is expected");
 }
 
+Test (summary, does_not_advise_a_promise_for_a_component_below_another_one) {
+    summary_has(
+        "local m = algorithm { name = 'm', provides = 'memory', promises = { 'linearizable' },\n"
+        "on_request = { WRITE = function() end,\n"
+        "READ = function(me) me:indicate('READ_DONE', { value = 5 }) end } }\n"
+        "local function skip() end\n"
+        "local a = algorithm { name = 'a', uses = { 'memory' }, requests = { GO = {} },\n"
+        "on_request = { GO = function(me) me:request('memory', 'READ', {}) end },\n"
+        "on_indication = { READ_DONE = skip, WRITE_DONE = skip, WRITE_UNCERTAIN = skip } }\n"
+        "return scenario { nodes = 1, run = a { memory = m {} }, duration = '1s',\n"
+        "faults = { at('1ms', request(0, 'GO')) } }",
+        "of the scenario; the promises of a component below");
+}
+
 #define SERVER                                                                                     \
     "local s = algorithm { name = 's', provides = 'web', requests = { GET = {} },\n"               \
     "indications = { PAGE = {} }, answers = { GET = 'PAGE' }, messages = { ASK = '?', SAY = '!' "  \
