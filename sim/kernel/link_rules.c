@@ -222,12 +222,67 @@ static void apply_and_keep(world *w, const quality_change *c)
     apply(w, c);
 }
 
+/* The links that are in the bad state before a change of their `burst` begins or ends. */
+typedef struct bad_links {
+    world *w;
+    map bursts; /* pair -> link_burst */
+    bool change_ends;
+} bad_links;
+
+static void note_bad_link(void *context, uint64_t key, int64_t unused)
+{
+    (void)unused;
+    bad_links *b = context;
+    const pair_state *pair = map_find(&b->w->pairs, key);
+    if (pair && pair->in_burst) {
+        *(link_burst *)map_at(&b->bursts, key) =
+            world_quality(b->w, (uint32_t)(key >> 32), (uint32_t)key)->burst;
+    }
+}
+
+static bad_links find_bad_links(world *w, const quality_change *c, bool ends)
+{
+    bad_links b = {.w = w, .change_ends = ends};
+    map_init(&b.bursts, sizeof(link_burst));
+    if (!(c->mask & LINK_BIT(LINK_BURST))) {
+        return b;
+    }
+    if (c->from != NOBODY && c->to != NOBODY) {
+        note_bad_link(&b, pair_key(c->from, c->to), 0);
+    } else {
+        map_each(&w->pairs, note_bad_link, &b);
+    }
+    return b;
+}
+
+/* A bad state outlasts neither a time without bursts, nor the `burst` of a change that ends. */
+static void leave_burst(void *context, uint64_t key, int64_t unused)
+{
+    (void)unused;
+    const bad_links *b = context;
+    const link_burst *before = map_find(&b->bursts, key);
+    const link_burst *now = &world_quality(b->w, (uint32_t)(key >> 32), (uint32_t)key)->burst;
+    pair_state *pair = map_find(&b->w->pairs, key);
+    pair->in_burst =
+        before->enter > 0 && !(b->change_ends && memcmp(before, now, sizeof *now) != 0);
+}
+
+/* After the change. Frees `b`. */
+static void leave_bursts(bad_links *b)
+{
+    map_each(&b->bursts, leave_burst, b);
+    map_clear(&b->bursts);
+}
+
 void world_begin_quality(world *w, uint32_t id, uint32_t from, uint32_t to, uint32_t mask,
                          const link_quality *changes)
 {
     ALWAYS(is_pattern(w, from) && is_pattern(w, to));
     /* A copy, because `changes` may point into the rules, which move. */
-    apply_and_keep(w, &(quality_change){from, to, mask, id, *changes});
+    const quality_change c = {from, to, mask, id, *changes};
+    bad_links bad = find_bad_links(w, &c, false);
+    apply_and_keep(w, &c);
+    leave_bursts(&bad);
     if (mask & LINK_BIT(LINK_FIFO)) {
         wait_forget_refused(w);
     }
@@ -279,6 +334,7 @@ void world_end_quality(world *w, uint32_t id)
     }
     ALWAYS(id != 0 && ended < h->change_count);
     const quality_change c = h->changes[ended];
+    bad_links bad = find_bad_links(w, &c, true);
     remove_changes(h, ended, 1);
     rules_reserve(w, h->rule_count);
     w->quality_count = h->rule_count;
@@ -294,6 +350,7 @@ void world_end_quality(world *w, uint32_t id)
     } else {
         h->rule_count = 0;
     }
+    leave_bursts(&bad);
     if (c.mask & LINK_BIT(LINK_FIFO)) {
         wait_forget_refused(w);
     }

@@ -43,6 +43,19 @@ Test (network_faults, a_change_of_links_ends_and_leaves_the_others) {
     expect_losses(LOSE("1ms", "from = 1, to = 2") LOSE("5ms", "to = 2, lasts = '30ms'"), 9 + 2);
 }
 
+#define BURST(at, enter, options)                                                                  \
+    "at('" at "', set_links({ burst = { enter = '" enter                                           \
+    "', leave = 0, loss = '100%' } }, { " options " })),"
+
+Test (network_faults, a_bad_state_ends_with_its_burst) {
+    expect_losses(BURST("5ms", "100%", "lasts = '10ms'") BURST("16ms", "1ppm", ""), 12);
+    expect_losses(BURST("1ms", "1ppm", "") BURST("5ms", "100%", "from = 1, to = 2, lasts = '10ms'"),
+                  1);
+    expect_losses(BURST("5ms", "100%", "") BURST("15ms", "0%", "") BURST("16ms", "1ppm", ""), 12);
+    /* The links always have a burst, and the change that ends has no effect on them any more. */
+    expect_losses(BURST("5ms", "100%", "lasts = '20ms'") BURST("15ms", "1ppm", ""), 60);
+}
+
 Test (network_faults, the_groups_of_a_partition_can_have_roles_and_random_nodes) {
     expect_losses("at('45ms', partition({ leader() }))", 6);
     expect_losses("at('45ms', partition({ leader() }, { 0, 1, 2, 3 }))", 6);
