@@ -9,7 +9,9 @@
 local first, step, value = param("first", 1), param("step", 1), param("value", 0)
 local flags = algorithm {
   name = "flags", uses = { "memory" }, requests = { GO = {} },
-  on_request = { GO = function(me) me:request("memory", "WRITE", { object = me.id, value = 1 }) end },
+  on_request = {
+    GO = function(me) me:request("memory", "WRITE", { object = me.id, value = 1 }) end,
+  },
   on_indication = {
     WRITE_DONE = function(me)
       for i = 0, 1 do me:request("memory", "READ", { object = i, tag = first + i * step }) end
