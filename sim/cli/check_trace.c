@@ -2,6 +2,7 @@
 #include "cli/tracing.h"
 
 #include "run/summary.h"
+#include "script/invariants.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -124,6 +125,16 @@ static void withdraw_contradictions(checking *c)
 static bool is_incomplete(const export_end *end)
 {
     return end->digest[0] == '\0';
+}
+
+static void note_known_events(const checking *c)
+{
+    for (const property *const *p = properties_of(c); *p; p++) {
+        const export_verdict *then = recorded(c, (*p)->name);
+        if (then && then->verdict == VERDICT_VIOLATED) {
+            invariant_note_event(*p, then->record);
+        }
+    }
 }
 
 static void on_epilogue(void *context)
@@ -254,6 +265,7 @@ static int check(const arguments *a)
         return status;
     }
     load_scenario(&c, a);
+    note_known_events(&c);
     cli_confine(&(confinement){0});
     c.digest = digest_new();
     const export_about *about = native_about(c.trace);

@@ -7,6 +7,7 @@
 #include "explore/answers.h"
 #include "explore/lock_past.h"
 #include "observe/names.h"
+#include "script/invariants.h"
 #include "script/scenario.h"
 #include "text/escape.h"
 
@@ -55,7 +56,8 @@ struct property_judge {
     bool is_per_node;    /* ... nor of others */
     bool forgets;        /* all are about entries of a lock; then most of them can be forgotten, */
     map after;           /* and this is what then follows from a past and a fact */
-    bool has_instants;   /* a property needs_instants(); then `after` is for PAST_TIME */
+    bool has_invariants;
+    bool has_instants; /* a property needs_instants(); then `after` is for PAST_TIME */
 };
 
 static judged *at(const property_judge *j, uint32_t i)
@@ -118,6 +120,7 @@ static property_judge *judge_those(scenario *s, const GPtrArray *properties,
             g_array_append_val(j->all, new);
             j->commutes &=
                 !scenario_owns(new.property) && g_strcmp0(new.property->service, DASIM_MUTEX) != 0;
+            j->has_invariants |= scenario_is_invariant(new.property);
             j->is_per_node &= is_per_node(new.property);
             j->forgets &= new.property == &bounded_bypass || new.property == &no_deadlock;
         }
@@ -437,8 +440,8 @@ static unsigned char *known_of(const property_judge *j, uint32_t number, uint32_
 bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end)
 {
     guint i = 0;
-    while (i < j->all->len &&
-           (at(j, i)->reason || *known_of(j, number, i) & (is_end ? HOLDS_AT_END : HOLDS_SO_FAR))) {
+    while (i < j->all->len && (at(j, i)->reason || scenario_is_invariant(at(j, i)->property) ||
+                               *known_of(j, number, i) & (is_end ? HOLDS_AT_END : HOLDS_SO_FAR))) {
         i++;
     }
     return i < j->all->len;
@@ -534,6 +537,9 @@ static const property *first_false(property_judge *j, uint32_t number, bool is_e
             after = each->property == after ? NULL : after;
             continue;
         }
+        if (scenario_is_invariant(each->property)) {
+            continue;
+        }
         bool is_false = each->reason == NULL && is_violated(j, each, is_end);
         bool reads_nodes = needs_of(j, each).nodes;
         if (fails && take_error(j)) {
@@ -560,6 +566,32 @@ static const property *first_false(property_judge *j, uint32_t number, bool is_e
 const property *judge_state(property_judge *j, uint32_t number, bool is_end)
 {
     return first_false(j, number, is_end, NULL, NULL);
+}
+
+bool judge_has_invariants(const property_judge *j)
+{
+    return j && j->has_invariants;
+}
+
+const property *judge_invariants(property_judge *j, uint32_t number)
+{
+    if (!j->is_showing) { /* any past will do */
+        show_past(j, number);
+    }
+    scenario_set_phase(j->scenario, PHASE_CHECKS);
+    for (guint i = 0; i < j->all->len; i++) {
+        judged *each = at(j, i);
+        if (each->reason || !scenario_is_invariant(each->property)) {
+            continue;
+        }
+        /* Its check sees no steps, so it takes this state for the end of a run. */
+        if (is_violated(j, each, true)) {
+            hide(j); /* a check keeps its violation */
+            return each->property;
+        }
+        needs_of(j, each);
+    }
+    return NULL;
 }
 
 static judged *judged_of(const property_judge *j, const property *p)

@@ -42,6 +42,10 @@ bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end);
 /* The first property that is violated in a run to this state; NULL: none. The world contains the
  * nodes. `is_end`: nothing can happen any more. */
 const property *judge_state(property_judge *j, uint32_t number, bool is_end);
+/* The same for the properties with `at = "any"`, which judge_state() leaves out. They also count in
+ * states in which no run can end. */
+const property *judge_invariants(property_judge *j, uint32_t number);
+bool judge_has_invariants(const property_judge *j); /* `j` can be NULL */
 
 /* A property() that returns a record says that no rest of the run can undo its violation. That can
  * be wrong, and a run calls the function only at its end. The rest of a run can also undo the

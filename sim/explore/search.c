@@ -72,6 +72,17 @@ static bool must_begin_again(const search *x)
            (p && process_steps_must_begin_again(p));
 }
 
+static search_end check_invariants(search *x)
+{
+    if (!judge_has_invariants(x->options->judge)) {
+        return SEARCH_COMPLETE;
+    }
+    load_nodes(x);
+    x->steps.violated =
+        judge_invariants(x->options->judge, x->steps.row.numbers[row_past(&x->steps.row)]);
+    return x->steps.violated ? SEARCH_JUDGED : SEARCH_COMPLETE;
+}
+
 /* Is a property of the past violated in a run to this state? */
 static search_end judge_run(search *x, bool is_end)
 {
@@ -350,6 +361,7 @@ static void explore_state(search *x, uint32_t state, uint16_t waiting)
     }
     b->end =
         state_violation(x->options, x->steps.nodes, x->steps.channels, x->steps.row.numbers, x->n);
+    b->end = b->end == SEARCH_COMPLETE ? check_invariants(x) : b->end;
     b->end = b->end == SEARCH_COMPLETE && can_end ? judge_run_so_far(x, state) : b->end;
     b->violating = state;
     if (b->end != SEARCH_COMPLETE) {

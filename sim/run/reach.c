@@ -1,14 +1,9 @@
 #include "run/reach.h"
 
+#include "script/invariants.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
-
-enum {
-    /* Before a handler runs, before a node crashes. */
-    CHANGES = RECORDS(RECORD_BOOT) | RECORDS(RECORD_CRASH) | RECORDS(RECORD_RECEIVE) |
-              RECORDS(RECORD_TIMER) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION)
-};
 
 struct reach {
     scenario *scenario;
@@ -17,12 +12,13 @@ struct reach {
     guint left;      /* cases that are not reached */
     uint64_t record; /* the last that announced a change; 0: none since the cases were checked */
     bool has_begun;  /* there has been such a record */
+    bool has_invariants;
 };
 
 static void on_record(void *self, world *w, const record *r)
 {
     reach *x = self;
-    if (!(CHANGES & RECORDS(r->kind)) || x->left == 0) {
+    if (!(CHANGING_RECORDS & RECORDS(r->kind)) || (x->left == 0 && !x->has_invariants)) {
         return;
     }
     if (x->record == 0) {
@@ -53,6 +49,9 @@ static void on_post(void *self, world *w, uint64_t data)
             x->left--;
         }
     }
+    if (x->has_invariants) {
+        scenario_check_invariants(x->scenario, w);
+    }
     x->record = 0;
     if (scenario_callback_error(x->scenario)) {
         world_stop(w);
@@ -61,11 +60,13 @@ static void on_post(void *self, world *w, uint64_t data)
 
 reach *reach_new(scenario *s)
 {
-    if (s->cases->len == 0) {
+    const bool has_invariants = scenario_has_invariants(s);
+    if (s->cases->len == 0 && !has_invariants) {
         return NULL;
     }
     reach *r = g_new0(reach, 1);
     r->scenario = s;
+    r->has_invariants = has_invariants;
     r->cases = g_array_new(FALSE, TRUE, sizeof(reached_case));
     for (guint i = 0; i < s->cases->len; i++) {
         reached_case new = {.of = s->cases->pdata[i]};
@@ -96,6 +97,9 @@ const reached_case *reach_cases(const reach *r, uint32_t *count)
 
 char *reach_json(const reach *r)
 {
+    if (r->cases->len == 0) {
+        return NULL;
+    }
     GString *text = g_string_new("{");
     for (guint i = 0; i < r->cases->len; i++) {
         const reached_case *each = &g_array_index(r->cases, reached_case, i);

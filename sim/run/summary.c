@@ -723,7 +723,7 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
 {
     page p = {.text = g_string_new(NULL),
               .remarks = g_array_new(FALSE, FALSE, sizeof(export_remark))};
-    if (r->reach) {
+    if (r->reached) {
         put_cases(&p, r);
     }
     put_programs(&p, s, r);
@@ -841,7 +841,7 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
     put_scenario(&p, s, r);
     mark_false_verdicts(text, from);
     put_verdicts(&p, s, r);
-    if (r->reach) {
+    if (r->reached) {
         put_cases(&p, r);
     }
     if (r->notes && s->process_count > 0) {

@@ -3,6 +3,7 @@
  * change it only with act(). */
 #include "sandbox/sandbox.h"
 #include "script/data_search.h"
+#include "script/reach.h"
 #include "script/script.h"
 
 #include "observe/names.h"
@@ -205,9 +206,10 @@ static script *running(lua_State *L, const char *function)
                 "%s() works only during the run: call it in a function for on() or call()",
                 function);
     }
-    if (s->asked) {
+    if (s->asked && !(s->asked->is_invariant && g_str_equal(function, "state"))) {
         fail_at(L, line_of_caller(L),
-                "%s() cannot be called in reach, which depends only on run.nodes", function);
+                "%s() cannot be called in %s, which depends only on run.nodes", function,
+                s->asked->is_invariant ? "a property with at = \"any\"" : "reach");
     }
     if (s->running) {
         process_note_surprise(L, s->running);
@@ -300,7 +302,7 @@ static int make_state(lua_State *L)
         if (script_of(L)->is_judging) {
             run_reads_up(L, who);
         }
-        lua_pushboolean(L, world_is_up(w, who));
+        lua_pushboolean(L, is_seen_up(script_of(L), who));
         return 1;
     }
     if (found.fields == NULL) {
@@ -312,7 +314,7 @@ static int make_state(lua_State *L)
     const void *block = state_field_block(L, w, who, found);
     sandbox_charge(L, 1 + found.index);
     push_state(L, w, block, found.fields, found.index);
-    if (!found.is_stable && !world_is_up(w, who)) {
+    if (!found.is_stable && !is_seen_up(script_of(L), who)) {
         lua_pushnil(L);
     }
     return 1;

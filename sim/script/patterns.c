@@ -150,8 +150,7 @@ void pattern_take(lua_State *L, int index, const location *p, record_kind usual,
     const bool has_programs = source_mentions(&script_of(L)->text, "external");
     const char *advice = did_you_mean(text, words, hint);
     if (usual == RECORD_INDICATION && advice[0] == '\0') { /* `at` of a property */
-        advice = "; to check all states, describe the bad one as a case that no run may reach: "
-                 "reach = { [\"two leaders\"] = function(run) ... end }";
+        advice = "; to check all states, write at = \"any\"";
     } else if (usual != RECORD_INDICATION && has_programs) {
         advice = "; to select the lines of a program, write \"LINE\" and { type = \"NAME\" }";
     }

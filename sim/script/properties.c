@@ -12,10 +12,15 @@
  * happened that must not happen, which no rest of the run can change: violated. Without one, or if
  * the property is declared as `liveness`, something has not happened yet: inconclusive. So is a
  * run that ends within an event, because the function sees a state that no complete event leaves.
+ *
+ * With `at = "any"`, it is an invariant (invariants.h). In a run, run/reach.c says when an event
+ * has ended; in a search, each state is such an end; for a trace, see has_event_ended().
  */
 #include "sandbox/sandbox.h"
 #include "script/data_search.h"
 #include "script/history.h"
+#include "script/invariants.h"
+#include "script/reach.h"
 #include "script/script.h"
 
 #include "check/property.h"
@@ -35,7 +40,9 @@ typedef struct own_property {
     script *script;
     int line;     /* of the call of property() */
     int function; /* reference in Lua's registry */
-    bool has_at;
+    bool has_at, is_invariant;
+    struct own_check *check;   /* of an invariant: the present one; NULL: none */
+    uint64_t known_end;        /* see invariant_note_event() */
     pattern_plan at;           /* of the option `at`, if this is not the name of an operation */
     char operation[NAME_SIZE]; /* of the option `at`, if it is one; "" */
     bool is_measure, more_is_better;
@@ -51,6 +58,10 @@ typedef struct own_check {
     bool lacks_states;     /* the function needs states that the trace does not contain */
     bool has_changed_data; /* a call has changed data outside of the function */
     sandbox_stream random;
+    /* Of an invariant: */
+    script_case question;
+    uint64_t changed; /* the last of CHANGING_RECORDS; 0: none since the function was asked */
+    int64_t changed_at;
 } own_check;
 
 /* What the function has returned. */
@@ -119,10 +130,11 @@ static const char *reason_for_nothing(const own_check *c)
     if (!c->lacks_states && g_error_matches(s->failure, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT)) {
         return "the run ended too early to decide";
     }
-    return c->lacks_states                    ? "the trace does not contain the states of the nodes"
-           : s->failure                       ? "a function of the scenario failed"
-           : !history_is_complete(s->history) ? "the run has too many operations to check it"
-                                              : NULL;
+    return c->lacks_states ? "the trace does not contain the states of the nodes"
+           : s->failure    ? "a function of the scenario failed"
+           : c->of->is_invariant || history_is_complete(s->history)
+               ? NULL
+               : "the run has too many operations to check it";
 }
 
 /* Calls the function, unless it is already certain that the property cannot be decided. Returns
@@ -134,18 +146,26 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     if (reason_for_nothing(c)) {
         return false;
     }
-    uint64_t operations = history_count(s->history, HISTORY_ALL);
+    uint64_t operations = of->is_invariant ? 0 : history_count(s->history, HISTORY_ALL);
     *a = (answer_of_check){.of = of};
+    searched_begin_function(s);
+    if (of->is_invariant) {
+        /* Reads of variables that other functions can change are not followed. */
+        if (c->question.was_true && s->shared_data == 0 && case_sees_the_same(&c->question, w)) {
+            return true;
+        }
+        case_begin_call(s, &c->question);
+    }
     lua_checkstack(s->L, 8);
     lua_pushcfunction(s->L, ask_function);
     lua_pushlightuserdata(s->L, a);
     s->is_judging = true;
     s->lacks_states = s->reads_nodes = false;
-    searched_begin_function(s);
     bool fine =
         call_during_run(s, w, NULL, 1, &c->random,
                         SANDBOX_LOAD_INSTRUCTIONS + operations * INSTRUCTIONS_PER_OPERATION);
     s->is_judging = false;
+    s->asked = NULL;
     a->reads_nodes = s->reads_nodes;
     read_only_note_call(s, of->line, &c->random);
     c->lacks_states = s->lacks_states; /* the function can have ignored the error */
@@ -159,6 +179,7 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     }
     ((own_property *)(uintptr_t)of)->has_remembered = c->has_changed_data;
     c->has_changed_data |= a->changes_data;
+    c->question.was_true = a->reason == NULL;
     return true;
 }
 
@@ -180,6 +201,18 @@ static GString *sentence_at(const answer_of_check *a, int64_t at)
     return sentence(a, when);
 }
 
+/* Before the end of the run, after the record `number` at time `at`. */
+static void check_moment(own_check *c, const world *w, uint64_t number, int64_t at)
+{
+    answer_of_check a;
+    if (c->violation.verdict != VERDICT_VIOLATED && ask(c, w, &a) && a.reason) {
+        c->violation =
+            (finding){VERDICT_VIOLATED, a.shown ? a.shown->number : number,
+                      a.shown ? a.shown->at : at, g_string_free(sentence_at(&a, at), FALSE)};
+        c->violation.is_final = true;
+    }
+}
+
 /* ---------------------------------------------------------------------- functions of `property` */
 
 static void *own_make(const property *p, const world *w)
@@ -189,7 +222,11 @@ static void *own_make(const property *p, const world *w)
     own_check *c = g_new0(own_check, 1);
     c->of = of;
     c->random.id = UINT64_C(1) << 63 | g_str_hash(p->name);
-    if (s->history_users++ == 0) {
+    if (of->is_invariant) {
+        c->question.is_invariant = true;
+        case_init(&c->question);
+        ((own_property *)(uintptr_t)of)->check = c;
+    } else if (s->history_users++ == 0) {
         s->history = history_new(w);
     }
     return c;
@@ -202,22 +239,17 @@ static bool is_selected(const own_property *of, const world *w, const record *r)
                world_is_heard(w, r->component) &&
                strcmp(record_type_name(w, r), of->operation) == 0;
     }
-    return of->has_at && pattern_matches(&of->at, w, r);
+    return of->has_at && !of->is_invariant && pattern_matches(&of->at, w, r);
 }
 
 static void own_record(void *self, const world *w, const record *r)
 {
     own_check *c = self;
-    answer_of_check a;
     script *s = c->of->script;
     history_add(s->history, r);
     s->hides_states = world_is_replay(w) && !follows_handler(r->kind);
-    if (c->violation.verdict != VERDICT_VIOLATED && !searched_is_replaying(s) &&
-        is_selected(c->of, w, r) && ask(c, w, &a) && a.reason) {
-        int64_t at = a.shown ? a.shown->at : r->at;
-        c->violation = (finding){VERDICT_VIOLATED, a.shown ? a.shown->number : r->number, at,
-                                 g_string_free(sentence_at(&a, r->at), FALSE)};
-        c->violation.is_final = true;
+    if (!searched_is_replaying(s) && is_selected(c->of, w, r)) {
+        check_moment(c, w, r->number, r->at);
     }
     s->hides_states = false;
 }
@@ -280,12 +312,83 @@ static void own_destroy(void *self)
 {
     own_check *c = self;
     script *s = c->of->script;
-    if (--s->history_users == 0) {
+    if (c->of->is_invariant) {
+        case_clear(&c->question);
+        ((own_property *)(uintptr_t)c->of)->check = NULL;
+    } else if (--s->history_users == 0) {
         history_free(s->history);
         s->history = NULL;
     }
     finding_clear(&c->violation);
     g_free(c);
+}
+
+/* ----------------------------------------------------------------------------------- invariants */
+
+static void check_after_event(own_check *c, const world *w)
+{
+    if (c->changed > 0) {
+        check_moment(c, w, c->changed, c->changed_at);
+        c->changed = 0;
+    }
+}
+
+/* Is it certain that `next`, a record of a trace, begins another event? A request or a fault at the
+ * same time can be part of the last one. There, only the end that the live run has named counts. */
+static bool has_event_ended(const own_check *c, const record *next)
+{
+    return next->kind == RECORD_RECEIVE || next->kind == RECORD_TIMER || next->at > c->changed_at ||
+           c->changed == c->of->known_end;
+}
+
+static void invariant_record(void *self, const world *w, const record *r)
+{
+    own_check *c = self;
+    if (world_is_replay(w) && has_event_ended(c, r)) {
+        check_after_event(c, w);
+    }
+    c->changed = r->number;
+    c->changed_at = r->at;
+}
+
+static void invariant_judge(void *self, const world *w, run_end end, finding *result)
+{
+    own_check *c = self;
+    if (!end.cuts_event || c->changed == c->of->known_end) {
+        check_after_event(c, w);
+    }
+    own_judge(c, w, end, result);
+}
+
+bool scenario_is_invariant(const property *p)
+{
+    return scenario_owns(p) && ((const own_property *)(const void *)p)->is_invariant;
+}
+
+bool scenario_has_invariants(const scenario *s)
+{
+    void **each = s->properties->pdata;
+    while (*each && !scenario_is_invariant(*each)) {
+        each++;
+    }
+    return *each != NULL;
+}
+
+void scenario_check_invariants(const scenario *s, const world *w)
+{
+    for (void **each = s->properties->pdata; *each; each++) {
+        const own_property *p = *each;
+        if (scenario_is_invariant(*each) && p->check) {
+            check_after_event(p->check, w);
+        }
+    }
+}
+
+void invariant_note_event(const property *p, uint64_t number)
+{
+    if (scenario_is_invariant(p)) {
+        ((own_property *)(uintptr_t)p)->known_end = number;
+    }
 }
 
 /* --------------------------------------------------------------------------------- the language */
@@ -345,7 +448,12 @@ static void at_read(const reader *r, own_property *p)
         fail_at(r->L, location_line(r->L, &at),
                 "a liveness property is checked only at the end of a run; omit `at`");
     }
-    if (g_ascii_isupper(name[0])) {
+    if (g_str_equal(name, "any")) {
+        p->is_invariant = true;
+        p->head.records = CHANGING_RECORDS;
+        p->head.on_record = invariant_record;
+        p->head.judge = invariant_judge;
+    } else if (g_ascii_isupper(name[0])) {
         g_strlcpy(p->operation, name, sizeof p->operation);
     } else {
         pattern_take(r->L, -1, &at, RECORD_INDICATION, &p->at);
@@ -498,7 +606,7 @@ void properties_resolve(lua_State *L)
     const GPtrArray *all = script_of(L)->out->properties;
     for (guint i = 0; all->pdata[i]; i++) {
         own_property *p = all->pdata[i];
-        if (p->head.make != own_make || !p->has_at) {
+        if (p->head.make != own_make || !p->has_at || p->is_invariant) {
             continue;
         }
         if (p->operation[0]) {

@@ -8,29 +8,32 @@
  * cannot be followed. So it is also called again if a variable has changed that it shares with a
  * process, on() or call(). If they share a table, each call of one of these counts as a change.
  */
+#include "script/reach.h"
+
 #include "sandbox/sandbox.h"
-#include "script/script.h"
 
 #include <lauxlib.h>
 #include <string.h>
 
 enum { CASES_MAX = 100, CASE_NAME_MAX = 80 /* bytes */ };
 
-typedef struct script_case {
-    scenario_case head; /* first member */
-    int line, function; /* function: reference in Lua's registry */
-    sandbox_stream random;
-    /* What it has read when it was called last: */
-    bool was_called, was_true;
-    GArray *reads;     /* case_read */
-    GByteArray *bytes; /* of all of them */
-} script_case;
-
 /* A part of a block of a node, or only whether the node is up: then `size` is 0. */
 typedef struct case_read {
     uint32_t node, component, offset, size;
     bool is_stable, was_up;
 } case_read;
+
+void case_init(script_case *c)
+{
+    c->reads = g_array_new(FALSE, FALSE, sizeof(case_read));
+    c->bytes = g_byte_array_new();
+}
+
+void case_clear(script_case *c)
+{
+    g_array_free(c->reads, TRUE);
+    g_byte_array_free(c->bytes, TRUE);
+}
 
 static void read_case(const reader *cases, const char *name, scenario *out)
 {
@@ -45,17 +48,14 @@ static void read_case(const reader *cases, const char *name, scenario *out)
                          .line = location_line(L, &p),
                          .random.id = UINT64_C(3) << 62 | g_str_hash(name)};
     new->function = luaL_ref(L, LUA_REGISTRYINDEX);
-    new->reads = g_array_new(FALSE, FALSE, sizeof(case_read));
-    new->bytes = g_byte_array_new();
+    case_init(new);
     g_ptr_array_add(out->cases, new);
 }
 
 void cases_clear(const scenario *out)
 {
     for (guint i = 0; i < out->cases->len; i++) {
-        script_case *c = out->cases->pdata[i];
-        g_array_free(c->reads, TRUE);
-        g_byte_array_free(c->bytes, TRUE);
+        case_clear(out->cases->pdata[i]);
     }
 }
 
@@ -119,10 +119,22 @@ static const unsigned char *block_of(const world *w, const case_read *r)
                         : world_state(w, r->node, r->component);
 }
 
+/* In a trace, the state after an event is seen at the next record. If that is a BOOT, the world
+ * already calls its node up. */
+static bool has_started(const world *w, uint32_t node)
+{
+    return world_is_up(w, node) && !world_is_unwritten(w, node, false);
+}
+
+bool is_seen_up(const script *s, uint32_t node)
+{
+    return s->asked ? has_started(s->world, node) : world_is_up(s->world, node);
+}
+
 void case_reads_node(const script *s, uint32_t node)
 {
     if (s->asked) {
-        case_read r = {.node = node, .was_up = world_is_up(s->world, node)};
+        case_read r = {.node = node, .was_up = has_started(s->world, node)};
         g_array_append_val(s->asked->reads, r);
     }
 }
@@ -139,7 +151,7 @@ void case_reads_field(const script *s, uint32_t node, uint32_t component, bool i
     case_read r = {.node = node,
                    .component = component,
                    .is_stable = is_stable,
-                   .was_up = world_is_up(s->world, node)};
+                   .was_up = has_started(s->world, node)};
     if (alone->used) { /* another field says how many values there are */
         r.size = (uint32_t)fields_extent(fields, config->nodes, config->resources);
     } else {
@@ -176,18 +188,27 @@ bool scenario_take_change_of_cases(scenario *of)
     return can_differ;
 }
 
-static bool sees_the_same(const script_case *c, const world *w)
+bool case_sees_the_same(const script_case *c, const world *w)
 {
     const unsigned char *bytes = c->bytes->data;
     for (guint i = 0; i < c->reads->len; i++) {
         const case_read *r = &g_array_index(c->reads, case_read, i);
-        if (world_is_up(w, r->node) != r->was_up ||
+        if (has_started(w, r->node) != r->was_up ||
             (r->size > 0 && memcmp(block_of(w, r) + r->offset, bytes, r->size) != 0)) {
             return false;
         }
         bytes += r->size;
     }
     return c->was_called;
+}
+
+void case_begin_call(script *s, script_case *c)
+{
+    c->was_called = true;
+    c->was_true = false;
+    g_array_set_size(c->reads, 0);
+    g_byte_array_set_size(c->bytes, 0);
+    s->asked = c;
 }
 
 /* Argument 1: the script_case. */
@@ -212,18 +233,14 @@ bool scenario_reaches(scenario *of, const world *w, const scenario_case *which)
     script *s = of->script;
     script_case *c = (script_case *)(uintptr_t)which;
     notice_changes(s);
-    if (sees_the_same(c, w)) {
+    if (case_sees_the_same(c, w)) {
         return c->was_true;
     }
-    c->was_called = true;
-    c->was_true = false;
-    g_array_set_size(c->reads, 0);
-    g_byte_array_set_size(c->bytes, 0);
+    case_begin_call(s, c);
     lua_checkstack(s->L, 8);
     lua_pushcfunction(s->L, ask_function);
     lua_pushlightuserdata(s->L, c);
     s->is_judging = true;
-    s->asked = c;
     bool fine = call_during_run(s, w, NULL, 1, &c->random, SANDBOX_CALLBACK_INSTRUCTIONS);
     s->is_judging = false;
     s->asked = NULL;

@@ -12,6 +12,7 @@
  */
 #include "sandbox/sandbox.h"
 #include "script/history.h"
+#include "script/reach.h"
 #include "script/script.h"
 #include "script/view.h"
 
@@ -174,8 +175,11 @@ static int run_get(lua_State *L, const script *s)
     if (s->asked) {
         if (strcmp(name, "nodes") != 0) {
             fail_at(L, line_of_caller(L),
-                    "a function of reach can use only run.nodes; what has happened before is a "
-                    "question for property()");
+                    s->asked->is_invariant
+                        ? "a property with at = \"any\" can use only run.nodes; to read "
+                          "operations, omit `at`, or let it name an operation"
+                        : "a function of reach can use only run.nodes; what has happened before "
+                          "is a question for property()");
         }
         part_push(L, PART_NODES, 0);
         return 1;
@@ -336,7 +340,7 @@ static void refuse_cut_list(lua_State *L, uint32_t node, state_field f, const vo
 static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
 {
     run_reads_field(L, node, f);
-    if (f.is_stable || world_is_up(s->world, node)) {
+    if (f.is_stable || is_seen_up(s, node)) {
         const void *block = state_field_block(L, s->world, node, f);
         refuse_cut_list(L, node, f, block);
         push_field(L, 2 * f.component + f.is_stable, f.fields, f.index, block, SIZE_MAX);
@@ -371,7 +375,7 @@ static int node_get(lua_State *L, uint32_t node)
             refuse_field_up(L, a, a->stable);
         }
         run_reads_up(L, node);
-        lua_pushboolean(L, world_is_up(s->world, node));
+        lua_pushboolean(L, is_seen_up(s, node));
         return 1;
     }
     state_field found =

@@ -5,6 +5,7 @@
  * the states of the nodes.
  */
 #include "sandbox/sandbox.h"
+#include "script/reach.h"
 #include "script/script.h"
 
 #include <string.h>
@@ -74,7 +75,7 @@ static void give_reason(searched *of, int line, const char *what)
 void searched_reads_time(lua_State *L, const char *what)
 {
     const script *s = script_of(L);
-    if (s->searched && s->is_judging && s->asked == NULL) {
+    if (s->searched && s->is_judging && (s->asked == NULL || s->asked->is_invariant)) {
         give_reason(s->searched, line_of_caller(L), what);
         fail_at(L, line_of_caller(L), "%s", s->searched->reason);
     }
