@@ -164,6 +164,7 @@ const callOf = (run, index) => run.calls.get(index);
  *   semaphore  count; owners: the process that has passed it last, until it posts it;
  *              isNoLock, isOpened: see postSemaphore(); takers: all that have called a wait
  *   mutex      owners: one process or none; endedOwner: the name of the owner if it has ended;
+ *              depth: how often the owner has locked it, above 1 only if it is recursive;
  *              isRobust: the end of its owner unlocks it. Monitors are mutexes, too
  *   condition  monitor; waiting: processes, the first one first
  */
@@ -194,7 +195,7 @@ function advance(run, system, index) {
         const call = run.calls.get(i), asked = run.kind[i] === KIND.TIMER ? run.calls.get(run.cause[i]) : null;
         if (call) {
             (call.isRequest ? beginCall : endCall)(run, system, call, i);
-        } else if (asked?.name === 'WAIT' && asked.text && asked.hasWaited) {
+        } else if (asked?.name === 'WAIT' && asked.text) {
             waitForCondition(system, asked);
         } else if (asked?.name === 'WAIT' && asked.isRequest) { /* the old lock of a file ends before the new one is requested */
             lockFile(system, processIn(system, asked.node, asked.process).files.get(asked.descriptor), false);
@@ -431,11 +432,14 @@ function reuseIndex(system, child) {
 /* The name of the process that has locked the mutex, or null if it is free. */
 const ownerOf = (run, mutex, index) => mutex.endedOwner ?? (mutex.owners.length > 0 ? nameOfProcess(run, mutex.node, mutex.owners[0], index) : null);
 
-/* The process unlocks the monitor and waits until another process signals the condition. */
+/* The process unlocks the monitor once, so it can still hold a recursive one. Then it waits until
+ * another process signals the condition, unless the wait ends immediately. */
 function waitForCondition(system, call) {
     const process = processIn(system, call.node, call.process), monitor = process.files.get(call.descriptor)?.object;
-    if (monitor) {
+    if (monitor?.owners.includes(call.process) && --monitor.depth === 0) {
         monitor.owners = [];
+    }
+    if (monitor && call.hasWaited) {
         process.condition = conditionOf(system, monitor, call.text);
         process.condition.waiting.push(process);
     }
@@ -463,7 +467,9 @@ function endCall(run, system, answer, index) {
         addWrite(file.writes, request, answer);
     }
     /* A process that has waited for a condition in vain is in the monitor again; the next owner of a robust mutex is warned. */
-    const isLocked = request.name === 'WAIT' && ((request.text && request.hasWaited) || ERRORS[-answer.value] === 'EOWNERDEAD');
+    const error = ERRORS[-answer.value];
+    const isLocked = request.name === 'WAIT' &&
+        (error === 'EOWNERDEAD' || (request.text && (request.hasWaited || error === 'ETIMEDOUT')));
     if (isFailure(answer) && !isLocked) {
         return;
     }
@@ -581,6 +587,8 @@ const ENDS = {
             file.object.isNoLock ||= file.object.kind === 'semaphore' &&
                 file.object.owners.length > 0;
             file.object.endedOwner = null;
+            file.object.depth = 1 +
+                (file.object.owners.includes(process.process) ? file.object.depth : 0);
             file.object.owners = [process.process];
         }
     },
@@ -590,6 +598,7 @@ const ENDS = {
             waiting.slice(0, request.flags & POST_ALL ? waiting.length : 1).forEach(leaveCondition);
         } else if (file?.object && !lockFile(system, file, false)) {
             file.object.count++;
+            file.object.depth = answer.value;
             file.object.owners = file.object.owners.filter((owner) => owner !== process.process || answer.value > 0);
         }
     },

@@ -201,6 +201,23 @@ function fileLocksBelongToDescriptors() {
     equal(ownersOf(runOfProcesses('shared_memory', `${reader} p:flock(f, "exclusive")`, `${reader} p:sleep("5ms")`)), [1], 'a process that waits for another kind of lock has none');
 }
 
+function recursiveMonitorsStayLocked() {
+    const ownersAt = (run, ...times) => times.map((ms) =>
+        objectsAt(run, run.at.findLastIndex((at) => at < ms * 1e6))[0].owners);
+    const sleep = 'p:sleep("2ms")', wait = 'p:wait(m, "c", { timeout = "2ms" })';
+    const run = runOfProcesses('shared_memory', `p:mutex("m", { type = "recursive" })
+        local m = p:monitor("m") p:enter(m) p:enter(m) ${wait} ${wait} p:leave(m) ${sleep}
+        ${wait} ${sleep} p:leave(m) ${sleep}`);
+    equal(ownersAt(run, 1, 3, 5, 7, 9, 11), [[0], [0], [0], [], [0], []],
+        'a wait for a condition leaves a recursive monitor only once');
+    const early = runOfKeys(`nodes = 1, run = channel.shared_memory { spurious = true },
+        processes = { process(0, function(p) local m = p:monitor("m") p:enter(m)
+            for _ = 1, 20 do p:wait(m, "c", { timeout = 0 }) ${wait} end end) }`);
+    const waits = [...early.calls.values()].filter((call) => call.isRequest && call.text === 'c');
+    equal(waits.flatMap(({ step }) => objectsAt(early, step)[0].owners), [],
+        'each wait frees another monitor, also after waits that have ended immediately');
+}
+
 function pipesShowWhatIsKnown() {
     const pipes = (body) => objectsAt(runOfProcesses('pipe', `${body} p:wait(p:fork(function(c) c:read((c:pipe())) end))`)).slice(0, -1).map(viewer.contentOf);
     equal(pipes('for _, text in ipairs { "old", "new" } do p:mkfifo("f") p:write(p:open("f", "rw"), text) p:unlink("f") end'), ['old', 'new'],
@@ -478,4 +495,4 @@ module.exports = { onlyWrittenBytesAreCounted, closedSocketsHaveNoBytes, robustM
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait,
-    stoppedProcessesDoNotWait, rowsNameAllChildren };
+    stoppedProcessesDoNotWait, rowsNameAllChildren, recursiveMonitorsStayLocked };
