@@ -93,33 +93,61 @@ function faultsOfLink(run, [a, b], at) {
     ].filter(Boolean);
 }
 
-/* What a reader can break here: {title, faults: [{words, line}]}. `hit` is what hitAt() returns. */
+/* What a reader can break here: {title, time, faults: [{words, line}]}. The faults begin at
+ * `time`. `hit` is what hitAt() returns. */
 function faultsFor(hit) {
     const run = app.run, { index, at: near } = placeInRun(run, clock.moment);
-    const at = exactTime(roundTimeBetween(run.at[index], run.at[index + 1] ?? Infinity, near));
+    const time = roundTimeBetween(run.at[index], run.at[index + 1] ?? Infinity, near);
+    const at = exactTime(time);
     if (hit.message !== undefined) {
         const send = hit.message;
-        return { title: `${run.what[run.whatOf[send]].label} n${run.node[send]} → n${run.peer[send]}`, faults: faultsOfMessage(run, send) };
+        const title = `${run.what[run.whatOf[send]].label} n${run.node[send]} → n${run.peer[send]}`;
+        return { title, time: run.at[send], faults: faultsOfMessage(run, send) };
     }
-    return hit.link ? { title: `link n${hit.link[0]} – n${hit.link[1]} at ${at}`, faults: faultsOfLink(run, hit.link, at) }
-        : { title: `n${hit.node} at ${at}`, faults: faultsOfNode(run, hit.node, at, index) };
+    return hit.link ? { title: `link n${hit.link[0]} – n${hit.link[1]} at ${at}`,
+        time, faults: faultsOfLink(run, hit.link, at) }
+        : { title: `n${hit.node} at ${at}`, time, faults: faultsOfNode(run, hit.node, at, index) };
 }
 
 /* ------------------------------------------------------------------------------------ menu */
 
 const faultMenu = {
     wasPlaying: false,
-    digests: new WeakMap(), /* version with a new fault -> digest of the run before */
+    added: new WeakMap(), /* version with a new fault -> {time, before: a run}, later {note} */
 };
+
+/* The reader expects that the run stays the same until the fault, and changes after it. */
+function effectInWords(before, run, time) {
+    if (before.about.digest === run.about.digest) {
+        return 'This fault changes nothing. Faults can only happen until the clients have ' +
+            'finished, or the duration of the scenario ends.';
+    }
+    const hasGaps = before.number[before.count - 1] !== before.count;
+    const index = hasGaps ? undefined : findDifference(before, run)?.index;
+    const since = Math.min(before.at[index] ?? Infinity, run.at[index] ?? Infinity);
+    if (since >= time) {
+        return '';
+    }
+    const reason = readSettings(run.about.settings)['--chaos'] === 'allowed'
+        ? ' A crash in the scenario counts for those that --chaos allowed may make.' : '';
+    return `The run has also changed before this fault, from ${formatDuration(since)} on, so the ` +
+        `verdicts can differ for another reason.${reason} ` +
+        'The button “compare” shows both runs.';
+}
 
 /* Called with the run of each new version. */
 function showEffectOfFault(version, run) {
-    if (faultMenu.digests.get(version) === run.about.digest) {
-        showNote('This fault changes nothing. Faults can only happen until the clients have finished, or the duration of the scenario ends.');
+    const added = faultMenu.added.get(version);
+    const note = added && (added.note ?? effectInWords(added.before, run, added.time));
+    if (added) {
+        faultMenu.added.set(version, { note });
+    }
+    if (note) {
+        showNote(note);
     }
 }
 
-function causeFault(line) {
+function causeFault(line, time) {
     const text = addToScenario(versions.now.files[0].text, 'faults', line), written = withoutHiddenNames(versions.now.files[0].text, line);
     closeMenu();
     if (text === null) {
@@ -127,9 +155,9 @@ function causeFault(line) {
         return;
     }
     sliders.active = '';
-    const { digest } = app.run.about;
+    const before = knownRun(versions.now)?.run ?? app.run;
     change({ files: withText(versions.now.files, 0, text) });
-    faultMenu.digests.set(versions.now, digest);
+    faultMenu.added.set(versions.now, { time, before });
     if (faultMenu.wasPlaying) {
         rerun.whenShown = () => resume();
     }
@@ -145,8 +173,9 @@ function openMenu(hits, x, y) {
     if (choices.length === 0) {
         return;
     }
-    menu.replaceChildren(...choices.flatMap(({ title, faults }) => [h('b', title),
-        ...faults.map(({ words, line }) => h('button', { role: 'menuitem', onclick: () => causeFault(line) }, words, h('code', line)))]));
+    menu.replaceChildren(...choices.flatMap(({ title, time, faults }) => [h('b', title),
+        ...faults.map(({ words, line }) => h('button',
+            { role: 'menuitem', onclick: () => causeFault(line, time) }, words, h('code', line)))]));
     menu.hidden = false;
     menu.style.left = `${Math.max(4, Math.min(x, stage.clientWidth - menu.offsetWidth - 4))}px`;
     menu.style.top = `${Math.max(4, Math.min(y, stage.clientHeight - menu.offsetHeight - 4))}px`;

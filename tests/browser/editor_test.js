@@ -210,6 +210,30 @@ async function computedDefaultsFollow(browser, name) {
     await page.close();
 }
 
+/* --chaos allowed crashes a node at 15.5 ms, unless the scenario has the only allowed crash. */
+async function changedPastIsNamed(browser, name) {
+    const file = path.join(work, `past-${browser.name}.lua`);
+    fs.writeFileSync(file, `local a = algorithm { name = "a", provides = "a",
+          assumes = { crashes = 1 } }
+        return scenario { nodes = 3, run = a {}, duration = "2s" }`);
+    const html = writePage(file, `${file}.html`, '--chaos', 'allowed', '--seed', '1');
+    const page = await openLive(browser, html);
+    const noteAfter = async (words) => {
+        await page.evaluate(`(viewer.pause(),
+            viewer.select(viewer.app.run.at.findIndex((at) => at > 5e8), { show: true }),
+            viewer.openMenu([{ node: 1 }], 12, 40))`);
+        await changesRun(page, () => page.evaluate(`[...document.querySelectorAll("#menu button")]
+            .find((button) => button.firstChild.textContent.startsWith("${words}")).click()`));
+        return page.text('#note');
+    };
+    equal(await noteAfter('pause'), '', `${name}: a fault that keeps the past has no note`);
+    await changesRun(page, () => page.click('#undo'));
+    const note = await noteAfter('crash');
+    claim(/changed before this fault, from 15.5 ms on.*--chaos allowed/.test(note),
+        `${name}: the page says that a click has changed the past, and why`, note);
+    await page.close();
+}
+
 /* The text draws a random number, so the digest also shows with which seed it was loaded. */
 async function seedsFollowText(browser, name) {
     const file = path.join(work, `seeds-${browser.name}.lua`), other = `${file}.other.lua`;
@@ -308,5 +332,6 @@ async function commandRepeatsRun(browser, name) {
 
 module.exports = {
     refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
+    changedPastIsNamed,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };
