@@ -2,6 +2,7 @@
 #include "cli/cli.h"
 
 #include "check/operations.h"
+#include "complexity/complexity.h"
 #include "observe/metric_table.h"
 #include "sandbox/formula.h"
 #include "script/external.h"
@@ -122,26 +123,41 @@ static void append_operations(GString *text, const dasim_algorithm *a, bool is_r
     append_messages(text, is_request ? "Requests" : "Indications", all);
 }
 
-/* Explains the conditions that the costs name. */
-static void append_conditions(GString *text, const dasim_cost *declared)
+/* Explains the conditions that the costs name, as the experiments in sim/complexity create them. */
+static void append_conditions(GString *text, const dasim_algorithm *a)
 {
     static const struct {
-        const char *when, *words;
+        const char *service; /* NULL: any */
+        const char *when, *in_metric;
+        const char *words;
     } all[] = {
-        {"isolated", "there is one request at a time in the whole system"},
-        {"saturated",
-         "all clients have started, and each requests again immediately after its release"},
-        {"best", "no operation costs less"},
-        {"worst", "no operation costs more"},
-        {"mean", "the average over all arrangements of the nodes"},
+        {NULL, "isolated", "if isolated",
+         "isolated: there is one request at a time in the whole system"},
+        {DASIM_MUTEX, "isolated", NULL,
+         "  The cost is a mean: a random client requests, at a random time. It can be the last\n"
+         "    holder again. Clients that take turns, or request at fixed times, can have other "
+         "costs."},
+        {DASIM_MEMORY, "isolated", NULL,
+         "  Requester, owner and manager (if there is one) are different nodes. No other node has\n"
+         "    a copy; with \"if all read\", all others have one."},
+        {NULL, "saturated", "if saturated",
+         "saturated: all clients have started, and each requests again immediately after its "
+         "release"},
+        {NULL, "best", NULL, "best: no operation costs less"},
+        {NULL, "worst", NULL, "worst: no operation costs more"},
+        {NULL, "mean", NULL, "mean: the average over all arrangements of the nodes"},
+        {NULL, NULL, "if all nodes", "if all nodes: they do so at the same time"},
+        {NULL, NULL, "with a sequencer", "with a sequencer: the sequencer itself does not write"},
+        {NULL, NULL, "per frame", "per frame: after the connection is established"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
-        const dasim_cost *c = declared;
-        while (c->metric && strcmp(c->when, all[i].when) != 0) {
+        const dasim_cost *c = a->costs;
+        while (c->metric && g_strcmp0(c->when, all[i].when) != 0 &&
+               !(all[i].in_metric && strstr(c->metric, all[i].in_metric))) {
             c++;
         }
-        if (c->metric) {
-            g_string_append_printf(text, "  %s: %s\n", all[i].when, all[i].words);
+        if (c->metric && (all[i].service == NULL || algorithm_provides(a, all[i].service))) {
+            g_string_append_printf(text, "  %s\n", all[i].words);
         }
     }
 }
@@ -153,8 +169,10 @@ static void append_costs(GString *text, const dasim_algorithm *a)
     if (declared == NULL || declared->metric == NULL) {
         return;
     }
-    heading(text, "Costs (n nodes, message delay T, time in the critical section E, "
-                  "H(n) = 1 + 1/2 + ... + 1/n)");
+    g_string_append_printf(text,
+                           "\nCosts (n %s, message delay T, time in the critical section E, "
+                           "H(n) = 1 + 1/2 + ... + 1/n)\n",
+                           cost_has_coordinator(a) ? "clients" : "nodes");
     int width = 24;
     for (const dasim_cost *c = declared; c->metric; c++) {
         width = MAX(width, (int)strlen(c->metric));
@@ -163,7 +181,16 @@ static void append_costs(GString *text, const dasim_algorithm *a)
         g_string_append_printf(text, "  %-*s %-16s %s%s\n", width, c->metric, c->formula, c->when,
                                formula_needs_square(c->formula) ? ", if n is a square number" : "");
     }
-    append_conditions(text, declared);
+    append_conditions(text, a);
+    if (cost_has_coordinator(a)) {
+        g_string_append(text, "  Each client has its own node, and the coordinator is an "
+                              "additional one: n + 1 nodes.\n");
+    } else if (is_lock) {
+        g_string_append(text, "  Each node has one client.\n");
+    }
+    if (is_lock) {
+        g_string_append(text, "  All clients request the same resource, and do not share it.\n");
+    }
     g_string_append(text, "  All delays are equal and shuffle_ties is off; "
                           "otherwise costs can differ.\n");
     if (a->params && a->params->name) {

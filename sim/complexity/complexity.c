@@ -281,8 +281,7 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
 /* The coordinator of a lock is an additional node, see locks.c. */
 static bool has_room_for(const dasim_algorithm *a, uint32_t n)
 {
-    bool has_coordinator = algorithm_provides(a, DASIM_MUTEX) && cost_has_param(a, "coordinator");
-    return a->nodes_max == 0 || n + has_coordinator <= a->nodes_max;
+    return a->nodes_max == 0 || n + cost_has_coordinator(a) <= a->nodes_max;
 }
 
 /* If a measurement is below its formula, notes the conventions that can explain it. */

@@ -63,6 +63,9 @@ typedef struct complexity {
 extern const uint32_t complexity_nodes[];
 extern const size_t complexity_nodes_count;
 
+/* Is it a lock whose formulas count n clients, and a coordinator on an additional node? */
+bool cost_has_coordinator(const dasim_algorithm *a);
+
 /* Measures an algorithm. `nodes`: `count` numbers of nodes, ascending, 2 or more. Returns NULL and
  * an error if the module cannot be loaded or a formula is invalid; NULL without an error soon after
  * *interrupted was set. */
