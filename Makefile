@@ -150,6 +150,7 @@ UNIT_TESTS   := $(addprefix $(BUILD_DIR)/unit/,$(UNIT_FOLDERS))
 UNIT_OPTIMISED := $(filter %_fuzz_test.c %/statistics/coverage_test.c tests/unit/explore/plain_%,\
                     $(UNIT_SOURCES))
 UNIT_HEADER  := $(BUILD_DIR)/unit.h
+GLIB_HEADER  := $(BUILD_DIR)/glib.h
 BENCH_SOURCES := $(sort $(wildcard tests/bench/*.c))
 BENCH        := $(if $(BENCH_SOURCES),$(BUILD_DIR)/bench)
 BENCH_MODULES := $(patsubst tests/bench/modules/%.c,$(BUILD_DIR)/bench-modules/%.so,\
@@ -399,8 +400,22 @@ $(BUILD_DIR)/obj/tests/bench/modules/%.o: tests/bench/modules/%.c $(STAMP)
 	@mkdir -p $(@D)
 	$(Q)$(CC) $(COMMON) $(MODULE_CFLAGS) -c -o $@ $<
 
-# The compiler reads the headers of Criterion and GLib once, not again for each unit test. Helpers
-# and files that define _GNU_SOURCE read their headers themselves.
+# $(call precompiled,HEADER): the option for it. A file that defines _GNU_SOURCE cannot use it.
+precompiled = $$(grep -q '^.define _GNU_SOURCE' $< || echo -include $(1))
+
+# The compiler reads the headers of GLib once, not again for each file: a fifth of its time.
+$(GLIB_HEADER).gch: $(STAMP)
+	$(call say,CC,$(GLIB_HEADER))
+	$(Q)echo '#include <gmodule.h>' >$(GLIB_HEADER)
+	$(Q)$(CC) $(HOST_CFLAGS) -x c-header -o $@ $(GLIB_HEADER)
+
+WITHOUT_GLIB := sim/base/% sim/confine/% sim/kernel/% sim/statistics/%
+$(call object,$(filter-out $(WITHOUT_GLIB),$(SOURCES))): $(BUILD_DIR)/obj/%.o: %.c $(GLIB_HEADER).gch
+	$(call say,CC,$<)
+	@mkdir -p $(@D)
+	$(Q)$(CC) $(call precompiled,$(GLIB_HEADER)) $(HOST_CFLAGS) -c -o $@ $<
+
+# The same for unit tests, with the headers of Criterion. Helpers read their headers themselves.
 $(UNIT_HEADER).gch: $(STAMP)
 	$(call say,CC,$(UNIT_HEADER))
 	$(Q)printf '#include <%s>\n' criterion/criterion.h glib.h >$(UNIT_HEADER)
@@ -410,8 +425,7 @@ $(call object,$(filter-out $(UNIT_OPTIMISED),$(UNIT_SOURCES))): $(BUILD_DIR)/obj
         $(UNIT_HEADER).gch
 	$(call say,CC,$<)
 	@mkdir -p $(@D)
-	$(Q)$(CC) $(UNIT_CFLAGS) -c -o $@ $< $(if $(filter %_test.c,$<),\
-	    $$(grep -q '^#define _GNU_SOURCE' $< || echo -include $(UNIT_HEADER)))
+	$(Q)$(CC) $(UNIT_CFLAGS) -c -o $@ $< $(if $(filter %_test.c,$<),$(call precompiled,$(UNIT_HEADER)))
 
 $(BUILD_DIR)/obj/%.o: %.c $(STAMP)
 	$(call say,CC,$<)
