@@ -249,6 +249,8 @@ soak: all $(MPI_TESTED) $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' SEEDS=1..3000 tests/more_time/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
+	    SEEDS=50 tests/wild/run
+	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' ALL_CASES=1 tests/determinism/run
 
 # The programs that read the inputs have sanitizers; the one that makes the corpus has none.
