@@ -109,6 +109,10 @@ bool execution_follow_clients(execution *x);
 /* settling.c */
 /* At the end of a round of the first phase: see progress_watch_round(). */
 bool execution_end_round(execution *x);
+/* See faults_stop(). The result notes when this has happened. */
+void execution_stop_faults(execution *x);
+/* Handles all events up to this time. Returns false if the run must end now. */
+bool execution_finish_time(execution *x, int64_t limit);
 /* All that follows the first phase, if that has not ended the run. */
 void execution_settle(execution *x);
 /* After that: would the second phase have been longer with HORIZON_QUIET? */

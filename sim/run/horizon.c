@@ -256,7 +256,22 @@ bool execution_find_slow_message(execution *x, char **why)
     return true;
 }
 
-/* Returns false if the run must end now. */
+/* Faults go on while dasim follows the last messages or rounds, but not beyond the `duration`.
+ * Returns false if the run must end now. */
+static bool stop_faults_before(execution *x, int64_t limit)
+{
+    const int64_t duration = x->scenario->duration;
+    if (duration < 0 || limit <= duration || x->result->stopped_at >= 0) {
+        return true;
+    }
+    if (!execution_finish_time(x, MAX(duration, world_now(x->session->world)))) {
+        return false;
+    }
+    execution_stop_faults(x);
+    return true;
+}
+
+/* The same. */
 static bool follow_messages(execution *x)
 {
     enum { HOPS_MAX = 100 }; /* a token circulates for ever */
@@ -266,7 +281,7 @@ static bool follow_messages(execution *x)
         if (last < world_now(x->session->world)) {
             break;
         }
-        if (!execution_run_until(x, last, &status)) {
+        if (!stop_faults_before(x, last) || !execution_run_until(x, last, &status)) {
             return false;
         }
     }
@@ -281,7 +296,8 @@ static bool follow_rounds(execution *x)
     for (uint32_t i = 0; i < ROUNDS_AFTER_CLIENTS && world_now(x->session->world) < end &&
                          world_look_ahead(x->session->world).last_step >= 0;
          i++) {
-        if (!execution_run_round(x, MIN(end, settling_round_end(x->session)), &status)) {
+        const int64_t limit = MIN(end, settling_round_end(x->session));
+        if (!stop_faults_before(x, limit) || !execution_run_round(x, limit, &status)) {
             return false;
         }
     }

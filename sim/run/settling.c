@@ -164,7 +164,7 @@ static char *why_cut_too_early(const execution *x, uint32_t rounds)
                                      advice);
 }
 
-static void stop_faults(execution *x)
+void execution_stop_faults(execution *x)
 {
     world *w = x->session->world;
     uint64_t before = world_records(w);
@@ -189,14 +189,11 @@ static void note_unfinished_work(execution *x)
     }
 }
 
-/* A node that has just recovered or resumed handles the events that are due, even if no client
- * waits for it. Returns false if the run must end now. */
-static bool finish_instant(execution *x)
+bool execution_finish_time(execution *x, int64_t limit)
 {
-    const int64_t now = world_now(x->session->world);
     world_status status = WORLD_STOPPED;
     while (status == WORLD_STOPPED) {
-        if (!execution_run_until(x, now, &status)) {
+        if (!execution_run_until(x, limit, &status)) {
             return false;
         }
     }
@@ -256,7 +253,7 @@ static char *run_settling(execution *x, int64_t since)
     int64_t end = x->settles_until, last_change = settling_last_change(x->session);
     if (takes_place) {
         bool was_quiet = settling_has_been_quiet(x->session);
-        stop_faults(x);
+        execution_stop_faults(x);
         if (follows_duration) {
             note_unfinished_work(x);
         }
@@ -264,7 +261,10 @@ static char *run_settling(execution *x, int64_t since)
             request_clients_set_deadline(x->session->load, x->session->world, end);
         }
         session_drain(x->session);
-        if (wakes_node && is_idle(x, rounds) && !finish_instant(x)) {
+        /* A node that has just recovered or resumed handles the events that are due, even if no
+         * client waits for it. */
+        if (wakes_node && is_idle(x, rounds) &&
+            !execution_finish_time(x, world_now(x->session->world))) {
             return NULL;
         }
         if (!settle(x, end, &rounds, &quiet)) {

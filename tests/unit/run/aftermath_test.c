@@ -156,3 +156,25 @@ Test (aftermath, the_last_request_of_a_workload_costs_all_its_messages) {
         "  workload = request_clients { clients = { 0 }, requests = 1 } }";
     cr_expect_eq(sent_in(text), 20);
 }
+
+/* The requests of the fault always keep a message in flight. The crash fails an assertion. */
+#define MIGRATIONS(rest)                                                                           \
+    "on('crash', function() assert(false, 'crashed') end)\n"                                       \
+    "local a = algorithm { name = 'a', messages = { M = 'shard' },\n"                              \
+    "  requests = { PUT = {}, MOVE = {} }, indications = { OK = {} }, answers = { PUT = 'OK' },\n" \
+    "  on_request = { PUT = function(me) me:indicate('OK') end,\n"                                 \
+    "    MOVE = function(me) me:check(me:clock() <= 2 * s, 'in time') me:send(1, 'M') end },\n"    \
+    "  on_message = { M = function() end } }\n"                                                    \
+    "return scenario { nodes = 2, run = a {}, duration = '2s', links = { latency = '150ms' },\n"   \
+    "  processes = { process(1, function(p) p:sleep('1ms') p:ask('PUT') end) },\n"                 \
+    "  faults = { every('100ms', request(0, 'MOVE'), { from = 0 }), " rest " } }"
+
+Test (aftermath, no_fault_or_request_follows_the_duration) {
+    static const char *const texts[] = {MIGRATIONS(""), MIGRATIONS("at('2001ms', crash(1))")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+        cr_expect_eq(o.result->ended_at, INT64_C(2150) * 1000 * 1000);
+        outcome_clear(&o);
+    }
+}
