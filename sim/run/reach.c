@@ -15,10 +15,15 @@ struct reach {
     bool has_invariants;
 };
 
+static bool has_question(const reach *x)
+{
+    return x->left > 0 || x->has_invariants;
+}
+
 static void on_record(void *self, world *w, const record *r)
 {
     reach *x = self;
-    if (!(CHANGING_RECORDS & RECORDS(r->kind)) || (x->left == 0 && !x->has_invariants)) {
+    if (!(CHANGING_RECORDS & RECORDS(r->kind)) || !has_question(x)) {
         return;
     }
     if (x->record == 0) {
@@ -30,7 +35,7 @@ static void on_record(void *self, world *w, const record *r)
 
 void reach_after_function(reach *r, world *w)
 {
-    if (r && scenario_take_change_of_cases(r->scenario) && r->has_begun && r->left > 0 &&
+    if (r && scenario_take_change_of_cases(r->scenario) && r->has_begun && has_question(r) &&
         r->record == 0) {
         world_post(w, r->driver, 0);
         r->record = world_records(w);
@@ -50,7 +55,7 @@ static void on_post(void *self, world *w, uint64_t data)
         }
     }
     if (x->has_invariants) {
-        scenario_check_invariants(x->scenario, w);
+        scenario_check_invariants(x->scenario, w, x->record);
     }
     x->record = 0;
     if (scenario_callback_error(x->scenario)) {

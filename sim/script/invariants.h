@@ -15,8 +15,9 @@ enum {
 
 bool scenario_is_invariant(const struct property *p);
 bool scenario_has_invariants(const scenario *s);
-/* In a run: all handlers of an event have ended. */
-void scenario_check_invariants(const scenario *s, const world *w);
+/* In a run: all handlers of an event have ended, or a function that shares variables with an
+ * invariant. A violation names the record with this number. */
+void scenario_check_invariants(const scenario *s, const world *w, uint64_t number);
 /* Before the replay of a trace: an event has ended after this record. The records alone do not
  * always show this. `p` can be any property. */
 void invariant_note_event(const struct property *p, uint64_t number);

@@ -112,10 +112,10 @@ static int ask_function(lua_State *L)
     }
     a->shown = run_record(L, -1);
     if (a->shown == NULL && !lua_isnil(L, -1)) {
-        fail_at(L, of->line,
-                "property '%s' returned %s after the reason, but this must be a record of the run, "
-                "for example run.history[1]",
-                of->head.name, describe(L, -1, found));
+        fail_at(L, of->line, "property '%s' returned %s after the reason, but %s", of->head.name,
+                describe(L, -1, found),
+                of->is_invariant ? "with at = \"any\" it must return only the reason"
+                                 : "this must be a record of the run, for example run.history[1]");
     }
     size_t size;
     const char *text = lua_tolstring(L, -2, &size);
@@ -150,8 +150,9 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     *a = (answer_of_check){.of = of};
     searched_begin_function(s);
     if (of->is_invariant) {
-        /* Reads of variables that other functions can change are not followed. */
-        if (c->question.was_true && s->shared_data == 0 && case_sees_the_same(&c->question, w)) {
+        /* Reads of variables are not followed, so none of them must be able to change. */
+        const bool has_variables = s->shared_data != 0 || c->has_changed_data;
+        if (c->question.was_true && !has_variables && case_sees_the_same(&c->question, w)) {
             return true;
         }
         case_begin_call(s, &c->question);
@@ -177,7 +178,7 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
         g_clear_pointer(&a->reason, g_free);
         return false;
     }
-    ((own_property *)(uintptr_t)of)->has_remembered = c->has_changed_data;
+    ((own_property *)(uintptr_t)of)->has_remembered = c->has_changed_data && !of->is_invariant;
     c->has_changed_data |= a->changes_data;
     c->question.was_true = a->reason == NULL;
     return true;
@@ -374,12 +375,13 @@ bool scenario_has_invariants(const scenario *s)
     return *each != NULL;
 }
 
-void scenario_check_invariants(const scenario *s, const world *w)
+void scenario_check_invariants(const scenario *s, const world *w, uint64_t number)
 {
     for (void **each = s->properties->pdata; *each; each++) {
         const own_property *p = *each;
         if (scenario_is_invariant(*each) && p->check) {
-            check_after_event(p->check, w);
+            check_moment(p->check, w, number, world_now(w));
+            p->check->changed = 0;
         }
     }
 }

@@ -165,7 +165,7 @@ void case_reads_field(const script *s, uint32_t node, uint32_t component, bool i
 
 void cases_note_acting(script *s)
 {
-    s->has_acted = s->shared_data != 0 && s->out->cases->len > 0;
+    s->has_acted = s->shared_data != 0;
 }
 
 /* Forgets the results of the cases if a function can have changed a variable that they read. */

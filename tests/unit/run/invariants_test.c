@@ -1,0 +1,40 @@
+/* A property() with at = "any" that reads variables. tests/watching compares others with `reach`. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+enum { MILLISECOND = 1000 * 1000 };
+
+static void expect_violation_at(const char *text, int64_t at)
+{
+    outcome o = perform(text, 1, NULL);
+    const finding *found = &verdict_of(&o, "invariant")->finding;
+    cr_expect_eq(found->verdict, VERDICT_VIOLATED);
+    cr_expect_eq(found->at, at);
+    outcome_clear(&o);
+}
+
+Test (invariants, see_a_variable_that_processes_change_between_two_events) {
+    expect_violation_at(
+        "local inside = 0\n"
+        "property('invariant', 'one is inside', function()\n"
+        "  if inside > 1 then return 'two are' end end, { at = 'any' })\n"
+        "local function visit(p) p:sleep('3ms') inside = inside + 1 p:sleep('5ms')\n"
+        "  inside = inside - 1 end\n"
+        "return scenario { nodes = 2, run = mutex.lamport {}, preempt = false,\n"
+        "  processes = { process(0, visit), process(1, visit) } }",
+        3 * MILLISECOND);
+}
+
+Test (invariants, are_asked_again_after_they_have_changed_a_variable_of_their_own) {
+    expect_violation_at(
+        "local a = algorithm { name = 'a', state = { n = 0 },\n"
+        "  on_boot = function(me) me:arm('t', '2ms') end,\n"
+        "  on_timer = { t = function(me) me.n = me.n + 1 me:arm('t', '2ms') end } }\n"
+        "local is_first = true\n"
+        "property('invariant', 'n is not 3', function(run)\n"
+        "  if is_first then is_first = false return end\n"
+        "  if run.nodes[0].n == 3 then return 'it is' end end, { at = 'any' })\n"
+        "return scenario { nodes = 1, run = a {}, duration = '20ms' }",
+        6 * MILLISECOND);
+}
