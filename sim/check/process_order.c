@@ -106,6 +106,17 @@ uint32_t process_order_fork(process_order *o, uint32_t parent)
     return child;
 }
 
+uint32_t process_order_fork_after(process_order *o, uint32_t parent, uint32_t ended)
+{
+    if (ended == ORDER_NONE || !process_order_knows(o, parent, process_order_now(o, ended))) {
+        return process_order_fork(o, parent);
+    }
+    add(o, process_at(o, ended), process_at(o, parent));
+    advance(o, ended);
+    advance(o, parent);
+    return ended;
+}
+
 void process_order_join(process_order *o, uint32_t process, uint32_t child)
 {
     add(o, process_at(o, process), process_at(o, child));

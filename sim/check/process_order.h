@@ -29,6 +29,9 @@ void process_order_free(process_order *o);
 #define ORDER_NONE UINT32_MAX
 uint32_t process_order_begin(process_order *o, uint32_t object);
 uint32_t process_order_fork(process_order *o, uint32_t parent);
+/* As process_order_fork(). If the parent knows all that the process `ended` has done, the child
+ * continues this process and has its ID. So clocks do not grow with each child of a server. */
+uint32_t process_order_fork_after(process_order *o, uint32_t parent, uint32_t ended);
 /* The process has waited for the end of the child. */
 void process_order_join(process_order *o, uint32_t process, uint32_t child);
 

@@ -365,7 +365,7 @@ static void fork_process(race_node *n, uint32_t parent, uint32_t child)
     to->open = from->open;
     to->op = 0;
     to->signals = ORDER_NONE;
-    to->id = process_order_fork(n->order, from->id);
+    to->id = process_order_fork_after(n->order, from->id, to->id);
     g_array_set_size(to->descriptors, 0);
     g_array_append_vals(to->descriptors, from->descriptors->data, from->descriptors->len);
     for (guint i = 0; i < to->descriptors->len; i++) {

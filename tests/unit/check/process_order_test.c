@@ -64,6 +64,17 @@ Test (process_order, children_know_their_parents_and_parents_the_children_they_w
     cr_expect(process_order_knows(o, parent, childs));
 }
 
+Test (process_order, a_child_continues_only_a_process_whose_end_its_parent_knows) {
+    uint32_t parent = process_order_begin(o, ORDER_NONE), first = process_order_fork(o, parent);
+    cr_expect_neq(process_order_fork_after(o, parent, first), first);
+    process_order_join(o, parent, first);
+    moment before = process_order_now(o, parent);
+    cr_expect_eq(process_order_fork_after(o, parent, first), first);
+    cr_expect(process_order_knows(o, first, before));
+    cr_expect_not(process_order_knows(o, first, process_order_now(o, parent)));
+    cr_expect_not(process_order_knows(o, parent, process_order_now(o, first)));
+}
+
 Test (process_order, memory_is_bounded) {
     process_order *small = process_order_new(1000);
     for (uint32_t i = 0; i < 21; i++) { /* 1 + 2 + ... + 21 counts of 4 bytes: 924 */
