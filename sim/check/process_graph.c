@@ -364,14 +364,28 @@ void find_cycles_of_locks(process_graph *g, bool is_certain)
     g_free(walks);
 }
 
-/* Another process has the object open for which `p` has waited last. It continues, and needs no
- * lock. */
-static bool has_helper(const process_graph *g, const process *p, const caller *waiter)
+static bool has_looked_since(const process_graph *g, const process *p, int64_t since)
+{
+    bool has = false;
+    for (uint32_t component = 0; component < STACK_MAX && !has; component++) {
+        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
+        has = c && c->looked_at > since;
+    }
+    return has;
+}
+
+/* Another process has the object open for which `p` has waited last. It continues or, as a server,
+ * still looks for requests after `middle`. It needs no lock. */
+static bool has_helper(const process_graph *g, const process *p, const caller *waiter,
+                       int64_t middle)
 {
     for (guint i = 0; i < g->processes->len && world_allows_check(g->world, 1); i++) {
         const process *other = process_at(g, i);
-        bool can_help = other != p && other->node == p->node && other->continues &&
-                        other->failures <= 1 && holder_for(g, other) != p;
+        bool can_help =
+            other != p && other->node == p->node && other->failures <= 1 &&
+            holder_for(g, other) != p &&
+            (other->continues || (other->body.serves && other->step == PROCESS_REPEATS &&
+                                  has_looked_since(g, other, middle)));
         const caller *c =
             can_help ? find_caller(g->descriptors, p->node, waiter->component, other->body.index)
                      : NULL;
@@ -386,11 +400,14 @@ static bool has_helper(const process_graph *g, const process *p, const caller *w
 
 static holder_activity find_activity(const process_graph *g, const process *holder, int64_t middle)
 {
+    if (has_looked_since(g, holder, middle)) {
+        return HOLDER_IS_FINE;
+    }
     holder_activity activity = HOLDER_GOES_ON;
     for (uint32_t component = 0; component < STACK_MAX; component++) {
         const caller *c = find_caller(g->descriptors, holder->node, component, holder->body.index);
         bool has_waited = c && c->awaited_at > middle;
-        if ((c && c->looked_at > middle) || (has_waited && has_helper(g, holder, c))) {
+        if (has_waited && has_helper(g, holder, c, middle)) {
             return HOLDER_IS_FINE;
         }
         activity = has_waited ? HOLDER_WAITS_IN_VAIN : activity;

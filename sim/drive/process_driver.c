@@ -213,6 +213,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
     if (!process_is_alive(p) && p->cause == 0) {
         return false;
     }
+    bool has_asked = process_is_alive(p) && p->kind != OPERATION_SLEEP && p->phase != PHASE_STOPPED;
     *out = (process_status){.step = process_step_of(self, w, id),
                             .is_before_call = p->phase == PHASE_STOPPED,
                             .cycles = process_cycles_for_ever(self, w, id),
@@ -227,7 +228,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
                             .index = process_index(self, s, id),
                             .parent = p->parent - 1u, /* 0 - 1 is NOBODY */
                             .since = p->since,
-                            .record = process_is_alive(p) ? p->asked : p->cause};
+                            .record = has_asked ? p->asked : p->cause};
     out->awaits = awaits_of(p, out->step);
     const processes_config *c = &self->config;
     bool is_active_server =
@@ -249,7 +250,7 @@ bool process_status_of(const processes *self, const world *w, uint32_t id, proce
     if (out->step == PROCESS_REPEATS) {
         last_change since = process_loop_since(self, w, id);
         out->since = since.at;
-        out->record = since.record;
+        out->record = out->awaits == AWAITS_NOTHING ? p->cause : since.record;
     }
     return true;
 }

@@ -43,7 +43,8 @@ typedef struct process_period {
     uint32_t steps;             /* one after the other */
     uint32_t length, left;      /* in steps; 0: no period is known */
     uint32_t reach;             /* process_reach */
-    uint32_t compared;          /* number of positions that were compared after the window */
+    uint16_t compared;          /* number of positions that were compared after the window */
+    uint16_t is_confirmed;      /* a second period has had the answers of the first one */
     uint32_t can_change;   /* a component could later give another answer to one of the steps */
     int64_t began, lasts;  /* this period; ns of the one before */
     uint64_t runs, before; /* `runs` of the state: when the position was compared, and one period

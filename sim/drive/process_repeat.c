@@ -84,8 +84,9 @@ void process_has_changed(const processes *self, world *w, uint32_t id)
 static process_reach reach_of(const operation *o)
 {
     bool is_local =
-        o->kind == OPERATION_CALL && (o->call == DASIM_LOAD || o->call == DASIM_WAIT ||
-                                      o->call == DASIM_POST || dasim_is_update(o->call));
+        o->kind == OPERATION_AWAIT ||
+        (o->kind == OPERATION_CALL && (o->call == DASIM_LOAD || o->call == DASIM_WAIT ||
+                                       o->call == DASIM_POST || dasim_is_update(o->call)));
     return o->kind == OPERATION_SLEEP ? REACH_NOTHING : is_local ? REACH_NODE : REACH_ALL;
 }
 
@@ -151,6 +152,14 @@ void processes_variables_changed(const processes *self, const world *w)
     process_state_of(self, w)->runs++;
 }
 
+/* A call without a descriptor is a step for each channel that it tries. These steps differ only in
+ * their object. 0: the position is not known. */
+static uint64_t position_of_step(const processes *self, const process_state *s, uint32_t id)
+{
+    uint64_t position = self->config.position(self->config.context, id);
+    return position == 0 ? 0 : position + 2 * (uint64_t)s->processes[id].object;
+}
+
 /* Is the process at the position again at which the known period began? To save time, this is
  * determined only if no other function has continued during the last period. */
 static bool is_back(const processes *self, process_state *s, uint32_t id, process_period *p)
@@ -163,15 +172,17 @@ static bool is_back(const processes *self, process_state *s, uint32_t id, proces
         return true;
     }
     p->runs = s->period_runs = s->runs;
-    return self->config.position(self->config.context, id) == p->position;
+    return position_of_step(self, s, id) == p->position;
 }
 
 /* The known period ends, and the next one begins. */
 static void end_period(const processes *self, const world *w, uint32_t id, process_period *p)
 {
     process_state *s = process_state_of(self, w);
-    if (p->answers != p->expected || !is_back(self, s, id, p)) {
+    p->is_confirmed = p->answers == p->expected && is_back(self, s, id, p);
+    if (!p->is_confirmed) {
         p->length = 0;
+        p->position = 0; /* only the next window can begin a new period */
         s->runs++;
     }
     p->left = p->length;
@@ -222,7 +233,7 @@ static void search(const processes *self, const world *w, uint32_t id, process_p
     if (!needs_position(p, min, trail, &begins)) {
         return;
     }
-    uint64_t position = self->config.position(self->config.context, id);
+    uint64_t position = position_of_step(self, process_state_of(self, w), id);
     if (begins) {
         *p = (process_period){.position = position,
                               .trail = trail,
@@ -374,7 +385,8 @@ static bool is_in_last_period(const process_loop *l, uint64_t step)
 bool process_cycles_for_ever(const processes *self, const world *w, uint32_t id)
 {
     const process_loop *l = &process_state_of(self, w)->processes[id].loop;
-    return process_cycles(self, w, id) && !is_in_last_period(l, l->used_at);
+    bool can_count = l->steps.length > 0 && !l->steps.is_confirmed; /* in its answers */
+    return process_cycles(self, w, id) && !can_count && !is_in_last_period(l, l->used_at);
 }
 
 bool process_can_be_surprised(const processes *self, const world *w, uint32_t id)

@@ -45,7 +45,7 @@ static bool add_action(recording *r, const operation *o)
 {
     client_action a =
         lock_action(r->world, o->object, o->kind == OPERATION_UNLOCK, r->time, "sleep");
-    uint64_t position = scenario_process_exact_position(r->scenario, r->process);
+    uint64_t position = scenario_process_position(r->scenario, r->process);
     a.op = a.acquires && o->value != 0 ? DASIM_ACQUIRE_SHARED : a.op;
     a.gap = r->gap;
     r->time = (time_bounds){0, 0};

@@ -301,7 +301,7 @@ static uint32_t add(process_steps *p, uint32_t process, const operation *o, uint
     new.view.serves = scenario_process_serves(p->scenario, process);
     p->has_server |= new.view.serves;
     identity id = {process, new.view.call, new.view.objects, new.view.next, new.known, 0, 0};
-    id.position = o->kind < OPERATION_END ? scenario_process_exact_position(p->scenario, process)
+    id.position = o->kind < OPERATION_END ? scenario_process_position(p->scenario, process)
                                           : UINT64_C(1) + new.view.serves;
     id.path = id.position == 0 ? (uint64_t)before << 32 | given : 0;
     uint32_t number = numbers_of(p->identities, &id, sizeof id);

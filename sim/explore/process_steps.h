@@ -6,7 +6,7 @@
  * found once, by running its function again from the start with the answers that have led there.
  *
  * Two positions are the same if all variables and the next instruction are (see
- * scenario_process_exact_position()). So a process that reads a flag in a loop has few positions.
+ * scenario_process_position()). So a process that reads a flag in a loop has few positions.
  *
  * In a state, a process is a number: twice its position, plus 1 while it waits for the answer to
  * its call. 0: it is over.

@@ -1,6 +1,6 @@
 /*
  * Where is a process in its function? A checksum of everything on which its next steps depend: the
- * line and the variables of each function that it is in, and all that they refer to.
+ * next instruction and the variables of each function that it is in, and all that they refer to.
  *
  * Tables, functions and variables of closures get numbers in the order in which a tour meets them,
  * and this order does not depend on addresses. The sum has the content of each of them once, and
@@ -37,7 +37,7 @@ typedef struct tour {
     int64_t left;                  /* values; negative: there were too many */
     uintptr_t frames[2];           /* the first and the last call on the stack of the process */
     const process_handle *process; /* NULL: it has not started */
-    bool is_exact;                 /* with the next instruction of each call, not only its line */
+    bool is_exact;                 /* with the code of each function, not only its line */
 } tour;
 
 static uint64_t mix(uint64_t a, uint64_t b)
@@ -324,9 +324,8 @@ static uint64_t sum_calls(tour *t, lua_State *thread)
     }
     for (int level = 0; t->left >= 0 && find_call(thread, level, &call); level++) {
         const lua_frame *frame = (const void *)call.i_ci;
-        lua_getinfo(thread, "lf", &call);
-        sum = mix(mix(sum, (uint64_t)call.currentline), take_from(t, thread));
-        sum = t->is_exact ? mix(sum, (uintptr_t)frame->next_instruction) : sum;
+        lua_getinfo(thread, "f", &call);
+        sum = mix(mix(sum, (uintptr_t)frame->next_instruction), take_from(t, thread));
         t->frames[0] = (uintptr_t)frame->function;
         t->frames[1] = level == 0 ? t->frames[0] : t->frames[1];
         for (int i = 1; lua_getlocal(thread, &call, i); i++) {
@@ -353,9 +352,7 @@ static uint64_t sum_settings(tour *t, const process_handle *h)
     return sum;
 }
 
-typedef enum position_kind { POSITION_USUAL, POSITION_EXACT, POSITION_BUT_DRAWS } position_kind;
-
-static uint64_t position_of(const scenario *of, uint32_t process, position_kind kind)
+static uint64_t position_of(const scenario *of, uint32_t process, bool with_draws)
 {
     const script *s = of->script;
     const process_handle *h = s->processes[process];
@@ -365,26 +362,21 @@ static uint64_t position_of(const scenario *of, uint32_t process, position_kind 
     }
     tour t = tour_begin(s->L);
     t.process = h;
-    t.is_exact = kind == POSITION_EXACT;
-    uint64_t surprises = kind == POSITION_BUT_DRAWS ? mix(h->surprises - h->draws, 0)
-                                                    : mix(h->surprises, sandbox_draws(s->box));
+    t.is_exact = true;
+    uint64_t surprises =
+        with_draws ? mix(h->surprises, sandbox_draws(s->box)) : mix(h->surprises - h->draws, 0);
     uint64_t sum = mix(surprises, sum_calls(&t, h->thread.lua));
     return tour_end(&t, mix(mix(sum, call_progress(h)), sum_settings(&t, h)));
 }
 
 uint64_t scenario_process_position(const scenario *of, uint32_t process)
 {
-    return position_of(of, process, POSITION_USUAL);
+    return position_of(of, process, true);
 }
 
 uint64_t scenario_process_position_but_draws(const scenario *of, uint32_t process)
 {
-    return position_of(of, process, POSITION_BUT_DRAWS);
-}
-
-uint64_t scenario_process_exact_position(const scenario *of, uint32_t process)
-{
-    return position_of(of, process, POSITION_EXACT);
+    return position_of(of, process, false);
 }
 
 uint64_t scenario_process_variables(const scenario *of, uint32_t process)

@@ -261,12 +261,10 @@ uint64_t scenario_process_surprises(const scenario *s, uint32_t process);
 int scenario_process_surprise_line(const scenario *s, uint32_t process);
 /* Has the process ever locked a resource that it held already? */
 bool scenario_process_has_reentered(const scenario *s, uint32_t process);
-/* For processes_config.position. */
+/* For processes_config.position. Only to be compared with others of this scenario, as long as it is
+ * loaded. */
 uint64_t scenario_process_position(const scenario *s, uint32_t process);
 uint64_t scenario_process_position_but_draws(const scenario *s, uint32_t process);
-/* The same, but different for two calls in the same line. Only to be compared with others of this
- * scenario, as long as it is loaded. */
-uint64_t scenario_process_exact_position(const scenario *s, uint32_t process);
 /* Calls `take` for each local variable of the process that is an integer. `index`: 0, 1, ... */
 void scenario_process_numbers(const scenario *s, uint32_t process,
                               void (*take)(void *context, uint32_t index, const char *name,

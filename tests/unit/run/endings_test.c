@@ -169,7 +169,7 @@ static const struct ending {
      VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:read"},
     {"a long loop whose last word is set late", MEMORY,
      A(V "repeat local sum = 0 for i = 0, 63 do sum = sum + p:read(v, i) end p:sleep('1ms') until "
-         "sum > 0") B(V "p:sleep('3s') p:write(v, 63, 1)"),
+         "sum > 0") B(V "p:sleep('1s') p:write(v, 63, 1)"),
      VERDICT_HOLDS, NULL},
     {"a long loop that counts its rounds", MEMORY,
      A(V "for _ = 1, 2000 do for i = 0, 63 do p:read(v, i) end end"), VERDICT_HOLDS, NULL},
@@ -594,7 +594,7 @@ static const struct ending {
      VERDICT_INCONCLUSIVE, "not ended: a (line 2) in p:"},
     {"a port that stays in use", SOCKETS,
      A("local s, t = p:socket('internet', 'stream'), p:socket('internet', 'stream') p:bind(s, 80) "
-       "while not p:bind(t, 80) " PAUSES),
+       "while not p:bind(t, 80) do p:sleep('50ms') end"),
      VERDICT_VIOLATED, "a (line 2) is in an endless loop with p:"},
     {"the lease of a holder that has crashed", LEASE, A(TRIES) B_ON_1("p:lock(0) p:sleep('1s')"),
      VERDICT_HOLDS, NULL},
@@ -747,6 +747,15 @@ Test (endings, a_memory_has_room_for_as_many_accesses_as_its_parameter_says) {
         outcome_clear(&o);
         g_free(text);
     }
+}
+
+/* A message to its own node arrives after the answer to p:send(), and before the sleep. */
+Test (endings, the_record_of_a_process_that_sleeps_is_its_own) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.mailbox {}, processes = { "
+                        "process(0, function(p) p:send(0, 'x') while true " PAUSES " end) } }",
+                        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.record, 4, "the answer");
+    outcome_clear(&o);
 }
 
 Test (endings, the_record_of_a_violation_is_not_before_the_wait) {

@@ -480,3 +480,12 @@ Test (possible_causes, do_not_include_a_handler_whose_timer_sends_later) {
     expect_cause(POLLING("me:arm('pause', '3ms')", ""), "every_request_granted",
                  "node 1 sent nothing when it received the NO");
 }
+
+Test (possible_causes, do_not_include_another_node_if_a_process_polls_for_its_child) {
+    expect_cause("nodes = 2, run = { channel.shared_memory {}, channel.mailbox {} }, "
+                 "faults = { at('1ms', crash(1)) }, processes = { process(0, function(p) "
+                 "p:fork(function(c) c:wait(c:semaphore('s', 0)) end) "
+                 "repeat until p:wait({ timeout = '5ms' }) end), "
+                 "process(1, function(p) p:send(0, 'x') p:sleep('1s') end) }",
+                 "every_process_ends", "p1 (line 1) is in an endless loop");
+}

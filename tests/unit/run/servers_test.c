@@ -55,6 +55,19 @@ Test (servers, a_loop_that_uses_something_up_can_end_and_post_later) {
     }
 }
 
+/* Its position repeats, but not its answers. The first runs end within its first periods. */
+Test (servers, a_loop_that_counts_in_a_word_can_end_and_post_later) {
+    static const int durations[] = {30, 31, 32, 33, 34, 35, 50, 100, 200}; /* ms */
+    for (size_t i = 0; i < G_N_ELEMENTS(durations); i++) {
+        char *keys = g_strdup_printf("duration = '%dms',", durations[i]);
+        expect_verdict(keys,
+                       WAITS ON(0, "local m = p:attach('m', 'rw', { atomic = true }) "
+                                   "while p:fetch_and_add(m, 0, 1) < 999" PAUSES POSTS),
+                       VERDICT_INCONCLUSIVE, "set a `duration` longer");
+        g_free(keys);
+    }
+}
+
 Test (servers, a_loop_can_be_ended_from_another_node_and_post_later) {
     expect_verdict(SHORT,
                    WAITS ON(0, "repeat until p:receive({ timeout = '1ms' })" POSTS)
@@ -123,6 +136,18 @@ Test (servers, a_run_ends_if_a_server_forks_in_each_round) {
                    ON(0, "p:serve() while true do p:fork(function(c) c:sleep('1ms') end) p:wait() "
                          "end"),
                    VERDICT_HOLDS, "serving: p1");
+}
+
+Test (servers, races_are_still_judged_after_many_children) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.shared_memory {}, processes = "
+                        "{ process(0, function(p) local m = p:attach('m', 'rw') for i = 1, 12000 "
+                        "do p:fork(function(c) c:write(m, 0, i) end) p:wait() end "
+                        "p:fork(function(c) c:write(m, 0, 0) end) p:read(m, 0) p:wait() end) } }",
+                        1, NULL);
+    const finding *f = &verdict_of(&o, "race_free")->finding;
+    cr_expect_eq(f->verdict, VERDICT_VIOLATED, "%s", f->reason);
+    cr_expect(strstr(f->reason, "read"), "%s", f->reason);
+    outcome_clear(&o);
 }
 
 Test (servers, a_loop_of_a_dozen_steps_is_known_to_repeat) {
@@ -443,7 +468,7 @@ Test (servers, may_look_for_children_while_they_have_none) {
                 "while true do p:wait(child) p:wait(other, { timeout = '1ms' }) end")};
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         expect_verdict(SHORT, lists[i], VERDICT_HOLDS, "serving");
-        expect_verdict("", lists[i], VERDICT_HOLDS, "serving");
+        expect_verdict("events = 50000,", lists[i], VERDICT_HOLDS, "serving");
     }
 }
 
@@ -889,10 +914,13 @@ Test (servers, that_have_a_request_do_not_poll_the_lock_of_an_idle_server) {
     expect_verdict(SHORT, SPINS_IN_TURN SPINS_IN_TURN THREE_REQUESTS, VERDICT_HOLDS, "serving");
 }
 
+/* The run ends after too many idle steps, while the second server sleeps in a known loop. The
+ * broadcasts only bring this end nearer. */
 Test (servers, that_sleep_between_their_timeouts_are_serving) {
     expect_verdict("preempt = false,",
-                   SERVES_ON(0, "local m = p:monitor('m') while true do p:broadcast(m, 'c') "
-                                "p:enter(m) p:wait(m, 'c', { timeout = '100s' }) p:leave(m) "
+                   SERVES_ON(0, "local m = p:monitor('m') while true do "
+                                "for _ = 1, 500 do p:broadcast(m, 'c') end "
+                                "p:enter(m) p:wait(m, 'c', { timeout = '400s' }) p:leave(m) "
                                 "p:sleep('1s') end")
                        SERVES_ON(0, "local s = p:semaphore('s', 0) while true do "
                                     "p:wait(s, { timeout = '100ms' }) p:sleep('1s') end"),
