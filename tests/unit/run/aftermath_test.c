@@ -57,7 +57,7 @@ Test (aftermath, the_verdict_names_a_message_that_is_still_in_flight) {
 
 static void expect_violation(const char *text, const char *name)
 {
-    outcome o = perform(text, 1, NULL);
+    outcome o = perform(text, 1, SMALL_BUDGET);
     cr_expect_eq(verdict_of(&o, name)->finding.verdict, VERDICT_VIOLATED, "%s", name);
     outcome_clear(&o);
 }

@@ -215,7 +215,7 @@ Test (blocked, a_server_that_waits_for_a_lock_is_not_idle) {
 }
 
 Test (blocked, a_process_that_counts_how_often_it_tries_again_ends_a_run_without_a_verdict) {
-    outcome o = perform(TRIES_AGAIN("n = n + 1"), 1, NULL);
+    outcome o = perform(TRIES_AGAIN("n = n + 1"), 1, SMALL_BUDGET);
     cr_assert_not_null(o.result->explanation);
     cr_expect(g_str_has_prefix(o.result->explanation, "no client has made progress since "));
     cr_expect_not_null(strstr(o.result->explanation, "processes only sleep, read or try again"));
