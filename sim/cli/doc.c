@@ -148,6 +148,7 @@ static void append_conditions(GString *text, const dasim_algorithm *a)
         {NULL, "mean", NULL, "mean: the average over all arrangements of the nodes"},
         {NULL, NULL, "if all nodes", "if all nodes: they do so at the same time"},
         {NULL, NULL, "with a sequencer", "with a sequencer: the sequencer itself does not write"},
+        {NULL, NULL, "probes", "probes: the clients wait for each other in one cycle"},
         {NULL, NULL, "per frame", "per frame: after the connection is established"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
@@ -188,7 +189,7 @@ static void append_costs(GString *text, const dasim_algorithm *a)
     } else if (is_lock) {
         g_string_append(text, "  Each node has one client.\n");
     }
-    if (is_lock) {
+    if (is_lock && !g_str_has_prefix(declared->metric, "probes")) {
         g_string_append(text, "  All clients request the same resource, and do not share it.\n");
     }
     g_string_append(text, "  All delays are equal and shuffle_ties is off; "

@@ -2,12 +2,12 @@
 #include "cli/explore.h"
 
 #include "base/plural.h"
-#include "observe/stack_name.h"
 #include "base/duration.h"
 #include "explore/hidden_races.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "explore/properties.h"
+#include "observe/stack_name.h"
 #include "plugin/plugin.h"
 #include "run/summary.h"
 #include "run/verdicts.h"
@@ -223,7 +223,7 @@ static void append_verdicts(const exploration *x, GString *text)
 static void append_unchecked(const exploration *x, GString *text)
 {
     const char *separator = "  not checked             ";
-    bool is_below = false, has_no_client = false;
+    bool is_below = false, has_no_client = false, has_too_many = false;
     for (guint i = 0; i < x->expected->len; i++) {
         const property *p = x->expected->pdata[i];
         if (!explore_decides(x, p)) {
@@ -232,9 +232,16 @@ static void append_unchecked(const exploration *x, GString *text)
             is_below |= !properties_concern_clients(x, p);
             has_no_client |= properties_concern_clients(x, p) && x->client_kind == CLIENTS_NONE &&
                              g_strcmp0(p->service, DASIM_MUTEX) == 0;
+            has_too_many |= (p == &single_token || p == &single_writer_or_readers) &&
+                            x->config.resources > CLIENT_RESOURCES_MAX;
         }
     }
     g_string_append(text, *separator == ',' ? "\n" : "");
+    if (has_too_many) {
+        g_string_append_printf(
+            text, "      a search follows the tokens or pages of at most %d resources\n",
+            CLIENT_RESOURCES_MAX);
+    }
     if (is_below) {
         g_string_append(text, "      a search does not follow the calls of a component to the one "
                               "below it\n");
@@ -288,7 +295,9 @@ static void append_without_expectation(const exploration *x, GString *text)
     const char *separator = "  no expectation          ";
     for (guint i = 0; i < others->len; i++) {
         const property *p = others->pdata[i];
-        if (properties_concern_clients(x, p) && !explore_decides(x, p)) {
+        const uint32_t judged = property_component(&x->config, p);
+        const bool is_below = judged < STACK_MAX && !world_is_heard(x->world, judged);
+        if (properties_concern_clients(x, p) && !is_below && !explore_decides(x, p)) {
             g_string_append_printf(text, "%s%s", separator, p->name);
             separator = ", ";
         }

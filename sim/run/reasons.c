@@ -58,6 +58,21 @@ static char *full_queue_words(const world *w, uint64_t pending)
 }
 
 /* Typical first mistakes: every message causes several others, or a timer has no time. */
+static const char *flood_hint(const world *w)
+{
+    module_failure last;
+    switch (world_last_handler(w, &last) ? last.function : ON_MESSAGE) {
+    case ON_TIMER:
+        return "the last handler was on_timer: is the time of a timer too short?";
+    case ON_REQUEST:
+        return "the last handler was on_request: are there too many requests?";
+    case ON_BOOT:
+        return "the last handler was on_boot: does it send too many?";
+    default:
+        return "does a node answer each of them with several others?";
+    }
+}
+
 char *flood_words(const session *s)
 {
     const message_flood f = world_flood(s->world);
@@ -65,16 +80,13 @@ char *flood_words(const session *s)
     if (f.messages < f.pending / 2) {
         return g_strdup_printf("stopped because %" PRIu64 " events are pending", f.pending);
     }
-    module_failure last;
     if (f.pending <= (uint64_t)world_nodes(s->world) * world_nodes(s->world)) {
         return g_strdup_printf("stopped because %" PRIu64 " %s messages of %s are in flight and "
                                "need too much memory; use fewer nodes or shorter messages",
                                f.messages, a->messages[f.type].name, a->name);
     }
-    bool by_timer = world_last_handler(s->world, &last) && last.function == ON_TIMER;
     bool by_routes = world_route_links(s->world) > 1 && world_duplicate(s->world, f.component, 0);
-    const char *hint = by_timer ? "the last handler was on_timer: is the time of a timer too short?"
-                                : "does a node answer each of them with several others?";
+    const char *hint = flood_hint(s->world);
     char *queue = by_routes ? NULL : full_queue_words(s->world, f.pending);
     char *words =
         g_strdup_printf("stopped because of a flood: %" PRIu64

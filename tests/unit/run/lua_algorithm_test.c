@@ -79,6 +79,19 @@ Test (lua_algorithm, a_flood_of_messages_from_a_timer_names_the_timer) {
     outcome_clear(&o);
 }
 
+Test (lua_algorithm, a_flood_of_messages_from_requests_names_the_requests) {
+    outcome o =
+        perform("return scenario { nodes = 2, duration = '1s', links = { latency = '1s' },\n"
+                "  run = algorithm { name = 'x', messages = { M = 'm' }, requests = { GO = {} },\n"
+                "    on_request = { GO = function(me) me:broadcast('M') end },\n"
+                "    on_message = { M = function() end } } {}, faults = { every('1us', request(0, "
+                "'GO')) } }",
+                1, &(run_options){.memory = 1 << 20});
+    cr_expect(strstr(o.result->explanation, "are there too many requests?"), "%s",
+              o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (lua_algorithm, fields_begin_with_their_defaults) {
     gives(VALUE("me.n .. tostring(me.on) .. tostring(me.t) .. tostring(me.who) .. me.role"),
           "5true3msnobodyidle");
