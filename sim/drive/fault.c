@@ -149,8 +149,7 @@ static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
     fault_state *s = fault_state_of(f, w);
     fault_progress *p = &s->progress[i];
     uint64_t count = p->count;
-    bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count);
-    p->matched_at = count > p->count ? r->at : p->matched_at;
+    bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count, &p->matched_at);
     bool is_permanent = i >= f->config.fault_count && f->matchers[i].event.times == UINT64_MAX;
     if (s->stopped && !is_permanent) {
         p->is_left_out |= happens;
@@ -198,16 +197,16 @@ static void on_post(void *self, world *w, uint64_t data)
 }
 
 /* NULL: the rule is a change() that does not fit the messages of this component. */
-static const body_change *change_for(const message_rule *rule, uint32_t component)
+static const body_values *change_for(const message_rule *rule, uint32_t component)
 {
-    const body_change *c = &rule->change;
+    const body_values *c = &rule->change;
     while (c && c->value && c->component != component) {
         c = c->next;
     }
     return c;
 }
 
-static void change_body(const body_change *c, const record *send, interception *what)
+static void change_body(const body_values *c, const record *send, interception *what)
 {
     if (c->value == NULL) {
         return;
@@ -224,7 +223,7 @@ static void on_send(void *self, world *w, const record *send, interception *what
     world_allows_effort(w, f->config.rule_count);
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
-        const body_change *change = change_for(rule, send->component);
+        const body_values *change = change_for(rule, send->component);
         const uint32_t index = f->config.fault_count + i;
         if (change && send->size < change->size_min) {
             fault_state_of(f, w)->progress[index].has_seen_short |=
@@ -250,7 +249,7 @@ static void on_wasted(void *self, world *w, const record *send)
         const message_rule *rule = &f->config.rules[i];
         const uint32_t index = f->config.fault_count + i;
         fault_progress *p = &fault_state_of(f, w)->progress[index];
-        const body_change *change = change_for(rule, send->component);
+        const body_values *change = change_for(rule, send->component);
         p->wasted += !rule->what.drop && p->first_hit <= send->number &&
                      send->number <= p->last_hit && change && send->size >= change->size_min &&
                      matcher_matches(&f->matchers[index], &f->config, w, send);

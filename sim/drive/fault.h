@@ -106,20 +106,31 @@ typedef enum trigger_kind {
     TRIGGER_WHEN,  /* at the records that match `event` */
 } trigger_kind;
 
+/* Values for some fields of a body: the bits of `mask` in `value`. Both have `size` bytes. */
+typedef struct body_values {
+    const unsigned char *value, *mask; /* NULL: there are no values */
+    uint32_t size, component;          /* whose bodies have these fields */
+    uint32_t size_min;                 /* a shorter body lacks one of the fields */
+    const struct body_values *next;    /* for another component with such a body; NULL: none */
+} body_values;
+
 /* The records that a trigger or a rule waits for. */
 typedef struct event_pattern {
-    record_kind kind;      /* RECORD_RECEIVE, RECORD_SEND, RECORD_INDICATION, ... */
-    const char *type;      /* name of the message, operation or timer; NULL: any */
-    target from, to;       /* TARGET_NODE or TARGET_ANY: sender (or node) and receiver */
-    uint64_t nth;          /* the first matching record that counts; 1: the first of all */
-    uint64_t times;        /* how many records count from there; UINT64_MAX: all */
-    const char *line_type; /* of a message of a program: `type` in its JSON body; NULL: any */
+    record_kind kind;        /* RECORD_RECEIVE, RECORD_SEND, RECORD_INDICATION, ... */
+    const char *type;        /* name of the message, operation or timer; NULL: any */
+    target from, to;         /* TARGET_NODE or TARGET_ANY: sender (or node) and receiver */
+    uint64_t nth;            /* the first matching record that counts; 1: the first of all */
+    uint64_t times;          /* how many records count from there; UINT64_MAX: all */
+    const char *line_type;   /* of a message of a program: `type` in its JSON body; NULL: any */
+    const body_values *body; /* that the record must have; NULL: any */
+    const char *body_text;   /* the same as Lua: { term = 2 } */
+    bool body_has_time;      /* one of its fields is a time or a stamp */
 } event_pattern;
 
 enum { LINE_TYPE_SIZE = 128 }; /* bytes of a line_type, with its zero byte */
 
-/* Returns true if the pattern has no line_type, or if the message has this one. */
-bool pattern_fits_line(const event_pattern *event, const record *r);
+/* Has the record the line_type and the body of the pattern? It must have its `type`. */
+bool pattern_fits_content(const event_pattern *event, const record *r);
 
 typedef struct fault {
     trigger_kind trigger;
@@ -138,21 +149,12 @@ typedef struct fault {
     int line; /* in the scenario, for messages */
 } fault;
 
-/* Changes bits of a message body: those of `mask` get the values in `value`. Both have `size`
- * bytes. */
-typedef struct body_change {
-    const unsigned char *value, *mask; /* NULL: nothing changes */
-    uint32_t size, component;          /* whose messages change */
-    uint32_t size_min;                 /* a shorter message lacks one of the fields */
-    const struct body_change *next;    /* for another component with such a message; NULL: none */
-} body_change;
-
 /* Delays, drops, duplicates or changes the messages that match. With such rules a scenario can
  * force a particular interleaving. event.kind is RECORD_SEND. */
 typedef struct message_rule {
     event_pattern event;
     interception what;
-    body_change change;
+    body_values change;
     int line;
     uint32_t faults_before; /* the scenario lists so many of faults_config.faults before it */
 } message_rule;
@@ -293,7 +295,7 @@ typedef struct missed_fault {
     uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;
     bool has_no_time;     /* its first period ends after `until` */
-    bool is_change;       /* it has seen only the messages that it fits, see body_change */
+    bool is_change;       /* it has seen only the messages that it fits, see body_values */
     bool has_seen_short;  /* ... and has left out one that was too short for its fields */
     const action *action; /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */

@@ -32,9 +32,10 @@ void matcher_init(matcher *m, const event_pattern *event);
 /* The kind of the record must be that of the pattern. */
 bool matcher_matches(matcher *m, const faults_config *config, const world *w, const record *r);
 /* Returns true if the record matches and is one of those that count. Its kind must be that of the
- * pattern. *count is the number of matching records so far. */
+ * pattern. *count is the number of matching records so far. *matched_at also gets the time of a
+ * record that only lacks the `body`: as long as such records come, the awaited one can follow. */
 bool matcher_counts(matcher *m, const faults_config *config, const world *w, const record *r,
-                    uint64_t *count);
+                    uint64_t *count, int64_t *matched_at);
 
 /* ----------------------------------------------------------------------------------- the state
  * It contains no pointers, so that it is saved and restored with the world. */
@@ -48,7 +49,7 @@ typedef struct planned_end {
 /* The state of a fault or a message rule. */
 typedef struct fault_progress {
     uint64_t count;          /* times that it happened; with a pattern: matching records */
-    int64_t matched_at;      /* the last matching record, also after faults_stop() */
+    int64_t matched_at;      /* see matcher_counts(); also after faults_stop() */
     uint64_t draws;          /* n of its random draws of targets */
     uint64_t requests, made; /* of ACTION_REQUEST: all, and those that their node has received */
     uint32_t effect;         /* fault_effect; not of a message rule */

@@ -62,9 +62,32 @@ static bool has_line_type(const record *r, const char *wanted)
            strcmp(type, wanted) == 0;
 }
 
-bool pattern_fits_line(const event_pattern *event, const record *r)
+static bool has_values(const record *r, const body_values *wanted)
+{
+    while (wanted && wanted->component != r->component) {
+        wanted = wanted->next;
+    }
+    const unsigned char *body = r->body;
+    bool has = wanted && r->size >= wanted->size_min;
+    for (uint32_t i = 0; has && i < wanted->size_min; i++) {
+        has = ((body[i] ^ wanted->value[i]) & wanted->mask[i]) == 0;
+    }
+    return has;
+}
+
+static bool fits_line(const event_pattern *event, const record *r)
 {
     return event->line_type == NULL || has_line_type(r, event->line_type);
+}
+
+static bool fits_body(const event_pattern *event, const record *r)
+{
+    return event->body == NULL || has_values(r, event->body);
+}
+
+bool pattern_fits_content(const event_pattern *event, const record *r)
+{
+    return fits_line(event, r) && fits_body(event, r);
 }
 
 static bool is_target(const target *t, uint32_t node)
@@ -72,17 +95,27 @@ static bool is_target(const target *t, uint32_t node)
     return t->kind == TARGET_ANY || t->number == node;
 }
 
-bool matcher_matches(matcher *m, const faults_config *config, const world *w, const record *r)
+static bool matches_without_body(matcher *m, const faults_config *config, const world *w,
+                                 const record *r)
 {
     bool arrives = r->kind == RECORD_RECEIVE;
     return is_target(&m->event.from, arrives ? r->peer : r->node) &&
            is_target(&m->event.to, arrives ? r->node : r->peer) && has_type(m, config, w, r) &&
-           pattern_fits_line(&m->event, r);
+           fits_line(&m->event, r);
+}
+
+bool matcher_matches(matcher *m, const faults_config *config, const world *w, const record *r)
+{
+    return matches_without_body(m, config, w, r) && fits_body(&m->event, r);
 }
 
 bool matcher_counts(matcher *m, const faults_config *config, const world *w, const record *r,
-                    uint64_t *count)
+                    uint64_t *count, int64_t *matched_at)
 {
-    return matcher_matches(m, config, w, r) && ++*count >= m->event.nth &&
+    if (!matches_without_body(m, config, w, r)) {
+        return false;
+    }
+    *matched_at = r->at;
+    return fits_body(&m->event, r) && ++*count >= m->event.nth &&
            *count - m->event.nth < m->event.times;
 }

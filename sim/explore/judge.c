@@ -114,6 +114,9 @@ static property_judge *judge_those(scenario *s, const GPtrArray *properties,
             if (scenario_owns(new.property) && (new.property->records &UNSEEN_RECORDS)) {
                 new.reason = g_strdup("its `at` selects losses or pauses, at which a search "
                                       "through all runs cannot call it");
+            } else if (scenario_selects_by_time(new.property)) {
+                new.reason = g_strdup("its `at` compares a time, which a search through all runs "
+                                      "does not know");
             }
             g_array_append_val(j->all, new);
             j->commutes &=

@@ -72,6 +72,9 @@ static void append_pattern(GString *text, const event_pattern *event)
         g_string_append(text, " of the type ");
         append_lua_string(text, event->line_type);
     }
+    if (event->body) {
+        g_string_append_printf(text, " with %s", event->body_text);
+    }
     g_string_append(text, " number ");
     append_grouped(text, event->nth);
     append_end(text, has_peer ? "from" : "at", &event->from);

@@ -52,10 +52,12 @@ static uint64_t stream_of(const script *s, guint index)
         const pattern_plan *other = &all[i].plan;
         before += other->any_kind == plan->any_kind && other->event.kind == plan->event.kind &&
                   g_strcmp0(other->event.type, plan->event.type) == 0 &&
-                  g_strcmp0(other->event.line_type, plan->event.line_type) == 0;
+                  g_strcmp0(other->event.line_type, plan->event.line_type) == 0 &&
+                  g_strcmp0(other->event.body_text, plan->event.body_text) == 0;
     }
     uint64_t type = plan->event.type ? g_str_hash(plan->event.type) : 0;
     type ^= plan->event.line_type ? g_str_hash(plan->event.line_type) : 0;
+    type ^= plan->event.body_text ? g_str_hash(plan->event.body_text) : 0;
     return (before + 1) << 40 | kind << 32 | type;
 }
 
@@ -412,7 +414,7 @@ bool pattern_matches(const pattern_plan *plan, const world *w, const record *r)
     }
     const char *name = plan->event.type ? record_type_name(w, r) : NULL;
     return plan->event.type == NULL ||
-           (name && strcmp(name, plan->event.type) == 0 && pattern_fits_line(&plan->event, r));
+           (name && strcmp(name, plan->event.type) == 0 && pattern_fits_content(&plan->event, r));
 }
 
 bool scenario_calls_back(const scenario *s)

@@ -126,7 +126,7 @@ static void need_nth(lua_State *L, const char *name, pattern_plan *pattern)
     pattern->event.times = nth->times;
 }
 
-static const char *const narrowing_keys[] = {"from", "to", "type", NULL};
+static const char *const narrowing_keys[] = {"from", "to", "type", "body", NULL};
 
 /* when("GRANT", [nth(3),] [{ from =, to = },] action, ...); without nth() the first */
 static int make_when(lua_State *L)
@@ -220,136 +220,6 @@ static int make_change(lua_State *L)
     return 1;
 }
 
-/* The size of the shortest message that contains the beginning of this field. A list with a length
- * needs room for this length and for its new entries in `value`, because a module can send only the
- * used part of it. `size`: of the longest message. */
-static uint32_t size_with_field(const shape *field, const unsigned char *value, uint32_t size)
-{
-    if (field->used && shape_is_leaf(field->parts)) {
-        const shape *entry = field->parts;
-        uint32_t length = shape_length(field, value, 0);
-        uint32_t last = length > 0 ? entry->offset + (length - 1) * entry->stride : 0;
-        return MAX(field->used->offset, last) + 1;
-    }
-    unsigned char *marks = g_malloc0(size);
-    shape_mark(field, marks, 0);
-    uint32_t offset = 0;
-    while (offset < size && marks[offset] == 0) {
-        offset++;
-    }
-    g_free(marks);
-    return MIN(offset + 1, size);
-}
-
-/* A list that has the same field for its length as `list`, and is in `mask`; NULL: none. */
-static const shape *changed_with_length_of(const shape *message, const shape *list,
-                                           const unsigned char *mask)
-{
-    for (uint32_t i = 0; list->used && i < message->count; i++) {
-        const shape *other = &message->parts[i];
-        if (other != list && other->used && other->used->offset == list->used->offset &&
-            leaf_get(other->parts, mask, 0) != 0) {
-            return other;
-        }
-    }
-    return NULL;
-}
-
-/* The change for one message of a component. If the message lacks one of the fields, `value` of the
- * result is NULL, or with `must_fit` this is an error. */
-static body_change change_of(lua_State *L, const rule_plan *rule, uint32_t component, uint32_t type,
-                             bool must_fit)
-{
-    const scenario *of = script_of(L)->out;
-    const uint32_t size = of->world.stack[component].algorithm->messages[type].size;
-    const shape *s = message_shape(L, component, type);
-    unsigned char *value = script_allocate(L, size), *mask = script_allocate(L, size);
-    lua_rawgeti(L, LUA_REGISTRYINDEX, rule->changes);
-    int table = lua_gettop(L);
-    size_t count = sandbox_keys(L, table);
-    uint32_t size_min = 0;
-    for (size_t i = 1; i <= count; i++) {
-        lua_rawgeti(L, table + 1, (lua_Integer)i);
-        const shape *part = shape_member(s, lua_type(L, -1) == LUA_TSTRING ? string_at(L, -1) : "");
-        if (part == NULL && must_fit) {
-            record_fail(L, s, lua_gettop(L), NULL);
-        }
-        if (part == NULL) {
-            value = NULL;
-            break;
-        }
-        const shape *other = changed_with_length_of(s, part, mask);
-        const uint32_t length = other ? shape_length(other, value, 0) : 0;
-        lua_rawget(L, table);
-        value_store(L, lua_gettop(L), part->name, part, value, 0, of->world.nodes);
-        if (other) {
-            list_check_length(L, part, value, 0, other, length);
-        }
-        shape_mark(part, mask, 0);
-        sandbox_charge(L, size / 16);
-        const uint32_t needed = size_with_field(part, value, size);
-        size_min = MAX(size_min, needed);
-        lua_pop(L, 1);
-    }
-    lua_settop(L, table - 1);
-    return (body_change){value, mask, size, component, size_min, NULL};
-}
-
-typedef struct change_trial {
-    const rule_plan *rule;
-    uint32_t component, type;
-    body_change *result;
-} change_trial;
-
-static int try_change(lua_State *L)
-{
-    const change_trial *t = lua_touserdata(L, 1);
-    *t->result = change_of(L, t->rule, t->component, t->type, false);
-    return 0;
-}
-
-/* Returns false if the message has the fields, but one of them cannot have its new value. */
-static bool has_right_values(lua_State *L, change_trial *trial)
-{
-    const int top = lua_gettop(L);
-    lua_pushcfunction(L, try_change);
-    lua_pushlightuserdata(L, trial);
-    const int status = lua_pcall(L, 1, 0, 0);
-    if (status == LUA_ERRMEM) {
-        lua_error(L);
-    }
-    lua_settop(L, top);
-    sandbox_charge(L, 1); /* fails if the error was a limit of the sandbox */
-    return status == LUA_OK;
-}
-
-/* Finds the fields that change, for each component whose message the change fits. If there is none,
- * the error is about the highest message with these fields, or else about the highest of all. */
-static void resolve_changes(lua_State *L, const rule_plan *rule, body_change *out)
-{
-    const world_config *config = &script_of(L)->out->world;
-    body_change *first = NULL;
-    change_trial nearest = {0};
-    bool has_fields = false;
-    for (uint32_t component = 0; component < config->stack_size; component++) {
-        const dasim_message *m = config->stack[component].algorithm->messages;
-        for (uint32_t type = 0; m && m[type].name; type++) {
-            if (strcmp(m[type].name, rule->pattern.type) != 0) {
-                continue;
-            }
-            body_change *change = script_allocate(L, sizeof *change);
-            change_trial trial = {rule, component, type, change};
-            *change = (body_change){0};
-            const bool is_refused = !has_right_values(L, &trial);
-            nearest = is_refused || !has_fields ? trial : nearest;
-            has_fields |= is_refused;
-            change->next = first;
-            first = change->value ? change : first;
-        }
-    }
-    *out = first ? *first : change_of(L, rule, nearest.component, nearest.type, true);
-}
-
 /* -------------------------------------------------------------------------------------- chaos */
 
 static const struct {
@@ -440,7 +310,7 @@ static void refuse_service(lua_State *L, const scenario *of, const message_rule 
  * stored them. The safe values depend on its state, so no declaration can list them. */
 static void refuse_untrusted_change(lua_State *L, const scenario *of, const message_rule *rule)
 {
-    for (const body_change *c = &rule->change; script_is_untrusted() && c; c = c->next) {
+    for (const body_values *c = &rule->change; script_is_untrusted() && c; c = c->next) {
         if (!of->stack[c->component].is_of_user) {
             fail_at(L, rule->line,
                     "with --untrusted, change() works only for algorithms in Lua, but %s is a "
@@ -468,9 +338,7 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
         pattern_resolve(L, &h->rules[i].pattern, &rule.event);
         refuse_service(L, out, &rule);
         if (h->rules[i].changes) {
-            script_of(L)->line = h->head.line;
-            resolve_changes(L, &h->rules[i], &rule.change);
-            script_of(L)->line = 0;
+            rule.change = change_resolve(L, &h->rules[i].pattern, h->rules[i].changes);
             refuse_untrusted_change(L, out, &rule);
         }
         g_array_append_val(out->rules, rule);

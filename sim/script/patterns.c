@@ -29,7 +29,7 @@ static const struct {
 static const char *const table_keys[] = {"received", "sent",  "lost",  "request", "indication",
                                          "timer",    "boot",  "crash", "pause",   "resume",
                                          "slow",     "clock", "links", "note",    "from",
-                                         "to",       "node",  "type",  NULL};
+                                         "to",       "node",  "type",  "body",    NULL};
 static const char *const words[] = {"received", "sent",  "lost",  "request", "indication",
                                     "timer",    "boot",  "crash", "pause",   "resume",
                                     "slow",     "clock", "links", "note",    NULL};
@@ -52,6 +52,28 @@ static void take_end(lua_State *L, const location *p, target *end)
                    end->number);
     }
     *end = plan.target;
+}
+
+static void body_read(const reader *r, pattern_plan *plan)
+{
+    lua_State *L = r->L;
+    location p;
+    if (!reader_get(r, "body", &p)) {
+        return;
+    }
+    if (plan->body) {
+        fail_value(L, -1, &p, "", "left out, because the pattern already has a body");
+    }
+    if (lua_type(L, -1) != LUA_TTABLE) {
+        fail_value(L, -1, &p, "", "a table of fields, for example { term = 2 }");
+    }
+    lua_pushnil(L);
+    if (!lua_next(L, -2)) {
+        fail_at(L, location_line(L, &p), "`body` needs a field, for example { term = 2 }");
+    }
+    lua_pop(L, 2);
+    plan->body = table_keep_copy(L, -1);
+    lua_pop(L, 1);
 }
 
 void pattern_narrow(const reader *r, pattern_plan *plan)
@@ -81,6 +103,7 @@ void pattern_narrow(const reader *r, pattern_plan *plan)
         plan->event.line_type = script_keep(r->L, type);
         lua_pop(r->L, 1);
     }
+    body_read(r, plan);
 }
 
 /* node = 3: the node of the record. For a received message, this is the receiver. */

@@ -365,6 +365,11 @@ bool scenario_has_moments(const property *p)
     return scenario_owns(p) && ((const own_property *)(const void *)p)->has_at;
 }
 
+bool scenario_selects_by_time(const property *p)
+{
+    return scenario_owns(p) && ((const own_property *)(const void *)p)->at.event.body_has_time;
+}
+
 bool scenario_has_remembered(const property *p)
 {
     return scenario_owns(p) && ((const own_property *)(const void *)p)->has_remembered;

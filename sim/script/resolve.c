@@ -545,6 +545,11 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
                 "`type` is only for the message LINE of nodes that are programs, for example { "
                 "sent = \"LINE\", type = \"vote\" }");
     }
+    if (plan->body && (plan->named == NAMED_TIMER || plan->type[0] == '\0')) {
+        fail_at(L, plan->line,
+                "`body` needs the name of a message, a request or an indication, for example "
+                "{ sent = \"VOTE\", body = { term = 2 } }");
+    }
     if (plan->named == NAMED_NOTHING || plan->type[0] == '\0') {
         return;
     }
@@ -557,6 +562,9 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
         fail_at(L, plan->line, "no algorithm has %s %.40s; the names are %s%s",
                 kinds_of_names[plan->named].words, plan->type, name_set_words(&all, words),
                 did_you_mean(plan->type, all.list, hint));
+    }
+    if (plan->body) {
+        body_resolve(L, plan, out);
     }
 }
 

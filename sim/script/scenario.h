@@ -219,6 +219,8 @@ typedef enum property_phase {
 void scenario_set_phase(const scenario *s, property_phase phase);
 bool scenario_owns(const struct property *p);        /* it is a property of a scenario */
 bool scenario_has_moments(const struct property *p); /* it is one, and has the option `at` */
+/* It is one, and the `body` in its option `at` has a time or a stamp. */
+bool scenario_selects_by_time(const struct property *p);
 /* Is `p` a property of a scenario whose option `at` selects this record? */
 bool scenario_selects(const struct property *p, const world *w, const record *r);
 

@@ -36,6 +36,13 @@ void only_in_file(lua_State *L, const char *function)
     if (script_of(L)->loaded && strcmp(function, "at") == 0) {
         fail_at(L, line_of_caller(L), "at() cannot be called during the run; " HOW_TO_ACT_LATER);
     }
+    static const char *const rules[] = {"drop", "duplicate", "delay", "change", NULL};
+    if (script_of(L)->loaded && g_strv_contains(rules, function)) {
+        fail_at(L, line_of_caller(L),
+                "%s() cannot be called during the run; put it into `faults`, where a pattern such "
+                "as { sent = \"VOTE\", body = { term = 2 } } selects messages by their fields",
+                function);
+    }
     if (script_of(L)->loaded) {
         fail_at(L, line_of_caller(L),
                 "%s() cannot be called during the run; call it outside of the functions for on(), "

@@ -92,6 +92,7 @@ typedef struct pattern_plan {
     event_pattern event;
     named named;
     char type[NAME_SIZE];
+    int body;      /* the table `body`, as a reference in Lua's registry; 0: none */
     bool any_kind; /* on("any"): every record */
 } pattern_plan;
 
@@ -468,7 +469,7 @@ bool action_is_name(const char *name);
 int find_mistakes(lua_State *L);
 void pattern_take(lua_State *L, int index, const location *p, record_kind usual,
                   pattern_plan *plan);
-/* Reads the options `from`, `to` and `type`. */
+/* Reads the options `from`, `to`, `type` and `body`. */
 void pattern_narrow(const reader *r, pattern_plan *plan);
 
 /* The result of lock_clients {}, ...; `check` runs when the scenario is complete. */
@@ -506,6 +507,10 @@ int property_function(const struct property *p);
 /* Check against the whole scenario. */
 void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, action *out);
 void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out);
+/* The table of a change(), for the messages that the pattern names. */
+body_values change_resolve(lua_State *L, const pattern_plan *plan, int changes);
+/* Sets `body` and `body_text`. The name in the pattern must exist. */
+void body_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out);
 /* Returns the name of a request or an indication of any algorithm. */
 const char *operation_resolve(lua_State *L, int line, const char *wanted);
 void callbacks_resolve(lua_State *L);

@@ -170,9 +170,7 @@ static void write_leaf(GString *out, const shape *s, int64_t value)
     }
 }
 
-/* The inverse of value_store(). A row leaves out the default values of single numbers, so that it
- * also fits a scenario with fewer nodes. */
-static void write_value(GString *out, const shape *s, const unsigned char *bytes, uint32_t at)
+void write_value(GString *out, const shape *s, const unsigned char *bytes, uint32_t at)
 {
     if (shape_is_leaf(s)) {
         write_leaf(out, s, leaf_get(s, bytes, at));
@@ -306,6 +304,9 @@ static void write_narrowing(options *o, const event_pattern *event)
     write_ends(o, &event->from, &event->to);
     if (event->line_type) {
         append_lua_string(key(o, "type"), event->line_type);
+    }
+    if (event->body) {
+        g_string_append(key(o, "body"), event->body_text);
     }
 }
 

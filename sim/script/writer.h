@@ -19,6 +19,10 @@ void write_quantity(GString *out, dimension d, int64_t value);
  * are too many. */
 bool write_distribution(GString *out, dimension d, const distribution *value); /* distributions.c */
 
+/* The inverse of value_store(). A row leaves out the default values of single numbers, so that it
+ * also fits a scenario with fewer nodes. */
+void write_value(GString *out, const struct shape *s, const unsigned char *bytes, uint32_t at);
+
 /* 3, random_node(), coordinator(), ... */
 void write_target(GString *out, const target *t); /* targets.c */
 

@@ -48,10 +48,11 @@ run_observer losses_observer(losses *l)
     return (run_observer){.self = l, .on_record = on_record};
 }
 
+/* A rule with a `body` lets a repetition with other values pass. */
 static bool drops_each(const message_rule *rule, lossy_link link)
 {
     const event_pattern *e = &rule->event;
-    return rule->what.drop && e->times == UINT64_MAX &&
+    return rule->what.drop && e->times == UINT64_MAX && e->body == NULL &&
            (e->from.kind == TARGET_ANY || e->from.number == link.from) &&
            (e->to.kind == TARGET_ANY || e->to.number == link.to);
 }

@@ -42,6 +42,12 @@ Test (layers, a_change_applies_to_each_component_that_has_the_message_with_the_f
     expect_notes(STACK("change('M', nth(1, 2), { n = 9 })"), "9;9;2;3;");
 }
 
+Test (layers, a_body_selects_in_each_component_that_has_the_message_with_the_fields) {
+    expect_notes(STACK("drop('M', each(), { body = { n = 2 } })"), "4;1;3;");
+    expect_notes(STACK("drop('M', each(), { body = { n = 4 } })"), "1;2;3;");
+    expect_notes(STACK("change({ sent = 'M', body = { n = 3 } }, nth(1), { n = 9 })"), "4;1;2;9;");
+}
+
 /* Both components have a message M. That of `top` is sent first. */
 #define TWO_MESSAGES(fields_of_top)                                                                \
     "local function show(me, m) me:note(tostring(m.a)) end\n"                                      \
