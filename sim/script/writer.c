@@ -170,6 +170,27 @@ static void write_leaf(GString *out, const shape *s, int64_t value)
     }
 }
 
+/* `name = `, also if Lua does not accept this name by itself. */
+static void write_key(GString *out, const char *name)
+{
+    static const char *const keywords[] = {"and",   "break",  "do",     "else",     "elseif",
+                                           "end",   "false",  "for",    "function", "goto",
+                                           "if",    "in",     "local",  "nil",      "not",
+                                           "or",    "repeat", "return", "then",     "true",
+                                           "until", "while",  NULL};
+    const char *end = name;
+    while (g_ascii_isalpha(*end) || *end == '_' || (end > name && g_ascii_isdigit(*end))) {
+        end++;
+    }
+    if (*end == '\0' && !g_strv_contains(keywords, name)) {
+        g_string_append_printf(out, "%s = ", name);
+    } else {
+        g_string_append_c(out, '[');
+        append_lua_string(out, name);
+        g_string_append(out, "] = ");
+    }
+}
+
 void write_value(GString *out, const shape *s, const unsigned char *bytes, uint32_t at)
 {
     if (shape_is_leaf(s)) {
@@ -188,7 +209,7 @@ void write_value(GString *out, const shape *s, const unsigned char *bytes, uint3
         g_string_append(out, is_empty ? "{ " : ", ");
         is_empty = false;
         if (is_record) {
-            g_string_append_printf(out, "%s = ", part->name);
+            write_key(out, part->name);
         } else if (s->kind == SHAPE_ROW) {
             g_string_append_printf(out, "[%" PRIu32 "] = ", i);
         }
