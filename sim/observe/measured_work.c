@@ -13,6 +13,7 @@ struct work_counts {
     histogram *times[TIMES]; /* in the order of times_of() */
     guint timed_requests;
     bool has_aftermath; /* messages that follow from the requests are still in flight */
+    bool had_aftermath; /* ... or they were, but cannot be told from those of a later request */
     int64_t last_at;    /* the time of the last record since then */
     bool is_cut;        /* the `duration` has ended the work */
     message_count messages[];
@@ -54,6 +55,7 @@ static void keep_counts(metrics *m)
     begin_times(m);
     kept->is_cut = m->duration >= 0 && m->clients_end_at >= m->duration;
     kept->has_aftermath = m->has_own_request && m->following > 0 && !kept->is_cut;
+    kept->had_aftermath = kept->has_aftermath;
     m->at_end_of_work = kept;
 }
 
@@ -146,7 +148,7 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
         m->sent += m->messages[i].sent;
     }
     /* Later messages are usual, for example heartbeats. But "none" must not hide them. */
-    m->sent_later = kept->is_cut || m->sent == 0 ? all_sent - m->sent : 0;
+    m->sent_later = kept->is_cut || kept->had_aftermath || m->sent == 0 ? all_sent - m->sent : 0;
     for (int i = 0; i < TIMES; i++) {
         histogram_reset(*times_of(m, i));
     }

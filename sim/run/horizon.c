@@ -271,17 +271,39 @@ static bool stop_faults_before(execution *x, int64_t limit)
     return true;
 }
 
+/* Runs until the messages that were sent up to this record have been handled. The queue of a node
+ * can grow for ever, so this waits for a busy node only until `end`. The same result. */
+static bool follow_hop(execution *x, uint64_t last_record, int64_t end)
+{
+    /* A long queue needs few steps if they grow. */
+    enum { EXACT_STEPS = 100, GROWTH = 8 };
+    const int64_t began = world_now(x->session->world);
+    world_status status;
+    for (uint64_t steps = 0;; steps++) {
+        const int64_t now = world_now(x->session->world);
+        int64_t limit = world_deliveries(x->session->world, last_record).until;
+        if (limit < now || (now > end && world_look_ahead(x->session->world).has_busy_node)) {
+            return true;
+        }
+        if (steps >= EXACT_STEPS) {
+            limit = MAX(limit, duration_after(now, (now - began) / GROWTH));
+        }
+        if (!stop_faults_before(x, limit) || !execution_run_until(x, limit, &status)) {
+            return false;
+        }
+    }
+}
+
 /* The same. */
 static bool follow_messages(execution *x)
 {
     enum { HOPS_MAX = 100 }; /* a token circulates for ever */
-    world_status status;
-    for (uint32_t hops = 0; hops < HOPS_MAX; hops++) {
-        int64_t last = world_look_ahead(x->session->world).last_message;
-        if (last < world_now(x->session->world)) {
-            break;
-        }
-        if (!stop_faults_before(x, last) || !execution_run_until(x, last, &status)) {
+    const int64_t end = duration_after(world_now(x->session->world), x->scenario->settle);
+    uint64_t followed = 0;
+    for (uint32_t hops = 0; hops < HOPS_MAX && followed < world_records(x->session->world);
+         hops++) {
+        followed = world_records(x->session->world);
+        if (!follow_hop(x, followed, end)) {
             return false;
         }
     }

@@ -30,9 +30,31 @@ Test (aftermath, the_last_broadcast_costs_all_its_messages) {
     cr_expect_eq(sent_in(FLOOD("not me.knows", "nodes = 5, duration = '1s'" RELIABLE)), 20);
 }
 
+Test (aftermath, messages_count_if_they_wait_at_a_busy_node) {
+    cr_expect_eq(sent_in(FLOOD("not me.knows", "nodes = 5, service_time = '1ms'")), 20);
+    cr_expect_eq(sent_in(FLOOD("not me.knows", "nodes = 150, service_time = exponential('1ms')")),
+                 150 * 149);
+}
+
+Test (aftermath, a_queue_that_grows_for_ever_does_not_keep_the_run_alive) {
+    outcome o = perform(FLOOD("me.id < 2 or not me.knows",
+                              "nodes = 3, service_time = '1ms', settle = '1s', events = 50000, "
+                              "links = { duplicate = '50%' }"),
+                        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
+
 Test (aftermath, messages_that_go_on_for_ever_do_not_count) {
     cr_expect_eq(sent_in(FLOOD("true", "nodes = 2")), 1);
     cr_expect_eq(sent_in(FLOOD("true", "nodes = 2, duration = '1s'" RELIABLE)), 1);
+}
+
+Test (aftermath, messages_that_do_not_count_are_named) {
+    outcome o = perform(FLOOD("not me.knows", "nodes = 5, faults = { at(0, pause(4)) }"), 1, NULL);
+    cr_expect_eq(o.result->metrics->sent, 4);
+    cr_expect_eq(o.result->metrics->sent_later, 12);
+    outcome_clear(&o);
 }
 
 Test (aftermath, the_verdict_names_a_message_that_is_still_in_flight) {
