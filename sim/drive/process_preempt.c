@@ -68,20 +68,20 @@ static int64_t random_gap(int64_t step, uint64_t draw)
     return part_of(draw % 32 == 0 ? 4 * step : step / 8, draw);
 }
 
-/* A loop that asks a component the same again and again would need millions of steps until the next
- * timer expires. It changes nothing, so it can as well be preempted after each step. If an answer
- * can still change, the gap is only a small part of the time for which the process has waited, and
- * a loop that sleeps keeps its pace. */
+/* A loop that asks the same again and again would need millions of steps until the next timer
+ * expires. It changes nothing, so it can as well be preempted after each step. If a component or a
+ * process of its node can still change an answer, the gap is only a small part of the time for
+ * which the process has waited, and a loop whose steps take time keeps its pace. */
 static int64_t gap_of_loop(const processes *self, world *w, uint32_t id, int64_t step)
 {
     enum { STEPS_MIN = 10000, PARTS = 1000 };
     process_loop *l = &process_state_of(self, w)->processes[id].loop;
     l->timeless_steps = step == 0 ? l->timeless_steps + 1 : 0;
     int64_t longest = MIN(counted_step(step) << (MAGNITUDES - 1), GAP_MAX);
-    if (l->looks.length == 0 || l->looks.reach != REACH_ALL) {
+    if (l->looks.length == 0 || l->looks.reach == REACH_NOTHING) {
         return 0;
     }
-    if (l->repeats && !l->looks.can_change) {
+    if (l->looks.reach == REACH_ALL && l->repeats && !l->looks.can_change) {
         return longest;
     }
     return MIN(l->timeless_steps, l->looks.steps) > STEPS_MIN

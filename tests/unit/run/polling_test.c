@@ -38,6 +38,20 @@ Test (polling, a_loop_that_waits_in_vain_is_judged_after_few_events) {
     outcome_clear(&o);
 }
 
+#define POLLS_CHILD(child)                                                                         \
+    "return scenario { nodes = 1, run = channel.pipe {}, events = 200000, processes = { "          \
+    "process(0, function(p) local kid = p:fork(function(c) " child " end) "                        \
+    "while not p:wait(kid, { timeout = 0 }) do end end) } }"
+
+Test (polling, a_loop_that_asks_for_the_end_of_a_child_needs_few_events) {
+    outcome o = perform(POLLS_CHILD("c:sleep('1s')"), 1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+    o = perform(POLLS_CHILD("while true do c:sleep('1ms') end"), 1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_process_ends")->finding.verdict, VERDICT_VIOLATED);
+    outcome_clear(&o);
+}
+
 Test (polling, a_long_loop_sees_a_change_soon) {
     char *seen = notes_of(WAITS_FOR_LEADER("process(1, function(p) p:sleep('2s') p:elect() "
                                            "p:sleep('1s') end), "),
