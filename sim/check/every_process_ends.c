@@ -130,8 +130,9 @@ static const char *mark_doubtful(process_graph *g)
                "probably endless";
     }
     if (mark_servers_behind_busy_holders(g) > 0) {
-        return "; the holder goes on, but has kept the lock for most of the run: if it releases "
-               "the lock later, set a longer `duration`; a standby can use p:try_lock in a loop";
+        return "; the holder goes on, or waits for a process that does, but has kept the lock for "
+               "most of the run: if it releases the lock later, set a longer `duration`; a standby "
+               "can use p:try_lock in a loop";
     }
     g->keeps_trying = true;
     if (mark_stuck_servers(g) == 0) {

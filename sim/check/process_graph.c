@@ -415,19 +415,44 @@ static holder_activity find_activity(const process_graph *g, const process *hold
     return activity;
 }
 
+static holder_activity activity_of(const process_graph *g, process *holder, int64_t since);
+
+/* A holder that waits for a child, or at an unnamed pipe, leaves the next step to other processes.
+ * It is fine if one of them is. */
+static holder_activity activity_of_blockers(const process_graph *g, const process *holder)
+{
+    holder_activity activity = HOLDER_IS_FINE;
+    process *blocker;
+    for (guint i = 0; nth_blocker(g, holder, i, &blocker) && world_allows_check(g->world, 1); i++) {
+        if (blocker && blocker != holder) {
+            holder_activity other = activity_of(g, blocker, holder->body.since);
+            if (other == HOLDER_IS_FINE) {
+                return other;
+            }
+            activity = MAX(activity, other);
+        }
+    }
+    return activity;
+}
+
 /* `since`: from then on, the lock was never free, and another process has needed it. The end of the
  * workload can stop a holder long before the run ends, so its last step counts as the end. */
 static holder_activity activity_of(const process_graph *g, process *holder, int64_t since)
 {
-    const int64_t end = holder->step == PROCESS_REPEATS ? g->reported_at : holder->body.since;
+    const bool depends = holder->step == PROCESS_WAITS && holder_for(g, holder) == NULL &&
+                         holder->body.since <= g->reported_at / 2;
+    const int64_t end =
+        depends || holder->step == PROCESS_REPEATS ? g->reported_at : holder->body.since;
     const int64_t middle = end / 2;
     if (since > middle || end <= g->reported_at / 2 || !holder->body.serves ||
         holder->failures > 1 || holder->blocked.is_of_server) {
         return HOLDER_IS_FINE;
     }
     if (holder->activity_pass != g->pass) { /* many processes can wait for one holder */
-        holder->activity = find_activity(g, holder, middle);
         holder->activity_pass = g->pass;
+        holder->activity = HOLDER_IS_FINE; /* in a cycle of waits, which other rules judge */
+        holder->activity =
+            depends ? activity_of_blockers(g, holder) : find_activity(g, holder, middle);
     }
     return holder->activity;
 }

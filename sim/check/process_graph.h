@@ -139,7 +139,8 @@ void find_cycles_of_locks(process_graph *g, bool is_certain);
  * with timeouts count if they have filled the second half of the run. */
 bool waits_for_idle_holder(const process_graph *g, const process *p);
 /* It is a server that has waited for a lock during the second half of the run. The holder has kept
- * the lock all that time, has made steps, and has looked for no request. */
+ * the lock all that time, has made steps, and has looked for no request. Instead, it can have
+ * waited for children or at an unnamed pipe, while all processes that could end its wait did so. */
 bool waits_for_busy_holder(const process_graph *g, const process *p);
 /* It is a server that has waited for a lock or for room during the second half of the run, and the
  * processes that could end the wait only repeat the same steps. `all_repeat`: the result of the

@@ -120,6 +120,10 @@ char *export_name_processes(const char *text, const export_name *names, size_t c
         if (name) {
             append_name(named, names, count, node, process, name);
             text += length + more;
+        } else if (is_exact && name_of(names, count, node, 0, 0, true)) {
+            /* The processes of the scenario have names. Children have none after too many forks. */
+            g_string_append_printf(named, "a child on node %" PRIu32, node);
+            text += length;
         } else {
             g_string_append_c(named, *text++);
         }

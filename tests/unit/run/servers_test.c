@@ -147,6 +147,7 @@ Test (servers, races_are_still_judged_after_many_children) {
     const finding *f = &verdict_of(&o, "race_free")->finding;
     cr_expect_eq(f->verdict, VERDICT_VIOLATED, "%s", f->reason);
     cr_expect(strstr(f->reason, "read"), "%s", f->reason);
+    cr_expect(strstr(f->reason, "a child on node 0 in record "), "%s", f->reason);
     outcome_clear(&o);
 }
 
@@ -764,6 +765,24 @@ Test (servers, a_holder_that_goes_on_without_a_release_is_no_success) {
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE, "has kept the lock");
     }
+}
+
+#define FORKS(child, wait)                                                                         \
+    SERVES_ON(0, "p:lock(p:mutex('x')) local r, w = p:pipe() "                                     \
+                 "local kid = p:fork(function(p) p:serve() " child " end) p:close(w) " wait)       \
+    SERVES_ON(0, "p:sleep('1ms') p:lock(p:mutex('x'))")
+
+Test (servers, a_holder_that_waits_for_a_child_is_judged_by_the_steps_of_the_child) {
+    static const char *const lists[] =
+        {FORKS("while true" PAUSES, "p:wait(kid)"), FORKS("while true" PAUSES, "p:wait()"),
+         FORKS("while true" PAUSES, "p:read(r)"), FORKS("for _ = 1, 1e9" PAUSES, "p:wait(kid)"),
+         FORKS("p:wait(p:fork(function(p) p:serve() while true" PAUSES " end))", "p:wait(kid)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict(SHORT, lists[i], VERDICT_INCONCLUSIVE, "has kept the lock");
+    }
+    expect_verdict(SHORT, FORKS("p:receive()", "p:wait(kid)"), VERDICT_HOLDS, "serving");
+    expect_verdict(SHORT, FORKS("repeat until p:receive({ timeout = '1ms' })", "p:read(r)"),
+                   VERDICT_HOLDS, "serving");
 }
 
 Test (servers, may_wait_for_a_lock_when_the_run_ends) {
