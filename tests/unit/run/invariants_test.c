@@ -1,4 +1,4 @@
-/* A property() with at = "any" that reads variables. tests/watching compares others with `reach`. */
+/* A property() with at = "any" that reads variables. See also tests/watching. */
 #include "test_run.h"
 
 #include <criterion/criterion.h>
