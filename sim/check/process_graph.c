@@ -418,18 +418,17 @@ static holder_activity find_activity(const process_graph *g, const process *hold
 static holder_activity activity_of(const process_graph *g, process *holder, int64_t since);
 
 /* A holder that waits for a child, or at an unnamed pipe, leaves the next step to other processes.
- * It is fine if one of them is. */
+ * It is fine unless all of them only go on. One that waits with timeouts can wait for requests. */
 static holder_activity activity_of_blockers(const process_graph *g, const process *holder)
 {
     holder_activity activity = HOLDER_IS_FINE;
     process *blocker;
     for (guint i = 0; nth_blocker(g, holder, i, &blocker) && world_allows_check(g->world, 1); i++) {
         if (blocker && blocker != holder) {
-            holder_activity other = activity_of(g, blocker, holder->body.since);
-            if (other == HOLDER_IS_FINE) {
-                return other;
+            activity = activity_of(g, blocker, holder->body.since);
+            if (activity != HOLDER_GOES_ON) {
+                return HOLDER_IS_FINE;
             }
-            activity = MAX(activity, other);
         }
     }
     return activity;

@@ -781,6 +781,11 @@ Test (servers, a_holder_that_waits_for_a_child_is_judged_by_the_steps_of_the_chi
         expect_verdict(SHORT, lists[i], VERDICT_INCONCLUSIVE, "has kept the lock");
     }
     expect_verdict(SHORT, FORKS("p:receive()", "p:wait(kid)"), VERDICT_HOLDS, "serving");
+    expect_verdict(
+        SHORT,
+        FORKS("local s = p:semaphore('s', 0) while true do p:wait(s, { timeout = '1ms' }) end",
+              "p:read(r)") ON(0, "p:post(p:semaphore('s', 0))"),
+        VERDICT_HOLDS, "serving");
     expect_verdict(SHORT, FORKS("repeat until p:receive({ timeout = '1ms' })", "p:read(r)"),
                    VERDICT_HOLDS, "serving");
 }
