@@ -400,11 +400,19 @@ static bool is_fault(const record *r)
     return (RECORDS(r->kind) & kinds) || (r->kind == RECORD_LOST && r->reason == REASON_DROPPED);
 }
 
+/* Can this fault end messages that would otherwise go on for ever? Not if it only changes times, or
+ * ends an outage. on_lost() notes the losses by chance. */
+static bool can_cut_short(const record *r)
+{
+    return r->kind == RECORD_LINKS ? r->reason == REASON_CUT || r->reason == REASON_PARTITION
+                                   : r->kind != RECORD_SLOW;
+}
+
 static NOINLINE void on_other(metrics *m, const world *w, const record *r)
 {
     if (is_fault(r)) {
         metrics_note_fault(m, r->at);
-        m->cut_short_at = m->following > 0 ? r->at : m->cut_short_at;
+        m->cut_short_at = m->following > 0 && can_cut_short(r) ? r->at : m->cut_short_at;
     }
     m->is_of_timer |= r->kind == RECORD_BOOT && r->at > 0; /* no client has caused that, either */
     switch ((record_kind)r->kind) {

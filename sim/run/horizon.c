@@ -272,17 +272,19 @@ static bool stop_faults_before(execution *x, int64_t limit)
 }
 
 /* Runs until the messages that were sent up to this record have been handled. The queue of a node
- * can grow for ever, so this waits for a busy node only until `end`. The same result. */
-static bool follow_hop(execution *x, uint64_t last_record, int64_t end)
+ * can grow for ever, so this waits for a busy node only until the run has had `events_max` events.
+ * The same result. */
+static bool follow_hop(execution *x, uint64_t last_record, uint64_t events_max)
 {
     /* A long queue needs few steps if they grow. */
-    enum { EXACT_STEPS = 100, GROWTH = 8 };
+    enum { EXACT_STEPS = 16, GROWTH = 8 };
     const int64_t began = world_now(x->session->world);
     world_status status;
     for (uint64_t steps = 0;; steps++) {
         const int64_t now = world_now(x->session->world);
         int64_t limit = world_deliveries(x->session->world, last_record).until;
-        if (limit < now || (now > end && world_look_ahead(x->session->world).has_busy_node)) {
+        if (limit < now || (world_events(x->session->world) > events_max &&
+                            world_look_ahead(x->session->world).has_busy_node)) {
             return true;
         }
         if (steps >= EXACT_STEPS) {
@@ -298,12 +300,15 @@ static bool follow_hop(execution *x, uint64_t last_record, int64_t end)
 static bool follow_messages(execution *x)
 {
     enum { HOPS_MAX = 100 }; /* a token circulates for ever */
-    const int64_t end = duration_after(world_now(x->session->world), x->scenario->settle);
+    enum { EVENTS_MIN = 20000, EVENTS_PER_PAIR = 16 };
+    const uint64_t nodes = world_nodes(x->session->world);
+    const uint64_t events_max =
+        2 * world_events(x->session->world) + EVENTS_MIN + EVENTS_PER_PAIR * nodes * nodes;
     uint64_t followed = 0;
     for (uint32_t hops = 0; hops < HOPS_MAX && followed < world_records(x->session->world);
          hops++) {
         followed = world_records(x->session->world);
-        if (!follow_hop(x, followed, end)) {
+        if (!follow_hop(x, followed, events_max)) {
             return false;
         }
     }

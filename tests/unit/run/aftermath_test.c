@@ -38,7 +38,7 @@ Test (aftermath, messages_count_if_they_wait_at_a_busy_node) {
 
 Test (aftermath, a_queue_that_grows_for_ever_does_not_keep_the_run_alive) {
     outcome o = perform(FLOOD("me.id < 2 or not me.knows",
-                              "nodes = 3, service_time = '1ms', settle = '1s', events = 50000, "
+                              "nodes = 3, service_time = '1ms', events = 50000, "
                               "links = { duplicate = '50%' }"),
                         1, NULL);
     cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
@@ -199,4 +199,21 @@ Test (aftermath, no_fault_or_request_follows_the_duration) {
         cr_expect_eq(o.result->ended_at, INT64_C(2150) * 1000 * 1000);
         outcome_clear(&o);
     }
+}
+
+/* Each release causes three messages and three answers. The fault ends during the last ones. */
+#define ANNOUNCES(fault)                                                                           \
+    "local a = algorithm { name = 'a', provides = 'mutex', messages = { FREE = '', ACK = '' },\n"  \
+    "  on_request = { ACQUIRE = function(me) me:indicate('GRANTED') end,\n"                        \
+    "    RELEASE = function(me) me:broadcast('FREE') end },\n"                                     \
+    "  on_message = { FREE = function(me, m) me:send(m.from, 'ACK') end,\n"                        \
+    "    ACK = function() end } }\n"                                                               \
+    "return scenario { nodes = 4, run = a {}, links = { latency = '10ms' },\n"                     \
+    "  workload = lock_clients { clients = { 1 }, entries = 3, think = '1ms', hold = '1ms' },\n"   \
+    "  faults = { at(0, " fault ") } }"
+
+Test (aftermath, the_end_of_a_fault_hides_no_messages_of_the_last_entry) {
+    cr_expect_eq(sent_in(ANNOUNCES("set_links({ latency = '11ms' }, { lasts = '8ms' })")), 18);
+    cr_expect_eq(sent_in(ANNOUNCES("slow(2, '1ms', { lasts = '8ms' })")), 18);
+    cr_expect_eq(sent_in(ANNOUNCES("cut(2, 3, { lasts = '8ms' })")), 18);
 }
