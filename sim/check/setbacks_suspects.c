@@ -22,10 +22,12 @@ static closeness closeness_of_loss(const setbacks *s, const endless_wait *wait, 
     return hits_node || r->number > wait->served ? FAULT_NEAR : FAULT_REMOTE;
 }
 
-/* Such a crash has not begun the disagreement. Messages that it has lost have their own rank. */
+/* Such a fault has not begun the disagreement. Messages that it has lost have their own rank. */
 static bool follows_disagreement(const endless_wait *wait, const record *r)
 {
-    return wait->is_election && r->kind == RECORD_CRASH && r->number > wait->since.record;
+    bool is_outage =
+        r->kind == RECORD_CRASH || r->kind == RECORD_LINKS || r->kind == FAULT_NOT_JOINED;
+    return wait->is_election && is_outage && r->number > wait->since.record;
 }
 
 static closeness closeness_of_stop(const setbacks *s, const world *w, const endless_wait *wait,
@@ -78,13 +80,18 @@ typedef struct ranking {
     suspects found;
 } ranking;
 
+static bool is_ignored(const ranking *k, const record *r)
+{
+    uint32_t ignored = k->wait->is_election ? ~k->of->components : k->wait->ignored;
+    return r->kind == RECORD_LOST && ignored >> r->component & 1;
+}
+
 /* Keeps the closest record of each fault. The result does not depend on the order of the calls. */
 static void rank(ranking *k, const setback *candidate, closeness level)
 {
     suspects *found = &k->found;
     const record *r = &candidate->record;
-    uint32_t ignored = k->wait->is_election ? ~k->of->components : k->wait->ignored;
-    if (r->kind == RECORD_LOST && ignored >> r->component & 1) {
+    if (is_ignored(k, r)) {
         return;
     }
     suspect next = {*r, candidate->fault, level};
@@ -144,11 +151,17 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     }
 }
 
+/* An election does not list the lost messages of its failure detector, but it lists the partition,
+ * cut or absence that has lost them. */
 static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
 {
     (void)unused;
     ranking *k = context;
-    const setback first = effective_loss(k, *(setback *)map_find(&k->of->first_losses, fault));
+    setback first = effective_loss(k, *(setback *)map_find(&k->of->first_losses, fault));
+    const record *known = map_find(&k->of->faults, fault);
+    if (known && k->wait->is_election && is_ignored(k, &first.record)) {
+        first.record = *known;
+    }
     rank(k, &first, FAULT_REMOTE);
 }
 
@@ -335,7 +348,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         record harm = each->record;
         if (each->record.kind == RECORD_LOST) {
             harm = trace_to_fault(s, wait, each);
-        } else if (each->record.kind != RECORD_SEND) {
+        } else if (each->record.kind == RECORD_CRASH || each->record.kind == RECORD_PAUSE) {
             each->is_doubtful = is_unnoticed(s, wait, &each->record);
         }
         if (each->closeness == best) {

@@ -19,7 +19,7 @@ enum { COPIED_MAX = 1 << 20 };
 /* The same for timeouts; then the last one that is kept stands for the whole run. */
 enum { TIMEOUTS_MAX = 1 << 10 };
 
-/* Of messages to a node that is down, which were lost for another reason. */
+/* Of messages to a node that is down, which were lost for another reason or before it joined. */
 typedef struct early_losses {
     uint64_t count;
     record last;
@@ -56,6 +56,7 @@ struct breaches {
     uint32_t count, nodes;
     GArray *timing;    /* timing_fault */
     map lasting;       /* kind and node -> index in `timing` of the fault that has not ended */
+    map absent;        /* the nodes of `late` that have not joined yet */
     map lost_copies;   /* SEND of a duplicated message -> lost_copies */
     uint32_t election; /* the component of breaches_led_at(); STACK_MAX: none */
     map led_at;        /* node -> time */
@@ -107,6 +108,10 @@ breaches *breaches_new(const world *w)
     map_init(&b->led_at, sizeof(int64_t));
     b->clocks = clock_history_new(b->nodes);
     map_init(&b->lost_copies, sizeof(lost_copies));
+    map_init(&b->absent, sizeof(int64_t));
+    for (uint32_t i = 0; i < config->late_count; i++) {
+        map_at(&b->absent, config->late[i]);
+    }
     for (uint32_t node = 0; node < b->nodes; node++) {
         add_drift(b, w, node, 0);
     }
@@ -159,6 +164,7 @@ void breaches_free(breaches *b)
         g_free(b->involved);
         map_clear(&b->led_at);
         map_clear(&b->lost_copies);
+        map_clear(&b->absent);
     }
     g_free(b);
 }
@@ -244,7 +250,8 @@ static void check_losses(component_breaches *c, const dasim_algorithm *a, const 
 }
 
 /* A message to a node that is down is no loss of its own, if the crash is a breach already or the
- * algorithm is made for crashes. */
+ * algorithm is made for crashes. No crash stands for a node that has not joined. So its messages
+ * are losses; if the algorithm is made for crashes, only when the node joins. */
 static void on_lost(breaches *b, const world *w, const record *r)
 {
     component_breaches *c = &b->components[r->component];
@@ -260,7 +267,8 @@ static void on_lost(breaches *b, const world *w, const record *r)
             is_just_sent ? distribution_sample(&world_quality(w, r->node, r->peer)->delay, 0) : 0;
         suspicion_log_add_loss(c->suspicions, r, duration_after(r->at, latency));
     }
-    if (r->reason == REASON_DOWN && !c->needs_receiver) {
+    const bool is_absent = map_find(&b->absent, r->peer);
+    if (r->reason == REASON_DOWN && !c->needs_receiver && !is_absent) {
         find_gap(b, w,
                  (record){.number = r->cause,
                           .node = r->node,
@@ -271,18 +279,21 @@ static void on_lost(breaches *b, const world *w, const record *r)
     } else if (c->loss.number == 0 && (copies == NULL || is_last_copy(copies, r))) {
         record loss = *r;
         loss.at = copies ? copies->first_at : r->at; /* verdicts name the first copy, too */
-        if (is_down && !c->needs_receiver) {
+        const dasim_algorithm *a = b->algorithms[r->component];
+        const bool needs_all = a->assumes & DASIM_NO_CRASH && a->crashes_max == 0;
+        if (is_down && !c->needs_receiver && !(is_absent && needs_all)) {
             early_losses *early = map_at(&c->early, r->peer);
             *early = (early_losses){early->count + 1, loss};
         } else {
             c->losses++;
-            check_losses(c, b->algorithms[r->component], &loss);
+            check_losses(c, a, &loss);
         }
     }
 }
 
 static void on_boot(breaches *b, const record *r)
 {
+    map_take(&b->absent, r->node, NULL);
     for (uint32_t i = 0; i < b->count; i++) {
         component_breaches *c = &b->components[i];
         const early_losses *early = map_find(&c->early, r->node);

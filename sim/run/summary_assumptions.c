@@ -83,6 +83,28 @@ static char *loss_words(const world *w, const record *r)
                            record_type_name(w, r), r->node, r->peer, duration_format(r->at).text);
 }
 
+/* The same for a loss that breaks an assumption. After a crash, a node of `late` can also be down
+ * because it has crashed. */
+static char *breaking_loss_words(const run_result *r, const record *loss)
+{
+    const world_config *config = world_config_of(r->world);
+    record crash;
+    bool is_late = false;
+    for (uint32_t i = 0; i < config->late_count; i++) {
+        is_late |= config->late[i] == loss->peer;
+    }
+    bool follows_crash = breaches_find(r->breaches, loss->component, DASIM_NO_CRASH, &crash) &&
+                         crash.number < loss->number;
+    char *words = loss_words(r->world, loss);
+    if (!is_late || loss->reason != REASON_DOWN || follows_crash) {
+        return words;
+    }
+    char *longer =
+        g_strdup_printf("%s, because node %" PRIu32 " had not joined", words, loss->peer);
+    g_free(words);
+    return longer;
+}
+
 static char *copy_words(const world *w, const record *r)
 {
     return g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32 " was duplicated at %s",
@@ -143,10 +165,10 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
     if (!breaches_find(r->breaches, component, flag, &first) || !is_until(&first, until)) {
         const record *loss =
             flag == DASIM_RELIABLE ? breaches_doubtful_loss(r->breaches, component) : NULL;
-        return loss && is_until(loss, until) ? loss_words(r->world, loss) : NULL;
+        return loss && is_until(loss, until) ? breaking_loss_words(r, loss) : NULL;
     }
     return flag == DASIM_NO_CRASH   ? crash_words(&first)
-           : flag == DASIM_RELIABLE ? loss_words(r->world, &first)
+           : flag == DASIM_RELIABLE ? breaking_loss_words(r, &first)
                                     : order_words(r, component, &first);
 }
 
@@ -397,6 +419,15 @@ static uint32_t append_series(GString *text, const run_result *r, const series_l
     return count;
 }
 
+static void append_losses_before(GString *text, const world *w, uint32_t index,
+                                 const wrong_suspicion *suspicion)
+{
+    char *where = g_strdup_printf("within the timeout that expired at %s",
+                                  duration_format(suspicion->when.at).text);
+    append_losses(text, w, index, &suspicion->first_loss, suspicion->losses, where);
+    g_free(where);
+}
+
 /* The losses before the latest wrong suspicions, once for each pair of nodes. Returns the number of
  * these pairs, but stops at the first one that is not named. */
 static uint32_t append_lost_heartbeats(GString *text, const run_result *r, const suspicion_log *log,
@@ -416,11 +447,8 @@ static uint32_t append_lost_heartbeats(GString *text, const run_result *r, const
             return count + 1;
         }
         if (is_new) {
-            char *where = g_strdup_printf("within the timeout that expired at %s",
-                                          duration_format(each->when.at).text);
-            append_losses(text, r->world, count, &each->first_loss, each->losses, where);
+            append_losses_before(text, r->world, count, each);
             pairs[count++] = pair;
-            g_free(where);
         }
     }
     return count;
@@ -808,6 +836,10 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
     if (count > NAMED_MAX) {
         g_string_append_printf(text, "; the first wrong suspicion was at %s",
                                duration_format(suspicion_log_get(log, 0)->when.at).text);
+    }
+    const wrong_suspicion *latest = suspicion_log_get(log, count - 1);
+    if (latest->losses > 0 && latest->when.record > last_unsafe_record(s, r, component)) {
+        append_losses_before(text, r->world, 0, latest); /* put_losses() has not named them */
     }
     put_remark(p, "wrong_suspicion", "wrong suspicion", g_string_free(text, FALSE));
 }

@@ -1224,3 +1224,73 @@ Test (explanations, a_clock_is_named_if_the_losses_alone_are_too_few) {
                  "slow clock of node 0", true);
     expect_words(BEATING("50ms", "at(0, set_drift(0, '-50%')), lose(3, 9)"), "slow clock", false);
 }
+
+/* These algorithms ignore RESTORE, so a wrong suspicion lasts. Node 2 is the right leader, and the
+ * lock asks it. */
+#define UNFORGIVING(algorithm, more)                                                               \
+    "return scenario { nodes = 3, duration = '1s', settle = '1s', " more ", run = algorithm { "    \
+    "name = 'own', uses = { 'failure_detector' }, " algorithm                                      \
+    " } { failure_detector = failure_detector.heartbeat {} } }"
+#define OWN_ELECTION                                                                               \
+    "provides = 'election', promises = { 'agreement_on_leader' }, "                                \
+    "on_boot = function(me) me:indicate('LEADER', { leader = 2 }) end, "                           \
+    "on_request = { ELECT = function() end }, on_indication = { RESTORE = function() end, "        \
+    "SUSPECT = function(me, m) if m.peer == 2 then me:indicate('LEADER', { leader = 1 }) end end " \
+    "}"
+#define OWN_LOCK                                                                                   \
+    "provides = 'mutex', promises = { 'every_request_granted' }, state = { waits = false }, "      \
+    "on_request = { RELEASE = function() end, ACQUIRE = function(me, m) "                          \
+    "if not me.waits then me:indicate('GRANTED', { resource = m.resource }) end end }, "           \
+    "on_indication = { RESTORE = function() end, "                                                 \
+    "SUSPECT = function(me, m) me.waits = me.waits or m.peer == 2 end }"
+#define HARMLESS_CRASH "at('100ms', crash(0, { lasts = '20ms' })), "
+#define LEADER_SPLIT "at('300ms', partition({ 2 }, { lasts = '300ms' })), "
+
+Test (explanations, a_fault_that_has_lost_only_heartbeats_is_a_possible_cause) {
+    expect_words(UNFORGIVING(OWN_ELECTION, "faults = { " HARMLESS_CRASH LEADER_SPLIT "}"),
+                 "possible cause: the network was split at 300 ms; also possible: node 0 crashed",
+                 true);
+    expect_words(
+        UNFORGIVING(OWN_ELECTION, "faults = { at('300ms', cut(2, 1, { lasts = '300ms' })), "
+                                  "at('800ms', partition({ 0 }, { lasts = '60ms' })) }"),
+        "possible cause: the link from node 2 to node 1 was cut at 300 ms; also possible: the net",
+        true);
+    expect_words(UNFORGIVING(OWN_ELECTION, "late = { 2 }, faults = { at('300ms', join(2)) }"),
+                 "possible cause: node 2 had not joined and missed a message", true);
+    expect_words(UNFORGIVING(OWN_LOCK, "workload = lock_clients { clients = { 1 }, think = '70ms' "
+                                       "}, faults = { " HARMLESS_CRASH LEADER_SPLIT "}"),
+                 "the network was split at 300 ms", true);
+}
+
+Test (explanations, a_wrong_suspicion_before_a_wait_names_its_lost_heartbeats) {
+    expect_words(UNFORGIVING(OWN_ELECTION, "faults = { " LEADER_SPLIT "}"),
+                 "; possible cause: HEARTBEAT from node 2 to node 1 was lost at 3", true);
+}
+
+#define LATE_HOME(faults)                                                                          \
+    "return scenario { nodes = 3, resources = 2, late = { 0 }, faults = { " faults " }, "          \
+    "run = mutex.chandy_misra_haas { mutex = mutex.coordinator { coordinator = 1 } }, "            \
+    "processes = { process(1, function(p) p:lock(0) p:sleep('10ms') p:lock(1) end), "              \
+    "process(2, function(p) p:lock(1) p:sleep('10ms') p:lock(0) end) } }"
+
+Test (explanations, a_message_to_a_node_that_has_not_joined_is_a_loss) {
+    static const char words[] =
+        "chandy_misra_haas assumes that every message arrives; WAITS from "
+        "node 1 to node 0 was lost at 1.00 ms, because node 0 had not joined";
+    expect_words(LATE_HOME("at('30ms', join(0))"), words, true);
+    expect_words(LATE_HOME(""), words, true);
+    expect_words(LATE_HOME("at(0, join(0)), at('1us', crash(0))"), "every message arrives", false);
+}
+
+#define LATE_RECEIVER(faults)                                                                      \
+    "return scenario { nodes = 2, duration = '1s', late = { 1 }, run = algorithm { name = 'b', "   \
+    "provides = 'broadcast', assumes = { 'reliable' }, promises = { 'reliable_delivery' }, "       \
+    "requests = { BROADCAST = { value = 0 } }, indications = { DELIVER = { value = 0 } }, "        \
+    "messages = { DATA = { value = 0 } }, on_message = { DATA = function() end }, "                \
+    "on_request = { BROADCAST = function(me, m) me:broadcast('DATA', m) end } } {}, "              \
+    "faults = { at('1ms', request(0, 'BROADCAST', { value = 1 })), " faults " } }"
+
+Test (explanations, an_algorithm_for_crashes_needs_no_node_that_never_joins) {
+    expect_words(LATE_RECEIVER(""), "every message arrives", false);
+    expect_words(LATE_RECEIVER("at('9ms', join(1))"), "because node 1 had not joined", true);
+}
