@@ -70,8 +70,14 @@ void process_stop_asking(const processes *self, world *w, uint32_t id)
     const process_state *s = process_state_of(self, w);
     queue rest = queue_of(self, s, id);
     if (rest.first != NOBODY && s->processes[id].value < s->processes[rest.first].value) {
+        *self->has_queued = true;
         send(self, w, rest.first);
     }
+}
+
+bool processes_have_queued(const processes *self)
+{
+    return *self->has_queued;
 }
 
 /* The process whose request this indication completes; NOBODY: there is none. */

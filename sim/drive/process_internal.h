@@ -187,6 +187,7 @@ struct processes {
     uint32_t count;                   /* with the slots for children */
     uint32_t channels;                /* bit by component */
     GByteArray *request;              /* buffer for a call with its text */
+    bool *has_queued;                 /* see processes_have_queued(); no state of the world */
     int64_t patience;                 /* see process_repeat.c */
     uint32_t mutex, memory, election; /* components; STACK_MAX: there is none */
     const struct known_channel *known_channels[STACK_MAX]; /* by component; NULL: not known */

@@ -9,7 +9,8 @@ enum { TIMES = 3 };
 
 /* What was counted until the end of the work. */
 struct work_counts {
-    uint64_t received, lost, lost_by[REASON_KINDS], leaders, uncertain, aborted;
+    uint64_t received, lost, lost_by[REASON_KINDS], leaders;
+    answer_counts answers;
     histogram *times[TIMES]; /* in the order of times_of() */
     guint timed_requests;
     bool has_aftermath; /* messages that follow from the requests are still in flight */
@@ -42,8 +43,7 @@ static void keep_counts(metrics *m)
     size_t size = m->message_total * sizeof *m->messages;
     struct work_counts *kept = g_malloc(sizeof *kept + size);
     *kept = (struct work_counts){.received = m->received, .lost = m->lost, .leaders = m->leaders};
-    kept->uncertain = m->uncertain;
-    kept->aborted = m->aborted;
+    kept->answers = m->answers;
     memcpy(kept->lost_by, m->lost_by, sizeof m->lost_by);
     kept->timed_requests = m->timed_requests ? m->timed_requests->len : 0;
     if (size > 0) {
@@ -140,8 +140,7 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
     m->received = kept->received;
     m->lost = kept->lost;
     m->leaders = kept->leaders;
-    m->uncertain = kept->uncertain;
-    m->aborted = kept->aborted;
+    m->answers = kept->answers;
     memcpy(m->lost_by, kept->lost_by, sizeof m->lost_by);
     for (uint32_t i = 0; i < m->message_total; i++) {
         restore_message(m, &m->messages[i], &kept->messages[i]);

@@ -32,6 +32,13 @@ static metric_value times_of(const histogram *h)
     return (metric_value){(int64_t)sum, (int64_t)histogram_count(h), h};
 }
 
+static metric_value per_second(uint64_t count, int64_t time)
+{
+    unsigned __int128 billion = (unsigned __int128)count * 1000000000;
+    bool fits = billion <= INT64_MAX;
+    return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? time : 0, NULL};
+}
+
 /* Entries or accesses per second. */
 static metric_value rate_of(const metrics *m, const costs *c)
 {
@@ -39,9 +46,19 @@ static metric_value rate_of(const metrics *m, const costs *c)
     bool has_end = m->worked_until >= 0 || costs_completed(c) > 0;
     int64_t span = has_end ? metrics_span(m) : 0;
     costs_rate rate = costs_rate_of(c, span);
-    unsigned __int128 billion = (unsigned __int128)rate.completed * 1000000000;
-    bool fits = billion <= INT64_MAX;
-    return (metric_value){fits ? (int64_t)billion : INT64_MAX, fits ? rate.time : 0, NULL};
+    return per_second(rate.completed, rate.time);
+}
+
+/* With those for requests from the warm-up, because their messages and their time count, too. */
+static uint64_t results_of(const metrics *m)
+{
+    return m->answers.of[RESPONSE_RESULT] + m->answers.early_results;
+}
+
+static metric_value result_rate_of(const metrics *m)
+{
+    int64_t end = MAX(m->worked_until, m->answers.last_at);
+    return end > m->warm_up ? per_second(results_of(m), end - m->warm_up) : no_value;
 }
 
 static metric_value messages_for(const metrics *m, const costs *c)
@@ -87,6 +104,7 @@ static bool lacks_leader(const leadership *l)
     }
 #define READ_OF_LOCK(name, value) READ(name, m->has_lock, value)
 #define READ_OF_MEMORY(name, value) READ(name, m->accesses != NULL, value)
+#define READ_OF_ANSWERS(name, value) READ(name, m->responses != NULL, value)
 #define READ_OF_ELECTION(name, value) READ(name, m->has_election, value)
 
 READ_OF_LOCK(requests, count_of(m->requests))
@@ -119,12 +137,18 @@ READ_OF_MEMORY(messages_per_read, messages_per(m, ACCESS_READ))
 READ_OF_MEMORY(messages_per_write, messages_per(m, ACCESS_WRITE))
 READ_OF_MEMORY(read_time, times_of(accesses_time(m->accesses, ACCESS_READ)))
 READ_OF_MEMORY(write_time, times_of(accesses_time(m->accesses, ACCESS_WRITE)))
-READ(response, m->responses != NULL, times_of(m->response))
-READ(unanswered, m->responses != NULL, count_of(responses_unanswered(m->responses, m->warm_up)))
+READ_OF_ANSWERS(response, times_of(m->response))
+READ_OF_ANSWERS(unanswered, count_of(responses_unanswered(m->responses, m->warm_up)))
+READ_OF_ANSWERS(requests_given_up, count_of(m->answers.of[RESPONSE_UNCERTAIN]))
+READ_OF_ANSWERS(requests_aborted, count_of(m->answers.of[RESPONSE_ABORTED]))
+READ_OF_ANSWERS(requests_failed, count_of(m->answers.of[RESPONSE_FAILED]))
+READ_OF_ANSWERS(answers_per_second, result_rate_of(m))
+READ(messages_per_answer, m->responses && !m->has_lock && !m->accesses,
+     fraction(m->sent, results_of(m)))
 READ(long_early_waits, m->warm_up > 0 && (m->has_lock || m->accesses || m->responses),
      count_of(early_waits_long(m)))
-READ(time_to_recover, true, times_of(recovery_time(m->recovery)))
-READ(not_recovered, true, count_of(recovery_missing(m->recovery)))
+READ(time_to_recover, recovery_is_measured(m->recovery), times_of(recovery_time(m->recovery)))
+READ(not_recovered, recovery_is_measured(m->recovery), count_of(recovery_missing(m->recovery)))
 READ_OF_ELECTION(leaders_declared, count_of(m->leaders))
 READ_OF_ELECTION(time_to_agree, times_of(m->agreeing))
 READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
@@ -145,6 +169,11 @@ READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
     "; without a `warm_up`, this includes the time in which the last requests complete after the " \
     "`duration`; with one, it also counts those that were requested in the warm-up and end after " \
     "it"
+
+#define RESULTS                                                                                    \
+    "; answers that count as given up, aborted or failed are left out; with a `warm_up`, answers " \
+    "after it to requests from before it count, so the value can be wrong by one request of each " \
+    "client"
 
 /* See measured_work.h. */
 #define WORK_TIME                                                                                  \
@@ -241,11 +270,12 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "from a fault, or from the first request after it, until the service works again, or a "
      "longer stop soon after that; a stop that never ends has no time; of an election: while the "
      "live nodes do not name the same live leader; of several services, only the lock counts, or "
-     "else the memory",
+     "else the memory; no value if clients use no lock, memory, election or log",
      DURATION, LESS, .read = time_to_recover},
     {"not_recovered", "faults without recovery",
      "faults after which the service was needed, but was not seen to work again; this includes a "
-     "wait that has ended with the crash of its client, if no later request was answered",
+     "wait that has ended with the crash of its client, if no later request was answered; no "
+     "value if clients use no lock, memory, election or log",
      COUNT, LESS, .line = LINE_IF_NOT_ZERO, .read = not_recovered},
     {"leaders_declared", "leaders declared",
      "how often a node declared itself leader, until the clients had finished or the duration "
@@ -262,7 +292,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "agree leaves this period out",
      COUNT, LESS, .line = LINE_IF_NOT_ZERO, .read = not_agreed},
     {"response_ns", "response time",
-     "from a request to the indication that answers it, if the algorithm declares `answers`",
+     "from a request to the indication that answers it, if the algorithm declares `answers`; "
+     "without the time in which a p:ask() waits behind other processes of its node",
      DURATION, LESS, .read = response},
     {"unanswered", "unanswered requests",
      "requests that have no answer at the end of the run; the response time counts only answers",
@@ -272,6 +303,23 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "than a tenth of the measured time and twice the longest counted time, or for more than half "
      "of the measured time and ten times the mean; at most one for each node and service",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = long_early_waits},
+    {"requests_given_up", "requests given up",
+     "requests whose answer is NAME_UNCERTAIN; the response time includes them", COUNT, LESS,
+     .line = LINE_WITH_OTHERS, .read = requests_given_up},
+    {"requests_aborted", "aborted requests",
+     "requests whose answer is NAME_ABORTED; the response time includes them", COUNT, LESS,
+     .line = LINE_WITH_OTHERS, .read = requests_aborted},
+    {"requests_failed", "failed requests",
+     "requests whose answer is NAME_FAILED, except CAS_FAILED; the response time includes them",
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = requests_failed},
+    {"answers_per_second", "answers per second",
+     "answered requests per second of simulated time, until the clients have finished or the "
+     "`duration` has ended, or until the last answer to a request that is in progress then" RESULTS,
+     PER_SECOND, .line = LINE_WITH_OTHERS, .read = answers_per_second},
+    {"messages_per_answer", "messages per answer",
+     "`messages_sent`, of all components, per answered request, unless clients also use a lock or "
+     "a memory" RESULTS,
+     RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_answer},
 };
 
 static metric_kind *kinds = usual_kinds;

@@ -320,13 +320,15 @@ static void on_response(metrics *m, const record *r)
     if (!responses_on_record(m->responses, r, &since)) {
         return;
     }
+    const response_kind kind = responses_last_kind(m->responses);
+    m->answers.last_at = r->at;
     if (since < m->warm_up) {
         responses_note_early_answer(m->responses, r);
+        m->answers.early_results += kind == RESPONSE_RESULT && r->at > m->warm_up;
     } else {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
-        m->uncertain += g_str_has_suffix(responses_last_name(m->responses), "_UNCERTAIN");
-        m->aborted += g_str_has_suffix(responses_last_name(m->responses), "_ABORTED");
+        m->answers.of[kind]++;
         if (!m->has_lock && !m->accesses) {
             metrics_time_request(m, since, r->at);
         }

@@ -39,6 +39,12 @@ typedef struct delay_range {
     int64_t min, max; /* ns */
 } delay_range;
 
+typedef struct answer_counts {
+    uint64_t of[RESPONSE_KINDS]; /* the answers in `response` */
+    uint64_t early_results;      /* results after the warm-up for requests from it */
+    int64_t last_at;             /* ns */
+} answer_counts;
+
 typedef struct metrics {
     /* Messages to other nodes, of all components. */
     uint64_t sent, received, lost;
@@ -80,8 +86,7 @@ typedef struct metrics {
     uint32_t service_records;  /* the kinds that need more than to be counted, now */
     responses *responses;      /* NULL: no service with answers */
     histogram *response;       /* their times */
-    uint64_t uncertain;        /* those of them that are a NAME_UNCERTAIN */
-    uint64_t aborted;          /* ... or a NAME_ABORTED */
+    answer_counts answers;
 
     /* Private to these files. */
     int64_t warm_up, last;

@@ -718,6 +718,11 @@ static uint64_t evaluate(const recovery *y)
     return e.missing;
 }
 
+bool recovery_is_measured(const recovery *y)
+{
+    return y->service != SERVICE_NONE;
+}
+
 const histogram *recovery_time(const recovery *y)
 {
     evaluate(y);

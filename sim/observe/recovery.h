@@ -69,6 +69,8 @@ typedef struct lock_demand {
 recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *demand);
 void recovery_free(recovery *y);
 
+bool recovery_is_measured(const recovery *y); /* clients use one of these services */
+
 /* The kinds of records that recovery_on_record() always needs. */
 uint32_t recovery_records(const recovery *y);
 /* After a call that returned true, it also needs the next record of any kind. `waiting`: the

@@ -114,9 +114,16 @@ uint64_t responses_last_ended(const responses *x)
     return x->last_ended;
 }
 
-const char *responses_last_name(const responses *x)
+const char *const response_endings[RESPONSE_KINDS] = {NULL, "_UNCERTAIN", "_ABORTED", "_FAILED"};
+
+response_kind responses_last_kind(const responses *x)
 {
-    return x->last_name;
+    for (response_kind kind = RESPONSE_UNCERTAIN; kind < RESPONSE_KINDS; kind++) {
+        if (g_str_has_suffix(x->last_name, response_endings[kind])) {
+            return g_str_equal(x->last_name, "CAS_FAILED") ? RESPONSE_RESULT : kind;
+        }
+    }
+    return RESPONSE_RESULT;
 }
 
 bool responses_node_waits(const responses *x, uint32_t node)

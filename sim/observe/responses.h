@@ -12,14 +12,24 @@
 
 typedef struct responses responses;
 
+/* What the name of an answer says. CAS_FAILED is a result: the value was another one. */
+typedef enum response_kind {
+    RESPONSE_RESULT,
+    RESPONSE_UNCERTAIN,
+    RESPONSE_ABORTED,
+    RESPONSE_FAILED,
+    RESPONSE_KINDS
+} response_kind;
+extern const char *const response_endings[RESPONSE_KINDS]; /* "_UNCERTAIN"; NULL for a result */
+
 responses *responses_new(const world *w); /* NULL: clients use no service with answers */
 void responses_free(responses *x);        /* NULL is allowed */
 /* Returns true if the record answers a request; *since is the time of the request. */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
 /* The request that the last record has answered or replaced; 0: none. */
 uint64_t responses_last_ended(const responses *x);
-/* The name of the answer for which responses_on_record() has just returned true. */
-const char *responses_last_name(const responses *x);
+/* The kind of the answer for which responses_on_record() has just returned true. */
+response_kind responses_last_kind(const responses *x);
 /* Returns true if the node has a request in progress. */
 bool responses_node_waits(const responses *x, uint32_t node);
 uint64_t responses_open(const responses *x); /* requests in progress, of all nodes */

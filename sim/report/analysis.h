@@ -18,7 +18,7 @@ typedef struct analysis_gap {
     const char *mark, *explanation; /* of a cell that takes no part in comparisons of `affected` */
     const char *affected[12];
 } analysis_gap;
-enum { ANALYSIS_GAPS = 3 };
+enum { ANALYSIS_GAPS = 6 };
 extern const analysis_gap analysis_gaps[ANALYSIS_GAPS];
 
 typedef struct analysis_cell {

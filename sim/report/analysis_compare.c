@@ -99,14 +99,25 @@ uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m)
 }
 
 #define TOTALS "messages_sent", "messages_received", "messages_lost", METRIC_LOSSES, "bytes_sent"
-static const char given_up[] = "the cell has given up waits or writes. Values that can look better "
-                               "for this reason\ntake no part in comparisons.";
+static const char given_up[] = "the cell has given up waits, writes or requests. Values that can "
+                               "look better for this\nreason take no part in comparisons.";
 
 const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
     {"waits_given_up", "gave up waits", "given up", given_up, {TOTALS, "waiting_ns"}},
     {"writes_given_up", "gave up writes", "given up", given_up,
      .affected = {TOTALS, "write_ns", "messages_per_write", "messages_per_access",
                   "accesses_per_second"}},
+    {"requests_given_up", "gave up requests", "given up", given_up,
+     .affected = {TOTALS, "response_ns", "answers_per_second", "messages_per_answer"}},
+    {"requests_failed", "had failed requests", "failed requests",
+     "the cell has requests whose answer is NAME_FAILED. Values that can look better for this\n"
+     "reason take no part in comparisons.",
+     .affected = {TOTALS, "response_ns", "answers_per_second", "messages_per_answer"}},
+    /* Aborts are usual for transactions, which are compared by those that commit. */
+    {"requests_aborted", "aborted requests", "aborted",
+     "the cell has aborted requests. Values that can look better for this reason take no part in\n"
+     "comparisons; answers_per_second and messages_per_answer leave these answers out.",
+     .affected = {TOTALS, "response_ns"}},
     {"long_early_waits", "left out long waits from the warm-up", "long waits",
      "waits that began before `warm_up` fill a large part of the measured time. The times of\n"
      "requests leave them out, so these times take no part in comparisons.",

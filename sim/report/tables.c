@@ -21,6 +21,8 @@ static const char *const important[] = {
     "time_to_agree_ns",
     "time_to_recover_ns",
     "entries_per_second",
+    "answers_per_second",
+    "messages_per_answer",
     "messages_sent",
     NULL,
 };

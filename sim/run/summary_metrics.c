@@ -119,16 +119,16 @@ static void put_early_waits(page *p, const metrics *m)
 }
 
 /* "40 of 42 answered requests: ..." */
-static void put_answers(page *p, const metrics *m, const char *label, uint64_t count,
-                        const char *suffix)
+static void put_answers(page *p, const metrics *m, const char *label, response_kind kind)
 {
+    const uint64_t count = m->answers.of[kind];
     if (count > 0) {
         put_label(p, label);
         append_grouped(p->text, count);
         g_string_append(p->text, " of ");
         append_count(p->text, histogram_count(m->response), "answered request",
                      "answered requests");
-        g_string_append_printf(p->text, ": the answer was ...%s\n", suffix);
+        g_string_append_printf(p->text, ": the answer was ...%s\n", response_endings[kind]);
     }
 }
 
@@ -555,8 +555,9 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
     }
     if (m->responses) {
         put_unanswered(p, m);
-        put_answers(p, m, "given up", m->uncertain, "_UNCERTAIN");
-        put_answers(p, m, "aborted", m->aborted, "_ABORTED");
+        put_answers(p, m, "given up", RESPONSE_UNCERTAIN);
+        put_answers(p, m, "aborted", RESPONSE_ABORTED);
+        put_answers(p, m, "failed", RESPONSE_FAILED);
         put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
     put_early_waits(p, m);

@@ -176,7 +176,7 @@ Test (never_tested, final_reads_do_not_count_as_given_up) {
         "    READ = function(me) me:indicate('READ_UNCERTAIN') end } } {} }",
         1, NULL);
     cr_expect_eq(histogram_count(o.result->metrics->response), 3);
-    cr_expect_eq(o.result->metrics->uncertain, 0);
+    cr_expect_eq(o.result->metrics->answers.of[RESPONSE_UNCERTAIN], 0);
     outcome_clear(&o);
 }
 

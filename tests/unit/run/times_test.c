@@ -206,3 +206,50 @@ Test (times, a_disagreement_that_begins_after_the_duration_has_no_time) {
     cr_expect_eq(histogram_count(recovery_time(o.result->metrics->recovery)), 0);
     outcome_clear(&o);
 }
+
+/* A request of node 1 takes 10 ms and two messages. Every second answer is `other`. */
+#define OWN_SERVICE(other, rest)                                                                   \
+    "local a = algorithm { name = 'a', provides = 'x', requests = { CAS = {} }, "                  \
+    "indications = { OK = {}, " other " = {} }, answers = { CAS = { 'OK', '" other "' } }, "       \
+    "messages = { Q = 'q', A = 'a' }, state = { n = 0 }, "                                         \
+    "on_request = { CAS = function(me) me:send(0, 'Q') end }, "                                    \
+    "on_message = { Q = function(me) me:send(1, 'A') end, A = function(me) me.n = me.n + 1 "       \
+    "me:indicate(me.n % 2 == 0 and '" other "' or 'OK') end } } "                                  \
+    "local function asks(p) for i = 1, 20 do p:ask('CAS') end end "                                \
+    "return scenario { nodes = 2, run = a {}, links = { latency = '5ms' }, preempt = false, " rest \
+    " }"
+#define ONE_ASKS "processes = { process(1, asks) }"
+
+Test (times, only_results_count_for_the_costs_of_an_own_service) {
+    run_has(OWN_SERVICE("CAS_FAILED", ONE_ASKS), "requests_failed", "0");
+    run_has(OWN_SERVICE("CAS_FAILED", ONE_ASKS), "answers_per_second", "100.000");
+    run_has(OWN_SERVICE("CAS_FAILED", ONE_ASKS), "messages_per_answer", "2.000");
+    run_has(OWN_SERVICE("CAS_UNCERTAIN", ONE_ASKS), "requests_given_up", "10");
+    run_has(OWN_SERVICE("CAS_UNCERTAIN", ONE_ASKS), "answers_per_second", "50.000");
+    run_has(OWN_SERVICE("CAS_ABORTED", ONE_ASKS), "messages_per_answer", "4.000");
+}
+
+Test (times, the_costs_of_an_own_service_are_those_of_the_measured_time) {
+    const char *text = OWN_SERVICE("NO", ONE_ASKS ", warm_up = '50ms', duration = '145ms'");
+    run_has(text, "answers_per_second", "100.000");
+    run_has(text, "messages_per_answer", "2.000");
+    run_has(OWN_SERVICE("NO", ONE_ASKS ", duration = '1s', faults = { at('101ms', crash(0)) }"),
+            "answers_per_second", "10.000");
+}
+
+Test (times, the_recovery_of_an_own_service_has_no_value) {
+    run_has(OWN_SERVICE("NO", ONE_ASKS ", faults = { at('1ms', crash(0)) }"), "not_recovered", "");
+}
+
+Test (times, a_remark_says_that_the_response_time_leaves_out_a_queue_of_processes) {
+    const char *const texts[] = {OWN_SERVICE("NO",
+                                             "processes = { process(1, asks), "
+                                             "process(1, function(p) p:sleep('1s') asks(p) end) }"),
+                                 OWN_SERVICE("NO",
+                                             "processes = { process(1, asks), process(1, asks) }")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        cr_expect_eq(strstr(o.result->remarks, "queued_requests") != NULL, i == 1, "%zu", i);
+        outcome_clear(&o);
+    }
+}
