@@ -324,8 +324,24 @@ static uint32_t *facts_of(const property_judge *j, uint32_t number, uint32_t *co
     return facts;
 }
 
+/* Has this node agreed on the same value before? Then the fact tells nodes_agree nothing new. */
+static bool repeats_agreement(const property_judge *j, uint32_t before, uint32_t fact)
+{
+    if (past_record(j->past, fact).kind != RECORD_NOTE) {
+        return false;
+    }
+    uint32_t other = 0;
+    while (before != 0 && other != fact) {
+        before = past_before(j->past, before, &other);
+    }
+    return other == fact;
+}
+
 uint32_t judge_after(property_judge *j, uint32_t before, uint32_t fact)
 {
+    if (repeats_agreement(j, before, fact)) {
+        return before;
+    }
     if (!j->forgets) {
         return add_fact(j, before, fact);
     }
