@@ -131,11 +131,26 @@ static char *clients_of(const exploration *x, const schedule *t)
 
 /* --------------------------------------------------------------------------------- the messages */
 
+/* Does a message of this link arrive before one that its sender has sent to itself in the step? */
+static bool needs_no_latency(const exploration *x, const schedule *t, uint32_t from, uint32_t to)
+{
+    const bool is_possible = x->links.instant_to[from] >> to & 1;
+    bool needs = false;
+    for (guint i = 0; is_possible && !needs && i < x->result.messages->len; i++) {
+        const search_message *m = &g_array_index(x->result.messages, search_message, i);
+        needs = m->from == from && m->to == to && m->arrived > 0 && step_at(x, m->sent)->is_first &&
+                schedule_handled_at(x, t, m->arrived) == schedule_handled_at(x, t, m->sent);
+    }
+    return needs;
+}
+
 /* The latency of a link, without the delays of single messages. If the search lacks ages, the run
  * can have other messages than it has found, and these need a latency of the scenario, too. */
 static int64_t latency_of(const exploration *x, const schedule *t, uint32_t from, uint32_t to)
 {
-    return t->is_strict ? times_shortest_latency(&x->times, from * x->config.nodes + to) : t->gap;
+    return t->is_strict ? times_shortest_latency(&x->times, from * x->config.nodes + to)
+           : needs_no_latency(x, t, from, to) ? 0
+                                              : t->gap;
 }
 
 /* Messages that do not arrive in this run do it directly after its last step. */

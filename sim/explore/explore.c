@@ -215,6 +215,8 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     const bool is_slow = bounds_of(&s->world.service_time).max > 0;
     x->options.times.overtakes_own = s->world.shuffle_ties || is_slow || x->links.has_instant;
     x->options.times.early_replies = s->world.shuffle_ties ? x->links.instant_cycles : 0;
+    x->options.times.shuffles = s->world.shuffle_ties;
+    memcpy(x->options.times.instant_to, x->links.instant_to, sizeof x->links.instant_to);
     x->options.times.delays_own = is_slow || x->options.pauses > 0;
     x->config.clocks = (clock_config){0};
     x->config.service_time = (distribution){0};
@@ -471,8 +473,12 @@ static bool must_see_nodes(const exploration *x)
     const search_options *o = &x->options;
     const bool reads_order =
         x->config.nodes > 1 && o->judge && scenario_operations_read(x->scenario) > 0;
+    const bool compares_nodes = reads_order || o->elects != 0 || x->component != STACK_MAX ||
+                                world_component(x->world, DASIM_MEMORY) != STACK_MAX;
+    const uint32_t matter = OMITS_OWN_CLIENT | (reads_order ? OMITS_OWN_ORDER : 0) |
+                            (compares_nodes ? OMITS_OWN_REACTION : 0);
     return x->result.end == SEARCH_COMPLETE && !o->sees_nodes && search_has_instants(o) &&
-           (x->result.omissions & (OMITS_OWN_CLIENT | (reads_order ? OMITS_OWN_ORDER : 0)));
+           (x->result.omissions & matter);
 }
 
 /* A grant without a request makes a reader if the last request was to read. To remember this makes

@@ -1,7 +1,6 @@
 #include "explore/links.h"
 
 #include "explore/clients.h"
-#include "explore/marks.h"
 
 /* Full queues lose messages, too. A message that is held back is only late. */
 static uint32_t random_faults(void)
@@ -102,7 +101,10 @@ link_view link_view_of(const world *w, GArray *rules)
         if (links_matrix_delay(w, rule.from, rule.to) == 0 && bounds_of(&quality->delay).min <= 0 &&
             bounds_of(&quality->base).min <= 0) {
             instant[rule.from] |= 1u << rule.to;
-            view.has_instant |= is_often_zero(&quality->delay) && is_often_zero(&quality->base);
+            const bool is_often = is_often_zero(&quality->delay) && is_often_zero(&quality->base);
+            view.has_instant |= is_often;
+            view.instant_to[rule.from] |=
+                is_often || world_config_of(w)->shuffle_ties ? 1u << rule.to : 0;
         }
     }
     view.instant_cycles = nodes_in_cycles(instant, n);

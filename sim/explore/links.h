@@ -6,6 +6,7 @@
 #ifndef DASIM_EXPLORE_LINKS_H
 #define DASIM_EXPLORE_LINKS_H
 
+#include "explore/marks.h"
 #include "kernel/world.h"
 
 #include <glib.h>
@@ -17,6 +18,9 @@ typedef struct link_view {
     bool has_instant;        /* the latency of some link is often 0 */
     uint32_t instant_cycles; /* a bit for each node that can receive a reply without any delay */
     uint32_t left_out;       /* LINK_BIT of faults that some link has, but not the search */
+    /* For each node, a bit for each node that its messages can reach without any delay. Without
+     * `shuffle_ties`, this must happen often. */
+    uint32_t instant_to[SEARCH_NODES_MAX];
 } link_view;
 
 /* The world must be that of the scenario. Appends to `rules` (link_rule) the links that lose all

@@ -32,6 +32,7 @@ void node_steps_take_message(void *self, const sent_message *m)
     message_head head = {.from = s->client.id, .component = m->component, .type = m->type};
     if (m->to == s->client.id) {
         uint32_t number = number_message(s, &head, m->body, m->size, &s->after);
+        s->own_record = s->own->len == 0 ? m->record : s->own_record;
         g_array_append_val(s->own, number);
         s->has_own = true;
         return;
@@ -46,6 +47,9 @@ void node_steps_take_message(void *self, const sent_message *m)
     }
     node_output out = {m->to, number_message(s, &head, m->body, m->size, &s->after)};
     g_array_append_val(s->outputs, out);
+    if (m->record < s->own_record) { /* those to itself have no latency, so they are taken first */
+        s->before_own = s->outputs->len;
+    }
 }
 
 bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 /* The lists contain the number of such messages, then these messages, then a node_output for each
- * message to another node since the first of them. */
+ * message to another node that cannot arrive before the first of them. */
 static const uint32_t *own_of(const node_steps *s, const client *c, uint32_t *count,
                               const node_output **sent, uint32_t *sent_count)
 {
@@ -28,6 +28,30 @@ void node_steps_load_own(node_steps *s)
     g_array_append_vals(s->sent, sent, sent_count);
     s->client.own = s->client.lets_wait = 0;
     s->has_own = false;
+    s->own_record = s->before_own = 0;
+}
+
+/* Can this output of the present step arrive before the messages of the node to itself? */
+static bool can_come_first(const node_steps *s, guint output)
+{
+    const uint32_t to = g_array_index(s->outputs, node_output, output).to;
+    return (s->times.instant_to[s->client.id] >> to & 1) &&
+           (s->times.shuffles || output < s->before_own);
+}
+
+void node_steps_note_before_own(node_steps *s, guint first)
+{
+    if (s->outputs->len > first && (s->times.early_replies >> s->client.id & 1)) {
+        node_steps_omit(s, OMITS_OWN_BETWEEN);
+    }
+    if (s->times.delays_own) {
+        node_steps_omit(s, OMITS_OWN_DELAY);
+    }
+    for (guint i = first; i < s->outputs->len; i++) {
+        if (can_come_first(s, i)) {
+            node_steps_omit(s, OMITS_OWN_REACTION);
+        }
+    }
 }
 
 uint64_t node_steps_due_timers(const node_steps *s)
@@ -120,8 +144,11 @@ void node_steps_save_own(node_steps *s, guint first)
     g_array_prepend_val(s->own, count);
     if (s->sees_nodes) {
         g_array_append_vals(s->own, s->sent->data, 2 * s->sent->len);
-        g_array_append_vals(s->own, &g_array_index(s->outputs, node_output, first),
-                            2 * (s->outputs->len - first));
+        for (guint i = first; i < s->outputs->len; i++) {
+            if (!can_come_first(s, i)) {
+                g_array_append_vals(s->own, &g_array_index(s->outputs, node_output, i), 2);
+            }
+        }
     }
     s->client.own = numbers_of(s->waiting, s->own->data, s->own->len * sizeof(uint32_t));
 }

@@ -421,11 +421,8 @@ bool node_steps_run(node_steps *s, uint32_t input)
     const uint64_t due = node_steps_due_timers(s) & ~expires;
     node_steps_load_own(s);
     bool fine = run_handler(s, input);
-    if (s->own->len > 0 && s->outputs->len > first && (s->times.early_replies >> id & 1)) {
-        node_steps_omit(s, OMITS_OWN_BETWEEN);
-    }
-    if (s->own->len > 0 && s->times.delays_own) {
-        node_steps_omit(s, OMITS_OWN_DELAY);
+    if (s->own->len > 0) {
+        node_steps_note_before_own(s, first);
     }
     fine = fine && (waits || node_steps_handle_own(s, input == INPUT_BOOT, due));
     if (s->doom > 0 && !world_is_up(s->world, id)) {

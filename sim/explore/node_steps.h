@@ -31,6 +31,8 @@ typedef struct step_times {
     interval pause;           /* how long a node pauses, in ticks */
     struct time_watch *watch; /* of handlers in Lua; NULL: none */
     uint32_t in_c; /* a bit for each other component: only trials show what it does with times */
+    bool shuffles; /* in a run, events of the same instant happen in any order */
+    uint32_t instant_to[SEARCH_NODES_MAX]; /* see link_view */
 } step_times;
 
 /* Have the waiting messages of a node to itself begun to arrive? Nothing comes before those of its
@@ -229,7 +231,7 @@ uint32_t node_steps_doomed(node_steps *s, uint32_t node, uint32_t moment);
 uint32_t node_steps_patient(node_steps *s, uint32_t node);
 /* Only before the first step: it notes what nodes send while messages to themselves wait. */
 void node_steps_show(node_steps *s);
-/* How often has the node sent this message since then? It cannot arrive at the same instant. */
+/* How often has the node sent this message since then, so that it cannot arrive before them? */
 uint32_t node_steps_just_sent(node_steps *s, uint32_t node, uint32_t to, uint32_t message);
 /* The index of the first way to crash within the step; 0: there is none. The others have the next
  * indices. CRASHES_UNKNOWN: see node_steps_problem(). */

@@ -33,8 +33,10 @@ struct node_steps {
     mark_fields mark_fields;
     token_hands hands;        /* of the node that makes a step */
     GArray *own;              /* uint32_t: messages of this node to itself */
-    GArray *sent;             /* node_output: other messages since the first one that waits, */
+    GArray *sent;             /* node_output: other messages that cannot arrive before these, */
     bool sees_nodes;          /* which are only noted if this is true */
+    uint64_t own_record;      /* the SEND of the first one of `own`; 0: in an earlier step */
+    guint before_own;         /* the `outputs` below this index were sent before it */
     bool has_own;             /* the step has sent some */
     numbers *waiting;         /* lists of them */
     GArray *results;          /* node_result; the first is unused */
@@ -124,6 +126,9 @@ bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks);
 /* node_own.c: the messages of the present node to itself. Before a step, those that wait are the
  * first ones of `own`. */
 void node_steps_load_own(node_steps *s);
+/* After the first handler of a step: notes what can happen in a run before the messages of its node
+ * to itself arrive. `first`: its first output. */
+void node_steps_note_before_own(node_steps *s, guint first);
 /* A bit for each timer of the present node that expires now; 0 in a search without times. */
 uint64_t node_steps_due_timers(const node_steps *s);
 /* Its messages arrive, in the order of sending. `due_before`: timers that were already due before

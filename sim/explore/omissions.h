@@ -45,6 +45,8 @@ typedef enum omission {
     OMITS_BACKDATED = 1 << 23,
     /* A tie in a reversible line had only one of its results, see script/time_watch.h. */
     OMITS_TIES = 1 << 24,
+    /* Another node handles a message before its sender handles one to itself of the same step. */
+    OMITS_OWN_REACTION = 1 << 25,
 } omission;
 
 #endif

@@ -709,7 +709,7 @@ static uint32_t omissions_of(const search *x)
     if ((all & of_own) && (o->own_first || o->processes)) {
         all = (all & ~of_own) | OMITS_OWN_LAST; /* it includes them */
     }
-    needless |= o->sees_nodes ? OMITS_OWN_CLIENT | OMITS_OWN_ORDER : 0;
+    needless |= o->sees_nodes ? OMITS_OWN_CLIENT | OMITS_OWN_ORDER | OMITS_OWN_REACTION : 0;
     needless |= x->judges_endless && x->found.may_repeat
                     ? 0
                     : OMITS_LEADER_CYCLE | OMITS_OWN_CYCLE | OMITS_OVERTAKING_CYCLE;

@@ -407,7 +407,7 @@ static bool are_equal(const transit *a, const transit *b)
            a->gap.min == b->gap.min && a->gap.max == b->gap.max;
 }
 
-/* Has another node sent the message at this instant, and not also before? */
+/* Must the message wait for those of its sender to itself, and was it not also sent before? */
 static bool is_just_sent(const successors *s, uint32_t channel, uint32_t message)
 {
     uint32_t sender = s->row.numbers[s->from], count = 0;

@@ -190,7 +190,8 @@ static void take_sent(world *w, message_taker take, void *context)
                                     .component = e->component,
                                     .type = e->type,
                                     .size = e->size,
-                                    .body = event_body(w, next.item)};
+                                    .body = event_body(w, next.item),
+                                    .record = e->cause};
             take(context, &m);
             event_drop(w, next.item);
         }

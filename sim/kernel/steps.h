@@ -22,6 +22,7 @@
 typedef struct sent_message {
     uint32_t to, component, type, size;
     const void *body; /* valid during the call */
+    uint64_t record;  /* for a message_taker: the number of its SEND */
 } sent_message;
 
 typedef void (*message_taker)(void *context, const sent_message *m);

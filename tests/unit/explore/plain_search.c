@@ -353,7 +353,7 @@ static void end_client(plain *p, plain_node *n)
 /* What the node receives. */
 static sent_message received(const plain *p, uint32_t node, const plain_message *m)
 {
-    return (sent_message){node, m->component, m->type, m->size, body_of(p, m)};
+    return (sent_message){node, m->component, m->type, m->size, body_of(p, m), 0};
 }
 
 static uint32_t sender_of(const plain *p, uint32_t sender)
