@@ -152,14 +152,15 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
 }
 
 /* An election does not list the lost messages of its failure detector, but it lists the partition,
- * cut or absence that has lost them. */
+ * cut or absence that has lost them before the disagreement began. */
 static void rank_first_loss(void *context, uint64_t fault, int64_t unused)
 {
     (void)unused;
     ranking *k = context;
     setback first = effective_loss(k, *(setback *)map_find(&k->of->first_losses, fault));
     const record *known = map_find(&k->of->faults, fault);
-    if (known && k->wait->is_election && is_ignored(k, &first.record)) {
+    if (known && k->wait->is_election && is_ignored(k, &first.record) &&
+        !follows_disagreement(k->wait, known)) {
         first.record = *known;
     }
     rank(k, &first, FAULT_REMOTE);

@@ -1250,11 +1250,14 @@ Test (explanations, a_fault_that_has_lost_only_heartbeats_is_a_possible_cause) {
     expect_words(UNFORGIVING(OWN_ELECTION, "faults = { " HARMLESS_CRASH LEADER_SPLIT "}"),
                  "possible cause: the network was split at 300 ms; also possible: node 0 crashed",
                  true);
-    expect_words(
-        UNFORGIVING(OWN_ELECTION, "faults = { at('300ms', cut(2, 1, { lasts = '300ms' })), "
-                                  "at('800ms', partition({ 0 }, { lasts = '60ms' })) }"),
-        "possible cause: the link from node 2 to node 1 was cut at 300 ms; also possible: the net",
-        true);
+    expect_words(UNFORGIVING(OWN_ELECTION,
+                             "faults = { at('300ms', cut(2, 1, { lasts = '300ms' })), "
+                             "at('800ms', partition({ 0 }, { lasts = '60ms' })) }"),
+                 "possible cause: the link from node 2 to node 1 was cut at 300 ms", true);
+    expect_words(UNFORGIVING(OWN_ELECTION,
+                             "faults = { at('300ms', cut(2, 1, { lasts = '300ms' })), "
+                             "at('800ms', partition({ 0 }, { lasts = '60ms' })) }"),
+                 "was split", false);
     expect_words(UNFORGIVING(OWN_ELECTION, "late = { 2 }, faults = { at('300ms', join(2)) }"),
                  "possible cause: node 2 had not joined and missed a message", true);
     expect_words(UNFORGIVING(OWN_LOCK, "workload = lock_clients { clients = { 1 }, think = '70ms' "
