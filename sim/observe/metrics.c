@@ -89,7 +89,7 @@ void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early)
     m->end = MAX(m->end, at);
     m->completed_at = at;
     m->completions++;
-    m->cut_short_at = 0;
+    m->cut_short_at = m->disturbed_at = 0;
     measured_work_completed(m, 0, at);
 }
 
@@ -133,6 +133,9 @@ static void on_lost(metrics *m, const record *r)
     }
     if (recent_take(&m->in_flight, r->cause, &sent_at)) {
         m->following -= sent_at >= 0;
+        if (sent_at >= 0) { /* without the fault, such messages could have gone on for ever */
+            m->cut_short_at = MAX(m->cut_short_at, m->disturbed_at);
+        }
         if (m->following == 0 && (r->reason == REASON_LOSS || r->reason == REASON_CORRUPT)) {
             m->cut_short_at = MAX(m->cut_short_at, sent_at);
         }
@@ -402,19 +405,11 @@ static bool is_fault(const record *r)
     return (RECORDS(r->kind) & kinds) || (r->kind == RECORD_LOST && r->reason == REASON_DROPPED);
 }
 
-/* Can this fault end messages that would otherwise go on for ever? Not if it only changes times, or
- * ends an outage. on_lost() notes the losses by chance. */
-static bool can_cut_short(const record *r)
-{
-    return r->kind == RECORD_LINKS ? r->reason == REASON_CUT || r->reason == REASON_PARTITION
-                                   : r->kind != RECORD_SLOW;
-}
-
 static NOINLINE void on_other(metrics *m, const world *w, const record *r)
 {
     if (is_fault(r)) {
         metrics_note_fault(m, r->at);
-        m->cut_short_at = m->following > 0 && can_cut_short(r) ? r->at : m->cut_short_at;
+        m->disturbed_at = m->following > 0 ? r->at : m->disturbed_at;
     }
     m->is_of_timer |= r->kind == RECORD_BOOT && r->at > 0; /* no client has caused that, either */
     switch ((record_kind)r->kind) {

@@ -216,4 +216,5 @@ Test (aftermath, the_end_of_a_fault_hides_no_messages_of_the_last_entry) {
     cr_expect_eq(sent_in(ANNOUNCES("set_links({ latency = '11ms' }, { lasts = '8ms' })")), 18);
     cr_expect_eq(sent_in(ANNOUNCES("slow(2, '1ms', { lasts = '8ms' })")), 18);
     cr_expect_eq(sent_in(ANNOUNCES("cut(2, 3, { lasts = '8ms' })")), 18);
+    cr_expect_eq(sent_in(ANNOUNCES("pause(3, { lasts = '1ms' })), at('8ms', cut(2, 3)")), 18);
 }
