@@ -143,7 +143,7 @@ READ_OF_ANSWERS(requests_given_up, count_of(m->answers.of[RESPONSE_UNCERTAIN]))
 READ_OF_ANSWERS(requests_aborted, count_of(m->answers.of[RESPONSE_ABORTED]))
 READ_OF_ANSWERS(requests_failed, count_of(m->answers.of[RESPONSE_FAILED]))
 READ_OF_ANSWERS(answers_per_second, result_rate_of(m))
-READ(messages_per_answer, m->responses && !m->has_lock && !m->accesses,
+READ(messages_per_answer, m->responses && !m->has_lock && !m->accesses && m->worked_until >= 0,
      fraction(m->sent, results_of(m)))
 READ(long_early_waits, m->warm_up > 0 && (m->has_lock || m->accesses || m->responses),
      count_of(early_waits_long(m)))
@@ -317,8 +317,9 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "`duration` has ended, or until the last answer to a request that is in progress then" RESULTS,
      PER_SECOND, .line = LINE_WITH_OTHERS, .read = answers_per_second},
     {"messages_per_answer", "messages per answer",
-     "`messages_sent`, of all components, per answered request, unless clients also use a lock or "
-     "a memory" RESULTS,
+     "`messages_sent`, of all components, per answered request; no value if clients also use a "
+     "lock or "
+     "a memory, or if they do not finish and there is no `duration`" RESULTS,
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_answer},
 };
 

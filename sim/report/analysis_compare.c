@@ -107,13 +107,13 @@ const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
     {"writes_given_up", "gave up writes", "given up", given_up,
      .affected = {TOTALS, "write_ns", "messages_per_write", "messages_per_access",
                   "accesses_per_second"}},
+    /* answers_per_second and messages_per_answer leave these three kinds of answers out. */
     {"requests_given_up", "gave up requests", "given up", given_up,
-     .affected = {TOTALS, "response_ns", "answers_per_second", "messages_per_answer"}},
+     .affected = {TOTALS, "response_ns"}},
     {"requests_failed", "had failed requests", "failed requests",
      "the cell has requests whose answer is NAME_FAILED. Values that can look better for this\n"
      "reason take no part in comparisons.",
-     .affected = {TOTALS, "response_ns", "answers_per_second", "messages_per_answer"}},
-    /* Aborts are usual for transactions, which are compared by those that commit. */
+     .affected = {TOTALS, "response_ns"}},
     {"requests_aborted", "aborted requests", "aborted",
      "the cell has aborted requests. Values that can look better for this reason take no part in\n"
      "comparisons; answers_per_second and messages_per_answer leave these answers out.",

@@ -237,6 +237,13 @@ Test (times, the_costs_of_an_own_service_are_those_of_the_measured_time) {
             "answers_per_second", "10.000");
 }
 
+/* The messages count until dasim ends the run, which depends on `settle`. */
+Test (times, a_run_that_servers_keep_alive_has_no_messages_per_answer) {
+    run_has(OWN_SERVICE("NO", "processes = { process(1, asks), process(0, function(p) p:serve() "
+                              "p:await('OK') end) }"),
+            "messages_per_answer", "");
+}
+
 Test (times, the_recovery_of_an_own_service_has_no_value) {
     run_has(OWN_SERVICE("NO", ONE_ASKS ", faults = { at('1ms', crash(0)) }"), "not_recovered", "");
 }
