@@ -176,8 +176,14 @@ const asSentence = (run, clause) =>
 /* "node 2 has not", "only node 1 does": such a reason takes its verb from the statement of the property. */
 const ELLIPSIS = /(?:\b(?:not|cannot|never|do|does|did|has|have|had|is|are|was|were|can|will)|n't)(?: yet| either| too| so)?$/;
 
-/* The reason that the property gives, without the name of the property and the time that the story shows beside it. */
+/* The reason that the property gives, without the name of the property and the time that the story shows beside it.
+ * A process can change a variable without a record: then the story shows an earlier time. */
 function reasonInWords(run, violation) {
+    const moment = momentOfState(violation), words = reasonWithoutTime(run, violation);
+    return moment && violation.at > run.at[violation.index] ? `${words} (${moment.replace('us', 'µs')})` : words;
+}
+
+function reasonWithoutTime(run, violation) {
     const property = /^"(.*?)" is false/.exec(violation.reason ?? '');
     const withoutOwnTime = (words, time) => (time.replace('us', 'µs') === formatDuration(run.at[violation.index]) ? '' : words);
     const reason = ownReason(violation)

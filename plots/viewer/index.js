@@ -53,6 +53,9 @@ function addFailedAssertion(run) {
     }
 }
 
+/* "at 2.00 ms", if the violation is that of a property of the scenario at one moment. */
+const momentOfState = ({ reason }) => /^".*?" is false (at \d[^:]*):/.exec(reason ?? '')?.[1];
+
 /* What never happens becomes certain at a time that can be later than the last record about it. */
 function indexOfViolation(run, violation) {
     const { record, at } = violation, index = indexOfRecord(run, record);
@@ -62,6 +65,9 @@ function indexOfViolation(run, violation) {
     if (index < 0 || run.at[index] >= at) {
         const call = run.calls.get(index); /* a wait that never ends begins at its step */
         return !isSafety(violation) && call?.hasWaited ? call.step ?? index : index;
+    }
+    if (momentOfState(violation)) { /* at the next record, the property can be true again */
+        return firstAtLeast(run.at, at + 1, index, run.count) - 1;
     }
     const next = Math.min(firstAtLeast(run.at, at, index, run.count), run.count - 1);
     return firstAtLeast(run.at, run.at[next] + 1, next, run.count) - 1;

@@ -318,8 +318,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      PER_SECOND, .line = LINE_WITH_OTHERS, .read = answers_per_second},
     {"messages_per_answer", "messages per answer",
      "`messages_sent`, of all components, per answered request; no value if clients also use a "
-     "lock or "
-     "a memory, or if they do not finish and there is no `duration`" RESULTS,
+     "lock or a memory, or if they do not finish and there is no `duration`" RESULTS,
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_answer},
 };
 
@@ -403,6 +402,21 @@ const metric_kind *metric_learn(const char *name, const char *help, const char *
     kind->less_is_better = less_is_better;
     kind->line = LINE_ALWAYS;
     return kind;
+}
+
+bool metric_has_taken_name(const char *name, const char *unit, bool less_is_better)
+{
+    const metric_kind *kind = metric_find(name);
+    return kind && !metric_is_own(kind) && metric_can_learn(name) &&
+           (strcmp(kind->unit, unit) != 0 || kind->less_is_better != less_is_better);
+}
+
+void metric_learn_stored(const char *name, const char *help, const char *unit, bool less_is_better)
+{
+    if (metric_has_taken_name(name, unit, less_is_better)) {
+        name_metric(&kinds[metric_find(name) - kinds], name, help);
+    }
+    metric_learn(name, help, unit, less_is_better);
 }
 
 bool metric_is_own(const metric_kind *kind)

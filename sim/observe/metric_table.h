@@ -61,6 +61,12 @@ const metric_kind *metric_learn(const char *name, const char *help, const char *
  * table has room for them. Earlier results of the functions above stay readable. */
 enum { STORED_METRICS_MAX = 5000 };
 void metric_make_room(void);
+/* A database can be older than a metric of dasim, and have a measure of a scenario with its name.
+ * Returns whether this unit or direction shows that. */
+bool metric_has_taken_name(const char *name, const char *unit, bool less_is_better);
+/* Like metric_learn(), for a process that only reads results: such a measure replaces the metric
+ * of dasim. */
+void metric_learn_stored(const char *name, const char *help, const char *unit, bool less_is_better);
 bool metric_can_learn(const char *name); /* small letters, digits and _ */
 bool metric_is_own(const metric_kind *kind);
 /* Sets the value in this run. A histogram belongs to `m` from now on. */

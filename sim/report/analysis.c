@@ -249,8 +249,8 @@ static void learn_metric(void *into, guint cell, sqlite3_stmt *row)
     const char *name = (const char *)sqlite3_column_text(row, 0);
     const char *unit = (const char *)sqlite3_column_text(row, 2);
     if (name && unit && !*is_full) {
-        metric_learn(name, (const char *)sqlite3_column_text(row, 1), unit,
-                     sqlite3_column_int(row, 3) != 0);
+        metric_learn_stored(name, (const char *)sqlite3_column_text(row, 1), unit,
+                            sqlite3_column_int(row, 3) != 0);
         *is_full = metric_can_learn(name) && metric_find(name) == NULL;
     }
 }

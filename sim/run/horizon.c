@@ -273,7 +273,7 @@ static bool stop_faults_before(execution *x, int64_t limit)
 
 /* Runs until the messages that were sent up to this record have been handled. The queue of a node
  * can grow for ever, so this waits for a busy node only until the run has had `events_max` events.
- * The same result. */
+ * Returns false if the run must end now. */
 static bool follow_hop(execution *x, uint64_t last_record, uint64_t events_max)
 {
     /* A long queue needs few steps if they grow. */
@@ -296,7 +296,8 @@ static bool follow_hop(execution *x, uint64_t last_record, uint64_t events_max)
     }
 }
 
-/* The same. */
+/* Follows the messages in flight, and those that they cause. Returns false if the run must end
+ * now. */
 static bool follow_messages(execution *x)
 {
     enum { HOPS_MAX = 100 }; /* a token circulates for ever */
@@ -315,7 +316,7 @@ static bool follow_messages(execution *x)
     return true;
 }
 
-/* The same. */
+/* Runs some more rounds, at most for `settle`. Returns false if the run must end now. */
 static bool follow_rounds(execution *x)
 {
     world_status status;

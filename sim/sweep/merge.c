@@ -3,6 +3,7 @@
 #include "sweep/merge.h"
 
 #include "sweep/schema.h"
+#include "sweep/store_internal.h"
 
 #include <inttypes.h>
 #include <sqlite3.h>
@@ -136,7 +137,8 @@ static bool has_same_metrics(store *s, const char *from, GError **error)
 
 static bool copy(store *s, const char *from, merge_counts *counts, GError **error)
 {
-    if (!agrees(s, from, error) || !has_same_metrics(s, from, error) || !execute(s, names, error) ||
+    if (!agrees(s, from, error) || !store_has_free_names(s, "other", from, error) ||
+        !has_same_metrics(s, from, error) || !execute(s, names, error) ||
         !execute(s, prepare, error)) {
         return false;
     }

@@ -384,6 +384,31 @@ bool store_add_metric(store *s, const metric_kind *kind, GError **error)
     return store_execute(s, add, error);
 }
 
+bool store_has_free_names(store *s, const char *database, const char *file, GError **error)
+{
+    char *sql = g_strdup_printf("SELECT name, unit, less_is_better FROM %s.metrics", database);
+    sqlite3_stmt *row = NULL;
+    int code = sqlite3_prepare_v2(s->db, sql, -1, &row, NULL);
+    while (code == SQLITE_OK && (code = sqlite3_step(row)) == SQLITE_ROW) {
+        const char *name = (const char *)sqlite3_column_text(row, 0);
+        const char *unit = (const char *)sqlite3_column_text(row, 1);
+        if (name && unit && metric_has_taken_name(name, unit, sqlite3_column_int(row, 2) != 0)) {
+            g_set_error(error, STORE_ERROR, STORE_ERROR_FOREIGN,
+                        "%s has a measure '%s' of a scenario, but dasim now has a metric with this "
+                        "name; you can read this database, but not join it with other runs",
+                        file, name);
+        } else {
+            code = SQLITE_OK;
+        }
+    }
+    if (code != SQLITE_DONE && code != SQLITE_ROW) {
+        store_set_error(s, error);
+    }
+    sqlite3_finalize(row);
+    g_free(sql);
+    return code == SQLITE_DONE;
+}
+
 /* Properties and metrics that this version of dasim knows and the database does not. */
 static bool add_names(store *s, GError **error)
 {
@@ -464,7 +489,8 @@ static bool prepare(store *s, store_mode mode, GError **error)
     if (mode == STORE_READ) {
         return true;
     }
-    return execute_all(s, "PRAGMA synchronous = NORMAL", error) && begin_log(s, error) &&
+    return store_has_free_names(s, "main", s->file, error) &&
+           execute_all(s, "PRAGMA synchronous = NORMAL", error) && begin_log(s, error) &&
            raise_version(s, error) && add_names(s, error) &&
            read_names(s, "SELECT id, name FROM properties", s->properties, error) &&
            read_names(s, "SELECT id, name FROM metrics", s->metrics, error);

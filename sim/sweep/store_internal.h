@@ -37,6 +37,9 @@ bool store_begin(store *s, GError **error);
 bool store_execute(store *s, sqlite3_stmt *statement, GError **error);
 /* Does nothing if the database has a metric with this name. */
 bool store_add_metric(store *s, const metric_kind *kind, GError **error);
+/* Returns false and an error if the database ("main", or the name of an attached one) has a measure
+ * whose name is now that of a metric of dasim: new runs cannot be stored together with it. */
+bool store_has_free_names(store *s, const char *database, const char *file, GError **error);
 /* The ID that a query of one row returns; -1 and an error if there is no row. */
 int64_t store_find_id(store *s, sqlite3_stmt *statement, GError **error);
 /* Returns false and an error if another process has given one of the cells a new ID. */

@@ -81,6 +81,19 @@ async function verdictsNameTheirRecord(browser, name) {
     await page.close();
 }
 
+/* No record has the time at which the invariant is false, and at the next one it is true again. */
+async function invariantHasItsTime(browser, name) {
+    const base = path.join(work, `invariant-${browser.name}`);
+    fs.writeFileSync(`${base}.lua`, `local inside = 0
+        local function visit(p) p:note("start") p:sleep("2ms") inside = inside + 1 p:sleep("10ms") inside = inside - 1 p:note("left") end
+        property("alone", "at most one is inside", function() if inside > 1 then return "two are inside" end end, { at = "any" })
+        return scenario { nodes = 2, run = mutex.coordinator {}, preempt = false, processes = { process(0, visit), process(1, visit) } }`);
+    const page = await open(browser, writePage(`${base}.lua`, `${base}.html`)), story = await page.text('#story');
+    equal(await page.evaluate('viewer.app.run.at[viewer.app.run.violations[0].index]'), 0, `${name}: a broken invariant is not shown at a later record`);
+    claim(story.includes('Two are inside (at 2.00 ms)'), `${name}: ... and its sentence has the time`, story);
+    await page.close();
+}
+
 async function cutPageHasVerdicts(browser, name) {
     const base = path.join(work, `cut-${browser.name}`);
     fs.writeFileSync(`${base}.lua`, `return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { duplicate = "30%", latency = exponential("1ms") },
@@ -113,4 +126,4 @@ async function gapsAreMarked(browser, name) {
 }
 
 module.exports = { gapsAreMarked, emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead,
-    cutPageHasVerdicts, verdictsNameTheirRecord };
+    cutPageHasVerdicts, verdictsNameTheirRecord, invariantHasItsTime };

@@ -20,7 +20,7 @@ const stage = require('./stage_test');
 const editor = require('./editor_test');
 const { differenceIsShown, partsAreCompared, restsAreNotEqual } = require('./difference_test');
 const { emptyRunLoads, missedFaultIsNamed, remarksAreInTheHead, cutPageHasVerdicts, gapsAreMarked } = require('./absence_test');
-const { verdictsNameTheirRecord } = require('./absence_test');
+const { verdictsNameTheirRecord, invariantHasItsTime } = require('./absence_test');
 const { damageIsSaid } = require('./damage_test');
 const { lessonsAreReadable, longCaptionScrolls, makeContactSheets } = require('./layout_test');
 const { hostileTextsAreTexts, hostileLinksAreHarmless } = require('./hostile_test');
@@ -130,6 +130,7 @@ const GROUPS = {
     'absent violation': { test: remarksAreInTheHead },
     'absent time': { test: gapsAreMarked },
     'absent step': { test: verdictsNameTheirRecord },
+    'absent record': { test: invariantHasItsTime },
     'absent end': { test: cutPageHasVerdicts },
     difference: { test: compareTwo },
     'difference of rests': { test: restsAreNotEqual },

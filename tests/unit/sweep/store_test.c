@@ -1,5 +1,7 @@
 #include "sweep/store.h"
 
+#include "report/analysis.h"
+#include "sweep/merge.h"
 #include "sweep/result.h"
 
 #include <criterion/criterion.h>
@@ -76,6 +78,44 @@ Test (store, a_file_that_was_removed_while_it_was_open_is_an_error) {
     g_clear_error(&error);
     g_rmdir(folder);
     g_free(file);
+    g_free(folder);
+}
+
+/* As if a dasim without this metric had stored a measure() for which less is better. */
+Test (store, a_measure_keeps_its_meaning_if_dasim_has_taken_its_name) {
+    char *folder = g_dir_make_tmp("dasim-XXXXXX", NULL);
+    char *old = g_build_filename(folder, "old.db", NULL);
+    char *new = g_build_filename(folder, "new.db", NULL);
+    GError *error = NULL;
+    store *s = store_open(old, STORE_CREATE, NULL);
+    cr_assert_eq(
+        sqlite3_exec(store_handle(s),
+                     "UPDATE metrics SET unit = '', less_is_better = 1, hash = "
+                     "row_hash(name, title, help, '', 1) WHERE name = 'answers_per_second'",
+                     NULL, NULL, NULL),
+        SQLITE_OK);
+    cr_assert(store_close(s, NULL));
+
+    cr_assert_null(store_open(old, STORE_CREATE, &error));
+    cr_expect(strstr(error->message, "old.db has a measure 'answers_per_second'"));
+    g_clear_error(&error);
+    s = store_open(new, STORE_CREATE, NULL);
+    cr_assert_not(store_merge(s, old, &(merge_counts){0}, &error));
+    cr_expect(strstr(error->message, "old.db has a measure 'answers_per_second'"));
+    g_clear_error(&error);
+    cr_assert(store_close(s, NULL));
+
+    s = store_open(old, STORE_READ, NULL);
+    analysis_free(analysis_of_sweep(s, 1, NULL)); /* it has no cells, but reads the metrics */
+    const metric_kind *kind = metric_find("answers_per_second");
+    cr_expect(metric_is_own(kind) && kind->less_is_better && *kind->unit == '\0');
+    cr_expect_not(metric_is_own(metric_find("messages_per_answer")));
+    cr_assert(store_close(s, NULL));
+    discard(folder, "old.db");
+    discard(folder, "new.db");
+    g_rmdir(folder);
+    g_free(old);
+    g_free(new);
     g_free(folder);
 }
 
