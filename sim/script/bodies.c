@@ -131,6 +131,40 @@ static bool find_body(lua_State *L, const pattern_plan *plan, trial *t)
     return false;
 }
 
+/* Does the table on top of the stack have this key? */
+static bool names(lua_State *L, const char *key)
+{
+    lua_pushstring(L, key);
+    const bool is_named = lua_rawget(L, -2) != LUA_TNIL;
+    lua_pop(L, 1);
+    return is_named;
+}
+
+/* A module in C has a field for the length of a list. A pattern can name it instead of the list:
+ * the result has it as a member. */
+static const shape *with_lengths(lua_State *L, const shape *body, int table)
+{
+    shape *more = script_allocate(L, sizeof *more);
+    *more = *body;
+    more->parts = script_allocate(L, (2 * body->count + 1) * sizeof *more->parts);
+    lua_rawgeti(L, LUA_REGISTRYINDEX, table);
+    for (uint32_t i = 0; i < body->count; i++) {
+        const shape *list = &body->parts[i];
+        more->parts[i] = *list;
+        bool is_wanted =
+            list->used && list->used->name && !list->as_long_as && names(L, list->used->name);
+        for (const shape *same = list; is_wanted && same < body->parts + body->count; same++) {
+            is_wanted =
+                !same->used || same->used->offset != list->used->offset || !names(L, same->name);
+        }
+        if (is_wanted) {
+            more->parts[more->count++] = *list->used;
+        }
+    }
+    lua_pop(L, 1);
+    return more;
+}
+
 /* Finds the components whose body the table fits, and returns their number. If there is none, the
  * error is about the highest body with these fields, or else about the highest of all. */
 static uint32_t find_fitting(lua_State *L, const pattern_plan *plan, int table,
@@ -144,6 +178,7 @@ static uint32_t find_fitting(lua_State *L, const pattern_plan *plan, int table,
     for (uint32_t component = 0; component < s->out->world.stack_size; component++) {
         trial t = {.table = table, .component = component};
         if (find_body(L, plan, &t)) {
+            t.shape = table == plan->body ? with_lengths(L, t.shape, table) : t.shape;
             const bool is_refused = !has_right_values(L, &t);
             nearest = is_refused || !has_fields ? t : nearest;
             has_fields |= is_refused;

@@ -208,7 +208,7 @@ static script *running(lua_State *L, const char *function)
                 "%s() works only during the run: call it in a function for on() or call()",
                 function);
     }
-    if (s->asked && !(s->asked->is_invariant && g_str_equal(function, "state"))) {
+    if (s->asked && !g_str_equal(function, "state")) {
         fail_at(L, line_of_caller(L),
                 "%s() cannot be called in %s, which depends only on run.nodes", function,
                 s->asked->is_invariant ? "a property with at = \"any\"" : "reach");

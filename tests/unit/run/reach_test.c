@@ -36,6 +36,19 @@ Test (reach, names_the_first_record_after_which_the_nodes_are_so) {
     outcome_clear(&o);
 }
 
+Test (reach, can_read_one_value_with_state) {
+    outcome o =
+        lock_with("reach = { " HOLDER("a",
+                                      2) "b = function() return state(0, 'holder', 0) == 2 end }",
+                  "", NULL);
+    uint32_t count;
+    const reached_case *cases = reach_cases(o.result->reach, &count);
+    cr_assert_eq(count, 2);
+    cr_expect_gt(cases[0].record, 3);
+    cr_expect_eq(cases[1].record, cases[0].record);
+    outcome_clear(&o);
+}
+
 Test (reach, changes_nothing_in_the_run) {
     outcome with = lock_with("reach = { " HOLDER("held", 1) " }", "", NULL),
             without = lock_with("", "", NULL);
