@@ -2,7 +2,8 @@
  * Trace events for Chrome's about:tracing and Perfetto (https://ui.perfetto.dev), as defined in
  * "Trace Event Format", Google, 2016. Each node is a thread. Waiting, holding, paused and crashed
  * are slices; each send and receive is a slice of 1 us, with an arrow ("flow") between them. A lost
- * message has no arrow. A second process contains the counters.
+ * message has no arrow. Notes and changes of links, clocks and speed are instant events. A second
+ * process contains the counters.
  *
  * The slices themselves name their arrow (`bind_id`). Separate flow events would find a slice by
  * its time, which several records can share.
@@ -18,6 +19,7 @@
 #include "export/export.h"
 #include "export/in_flight.h"
 #include "export/lines.h"
+#include "export/record_words.h"
 #include "observe/intervals.h"
 #include "observe/local_locks.h"
 #include "observe/names.h"
@@ -213,7 +215,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     return c;
 }
 
-/* The beginning of the slice's name; NULL: the record is not drawn. */
+/* The beginning of the slice's name; NULL: the record is no slice. */
 static const char *prefix_of(const record *r)
 {
     switch (r->kind) {
@@ -245,6 +247,39 @@ static uint64_t message_of(const chrome *c, const record *r)
     return r->kind == RECORD_SEND ? r->number : 0;
 }
 
+/* NULL: the record is no instant event. To be freed. */
+static char *instant_name(const world *w, const record *r)
+{
+    GString *name = NULL;
+    if (r->kind == RECORD_LINKS) {
+        name = g_string_new(NULL);
+        append_change_of_links(name, w, r);
+    } else if (r->kind == RECORD_NOTE && r->reason != REASON_AGREE) {
+        name = g_string_new("note: ");
+        record_append_body(w, r, name);
+    } else if (r->kind == RECORD_SLOW || r->kind == RECORD_CLOCK) {
+        name = g_string_new(r->kind == RECORD_SLOW ? "slow: " : "clock: ");
+        record_append_body(w, r, name);
+    }
+    return name ? g_string_free(name, FALSE) : NULL;
+}
+
+/* An event without a node belongs to the process that contains all nodes. */
+static void add_instant_event(chrome *c, const world *w, const record *r)
+{
+    char *name = instant_name(w, r);
+    if (name) {
+        bool has_node = r->node != NOBODY;
+        open_event(c, 'i', 1, has_node ? r->node : 0, r->at);
+        g_string_append_printf(c->out.text, ",\"s\":\"%c\",\"name\":", has_node ? 't' : 'p');
+        append_json_string(c->out.text, name);
+        append_unsigned(c->out.text, ",\"args\":{\"record\":", r->number);
+        g_string_append_c(c->out.text, '}');
+        close_event(c);
+        g_free(name);
+    }
+}
+
 static void add_record(chrome *c, const world *w, const record *r, bool selected)
 {
     const char *prefix = prefix_of(r);
@@ -261,6 +296,8 @@ static void add_record(chrome *c, const world *w, const record *r, bool selected
                   .name = record_type_name(w, r),
                   .is_instant = true};
         add_mark(c, m);
+    } else if (selected) {
+        add_instant_event(c, w, r);
     }
 }
 

@@ -41,10 +41,9 @@ static bool has_bars(const diagram *d, uint32_t node)
     return node < d->picture.nodes && d->picture.lanes[node] == LANE_SELECTED;
 }
 
-static bool shows_cut(const diagram *d, const interval *i)
+static bool shows_links(const diagram *d, uint32_t from, uint32_t to)
 {
-    return i->kind == INTERVAL_CUT &&
-           (i->node == NOBODY || i->peer == NOBODY || has_bars(d, i->node) || has_bars(d, i->peer));
+    return from == NOBODY || to == NOBODY || has_bars(d, from) || has_bars(d, to);
 }
 
 static void on_interval(void *self, const interval *found)
@@ -54,7 +53,8 @@ static void on_interval(void *self, const interval *found)
                    found->from < found->to;
     bool is_drawn = found->kind <= INTERVAL_PARTITIONED || found->kind == INTERVAL_ACCESSING ||
                     found->kind == INTERVAL_LEADING || is_call;
-    if (((is_drawn && has_bars(d, found->node)) || shows_cut(d, found)) &&
+    bool shows_cut = found->kind == INTERVAL_CUT && shows_links(d, found->node, found->peer);
+    if (((is_drawn && has_bars(d, found->node)) || shows_cut) &&
         window_overlaps(d->window, found->from, found->to)) {
         g_array_append_val(d->picture.intervals, *found);
         if (found->kind == INTERVAL_LEADING) { /* the bar says when the node has this role */
@@ -163,6 +163,7 @@ diagram *diagram_new(const world *w, const export_about *about)
                   .lanes = g_new0(lane_kind, nodes),
                   .nodes = nodes,
                   .resources = world_config_of(w)->resources,
+                  .has_selected_types = about->window->types->len > 0,
                   .first = INT64_MAX};
     select_lanes(&d->picture, about->window);
     g_array_set_clear_func(d->picture.instants, clear_instant);
@@ -255,6 +256,7 @@ static void on_end_of_message(diagram *d, const record *r, bool selected)
     if (message && message->fate != MESSAGE_IN_FLIGHT) { /* this is another copy */
         message_arrow copy = *message;
         copy.fate = MESSAGE_IN_FLIGHT;
+        copy.is_duplicate = true;
         add_arrow(d, &copy, r->at);
         message = arrow_of(d, r->cause);
     }
@@ -365,13 +367,16 @@ static void add_instant(picture *p, const world *w, const record *r)
     g_array_append_val(p->instants, mark);
 }
 
-/* Must the time of the diagram contain this record? A partition or a cut need not name a node. */
+/* Must the time of the diagram contain this record? That does not depend on the selected types,
+ * because bars do not. A partition or a cut need not name a node. */
 static bool is_event(const diagram *d, const record *r)
 {
     bool is_start = r->kind == RECORD_BOOT && r->at == 0;
-    bool splits =
-        r->kind == RECORD_LINKS && (r->reason == REASON_PARTITION || r->reason == REASON_CUT);
-    return splits || (has_bars(d, r->node) && !is_start);
+    bool splits = r->kind == RECORD_LINKS &&
+                  (r->reason == REASON_PARTITION || r->reason == REASON_CUT) &&
+                  shows_links(d, r->node, r->peer);
+    return r->at >= d->window->from && r->at <= d->until &&
+           (splits || (has_bars(d, r->node) && !is_start));
 }
 
 void diagram_record(diagram *d, const world *w, const record *r, bool selected)
@@ -391,8 +396,10 @@ void diagram_record(diagram *d, const world *w, const record *r, bool selected)
         on_send(d, w, r, selected);
     } else if (r->kind == RECORD_RECEIVE || r->kind == RECORD_LOST) {
         on_end_of_message(d, r, selected);
-    } else if (selected && r->at <= d->until && is_event(d, r)) {
+    } else if (selected && is_event(d, r)) {
         add_instant(&d->picture, w, r);
+    }
+    if (is_event(d, r)) {
         widen(&d->picture, r->at);
     }
     follow_roles(d, w, r);

@@ -207,9 +207,10 @@ static bool has_same_ends(const message_arrow *a, const message_arrow *b)
            a->lost_on.to == b->lost_on.to;
 }
 
-static void append_name(GString *label, const char *name, int count)
+static void append_name(GString *label, const message_arrow *message, int count)
 {
-    g_string_append_printf(label, "%s%s", label->len > 0 ? ", " : "", name);
+    g_string_append_printf(label, "%s%s%s", label->len > 0 ? ", " : "", message->name,
+                           message->is_duplicate ? " (duplicate)" : "");
     if (count > 1) {
         g_string_append_printf(label, " x %d", count);
     }
@@ -218,8 +219,7 @@ static void append_name(GString *label, const char *name, int count)
 /* The names of all messages with the same ends: "WAIT, GRANT", "REPLY x 3". */
 static void append_names(const drawing *d, guint first, GString *label)
 {
-    const message_arrow *message = arrow_at(d, first);
-    const char *name = message->name;
+    const message_arrow *message = arrow_at(d, first), *named = message;
     int count = 1;
     for (guint i = first + 1; i < d->picture->arrows->len; i++) {
         message_arrow *other = &g_array_index(d->picture->arrows, message_arrow, i);
@@ -228,15 +228,16 @@ static void append_names(const drawing *d, guint first, GString *label)
         }
         if (has_same_ends(other, message)) {
             other->is_merged = true;
-            if (strcmp(other->name, name) != 0) {
-                append_name(label, name, count);
-                name = other->name;
+            if (strcmp(other->name, named->name) != 0 ||
+                other->is_duplicate != named->is_duplicate) {
+                append_name(label, named, count);
+                named = other;
                 count = 0;
             }
             count++;
         }
     }
-    append_name(label, name, count);
+    append_name(label, named, count);
 }
 
 static bool write_label(drawing *d, guint index, bool is_bad, const char *text, int disturbances)

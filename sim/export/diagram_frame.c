@@ -475,6 +475,9 @@ static int64_t draw_legend(drawing *d)
             break;
         }
     }
+    if (d->picture->has_selected_types) {
+        add_entry(&l, 0, "messages and marks: only the selected types");
+    }
     if (d->has_group_numbers) {
         add_sign(&l, DIAGRAM_PARTITIONED, "partition (number of the group)");
     }

@@ -18,8 +18,9 @@ typedef struct message_arrow {
     message_fate fate;
     bool is_selected; /* by its sender, receiver and type */
     bool is_late;
-    bool is_changed; /* it arrives with other content than was sent */
-    bool is_merged;  /* an earlier arrow with the same ends shows its name, too */
+    bool is_changed;   /* it arrives with other content than was sent */
+    bool is_duplicate; /* an earlier arrow has the same SEND */
+    bool is_merged;    /* an earlier arrow with the same ends shows its name, too */
 } message_arrow;
 
 typedef struct violation_mark {
@@ -73,6 +74,7 @@ typedef struct picture {
     uint64_t left_out_bars;  /* that are not in `intervals` */
     int64_t left_out_from;   /* the beginning of the first of these bars */
     uint32_t instant_count;  /* records in `instants` */
+    bool has_selected_types; /* `arrows` and `instants` have only those of --type */
 } picture;
 
 typedef struct box {

@@ -9,6 +9,7 @@
  */
 #include "export/export.h"
 #include "export/lines.h"
+#include "export/record_words.h"
 #include "base/duration.h"
 #include "base/map.h"
 #include "base/plural.h"
@@ -34,6 +35,7 @@ typedef struct sequence {
     bool is_out_of_order;   /* an arrow stands below a later event of its sender */
     uint64_t before_window; /* the last record before the selected time */
     uint64_t written, others;
+    uint64_t arrows[LINES_MAX]; /* by line: the SEND of its arrow; 0: it has none */
     GString *body;
     const window *window;
     map sent; /* number of the SEND -> int64_t: message_state */
@@ -121,16 +123,10 @@ static void *begin_mermaid(FILE *file, const world *w, const export_about *about
     return begin(file, w, about, true);
 }
 
-/* "REQUEST{clock=7}" */
 static void append_type(sequence *s, const world *w, const record *r)
 {
     g_string_truncate(s->body, 0);
-    g_string_append(s->body, record_type_name(w, r));
-    if (r->size > 0) {
-        g_string_append_c(s->body, '{');
-        record_append_body(w, r, s->body);
-        g_string_append_c(s->body, '}');
-    }
+    append_type_and_body(s->body, w, r);
     append_words(s, s->body->str);
 }
 
@@ -152,6 +148,16 @@ static void append_order(sequence *s, const record *end, uint32_t from, uint32_t
     }
 }
 
+/* Does an earlier line show another copy of the message with this SEND? */
+static bool has_arrow(const sequence *s, uint64_t sent)
+{
+    bool has = false;
+    for (uint64_t i = 0; i < s->written && !has; i++) {
+        has = s->arrows[i] == sent;
+    }
+    return has;
+}
+
 static void arrow(sequence *s, const world *w, const record *r)
 {
     bool is_lost = r->kind == RECORD_LOST;
@@ -162,6 +168,8 @@ static void arrow(sequence *s, const world *w, const record *r)
     g_string_append_printf(s->out.text, s->is_mermaid ? "  n%u%s%sn%u: " : "n%u %s%s n%u : ", from,
                            line, head, to);
     append_type(s, w, r);
+    g_string_append(s->out.text, has_arrow(s, r->cause) ? ", duplicate" : "");
+    s->arrows[s->written] = r->cause;
     append_order(s, r, from, to);
     if (is_in_flight) {
         g_string_append_printf(s->out.text, ", in flight until %s", duration_format(r->at).text);
@@ -171,28 +179,6 @@ static void arrow(sequence *s, const world *w, const record *r)
                                record_reason_name(r->reason));
     }
     g_string_append_c(s->out.text, '\n');
-}
-
-static void append_end_of_link(sequence *s, const char *before, uint32_t node)
-{
-    g_string_append(s->out.text, before);
-    if (node == NOBODY) {
-        g_string_append(s->out.text, "all");
-    } else {
-        g_string_append_printf(s->out.text, "n%u", node);
-    }
-}
-
-/* "links from n0 to all: cut", "links: partition{group=[0 0 1]}" */
-static void append_links(sequence *s, const world *w, const record *r)
-{
-    g_string_append(s->out.text, "links");
-    if (r->node != NOBODY || r->peer != NOBODY) {
-        append_end_of_link(s, " from ", r->node);
-        append_end_of_link(s, " to ", r->peer);
-    }
-    g_string_append_printf(s->out.text, ": %s", record_reason_name(record_shown_reason(r)));
-    append_type(s, w, r);
 }
 
 static void note(sequence *s, const world *w, const record *r)
@@ -207,7 +193,7 @@ static void note(sequence *s, const world *w, const record *r)
     if (r->kind == RECORD_INDICATION) {
         append_type(s, w, r);
     } else if (r->kind == RECORD_LINKS) {
-        append_links(s, w, r);
+        append_change_of_links(s->out.text, w, r);
     } else if (r->kind == RECORD_NOTE) {
         g_string_assign(s->body, "note: ");
         record_append_body(w, r, s->body);
@@ -271,8 +257,8 @@ static void on_record(void *self, const world *w, const record *r, bool selected
         s->others++;
         return;
     }
-    s->written++;
     (is_message(r) ? arrow : note)(s, w, r);
+    s->written++;
     lines_done(&s->out);
 }
 

@@ -460,11 +460,29 @@ const dasim_field *record_fields(const world *w, const record *r)
     }
 }
 
+/* "step=-1.500000000s rate=0.250ppm". The fields are integers, and their types have no unit. */
+static void append_clock(const record *r, GString *text)
+{
+    int64_t body[2]; /* ns, parts per billion */
+    memcpy(body, r->body, sizeof body);
+    g_string_append(text, "step=");
+    append_seconds(text, body[0]);
+    uint64_t rate = body[1] < 0 ? -(uint64_t)body[1] : (uint64_t)body[1];
+    append_unsigned(text, body[1] < 0 ? "s rate=-" : "s rate=", rate / 1000);
+    if (rate % 1000 != 0) {
+        g_string_append_c(text, '.');
+        append_padded(text, rate % 1000, 3, '0');
+    }
+    g_string_append(text, "ppm");
+}
+
 void record_append_body(const world *w, const record *r, GString *text)
 {
     const dasim_field *fields = record_fields(w, r);
     if (r->kind == RECORD_CHECK || r->kind == RECORD_NOTE) {
         append_plain(r, text);
+    } else if (r->kind == RECORD_CLOCK && r->size >= 2 * sizeof(int64_t)) {
+        append_clock(r, text);
     } else if (fields) {
         append_fields(w, r, text, &plain, fields, UINT64_MAX);
         append_call(w, r, text, &plain);

@@ -98,7 +98,7 @@ static const names_case cases[] = {
     {"a clock",
      {.kind = RECORD_CLOCK, BODY(step)},
      "",
-     "step=-250 rate=50000",
+     "step=-0.000000250s rate=50ppm",
      "{\"step\":-250,\"rate\":50000}"},
     {"a partition",
      {.kind = RECORD_LINKS, .reason = REASON_PARTITION, BODY(groups)},
