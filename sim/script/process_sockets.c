@@ -136,10 +136,16 @@ static int push_received_from(lua_State *L, const call_asked *asked, const dasim
     size_t size = MIN((size_t)reply->value, reply->size), rest = reply->size - size;
     int64_t address = -1;
     lua_pushlstring(L, text, size);
-    if (!(reply->flags & DASIM_CALL_ADDRESS) && rest == ADDRESS_BYTES) {
+    int pushed = 2;
+    if (reply->flags & DASIM_CALL_ADDRESS) {
+        pushed = push_address(L, -1, text + size, rest);
+    } else if (rest == ADDRESS_BYTES) {
         memcpy(&address, text + size, sizeof address);
+        pushed = push_address(L, address, NULL, 0);
+    } else { /* the end of the data has no sender */
+        lua_pushnil(L);
+        lua_pushnil(L);
     }
-    int pushed = push_address(L, address, text + size, rest);
     lua_pushboolean(L, (reply->flags & DASIM_CALL_TRUNCATED) != 0);
     return pushed + 2;
 }

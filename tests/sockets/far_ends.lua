@@ -450,6 +450,21 @@ cases.reset_before_the_result_of_connect = {
   end,
 }
 
+-- After a shutdown, p:receive_from returns as many values as for a datagram of the same domain.
+cases.end_of_datagrams = {
+  server = function() end,
+  client = function(p)
+    for _, unix in ipairs { true, false } do
+      local s = p:socket(unix and "unix" or "internet", "datagram")
+      assert(p:bind(s, unix and "s" or 9))
+      p:shutdown(s, "both")
+      local got = table.pack(p:receive_from(s))
+      assert(got.n == (unix and 3 or 4) and got[1] == "" and got[got.n] == false)
+      assert(got[2] == (unix and "" or nil))
+    end
+  end,
+}
+
 local which = param("which", "time_out", "a case")
 local case = cases[which]
 return scenario {

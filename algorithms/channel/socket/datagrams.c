@@ -63,18 +63,21 @@ int64_t datagram_receive(dasim_node *self, const dasim_call *c, socket *s)
     if (s->error) {
         return socket_take_error(s);
     }
+    if (s->packets == 0 && !((s->shut & INPUT) && socket_waits(s, c))) {
+        return BLOCKED;
+    }
+    reply->flags = s->domain == DASIM_SOCKET_UNIX ? c->flags & DASIM_CALL_ADDRESS : 0;
     if (s->packets == 0) {
-        return (s->shut & INPUT) && socket_waits(s, c) ? 0 : BLOCKED;
+        return 0;
     }
     ring_get(self, s, &r, sizeof r);
     uint32_t size = lesser((uint64_t)c->value, r.size);
     ring_get(self, s, text, size);
     ring_get(self, s, NULL, r.size - size);
     s->packets--;
-    reply->flags = size < r.size ? DASIM_CALL_TRUNCATED : 0;
+    reply->flags |= size < r.size ? DASIM_CALL_TRUNCATED : 0;
     reply->size = size;
     if (c->flags & DASIM_CALL_ADDRESS) {
-        reply->flags |= s->domain == DASIM_SOCKET_UNIX ? DASIM_CALL_ADDRESS : 0;
         reply->size += address_of(self, s, &r, text + size);
     }
     return c->flags & DASIM_CALL_TRUNCATED ? r.size : size;
