@@ -119,6 +119,15 @@ static int refuse_member(lua_State *L)
             words);
 }
 
+/* As in C, two descriptors are equal if calls cannot distinguish them. */
+static int is_same_descriptor(lua_State *L)
+{
+    const descriptor_handle *a = descriptor_at(L, 1), *b = descriptor_at(L, 2);
+    lua_pushboolean(L, a && b && a->component == b->component && a->family == b->family &&
+                           a->number == b->number && a->serial == b->serial);
+    return 1;
+}
+
 void descriptors_open(lua_State *L)
 {
     handle_metatable(L, HANDLE_DESCRIPTOR);
@@ -126,6 +135,8 @@ void descriptors_open(lua_State *L)
     lua_setfield(L, -2, "__index");
     lua_pushcfunction(L, refuse_member);
     lua_setfield(L, -2, "__newindex");
+    lua_pushcfunction(L, is_same_descriptor);
+    lua_setfield(L, -2, "__eq");
     lua_pop(L, 1);
 }
 
