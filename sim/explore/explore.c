@@ -761,7 +761,7 @@ static bool search_locks(exploration *x, GError **error)
     return fine;
 }
 
-/* Names a variable without which the search could have come to its end. */
+/* Names a variable without which the search could have come to its end, or why it was slow. */
 static void explain_limit(exploration *x)
 {
     const char *limit = x->result.end == SEARCH_MEMORY && x->has_little_memory
@@ -769,6 +769,9 @@ static void explain_limit(exploration *x)
                             : search_limit(x->result.end);
     char *counter =
         limit && x->options.processes ? process_steps_counter(x->options.processes) : NULL;
+    if (counter == NULL && x->result.end == SEARCH_TIMEOUT && x->options.processes) {
+        counter = process_steps_slow_socket(x->options.processes);
+    }
     if (counter) {
         x->limit = g_strdup_printf("%s: %s", limit, counter);
     } else if (x->has_little_memory) {

@@ -147,6 +147,23 @@ static char *loop_with_ports(const process_steps *p)
     return words;
 }
 
+char *process_steps_slow_socket(const process_steps *p)
+{
+    for (uint32_t i = 1; i < p->positions->len; i++) {
+        const process_view *v = &g_array_index(p->positions, position, i).view;
+        uint32_t size;
+        const process_call *c = process_steps_call(p, v->call, &size);
+        if (c->op == DASIM_SOCKET &&
+            (c->call.value & 0xffff) == (DASIM_SOCKET_INTERNET | DASIM_SOCKET_STREAM << 8)) {
+            return g_strdup_printf("Internet streams (line %" PRIu32
+                                   ") make the search slow, because their steps are tried at many "
+                                   "times; within a node, use the domain \"unix\"",
+                                   v->line);
+        }
+    }
+    return NULL;
+}
+
 char *process_steps_counter(process_steps *p)
 {
     const same_call most = most_frequent(p);

@@ -176,6 +176,8 @@ bool process_steps_are_endless(process_steps *p);
 /* "`tries` of process a has had 981 values in line 3": why a process has so many positions; or
  * a loop that takes new ports. For g_free(). NULL: neither is known. */
 char *process_steps_counter(process_steps *p);
+/* Why steps are slow: a process has an Internet stream. For g_free(). NULL: none has. */
+char *process_steps_slow_socket(const process_steps *p);
 /* The first probable mistake that violates nothing: "'x' has no word 64 (line 3)"; or NULL. */
 const char *process_steps_warning(const process_steps *p);
 /* The error with which a process fails at this position. */
