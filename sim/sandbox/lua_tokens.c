@@ -3,6 +3,16 @@
 #include <glib.h>
 #include <string.h>
 
+bool is_lua_keyword(const char *word)
+{
+    static const char *const keywords[] = {"and",   "break",  "do",     "else",     "elseif",
+                                           "end",   "false",  "for",    "function", "goto",
+                                           "if",    "in",     "local",  "nil",      "not",
+                                           "or",    "repeat", "return", "then",     "true",
+                                           "until", "while",  NULL};
+    return g_strv_contains(keywords, word);
+}
+
 static void spend(const source *s, size_t bytes)
 {
     if (s->budget) {

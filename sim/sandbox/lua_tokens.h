@@ -22,6 +22,8 @@ typedef struct source_token {
     bool is_name, is_string, is_number; /* otherwise, the token is `==` or one character */
 } source_token;
 
+bool is_lua_keyword(const char *word);
+
 /* Returns true if the budget is 0. */
 bool source_is_spent(const source *s);
 /* Offset after a byte order mark and a first line for the shell (#!), if there are any. */

@@ -13,6 +13,7 @@
 #define ENTRY "write an entry of a table as key = value, without quotation marks around the key"
 #define IF_BRACES "write if ... then ... end, without braces"
 #define JOIN "is .. missing before it? It joins two texts"
+#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 #define LOOP_BRACES "write a loop with do ... end, without braces"
 #define MISSING_END                                                                                \
     "is an `end` missing? Each if, for and function needs one, and `else if` needs two"
@@ -66,12 +67,14 @@ static bool begins_unit(const char *found)
     return rest > found && *rest && strchr("nusmhpkBKMG", *rest);
 }
 
-static bool is_keyword(const char *found)
+/* Is the first word of the text a keyword, other than `not` and the constants? */
+static bool begins_with_keyword(const char *text)
 {
-    static const char *const keywords[] = {"end'",   "local'", "return'",   "if'",    "for'",
-                                           "while'", "else'",  "elseif'",   "until'", "then'",
-                                           "do'",    "in'",    "function'", NULL};
-    return g_strv_contains(keywords, found);
+    static const char *const of_values[] = {"true", "false", "nil", "not", NULL};
+    char *word = g_strndup(text, strspn(text, LETTERS));
+    const bool is = is_lua_keyword(word) && !g_strv_contains(of_values, word);
+    g_free(word);
+    return is;
 }
 
 /* `found` is the end of the message, with its closing quote; "" at the end of the file. */
@@ -89,7 +92,7 @@ static const char *hint_for_token(const char *message, const char *found)
     if (in_call && *found == '=') {
         return "keys need braces, as in scenario { nodes = 5 }; to compare, write ==";
     }
-    if (in_table && g_ascii_isalpha(*found) && !is_keyword(found)) {
+    if (in_table && g_ascii_isalpha(*found) && !begins_with_keyword(found)) {
         return "is a comma missing before it?";
     }
     if (strstr(message, "<eof> expected") && g_ascii_isalpha(*found) &&
@@ -123,8 +126,6 @@ static const char *syntax_hint(const char *message, const char *text, size_t siz
     g_free(line);
     return hint || near == NULL ? hint : hint_for_token(words, near + strlen(" near '"));
 }
-
-#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
 /* The source with blanks instead of comments, and quotation marks instead of strings, which can
  * contain programs in other languages. For g_free(). */
@@ -167,16 +168,11 @@ static char char_before(const char *code, const char *at)
 /* Are these words that cannot be code? */
 static bool is_prose(const char *rest)
 {
-    static const char *const code[] = {"and", "or", "break", "goto", "repeat", NULL};
     if (strpbrk(rest, "=({\""))
         return false;
     const char *first = rest + strspn(rest, " \t"), *end = first + strspn(first, LETTERS);
     const char *second = end + strspn(end, " \t");
-    char *word = g_strndup(second, strspn(second, LETTERS)), *quoted = g_strconcat(word, "'", NULL);
-    bool is = end > first && *word && !is_keyword(quoted) && !g_strv_contains(code, word);
-    g_free(word);
-    g_free(quoted);
-    return is;
+    return end > first && strspn(second, LETTERS) > 0 && !begins_with_keyword(second);
 }
 
 /* `#list` is a length. `is_refused`: Lua has stopped at a # in this line. */

@@ -2,6 +2,7 @@
 #include "script/writer.h"
 
 #include "plugin/plugin.h"
+#include "sandbox/lua_tokens.h"
 #include "script/shape.h"
 #include "text/escape.h"
 
@@ -173,16 +174,11 @@ static void write_leaf(GString *out, const shape *s, int64_t value)
 /* `name = `, also if Lua does not accept this name by itself. */
 static void write_key(GString *out, const char *name)
 {
-    static const char *const keywords[] = {"and",   "break",  "do",     "else",     "elseif",
-                                           "end",   "false",  "for",    "function", "goto",
-                                           "if",    "in",     "local",  "nil",      "not",
-                                           "or",    "repeat", "return", "then",     "true",
-                                           "until", "while",  NULL};
     const char *end = name;
     while (g_ascii_isalpha(*end) || *end == '_' || (end > name && g_ascii_isdigit(*end))) {
         end++;
     }
-    if (*end == '\0' && !g_strv_contains(keywords, name)) {
+    if (*end == '\0' && !is_lua_keyword(name)) {
         g_string_append_printf(out, "%s = ", name);
     } else {
         g_string_append_c(out, '[');
