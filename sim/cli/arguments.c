@@ -157,7 +157,8 @@ static bool check_words(const command *c, const arguments *a, guint min, guint m
         return false;
     }
     if (a->words->len < min) {
-        complain("dasim %s needs an argument: dasim %s %s", c->name, c->name, c->arguments);
+        complain("dasim %s needs %s argument: dasim %s %s", c->name,
+                 a->words->len > 0 ? "another" : "an", c->name, c->arguments);
         return false;
     }
     if (a->words->len > max) {

@@ -54,7 +54,7 @@ static bool algorithm_is_free(const arguments *a, const char *name)
 }
 
 /* The name of the template, without extension. NULL: an error was printed. */
-static const char *template_for(const char *service)
+static const char *template_for(const char *service, const char *name)
 {
     static const char *const known[] = {DASIM_MUTEX, DASIM_ELECTION, DASIM_MEMORY, DASIM_DETECTOR,
                                         NULL};
@@ -67,6 +67,8 @@ static const char *template_for(const char *service)
         complain("there is no example for the service '%s'; choose mutex, election, memory, "
                  "failure_detector or a name of your own",
                  service);
+    } else if (g_strv_contains(known, name) && vet_is_name(service)) {
+        complain("the service comes first; write dasim new %s %s", name, service);
     } else if (near) {
         complain("unknown service '%s'; did you mean '%s'? If it is a new service, choose a name "
                  "that differs more",
@@ -248,7 +250,7 @@ static int run(int count, char **words)
         status = EXIT_AS_EXPECTED;
         if (!a.help) {
             const char *service = a.words->pdata[0], *name = a.words->pdata[1];
-            const char *template = template_for(service);
+            const char *template = template_for(service, name);
             status = template && algorithm_is_free(&a, name) && !is_variable_of(template, name)
                          ? write_files(template, service, name, arguments_value(&a, "lua") != NULL)
                          : EXIT_USAGE;

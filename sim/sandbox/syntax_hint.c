@@ -113,12 +113,25 @@ static char *line_without_blanks(const char *text, size_t size, long number)
     return g_string_free(line, FALSE);
 }
 
+/* function f(me, step = 1). `line` is without blanks. */
+static bool has_default_parameter(const char *line)
+{
+    for (const char *at = strstr(line, "function"); at; at = strstr(at + 1, "function")) {
+        const char *open = at + strspn(at, LETTERS ".:");
+        if (*open == '(' && open[1 + strspn(open + 1, LETTERS ",")] == '=')
+            return true;
+    }
+    return false;
+}
+
 static const char *syntax_hint(const char *message, const char *text, size_t size)
 {
     char *words;
     long number = strtol(message, &words, 10);
     char *line = line_without_blanks(text, size, number);
     const char *hint = NULL, *near = strstr(words, " near '");
+    if (strstr(words, "')' expected near '='") && has_default_parameter(line))
+        hint = "a parameter cannot have a default; begin the function with x = x or 1";
     for (size_t i = 0; hint == NULL && i < G_N_ELEMENTS(rules); i++) {
         if (strstr(words, rules[i].in_message) && strstr(line, rules[i].in_line))
             hint = rules[i].hint;
@@ -288,7 +301,7 @@ char *syntax_error(const char *message, const char *text, size_t size)
 const char *run_time_hint(const char *message)
 {
     if (g_str_has_suffix(message, "call a number value (for iterator 'for iterator')"))
-        return "; write a loop over numbers as for i = 1, 3 do ... end";
+        return "; write a loop over numbers as for i = 0, n - 1 do ... end";
     if (g_str_has_suffix(message, "call a table value (for iterator 'for iterator')"))
         return "; write a loop over a list as for _, x in ipairs(list) do ... end";
     if (g_str_has_suffix(message, "call a userdata value (for iterator 'for iterator')"))

@@ -3,6 +3,7 @@
 #include "script/algorithm.h"
 
 #include "sandbox/sandbox.h"
+#include "script/data_search.h"
 
 #include <lauxlib.h>
 #include <string.h>
@@ -106,6 +107,17 @@ static void push_field(lua_State *L, const lua_component *c, block_kind block, c
     }
 }
 
+/* Does the current line call a name that the file gives to a function outside of any table? */
+static bool calls_own_function(lua_State *L, const char *name)
+{
+    const source *text = &script_of(L)->text;
+    global_push(L, name);
+    const bool is_global = lua_isfunction(L, -1);
+    lua_pop(L, 1);
+    return source_calls(text, line_of_caller(L), name) && source_defines(text, name) &&
+           (is_global || source_has_local(text, source_line_start(text, line_of_caller(L)), name));
+}
+
 /* Upvalue 1: the table of names. It has a number for a field, and the methods as they are. */
 static int me_get(lua_State *L)
 {
@@ -127,6 +139,11 @@ static int me_get(lua_State *L)
     if (type == LUA_TNIL && strcmp(name, "from") == 0) {
         fail_at(L, line_of_caller(L),
                 "me.from: the sender is a field of the message; write m.from");
+    }
+    if (type == LUA_TNIL && calls_own_function(L, name)) {
+        fail_at(L, line_of_caller(L),
+                "%.60s is a function of the scenario, not a method of `me`; write %.60s(me, ...)",
+                name, name);
     }
     if (type == LUA_TNIL) {
         fail_field(L, lua_upvalueindex(1), "is not a field of `me`");

@@ -171,24 +171,25 @@ static void judge_built_in(judgement *j, shape_kind kind)
 
 /* ------------------------------------------------------------------------------------ messages */
 
-/* What to write instead of a comparison that always has the same result. */
-static const char *comparison_advice(shape_kind kind, compared with)
+/* What to write instead of a comparison that always has the same result: "; " and the advice, or
+ * "". It must be right for ==, for ~= and after `not`. */
+static const char *comparison_advice(lua_State *L, const char *name, shape_kind kind, compared with)
 {
-    if (with == COMPARED_PARAMETER) {
-        return NULL;
+    static const struct {
+        const char *empty, *any;
+    } values[] = {[SHAPE_NUMBER] = {"0", "a number"},
+                  [SHAPE_SWITCH] = {"false", "true or false"},
+                  [SHAPE_TIME] = {"0 * ms", "a duration such as 5 * ms"},
+                  [SHAPE_NODE] = {"nobody", "nobody or the ID of a node"}};
+    if (with == COMPARED_PARAMETER || kind >= G_N_ELEMENTS(values) || values[kind].any == NULL) {
+        return "";
     }
-    switch (kind) {
-    case SHAPE_NODE:
-        return with == COMPARED_TEXT || with == COMPARED_NUMBER ? NULL : "nobody";
-    case SHAPE_TIME:
-        return with == COMPARED_NUMBER || with == COMPARED_TEXT ? "5 * ms" : "0 * ms";
-    case SHAPE_NUMBER:
-        return "0";
-    case SHAPE_SWITCH:
-        return "false";
-    default:
-        return NULL;
+    if (with == COMPARED_AS_CONDITION || with == COMPARED_NIL || with == COMPARED_BOOLEAN) {
+        return lua_pushfstring(
+            L, "; to test that it is set, write %s ~= %s; for the opposite, write ==", name,
+            values[kind].empty);
     }
+    return lua_pushfstring(L, "; compare it with %s", values[kind].any);
 }
 
 /* "run.nodes[...].term". The text stays on the stack. */
@@ -241,7 +242,7 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
         fail_at(L, f->line, "%s is never \"%.60s\", which is not one of its values%s", f->name,
                 f->text, did_you_mean(f->text, value->values, hint));
     }
-    const char *name = push_path(L, f->path), *advice = comparison_advice(value->kind, f->with);
+    const char *name = push_path(L, f->path);
     if (f->with == COMPARED_NOT) {
         fail_at(L, f->line, "%s is %s, but " NOT_COMES_FIRST, name, kinds[value->kind]);
     }
@@ -265,7 +266,7 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
                 results[f->with], name);
     }
     fail_at(L, f->line, "%s is %s, %s%s", name, kinds[value->kind], results[f->with],
-            advice ? lua_pushfstring(L, "; compare it, for example %s == %s", name, advice) : "");
+            comparison_advice(L, name, value->kind, f->with));
 }
 
 static bool is_mistake(const judgement *j)

@@ -38,8 +38,17 @@ static bool has_text(lua_State *L, const shape *records, uint32_t count, const c
     return has;
 }
 
-/* A field without `me.`, or a message, an operation or a name of a one_of() without quotation
- * marks. */
+static bool has_timer(lua_State *L, const algorithm_declaration *d, const char *name)
+{
+    const int top = lua_gettop(L);
+    const bool has = lua_rawgeti(L, LUA_REGISTRYINDEX, d->on_timer) == LUA_TTABLE &&
+                     lua_getfield(L, -1, name) != LUA_TNIL;
+    lua_settop(L, top);
+    return has;
+}
+
+/* A field without `me.`, or a message, an operation, a timer or a name of a one_of() without
+ * quotation marks. */
 static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96])
 {
     const script *s = script_of(L);
@@ -54,7 +63,8 @@ static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96
         if (shape_has_choice(L, parts[0], name) || shape_has_choice(L, parts[1], name) ||
             has_text(L, d->messages, d->message_count, name) ||
             has_text(L, d->requests, d->request_count, name) ||
-            has_text(L, d->indications, d->indication_count, name)) {
+            has_text(L, d->indications, d->indication_count, name) ||
+            (has_timer(L, d, name) && !source_calls(&s->text, line_of_caller(L), name))) {
             g_snprintf(hint, 96, "; write \"%.60s\", with quotation marks", name);
         }
         for (uint32_t k = 0; k < 2 * MAX(parts[0]->count, parts[1]->count); k++) {
@@ -68,24 +78,35 @@ static const char *did_you_mean_own(lua_State *L, const char *name, char hint[96
     return hint;
 }
 
+#define NO_VALUE "nil; but a field for a node has nobody instead of nil"
+
 /* Names of Python, C and Java. The most similar name of dasim would mislead. */
-static const char *hint_for_foreign_name(const char *name)
+static const char *hint_for_foreign_name(lua_State *L, const char *name)
 {
-    static const char *const forms[][2] = {
+    static const struct {
+        const char *name, *form;
+        bool needs_call; /* otherwise, it is more likely a variable */
+    } forms[] = {
         {"True", "true"},
         {"False", "false"},
-        {"None", "nil"},
-        {"null", "nil"},
-        {"NULL", "nil"},
+        {"None", NO_VALUE},
+        {"null", NO_VALUE},
+        {"NULL", NO_VALUE},
         {"len", "#list"},
         {"min", "math.min(a, b), or a time such as \"2min\""},
         {"max", "math.max(a, b)"},
         {"abs", "math.abs(x)"},
-        {"range", "for i = 1, 3 do ... end"},
+        {"range", "for i = 0, n - 1 do ... end for range(n)"},
+        {"str", "tostring(x)", true},
+        {"int", "math.floor(x), or tonumber(text)", true},
+        {"sum", "a loop: for _, x in pairs(list) do total = total + x end", true},
+        {"sorted", "table.sort(list), which changes the list and returns nothing", true},
+        {"enumerate", "for i, x in ipairs(list) do ... end; i begins at 1", true},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(forms); i++) {
-        if (strcmp(name, forms[i][0]) == 0) {
-            return forms[i][1];
+        if (strcmp(name, forms[i].name) == 0 &&
+            (!forms[i].needs_call || source_calls(&script_of(L)->text, line_of_caller(L), name))) {
+            return forms[i].form;
         }
     }
     return NULL;
@@ -194,8 +215,10 @@ static int find_global(lua_State *L)
                 "unknown name %s; write an entry of a table as %.60s = ..., without a colon",
                 quote(name, lua_rawlen(L, 2), found), name);
     }
-    if (did_you_mean_own(L, name, hint)[0] == '\0' && hint_for_foreign_name(name)) {
-        g_snprintf(hint, sizeof hint, "; in Lua, write %s", hint_for_foreign_name(name));
+    const char *foreign = hint_for_foreign_name(L, name);
+    if (did_you_mean_own(L, name, hint)[0] == '\0' && foreign &&
+        hint_for_hidden_local(L, name, hint)[0] == '\0') {
+        g_snprintf(hint, sizeof hint, "; in Lua, write %s", foreign);
     }
     if (hint[0] == '\0' &&
         source_ends_with_division(&script_of(L)->text, line_of_caller(L), name)) {

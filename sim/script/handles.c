@@ -216,6 +216,12 @@ static quantity operand(lua_State *L, int index)
         fail_at(L, line_of_caller(L), "attempt to calculate or compare with %s and a nil value",
                 describe(L, 3 - index, found));
     }
+    if (lua_isfunction(L, index)) {
+        fail_at(L, line_of_caller(L),
+                "attempt to calculate or compare with %s and a function; call the function, as in "
+                "me:clock() or p:now()",
+                describe(L, 3 - index, found));
+    }
     if (!(lua_type(L, index) == LUA_TNUMBER && lua_tonumber(L, index) == 0)) {
         fail_at(L, line_of_caller(L), "%s %s; write for example %s", describe(L, index, found),
                 mistakes[error], example_like(L, 3 - index));

@@ -166,6 +166,16 @@ void view_push_copy(lua_State *L, const view *list, const unsigned char *bytes, 
 
 /* ------------------------------------------------------------------------------------ records */
 
+/* Is argument 1 the second parameter of the calling function, and is its name `me`? */
+static bool is_mistaken_for_me(lua_State *L)
+{
+    lua_Debug caller;
+    const char *name = lua_getstack(L, 1, &caller) ? lua_getlocal(L, &caller, 2) : NULL;
+    const bool is = name && strcmp(name, "me") == 0 && lua_rawequal(L, 1, -1);
+    lua_pop(L, name ? 1 : 0);
+    return is;
+}
+
 static int record_get(lua_State *L)
 {
     const view *v = lua_touserdata(L, 1);
@@ -178,6 +188,12 @@ static int record_get(lua_State *L)
         lua_type(L, 2) == LUA_TSTRING && strcmp(string_at(L, 2), "from") == 0) {
         lua_pushinteger(L, v->current->sender);
         return 1;
+    }
+    if (v->block == BLOCK_INPUT && is_mistaken_for_me(L)) {
+        fail_at(L, line_of_caller(L),
+                "`me` is the second parameter of this function, so it is %s and not the node; "
+                "write function(me, m)",
+                shape_words(v->shape));
     }
     bool is_message = v->block == BLOCK_INPUT && v->current->sender != DASIM_NO_NODE;
     record_fail(L, v->shape, 2, is_message ? "from" : NULL);

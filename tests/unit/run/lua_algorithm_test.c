@@ -340,9 +340,11 @@ Test (lua_algorithm, and_or_choose_one_of_two_values) {
     gives("local v = me.who ~= nobody and me.who or me.id me:check(false, v)", "1");
     gives("local v = me.n > 9 and me.n or #({ me.n }) me:check(false, v)", "1");
     refuses("if me.n > 3 and me.n then me.n = 1 end",
-            "4: me.n is a number, so it always counts as true; compare it, for example me.n == 0");
+            "4: me.n is a number, so it always counts as true; to test that it is set, write me.n "
+            "~= 0; for the opposite, write ==");
     refuses("if me.n > 3 or me.n then me.n = 1 end",
-            "4: me.n is a number, so it always counts as true; compare it, for example me.n == 0");
+            "4: me.n is a number, so it always counts as true; to test that it is set, write me.n "
+            "~= 0; for the opposite, write ==");
 }
 
 Test (lua_algorithm, handlers_share_no_variables) {

@@ -115,7 +115,7 @@ Test (comparisons, a_property_cannot_look_for_a_value_of_another_type) {
 Test (comparisons, a_handler_cannot_look_for_a_value_of_another_type) {
     check("print(m.ok == 0)", "", "m.ok is true or false, so it is never a number");
     check("print(m.phase == 'idle')", "", "not one of its values");
-    check("if m.who then me:send(m.who, 'M') end", "", "m.who == nobody");
+    check("if m.who then me:send(m.who, 'M') end", "", "m.who ~= nobody");
     check("print(me.log == { 1, 2 })", "", "me.log is a list, but never equal to a table");
     check("print({ x = 1 } ~= me.pair)", "", "me.pair is a record, but never equal to a table");
     check("print(me.votes[m.from] == 1)", "", "me.votes[...] is true or false");
@@ -360,7 +360,7 @@ Test (comparisons, a_field_of_an_operation_or_of_a_node_that_is_up_is_never_nil)
 #define EACH(body) "for _, node in pairs(run.nodes) do " body " end"
     check("", EACH("if node.up and node.who == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up and node.n == nil then return 'no' end"), "never nil");
-    check("", EACH("if node.up and node.ok == nil then return 'no' end"), "ok == false");
+    check("", EACH("if node.up and node.ok == nil then return 'no' end"), "ok ~= false");
     check("", EACH("if node.up and node.phase == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up and node.since == nil then return 'no' end"), "never nil");
     check("", EACH("if node.up and node.log == nil then return 'no' end"), "never nil");
