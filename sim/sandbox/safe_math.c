@@ -78,6 +78,26 @@ static int absolute(lua_State *lua)
     return 1;
 }
 
+/* Is argument 1 a list of the host, or a table that the script has given no order? */
+static bool is_container(lua_State *lua)
+{
+    const int top = lua_gettop(lua), type = lua_type(lua, 1);
+    const bool is = type == LUA_TTABLE
+                        ? luaL_getmetafield(lua, 1, "__lt") == LUA_TNIL || lua_iscfunction(lua, -1)
+                        : type == LUA_TUSERDATA && luaL_getmetafield(lua, 1, "__len") != LUA_TNIL;
+    lua_settop(lua, top);
+    return is;
+}
+
+/* max() and min(). Lua returns a single argument without comparing it, even if it is a list. */
+static int extreme(lua_State *lua)
+{
+    if (lua_gettop(lua) == 1 && is_container(lua))
+        return luaL_error(lua, "math.max() and math.min() compare their arguments, not the entries "
+                               "of a list; give them table.unpack(list)");
+    return safe_call_wrapped(lua);
+}
+
 void safe_math_open(lua_State *lua)
 {
     static const char *const exact[] = {"ceil", "deg",        "floor", "fmod",       "huge",
@@ -89,11 +109,13 @@ void safe_math_open(lua_State *lua)
                                    {"exp", exponential},
                                    {"log", logarithm},
                                    {NULL, NULL}};
+    static const luaL_Reg wrappers[] = {{"max", extreme}, {"min", extreme}, {NULL, NULL}};
     static const char *const inexact[] = {"sin", "cos", "tan", "asin", "acos", "atan", NULL};
     static const char *const seeded[] = {"randomseed", NULL};
     lua_newtable(lua);
     safe_copy(lua, luaopen_math, exact);
     luaL_setfuncs(lua, own, 0);
+    safe_wrap(lua, wrappers);
     safe_absent(lua, "math.", inexact, "its last digits differ between machines");
     safe_absent(lua, "math.", seeded, "the seed of the run determines all random numbers");
     lua_setglobal(lua, "math");
