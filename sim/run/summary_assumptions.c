@@ -1088,6 +1088,18 @@ static void put_unused_variable(page *p, const scenario *s)
     }
 }
 
+static void put_counted_set(page *p, const scenario *s)
+{
+    if (s->counted_set) {
+        put_remark(p, "not_a_list", "not a list",
+                   g_strdup_printf("line %d uses `%s` as a list, but its keys are nodes or values; "
+                                   "# and ipairs() skip key 0 and can stop at any gap, so a "
+                                   "verdict can be wrong; to visit or count all entries, write a "
+                                   "loop with pairs(%s)",
+                                   s->counted_line, s->counted_set, s->counted_set));
+    }
+}
+
 /* "link(1, any()) in line 4" */
 static void append_link(GString *text, const link_rule *rule, int line)
 {
@@ -1204,6 +1216,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_replaced_properties(p, r);
     put_doubtful_functions(p, s, r);
     put_unused_variable(p, s);
+    put_counted_set(p, s);
     put_replaced_link(p, s);
     put_no_bytes(p, r);
     put_missing_requests(p, s, r);

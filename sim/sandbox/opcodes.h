@@ -26,6 +26,7 @@ enum opcode {
     OP_NEWTABLE = 19,
     OP_SELF = 20,
     OP_ADDI = 21, /* the operators for two numbers follow, up to OP_MMBIN */
+    OP_MULK = 24,
     OP_DIVK = 27,
     OP_IDIVK = 28,
     OP_MMBIN = 46, /* follows an operation, for values that are no numbers */

@@ -31,6 +31,11 @@ typedef enum fact_kind {
     FACT_ASSERTS_RESULT,   /* it is the result of an operator such as -, # or .., or of count() */
     FACT_ASSERTS_FUNCTION, /* that of assert() or me:check() is a local function */
     FACT_TESTS_NUMBER,     /* the result of #, or of count() of a field, is a whole condition */
+    FACT_TESTS_ARITHMETIC, /* so is the result of an operator such as % or & */
+    FACT_COUNTS_SET,       /* uses # or ipairs() for `name`, a local set or table by node */
+    FACT_SENDS_TO_KEY,     /* the receiver in send() is the key `name` of a loop over `path` */
+    FACT_REMOVES_AT,       /* `path`:remove(`outer_path`), or the same with table.remove() */
+    FACT_COMPARES_FOUND,   /* compares `path`:find(x) with true, false or a negative number */
     FACT_COMPARES_LENGTH,  /* compares #`path` with `limit`, apart from constants */
     FACT_REMOVES_FOUND,    /* list:remove(list:find(x)), or the same with table.remove() */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */

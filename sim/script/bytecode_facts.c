@@ -42,6 +42,13 @@ static text constant_in(const body *b, size_t n, uint32_t value)
                : (text){.size = 0};
 }
 
+/* The number that instruction n loads; 0 if it is no OP_LOADI. */
+static int loaded_integer(const body *b, size_t n)
+{
+    enum { OFFSET = (1 << 16) - 1 };
+    return decode(b, n).operation == OP_LOADI ? (int)(instruction(b, n) >> 15) - OFFSET : 0;
+}
+
 static void read_compared_result(const input *in, fact f, origin call, text other)
 {
     const text none = {.size = 0}, name = flow_callee(call);
@@ -156,12 +163,31 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
     report_comparison(in, b, n, value, (fact){.with = with}, other);
 }
 
+/* Instruction n compares the register `value` with true, false or a negative number. It counts if
+ * that is the result of find(), unless the call looks for a negative number. */
+static void read_compared_entry(const input *in, const body *b, size_t n, uint32_t value,
+                                compared with)
+{
+    const origin call = flow_origin(b, n, value), list = object_of_call(call, "find");
+    if (list.in == NULL || !is_written_out(b, n, value, call) ||
+        (with == COMPARED_NEGATIVE && loaded_integer(b, call.at - 1) < 0)) {
+        return;
+    }
+    value_path path;
+    flow_path(list, &path);
+    in->report(in->context, &(fact){FACT_COMPARES_FOUND, b->lines[n], .with = with, .path = &path});
+}
+
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
     const origin from = flow_origin(b, n, value);
-    if (is_count(from) && is_written_out(b, n, value, from) && flow_decides_alone(b, n)) {
-        in->report(in->context, &(fact){.kind = FACT_TESTS_NUMBER, .line = b->lines[n]});
+    const uint32_t made = origin_instruction(from).operation;
+    const bool is_arithmetic = made >= OP_ADDI && made < OP_NOT;
+    if ((is_arithmetic || is_count(from)) && is_written_out(b, n, value, from) &&
+        flow_decides_alone(b, n)) {
+        in->report(in->context,
+                   &(fact){is_arithmetic ? FACT_TESTS_ARITHMETIC : FACT_TESTS_NUMBER, b->lines[n]});
     }
     read_comparison(in, b, n, value, COMPARED_AS_CONDITION, (text){.size = 0});
 }
@@ -178,10 +204,17 @@ static origin without_constants(origin value)
     return value;
 }
 
-/* Instruction n compares the register `value` in any way. It counts if that is a length. */
-static void report_length(const input *in, const body *b, size_t n, uint32_t value, fact f)
+/* The x of 2 * x. */
+static origin without_factor(origin value)
 {
-    const origin whole = flow_origin(b, n, value), length = without_constants(whole);
+    const decoded i = origin_instruction(value);
+    return i.operation == OP_MULK ? flow_origin(value.in, value.at, i.b) : value;
+}
+
+/* Instruction n compares `whole` in any way. It counts if that is a length. */
+static void report_length(const input *in, const body *b, size_t n, origin whole, fact f)
+{
+    const origin length = without_constants(whole);
     if (origin_instruction(length).operation != OP_LEN) {
         return;
     }
@@ -205,7 +238,7 @@ static void read_length_and_number(const input *in, const body *b, size_t n)
     const bool is_above = i.operation == OP_GTI || i.operation == OP_LEI;
     const bool is_zero = number == (i.operation == OP_EQI || is_above ? 0 : 1);
     if (is_zero || number > 1) {
-        report_length(in, b, n, i.a,
+        report_length(in, b, n, flow_origin(b, n, i.a),
                       (fact){.limit = is_zero ? LIMIT_ZERO : LIMIT_NUMBER,
                              .is_bound = is_above && !is_zero,
                              .outer_path = &(value_path){.count = 0}});
@@ -217,16 +250,19 @@ static void read_length_and_number(const input *in, const body *b, size_t n)
 static void read_length(const input *in, const body *b, size_t n, uint32_t value, uint32_t other,
                         bool is_above)
 {
-    if (origin_instruction(without_constants(flow_origin(b, n, value))).operation != OP_LEN) {
+    const origin product = flow_origin(b, n, value), length = without_factor(product);
+    if (origin_instruction(without_constants(length)).operation != OP_LEN) {
         return;
     }
-    const origin whole = flow_origin(b, n, other);
+    const bool has_factor = origin_instruction(product).operation == OP_MULK;
+    const origin given = flow_origin(b, n, other);
+    const origin whole = has_factor ? without_factor(given) : given;
     origin limit = without_constants(whole);
     const decoded last = origin_instruction(whole), made = origin_instruction(limit);
     const decoded inner = last.operation == OP_ADDI
                               ? origin_instruction(flow_origin(whole.in, whole.at, last.b))
                               : last;
-    const bool is_share = inner.operation == OP_DIVK || inner.operation == OP_IDIVK;
+    const bool is_share = has_factor || inner.operation == OP_DIVK || inner.operation == OP_IDIVK;
     value_path outer;
     fact f = {.is_bound = !is_share && (is_above || last.operation == OP_ADDI),
               .outer_path = &outer};
@@ -235,7 +271,9 @@ static void read_length(const input *in, const body *b, size_t n, uint32_t value
         limit = flow_origin(limit.in, limit.at, made.b);
     }
     flow_path(limit, &outer);
-    report_length(in, b, n, value, f);
+    if (!has_factor || outer.root[0]) { /* a constant can be a size: 2 * #x <= ROOM */
+        report_length(in, b, n, length, f);
+    }
 }
 
 /* Instruction n is a call whose last arguments are all results of the call before it. */
@@ -251,6 +289,40 @@ static void read_removal(const input *in, const body *b, size_t n)
                            object_of_call(inner, "find"))) {
         in->report(in->context, &(fact){.kind = FACT_REMOVES_FOUND, .line = b->lines[n]});
     }
+}
+
+/* Instruction n is a call with two arguments, the object of a method included. */
+static void read_position(const input *in, const body *b, size_t n)
+{
+    const origin call = {b, n};
+    if (member_called(call, "remove").in == NULL) {
+        return;
+    }
+    const uint32_t first = decode(b, n).a + 1;
+    const origin object = object_of_call(call, "remove");
+    value_path list, position;
+    flow_path(object.in ? object : flow_origin(b, n, first), &list);
+    flow_path(flow_origin(b, n, first + 1), &position);
+    in->report(in->context,
+               &(fact){FACT_REMOVES_AT, b->lines[n], .path = &list, .outer_path = &position});
+}
+
+/* Instruction n calls me:send() with the receiver in this register. */
+static void read_receiver(const input *in, const body *b, size_t n, uint32_t receiver)
+{
+    const text none = {.size = 0};
+    text key = none;
+    value_path path;
+    flow_path(flow_table_of_key(b, n, receiver, &key), &path);
+    report_name(in, (fact){FACT_SENDS_TO_KEY, b->lines[n], .path = &path}, key, none, none);
+}
+
+/* Instruction n uses the register `value` with # or ipairs(). */
+static void read_use_as_list(const input *in, const body *b, size_t n, uint32_t value)
+{
+    const text none = {.size = 0};
+    const local *set = flow_set(b, n, value);
+    report_name(in, (fact){FACT_COUNTS_SET, b->lines[n]}, set ? set->name : none, none, none);
 }
 
 /* Instruction n compares two registers. It counts if `other` can be shown to be a table, a count,
@@ -312,7 +384,6 @@ static void read_find(const input *in, const body *b, size_t n)
  * negative number; otherwise 1. */
 static int index_below_one(const body *b, size_t n)
 {
-    enum { OFFSET = (1 << 16) - 1 }; /* of the number in OP_LOADI */
     const decoded i = decode(b, n);
     const uint32_t key = i.operation < OP_SETTABLE ? i.c : i.b;
     if (i.operation != OP_GETTABLE && i.operation != OP_SETTABLE) {
@@ -320,7 +391,7 @@ static int index_below_one(const body *b, size_t n)
     }
     const origin load = flow_local(b, key, n) ? (origin){NULL} : flow_origin(b, n, key);
     return origin_instruction(load).operation == OP_LOADI && is_written_out(b, n, key, load)
-               ? MIN((int)(instruction(b, load.at) >> 15) - OFFSET, 1)
+               ? MIN(loaded_integer(b, load.at), 1)
                : 1;
 }
 
@@ -456,8 +527,8 @@ static bool is_before_and(const body *b, size_t n)
 void bytecode_report(const input *in, const body *code, const variable *variables)
 {
     const text none = {.size = 0};
-    const text check = {"me:check", strlen("me:check")};
-    text called[256] = {{.size = 0}}; /* by register: the global that it contains, or `check` */
+    const text check = {"me:check", strlen("me:check")}, send = {"me:send", strlen("me:send")};
+    text called[256] = {{.size = 0}}; /* by register: its global, `check` or `send` */
     for (size_t n = 0; n < code->count; n++) {
         uint32_t i = instruction(code, n);
         uint32_t a = i >> 7 & 0xFF, b = i >> 16 & 0xFF, c = i >> 24;
@@ -496,6 +567,9 @@ void bytecode_report(const input *in, const body *code, const variable *variable
         case OP_GETTABLE:
             read_index(in, code, n);
             break;
+        case OP_LEN:
+            read_use_as_list(in, code, n, b);
+            break;
         case OP_CALL:
             if (c == 1 || is_before_and(code, n)) { /* C: 1 + the number of results */
                 f.kind = c == 1 ? FACT_DISCARDS : FACT_ONLY_TESTS;
@@ -506,6 +580,15 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             }
             if (b != 2 && text_is(before, check.bytes)) {
                 read_condition(in, code, n, a + 2);
+            }
+            if (b != 2 && text_is(before, send.bytes)) {
+                read_receiver(in, code, n, a + 2);
+            }
+            if (b == 2 && text_is(before, "ipairs")) {
+                read_use_as_list(in, code, n, a + 1);
+            }
+            if (b == 3) {
+                read_position(in, code, n);
             }
             if (b == 0) {
                 read_removal(in, code, n);
@@ -522,6 +605,7 @@ void bytecode_report(const input *in, const body *code, const variable *variable
                 read_comparison(in, code, n, a, COMPARED_NUMBER, none);
             } else if (b < code->constant_count && code->constants[b].is_boolean) {
                 read_comparison(in, code, n, a, COMPARED_BOOLEAN, none);
+                read_compared_entry(in, code, n, a, COMPARED_BOOLEAN);
             }
             break;
         case OP_SELF: /* after 256 constants, the name is in a register */
@@ -529,7 +613,11 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             text method = decode(code, n).k ? code->constants[c] : constant_in(code, n, c);
             text object = local_in(code, b, n);
             report_name(in, f, method, none, object);
-            called[a] = text_is(object, "me") && text_is(method, "check") ? check : none;
+            if (text_is(object, "me")) {
+                called[a] = text_is(method, "check")  ? check
+                            : text_is(method, "send") ? send
+                                                      : none;
+            }
             break;
         case OP_EQ:
             read_comparison_with(in, code, n, a, b);
@@ -551,6 +639,7 @@ void bytecode_report(const input *in, const body *code, const variable *variable
             read_comparison(in, code, n, a, COMPARED_NUMBER, none);
             if (b < SIGNED_OPERAND_OFFSET) {
                 read_comparison(in, code, n, a, COMPARED_NEGATIVE, none);
+                read_compared_entry(in, code, n, a, COMPARED_NEGATIVE);
             }
             break;
         case OP_TEST:

@@ -72,6 +72,8 @@ bool flow_keeps_result(const body *b, size_t test)
 
 /* ------------------------------------------------------------------------------------- origins */
 
+enum { LOOP_KEY = 4, LOOP_VALUE }; /* their registers follow four hidden variables of the loop */
+
 static bool fills_table(decoded i)
 {
     return (i.operation >= OP_SETTABLE && i.operation <= OP_SETFIELD) || i.operation == OP_SETLIST;
@@ -113,7 +115,6 @@ static bool keeps_value(const body *b, const local *held, uint32_t value)
 /* Like flow_origin(), but the instruction can be a copy. */
 static origin direct_origin(const body *b, size_t n, uint32_t value)
 {
-    enum { LOOP_VALUE = 5 }; /* a loop has four hidden variables, the key, and the value */
     const origin unknown = {NULL};
     const local *held = flow_local(b, value, n);
     if (held && !keeps_value(b, held, value)) {
@@ -195,6 +196,60 @@ static bool step_back(origin *value, text *name)
         return false;
     }
     return true;
+}
+
+origin flow_table_of_key(const body *b, size_t n, uint32_t value, text *key)
+{
+    const decoded copy = origin_instruction(direct_origin(b, n, value));
+    const local *held = copy.operation == OP_MOVE ? flow_local(b, copy.b, n) : NULL;
+    const origin loop = {held && held->first > 0 ? b : NULL, held ? held->first - 1 : 0};
+    const decoded i = origin_instruction(loop);
+    if (i.operation != OP_TFORPREP || i.a + LOOP_KEY != copy.b || !keeps_value(b, held, copy.b)) {
+        return (origin){NULL};
+    }
+    *key = held->name;
+    return table_of_loop(loop);
+}
+
+/* Instruction n is OP_SETTABLE. Is its key a node, or does it store `true` for a value that comes
+ * from another table? */
+static bool adds_to_set(const body *b, size_t n)
+{
+    const decoded store = decode(b, n);
+    origin key = flow_origin(b, n, store.b);
+    text name;
+    return step_back(&key, &name) && (text_is(name, "node") || text_is(name, "from") ||
+                                      (store.k && b->constants[store.c].is_true));
+}
+
+/* Instruction n copies a table. Is the copy the argument of a function that only reads it? */
+static bool is_only_visited(const body *b, size_t n)
+{
+    const decoded load = decode(b, n - 1);
+    const text name = load.operation == OP_GETTABUP ? b->constants[load.c] : (text){.size = 0};
+    return text_is(name, "pairs") || text_is(name, "ipairs") || text_is(name, "next");
+}
+
+const local *flow_set(const body *b, size_t n, uint32_t value)
+{
+    const origin table = flow_origin(b, n, value);
+    const decoded made = origin_instruction(table); /* B and C are its sizes */
+    const bool is_empty = table.in == b && made.operation == OP_NEWTABLE && made.b + made.c == 0;
+    const local *held = is_empty ? flow_local(b, made.a, n) : NULL;
+    if (held == NULL) {
+        return NULL;
+    }
+    bool is_filled = false;
+    for (size_t at = held->first; at < held->end; at++) { /* flow_origin() has charged for it */
+        const decoded i = decode(b, at);
+        const bool stores = fills_table(i) && i.a == made.a;
+        if (stores ? i.operation != OP_SETTABLE || !adds_to_set(b, at)
+                   : i.operation == OP_MOVE && i.b == made.a && !is_only_visited(b, at)) {
+            return NULL;
+        }
+        is_filled |= stores;
+    }
+    return is_filled ? held : NULL;
 }
 
 static void copy_name(char to[PATH_NAME_SIZE], text name)

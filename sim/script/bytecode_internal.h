@@ -87,6 +87,12 @@ origin flow_origin(const body *b, size_t n, uint32_t value);
 /* The global function or method that the instruction calls; no text if there is none. */
 text flow_callee(origin call);
 void flow_path(origin of, value_path *path);
+/* The table of a loop with pairs() or ipairs(), if the value is a copy of the key of this loop.
+ * Then it sets `key` to the name of that variable. */
+origin flow_table_of_key(const body *b, size_t n, uint32_t value, text *key);
+/* The local variable whose table the value is, if this table begins empty and is only filled as a
+ * set, t[e.value] = true, or by node, t[e.node] = x. Otherwise NULL. */
+const local *flow_set(const body *b, size_t n, uint32_t value);
 /* Instruction `test` is OP_TEST. Is its value the `x` of `condition and x or y`? */
 bool flow_chooses_value(const body *b, size_t test);
 /* Instruction n tests a field, which `read` has read. Does its absence matter only if `up` of the

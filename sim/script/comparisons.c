@@ -566,6 +566,54 @@ void comparison_check_length(const data_search *s, const lua_component *c, const
     }
 }
 
+/* m.from, unless a declaration gives this name another meaning. */
+static bool is_sender(const data_search *s, const lua_component *c, const fact *f)
+{
+    const value_path *path = f->outer_path;
+    bool is = path->argument == 2 && path->count == 1 && strcmp(path->steps[0], "from") == 0 &&
+              has_declared_input(s, c);
+    for (uint32_t i = 0; is && i < c->declaration->message_count; i++) {
+        is = !shape_member(&c->messages[i], "from");
+    }
+    for (uint32_t i = 0; is && i < c->declaration->request_count; i++) {
+        is = !shape_member(&c->own_requests[i], "from");
+    }
+    return is && !source_passes_other(&script_of(s->L)->text, f->line, path->root);
+}
+
+void comparison_check_list_use(const data_search *s, const lua_component *c, const fact *f)
+{
+    lua_State *L = s->L;
+    const shape *field = own_field(c, f->path);
+    const shape *entry = field && field->kind == SHAPE_LIST ? field->parts : NULL;
+    const bool is_neighbours = is_field_of_me(f->path, "neighbours");
+    const char *list = f->path->steps[0];
+    luaL_checkstack(L, 4, "functions of the scenario");
+    if (f->kind == FACT_SENDS_TO_KEY && is_neighbours && variable_is_me(L, "me", f->line)) {
+        fail_at(L, f->line,
+                "%s is an index in the list me.neighbours, not a neighbour; write for _, %s in "
+                "ipairs(me.neighbours)",
+                f->name, f->name);
+    }
+    if (f->kind == FACT_REMOVES_AT && entry &&
+        (is_sender(s, c, f) ||
+         (entry->kind == SHAPE_NODE && is_field_of_me(f->outer_path, "id"))) &&
+        !source_defines(&script_of(L)->text, "remove") && variable_is_me(L, "me", f->line)) {
+        fail_at(L, f->line,
+                "remove() needs an index in me.%s, but %s is a node; write local _, i = "
+                "me.%s:find(...), and then: if i then me.%s:remove(i) end",
+                list, push_path(L, f->outer_path), list, list);
+    }
+    if (f->kind == FACT_COMPARES_FOUND &&
+        (is_neighbours || (entry && entry->kind != SHAPE_SWITCH)) &&
+        (f->with == COMPARED_BOOLEAN || !can_be_named(L)) && variable_is_me(L, "me", f->line)) {
+        fail_at(L, f->line,
+                "find() returns the entry, or nil if there is none; write me.%s:find(x) ~= nil to "
+                "test that the list has x; for the opposite, write ==",
+                list);
+    }
+}
+
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f)
 {
     const value_path *other = f->outer_path;

@@ -24,6 +24,9 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
 void comparison_check_global(const data_search *s, const lua_component *c, const fact *f);
 /* The same for a FACT_COMPARES_LENGTH: #me.votes >= me.majority. */
 void comparison_check_length(const data_search *s, const lua_component *c, const fact *f);
+/* The same for a FACT_SENDS_TO_KEY, FACT_REMOVES_AT or FACT_COMPARES_FOUND: an index in a list is
+ * mistaken for an entry, or the reverse. */
+void comparison_check_list_use(const data_search *s, const lua_component *c, const fact *f);
 /* A FACT_COMPARES, FACT_FINDS or FACT_READS_BELOW_ONE of a function for property(), measure() or
  * reach, whose reference is `watcher`. */
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);

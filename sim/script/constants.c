@@ -132,6 +132,9 @@ static void on_fact(data_search *data, const fact *f)
         comparison_check_in_handler(data, s->component, f);
     } else if (f->kind == FACT_COMPARES_LENGTH) {
         comparison_check_length(data, s->component, f);
+    } else if (f->kind == FACT_SENDS_TO_KEY || f->kind == FACT_REMOVES_AT ||
+               f->kind == FACT_COMPARES_FOUND) {
+        comparison_check_list_use(data, s->component, f);
     } else if (f->kind == FACT_COMPARES_GLOBAL) {
         comparison_check_global(data, s->component, f);
     } else if (f->kind == FACT_CALLS_METHOD && field_of_node(s->component, f->name) &&

@@ -9,9 +9,11 @@
  *   assert("text", ok)      a text or a number is always true
  *   me:check(has_quorum)    so is a function that is not called
  *   if #queue then          so is a length
+ *   if id % 2 then          so is the result of arithmetic
  *   if a == 1 or 2 then     so is the 2
  *   if #queue == "2" then   a length is never a text; the result of test_and_set() is never true
  *   q:remove(q:find(x))     find() has two results, and remove() takes them as a range
+ *   t[e.node] = true; #t    # and ipairs() see only the keys 1, 2, 3, ...
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
  *   scenario(t) t.seed = 2  the change is too late
@@ -230,6 +232,16 @@ static void find_unused_variable(const script *s)
     }
 }
 
+/* Only a remark: the author can want the number of keys from 1 on that have no gap. */
+static void note_counted_set(lua_State *L, const fact *f)
+{
+    scenario *out = script_of(L)->out;
+    if (out->counted_set == NULL || f->line < out->counted_line) {
+        out->counted_set = script_keep(L, f->name);
+        out->counted_line = f->line;
+    }
+}
+
 static void on_fact(void *context, const fact *f)
 {
     lua_State *L = ((key_variables *)context)->L;
@@ -254,6 +266,14 @@ static void on_fact(void *context, const fact *f)
         fail_at(L, f->line,
                 "the result of # or count() is a number, which is always true, even 0; compare it, "
                 "for example #me.queue > 0");
+    }
+    if (f->kind == FACT_TESTS_ARITHMETIC && !source_mentions(&script_of(L)->text, "setmetatable")) {
+        fail_at(L, f->line,
+                "the result of an operator such as %%, & or - is always true, even 0; compare it, "
+                "for example n %% 2 ~= 0");
+    }
+    if (f->kind == FACT_COUNTS_SET) {
+        note_counted_set(L, f);
     }
     if (f->kind == FACT_COMPARES_COUNT && !source_mentions(&script_of(L)->text, "__len")) {
         fail_at(L, f->line,

@@ -79,6 +79,8 @@ typedef struct scenario {
     int remembering_line;    /* such a function changes something outside of it; 0: none does */
     const char *unused_name; /* a variable for scenario { ... } that nothing reads; NULL: none */
     int unused_line;         /* of this variable */
+    const char *counted_set; /* a set or a table by node that is used as a list; NULL: none */
+    int counted_line;        /* of its first # or ipairs() */
     bool has_read_clock;     /* a process has called p:clock(), which shows steps */
     replaced_link replaced_link;
     GPtrArray *cases;      /* const scenario_case *: the key `reach`, sorted by name */

@@ -639,3 +639,70 @@ Test (comparisons, a_count_and_the_result_of_an_atomic_call_have_a_type) {
           "", NULL);
     check("local own = { test_and_set = next } print(own:test_and_set(1) == true)", "", NULL);
 }
+
+Test (comparisons, an_index_is_no_node) {
+    check("for n in pairs(me.neighbours) do me:send(n, 'M') end", "", "n is an index in the list");
+    check("for n, _ in ipairs(me.neighbours) do me:send(n, 'M', m) end", "", "n is an index");
+    check("for _, n in pairs(me.neighbours) do me:send(n, 'M') end", "", NULL);
+    check("for i in ipairs(me.neighbours) do me:send(me.neighbours[i], 'M') end", "", NULL);
+    check("for n in ipairs(me.neighbours) do n = me.neighbours[n] me:send(n, 'M') end", "", NULL);
+    check("for n in pairs(me.votes) do me:send(n, 'M') end", "", NULL);
+    check("me.queue:remove(m.from)", "", "but m.from is a node");
+    check("table.remove(me.log, m.from)", "", "but m.from is a node");
+    check("me.queue:remove(me.id)", "", "but me.id is a node");
+    check("me.queue:remove(m.n) me.log:remove(1) me.log:remove(me.id)", "", NULL);
+}
+
+Test (comparisons, find_returns_an_entry_or_nil) {
+    check("if me.log:find(9) == false then return end", "", "find() returns the entry");
+    check("if me.queue:find(m.from) ~= -1 then return end", "", "find() returns the entry");
+    check("if me.neighbours:find(1) == true then return end", "", "find() returns the entry");
+    check("if me.log:find(-1) == -1 or me.log:find(9) == nil then return end", "", NULL);
+    check("local found = m.ok and me.log:find(9) if found == false then return end", "", NULL);
+}
+
+Test (comparisons, a_multiple_of_the_length_of_a_per_node_is_no_count) {
+    check("if 2 * #me.votes > me.nodes then return end", "", "always the number of nodes");
+    check("if #me.votes * 3 >= 2 * me.nodes then return end", "", "always the number of nodes");
+    check("", "if 2 * #run.nodes[0].votes > #run.nodes then return 'no' end", "number of nodes");
+    check("if 2 * #me.log > me.nodes or m.n < 2 * #me.votes then return end", "", NULL);
+    check("if 2 * #me.votes <= THREE or #me.votes < 2 * THREE then return end", "", NULL);
+}
+
+Test (comparisons, arithmetic_is_no_condition) {
+    check("if me.id % 2 then return end", "", "always true, even 0");
+    check("if m.ok and not (me.n & 1) then return end", "", "always true, even 0");
+    check("while me.n - 1 do return end", "", "always true, even 0");
+    check("me.n = m.ok and me.n + 1 or 0", "", NULL);
+    check("me.n = m.ok and (me.ok and me.n % 2 or -me.n) or m.n - 1", "", NULL);
+    check("me.n = me.n + 1 or 0", "", NULL);
+    check("local n = m.ok and me.n % 2 if n then return end", "", NULL);
+    check("if me.id % 2 == 1 then return m.ok and -me.n or nil end", "", NULL);
+}
+
+static bool counts_a_set(const char *fill, const char *use)
+{
+    char *text = g_strdup_printf("local function f(all) local t = {}\n"
+                                 "for i, e in ipairs(all) do %s end %s end\n"
+                                 "return scenario { nodes = 2, run = mutex.coordinator {}, "
+                                 "duration = '1s' }",
+                                 fill, use);
+    scenario *s = load_text(text);
+    cr_assert(s, "%s", load_message);
+    const bool counts = g_strcmp0(s->counted_set, "t") == 0 && s->counted_line == 2;
+    scenario_free(s);
+    g_free(text);
+    return counts;
+}
+
+Test (comparisons, a_set_that_is_used_as_a_list_is_noted) {
+    cr_expect(counts_a_set("t[e.value] = true", "return #t"));
+    cr_expect(counts_a_set("t[e] = true", "return #t"));
+    cr_expect(counts_a_set("t[e.node] = e.value", "for _, v in ipairs(t) do end"));
+    cr_expect(!counts_a_set("t[e.node] = e.value", "for _, v in pairs(t) do end"));
+    cr_expect(!counts_a_set("t[e.index] = e.value", "return #t"));
+    cr_expect(!counts_a_set("t[i] = true", "return #t"));
+    cr_expect(!counts_a_set("t[e.node + 1] = true", "return #t"));
+    cr_expect(!counts_a_set("t[e.name] = true t[#t + 1] = e.name", "return #t"));
+    cr_expect(!counts_a_set("t[e.name] = true table.insert(t, e.name)", "return #t"));
+}
