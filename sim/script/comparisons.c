@@ -171,24 +171,25 @@ static void judge_built_in(judgement *j, shape_kind kind)
 
 /* ------------------------------------------------------------------------------------ messages */
 
-/* What to write instead of a comparison that always has the same result. */
-static const char *comparison_advice(shape_kind kind, compared with)
+/* What to write instead of a comparison that always has the same result: "; " and the advice, or
+ * "". It must be right for ==, for ~= and after `not`. */
+static const char *comparison_advice(lua_State *L, const char *name, shape_kind kind, compared with)
 {
-    if (with == COMPARED_PARAMETER) {
-        return NULL;
+    static const struct {
+        const char *empty, *any;
+    } values[] = {[SHAPE_NUMBER] = {"0", "a number"},
+                  [SHAPE_SWITCH] = {"false", "true or false"},
+                  [SHAPE_TIME] = {"0 * ms", "a duration such as 5 * ms"},
+                  [SHAPE_NODE] = {"nobody", "nobody or the ID of a node"}};
+    if (with == COMPARED_PARAMETER || kind >= G_N_ELEMENTS(values) || values[kind].any == NULL) {
+        return "";
     }
-    switch (kind) {
-    case SHAPE_NODE:
-        return with == COMPARED_TEXT || with == COMPARED_NUMBER ? NULL : "nobody";
-    case SHAPE_TIME:
-        return with == COMPARED_NUMBER || with == COMPARED_TEXT ? "5 * ms" : "0 * ms";
-    case SHAPE_NUMBER:
-        return "0";
-    case SHAPE_SWITCH:
-        return "false";
-    default:
-        return NULL;
+    if (with == COMPARED_AS_CONDITION || with == COMPARED_NIL || with == COMPARED_BOOLEAN) {
+        return lua_pushfstring(
+            L, "; to test that it is set, write %s ~= %s; for the opposite, write ==", name,
+            values[kind].empty);
     }
+    return lua_pushfstring(L, "; compare it with %s", values[kind].any);
 }
 
 /* "run.nodes[...].term". The text stays on the stack. */
@@ -241,7 +242,7 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
         fail_at(L, f->line, "%s is never \"%.60s\", which is not one of its values%s", f->name,
                 f->text, did_you_mean(f->text, value->values, hint));
     }
-    const char *name = push_path(L, f->path), *advice = comparison_advice(value->kind, f->with);
+    const char *name = push_path(L, f->path);
     if (f->with == COMPARED_NOT) {
         fail_at(L, f->line, "%s is %s, but " NOT_COMES_FIRST, name, kinds[value->kind]);
     }
@@ -265,7 +266,7 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
                 results[f->with], name);
     }
     fail_at(L, f->line, "%s is %s, %s%s", name, kinds[value->kind], results[f->with],
-            advice ? lua_pushfstring(L, "; compare it, for example %s == %s", name, advice) : "");
+            comparison_advice(L, name, value->kind, f->with));
 }
 
 static bool is_mistake(const judgement *j)
@@ -562,6 +563,54 @@ void comparison_check_length(const data_search *s, const lua_component *c, const
     const shape *field = own_field(c, f->path);
     if (field && field->kind == SHAPE_ROW && variable_is_me(s->L, f->path->root, f->line)) {
         check_length(s, f);
+    }
+}
+
+/* m.from, unless a declaration gives this name another meaning. */
+static bool is_sender(const data_search *s, const lua_component *c, const fact *f)
+{
+    const value_path *path = f->outer_path;
+    bool is = path->argument == 2 && path->count == 1 && strcmp(path->steps[0], "from") == 0 &&
+              has_declared_input(s, c);
+    for (uint32_t i = 0; is && i < c->declaration->message_count; i++) {
+        is = !shape_member(&c->messages[i], "from");
+    }
+    for (uint32_t i = 0; is && i < c->declaration->request_count; i++) {
+        is = !shape_member(&c->own_requests[i], "from");
+    }
+    return is && !source_passes_other(&script_of(s->L)->text, f->line, path->root);
+}
+
+void comparison_check_list_use(const data_search *s, const lua_component *c, const fact *f)
+{
+    lua_State *L = s->L;
+    const shape *field = own_field(c, f->path);
+    const shape *entry = field && field->kind == SHAPE_LIST ? field->parts : NULL;
+    const bool is_neighbours = is_field_of_me(f->path, "neighbours");
+    const char *list = f->path->steps[0];
+    luaL_checkstack(L, 4, "functions of the scenario");
+    if (f->kind == FACT_SENDS_TO_KEY && is_neighbours && variable_is_me(L, "me", f->line)) {
+        fail_at(L, f->line,
+                "%s is an index in the list me.neighbours, not a neighbour; write for _, %s in "
+                "ipairs(me.neighbours)",
+                f->name, f->name);
+    }
+    if (f->kind == FACT_REMOVES_AT && entry &&
+        (is_sender(s, c, f) ||
+         (entry->kind == SHAPE_NODE && is_field_of_me(f->outer_path, "id"))) &&
+        !source_defines(&script_of(L)->text, "remove") && variable_is_me(L, "me", f->line)) {
+        fail_at(L, f->line,
+                "remove() needs an index in me.%s, but %s is a node; write local _, i = "
+                "me.%s:find(...), and then: if i then me.%s:remove(i) end",
+                list, push_path(L, f->outer_path), list, list);
+    }
+    if (f->kind == FACT_COMPARES_FOUND &&
+        (is_neighbours || (entry && entry->kind != SHAPE_SWITCH)) &&
+        (f->with == COMPARED_BOOLEAN || !can_be_named(L)) && variable_is_me(L, "me", f->line)) {
+        fail_at(L, f->line,
+                "find() returns the entry, or nil if there is none; write me.%s:find(x) ~= nil to "
+                "test that the list has x; for the opposite, write ==",
+                list);
     }
 }
 
