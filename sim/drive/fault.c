@@ -212,9 +212,10 @@ static void change_body(const body_values *c, const record *send, interception *
         return;
     }
     for (uint32_t i = 0; i < c->size && i < send->size; i++) {
-        what->body[i] = (unsigned char)((what->body[i] & ~c->mask[i]) | (c->value[i] & c->mask[i]));
+        const unsigned char flipped = (what->body[i] ^ c->value[i]) & c->mask[i];
+        what->body[i] ^= flipped;
+        what->changed |= flipped != 0;
     }
-    what->changed = true;
 }
 
 static void on_send(void *self, world *w, const record *send, interception *what)
