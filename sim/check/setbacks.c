@@ -25,6 +25,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     s->is_paused = g_new0(bool, world_nodes(w));
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
+    map_init(&s->altered, sizeof(alterations));
     map_init(&s->rows, sizeof(loss_row));
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->hit_requests, sizeof(uint64_t));
@@ -45,6 +46,7 @@ void setbacks_separate(setbacks *s)
 void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
+    map_clear(&s->altered);
     map_clear(&s->rows);
     map_clear(&s->first_losses);
     map_clear(&s->hit_requests);
@@ -294,6 +296,21 @@ static NOINLINE void on_send_after_loss(setbacks *s, const record *r)
     followups_add(s->followups, r);
 }
 
+/* The altered messages of one type are one fault. Its ID is above those of all other faults. */
+COLD static void on_altered(setbacks *s, const record *r)
+{
+    if (!(s->below >> r->component & 1)) {
+        return;
+    }
+    setback next = {*r, followups_request(s->followups, r->cause),
+                    UINT64_MAX - 1 - key_of_way(r, 0, 0)};
+    next.record.kind = FAULT_ALTERED;
+    next.record.node = r->peer;
+    next.record.peer = r->node;
+    alterations *known = map_at(&s->altered, key_of_way(r, r->peer, r->node));
+    *known = (alterations){known->first.record.number > 0 ? known->first : next, next};
+}
+
 static HOT void on_send(void *self, const world *w, const record *r)
 {
     (void)w;
@@ -309,6 +326,9 @@ static HOT void on_receive(void *self, const world *w, const record *r)
 {
     (void)w;
     setbacks *s = self;
+    if (UNLIKELY(r->reason != REASON_NONE)) {
+        on_altered(s, r);
+    }
     if (LIKELY(map_count(&s->lost) == 0)) {
         followups_add(s->followups, r);
     } else {

@@ -11,6 +11,9 @@
  * follow it, and a fault that has only prolonged another one. So a cause is certain only if no
  * other one can replace it.
  *
+ * A message that arrives changed or corrupted ranks like a lost one, but no later message replaces
+ * it, and it is never a certain cause. All such messages of one type are one fault.
+ *
  * A message that chance or a rule loses while its receiver is down counts as lost to the crash,
  * unless the node starts again: no record shows when the message would have arrived.
  *

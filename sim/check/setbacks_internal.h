@@ -20,6 +20,11 @@ typedef struct losses {
     setback original; /* the first one of those that `last` repeats, or `last` itself */
 } losses;
 
+/* The messages on one way that arrived changed or corrupt. */
+typedef struct alterations {
+    setback first, last; /* of kind FAULT_ALTERED */
+} alterations;
+
 /* A message that the `loss` of a link has hit, and those that were sent on its way after that. A
  * message that gets through can wait for ever without a record, so the row counts the SENDs. */
 typedef struct loss_row {
@@ -38,6 +43,7 @@ struct setbacks {
     map first_losses;    /* fault -> setback, even if later messages have arrived */
     map hit_requests;    /* of first losses to a node that is down: record -> 1 if it was served */
     map lost;            /* way of a message -> losses */
+    map altered;         /* key_of_way() -> alterations */
     map rows;            /* key_of_way() -> loss_row */
     map cuts;            /* link, whose ends can be NOBODY -> the fault that cuts it now */
     map faults;          /* fault -> record, the first ones of the run; crashes are in `stops` */
@@ -55,7 +61,8 @@ struct setbacks {
 /* Some faults have no record in the run. A record of one of these kinds stands for them. */
 enum {
     FAULT_NOT_JOINED = RECORD_BOOT, /* number, at: of the first message that the node has missed */
-    FAULT_PROLONGING = RECORD_NOTE  /* only `at` */
+    FAULT_PROLONGING = RECORD_NOTE, /* only `at` */
+    FAULT_ALTERED = RECORD_KINDS    /* a RECEIVE, but `node` is the sender, as in a LOST */
 };
 enum { CUT_BOTH_WAYS = 1 }; /* the `type` of a record in `faults` */
 

@@ -71,6 +71,12 @@ static char *words_of(const world *w, const record *r)
     if (r->kind == FAULT_NOT_JOINED) {
         return g_strdup_printf("node %" PRIu32 " had not joined and missed a message", r->node);
     }
+    if (r->kind == FAULT_ALTERED) {
+        const record message = {.kind = RECORD_SEND, .type = r->type, .component = r->component};
+        return g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32 " arrived %s",
+                               record_type_name(w, &message), r->node, r->peer,
+                               r->reason == REASON_CORRUPT ? "corrupted" : "changed");
+    }
     if (r->kind != RECORD_RECEIVE && record_passes_service(w, r)) {
         return g_strdup_printf(r->kind == RECORD_LOST
                                    ? "the answer of a service to node %" PRIu32 " was lost"

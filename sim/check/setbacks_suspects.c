@@ -82,8 +82,9 @@ typedef struct ranking {
 
 static bool is_ignored(const ranking *k, const record *r)
 {
-    uint32_t ignored = k->wait->is_election ? ~k->of->components : k->wait->ignored;
-    return r->kind == RECORD_LOST && ignored >> r->component & 1;
+    const bool is_election = k->wait->is_election && r->kind == RECORD_LOST;
+    uint32_t ignored = is_election ? ~k->of->components : k->wait->ignored;
+    return (r->kind == RECORD_LOST || r->kind == FAULT_ALTERED) && ignored >> r->component & 1;
 }
 
 /* Keeps the closest record of each fault. The result does not depend on the order of the calls. */
@@ -112,15 +113,17 @@ static void rank(ranking *k, const setback *candidate, closeness level)
     }
 }
 
-/* Has the lock served a request although the same crash lost such a message of it? Then it can do
- * without the node, and only the crash and this first loss count. */
+/* Has the lock served a request although the same crash or absence lost such a message of it? Then
+ * it can do without the node, and only this fault and its first loss count. An absence has no
+ * record, so it begins with this loss. */
 static bool is_tolerated(const ranking *k, const setback *loss)
 {
     const setback *first = map_find(&k->of->first_losses, loss->fault);
     const uint64_t *is_served =
         first ? map_find(&k->of->hit_requests, first->request.record) : NULL;
     return is_served && *is_served && k->wait->resource != NOBODY &&
-           loss->fault < k->wait->served && first->record.component == loss->record.component &&
+           MIN(loss->fault, first->record.number) < k->wait->served &&
+           first->record.component == loss->record.component &&
            first->record.type == loss->record.type;
 }
 
@@ -149,6 +152,17 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     if (!is_tolerated(k, &last)) {
         rank(k, &original, closeness_of_loss(k->of, k->wait, &last));
     }
+}
+
+/* A common wait can be for the result of a wrong value, which has then arrived before it began. */
+static void rank_altered(void *context, uint64_t way, int64_t unused)
+{
+    (void)unused;
+    ranking *k = context;
+    const alterations *all = map_find(&k->of->altered, way);
+    const closeness least = k->wait->is_common && !k->wait->is_election ? FAULT_NEAR : FAULT_REMOTE;
+    rank(k, &all->first, MAX(closeness_of_loss(k->of, k->wait, &all->first), least));
+    rank(k, &all->last, MAX(closeness_of_loss(k->of, k->wait, &all->last), least));
 }
 
 /* An election does not list the lost messages of its failure detector, but it lists the partition,
@@ -313,7 +327,7 @@ static void keep_direct(suspects *found)
     uint32_t count = 0;
     for (uint32_t i = 0; i < found->count; i++) {
         const record *r = &found->closest[i].record;
-        if (found->closest[i].closeness == FAULT_DIRECT ||
+        if (found->closest[i].closeness == FAULT_DIRECT || r->kind == FAULT_ALTERED ||
             (first->kind == RECORD_PAUSE && r->number < first->number &&
              (r->kind == RECORD_LOST || found->closest[i].closeness == FAULT_NEAR))) {
             found->closest[count++] = found->closest[i];
@@ -330,6 +344,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     suspects *found = &k.found;
     map_each(&s->lost, rank_way, &k);
     map_each(&s->first_losses, rank_first_loss, &k);
+    map_each(&s->altered, rank_altered, &k);
     rank_stops(&k, w, false);
     if (overdue->number > 0 && !setback_lasts(w, &found->closest[0].record)) {
         rank(&k, &(setback){*overdue, .fault = overdue->number}, FAULT_NEAR);
@@ -351,6 +366,8 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
             harm = trace_to_fault(s, wait, each);
         } else if (each->record.kind == RECORD_CRASH || each->record.kind == RECORD_PAUSE) {
             each->is_doubtful = is_unnoticed(s, wait, &each->record);
+        } else if (each->record.kind == FAULT_ALTERED) {
+            each->is_doubtful = true;
         }
         if (each->closeness == best) {
             take_later(&found->since, (moment_of_run){harm.number, harm.at});
