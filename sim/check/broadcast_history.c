@@ -312,6 +312,7 @@ static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
     known_value *known = map_at(&self->known, operation_key(value));
     if (known->index == 0) {
         *known = (known_value){add_message(self, r, value, self->messages->len) + 1, sender};
+        g_array_index(self->messages, message, known->index - 1).origin = sender;
     }
     const uint32_t first = known->index - 1;
     if (sender == known->sender) {
@@ -327,6 +328,7 @@ static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
         *index = add_message(self, r, value, self->messages->len) + 1;
         g_array_index(self->messages, message, first).named = known->sender;
         g_array_index(self->messages, message, *index - 1).named = sender;
+        g_array_index(self->messages, message, *index - 1).origin = sender;
     }
     return (uint32_t)(*index - 1);
 }

@@ -59,6 +59,7 @@ typedef struct message {
     uint32_t named; /* the sender that tells it apart from messages with an equal value; NOBODY */
 
     /* Only of the first message with a value. */
+    uint32_t origin;         /* NOBODY: deliveries do not show it */
     bool is_delivered;       /* by any node */
     bool is_delivered_twice; /* by one incarnation of a node */
     bool is_shared;          /* several nodes have broadcast it */

@@ -193,6 +193,23 @@ static const message *find_due(broadcasts *self, uint32_t index, uint32_t *witne
     return *witness == NOBODY ? NULL : m;
 }
 
+/* The first message that the node can have delivered in place of `m`: it has the same origin or the
+ * same value, no correct node has broadcast it, and the witness lacks it. NULL: there is none. */
+static const message *find_substitute(const broadcasts *self, uint32_t node, const message *m,
+                                      uint32_t witness)
+{
+    m = message_at(self, m->first);
+    for (guint i = 0; i < self->delivered[node]->len; i++) {
+        const uint32_t index = g_array_index(self->delivered[node], uint32_t, i);
+        const message *other = message_at(self, index);
+        if (other->times == 0 && (other->origin == m->origin || other->value == m->value) &&
+            (witness == NOBODY || delivery_of(self, index, witness)->place == 0)) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
 /* The node has not delivered the message. */
 static finding missing_delivery(const broadcasts *self, const world *w, uint32_t node,
                                 const message *m, uint32_t witness, run_end end)
@@ -211,6 +228,17 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
         g_string_append_printf(text, ", although node %" PRIu32 " %s", witness,
                                self->up[witness] ? "has delivered it"
                                                  : "delivered it before it crashed");
+    }
+    const message *other = find_substitute(self, node, m, witness);
+    if (other) {
+        g_string_append_printf(text, "; but node %" PRIu32 " has delivered %s, which ", node,
+                               message_text(self, other).text);
+        if (witness == NOBODY) {
+            g_string_append(text, self->byzantine.count > 0 ? "no correct node has broadcast"
+                                                            : "no node has broadcast");
+        } else {
+            g_string_append_printf(text, "node %" PRIu32 " has not", witness);
+        }
     }
     setbacks_begin_reason(self->setbacks, end);
     endless_wait wait = {node, NOBODY, since, since.record, .is_common = true};
