@@ -22,7 +22,7 @@ enum { TIMEOUTS_MAX = 1 << 10 };
 /* Of messages to a node that is down, which were lost for another reason or before it joined. */
 typedef struct early_losses {
     uint64_t count;
-    record last;
+    record first, last;
 } early_losses;
 
 typedef struct component_breaches {
@@ -32,6 +32,7 @@ typedef struct component_breaches {
     map early;                     /* node that is down -> early_losses */
     series_log *series;            /* see breaches_loss_series() */
     record loss, crash, overtaken; /* number 0: there is none */
+    record first_losses[2];        /* of those that count, by breaches_is_before_join() */
     GArray *timeouts;              /* expired_timeout, in the order of their ends */
     suspicion_log *suspicions;     /* see breaches_suspicions() */
     uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
@@ -54,9 +55,10 @@ struct breaches {
     const dasim_algorithm *algorithms[STACK_MAX];
     component_breaches components[STACK_MAX];
     uint32_t count, nodes;
-    GArray *timing;    /* timing_fault */
-    map lasting;       /* kind and node -> index in `timing` of the fault that has not ended */
-    map absent;        /* the nodes of `late` that have not joined yet */
+    GArray *timing; /* timing_fault */
+    map lasting;    /* kind and node -> index in `timing` of the fault that has not ended */
+    map joined;     /* node of `late` -> its first BOOT; INT64_MAX: none yet */
+    node_set byzantine;
     map lost_copies;   /* SEND of a duplicated message -> lost_copies */
     uint32_t election; /* the component of breaches_led_at(); STACK_MAX: none */
     map led_at;        /* node -> time */
@@ -108,9 +110,10 @@ breaches *breaches_new(const world *w)
     map_init(&b->led_at, sizeof(int64_t));
     b->clocks = clock_history_new(b->nodes);
     map_init(&b->lost_copies, sizeof(lost_copies));
-    map_init(&b->absent, sizeof(int64_t));
+    b->byzantine = config->byzantine;
+    map_init(&b->joined, sizeof(int64_t));
     for (uint32_t i = 0; i < config->late_count; i++) {
-        map_at(&b->absent, config->late[i]);
+        map_put(&b->joined, config->late[i], INT64_MAX);
     }
     for (uint32_t node = 0; node < b->nodes; node++) {
         add_drift(b, w, node, 0);
@@ -147,6 +150,11 @@ void breaches_note_unhandled(breaches *b, uint32_t component, uint32_t op)
     b->components[component].unhandled |= UINT64_C(1) << op;
 }
 
+void breaches_note_changes(breaches *b)
+{
+    b->sees_messages = true;
+}
+
 void breaches_free(breaches *b)
 {
     for (uint32_t i = 0; b && i < b->count; i++) {
@@ -164,7 +172,7 @@ void breaches_free(breaches *b)
         g_free(b->involved);
         map_clear(&b->led_at);
         map_clear(&b->lost_copies);
-        map_clear(&b->absent);
+        map_clear(&b->joined);
     }
     g_free(b);
 }
@@ -178,9 +186,20 @@ static void keep(record *first, const record *r)
     }
 }
 
+static bool is_between_correct(const breaches *b, const record *message)
+{
+    return !node_set_has(b->byzantine, message->node) && !node_set_has(b->byzantine, message->peer);
+}
+
+bool breaches_is_before_join(const breaches *b, const record *loss)
+{
+    int64_t boot;
+    return map_get(&b->joined, loss->peer, &boot) && loss->number < (uint64_t)boot;
+}
+
 static void on_crash(breaches *b, const record *r)
 {
-    for (uint32_t i = 0; i < b->count; i++) {
+    for (uint32_t i = 0; i < b->count && !node_set_has(b->byzantine, r->node); i++) {
         if (++b->components[i].crashes > b->algorithms[i]->crashes_max) {
             keep(&b->components[i].crash, r);
         }
@@ -267,7 +286,10 @@ static void on_lost(breaches *b, const world *w, const record *r)
             is_just_sent ? distribution_sample(&world_quality(w, r->node, r->peer)->delay, 0) : 0;
         suspicion_log_add_loss(c->suspicions, r, duration_after(r->at, latency));
     }
-    const bool is_absent = map_find(&b->absent, r->peer);
+    if (!is_between_correct(b, r)) {
+        return;
+    }
+    const bool is_absent = breaches_is_before_join(b, r);
     if (r->reason == REASON_DOWN && !c->needs_receiver && !is_absent) {
         find_gap(b, w,
                  (record){.number = r->cause,
@@ -276,16 +298,17 @@ static void on_lost(breaches *b, const world *w, const record *r)
                           .component = r->component,
                           .type = r->type,
                           .kind = RECORD_SEND});
-    } else if (c->loss.number == 0 && (copies == NULL || is_last_copy(copies, r))) {
+    } else if (copies == NULL || is_last_copy(copies, r)) {
         record loss = *r;
         loss.at = copies ? copies->first_at : r->at; /* verdicts name the first copy, too */
         const dasim_algorithm *a = b->algorithms[r->component];
         const bool needs_all = a->assumes & DASIM_NO_CRASH && a->crashes_max == 0;
         if (is_down && !c->needs_receiver && !(is_absent && needs_all)) {
             early_losses *early = map_at(&c->early, r->peer);
-            *early = (early_losses){early->count + 1, loss};
+            *early = (early_losses){early->count + 1, early->count > 0 ? early->first : loss, loss};
         } else {
             c->losses++;
+            keep(&c->first_losses[is_absent], &loss);
             check_losses(c, a, &loss);
         }
     }
@@ -293,12 +316,18 @@ static void on_lost(breaches *b, const world *w, const record *r)
 
 static void on_boot(breaches *b, const record *r)
 {
-    map_take(&b->absent, r->node, NULL);
+    int64_t *boot = map_find(&b->joined, r->node);
+    if (boot) {
+        *boot = MIN(*boot, (int64_t)r->number);
+    }
     for (uint32_t i = 0; i < b->count; i++) {
         component_breaches *c = &b->components[i];
         const early_losses *early = map_find(&c->early, r->node);
         if (early) {
             c->doubtful_losses += early->count;
+            if (breaches_is_before_join(b, &early->first)) {
+                keep(&c->first_losses[true], &early->first);
+            }
             check_losses(c, b->algorithms[i], &early->last);
             map_take(&c->early, r->node, NULL);
         }
@@ -311,7 +340,15 @@ static void on_receive(breaches *b, const record *r)
     if (c->series) {
         series_log_add(c->series, r);
     }
-    if (!c->needs_order || c->overtaken.number > 0 || map_count(&c->links) >= LINKS_MAX) {
+    if (r->reason == REASON_CHANGED) {
+        b->others.changes++;
+        keep(&b->others.change, r);
+        if (!node_set_has(b->byzantine, r->peer)) {
+            keep(&b->others.change_of_correct, r);
+        }
+    }
+    if (!c->needs_order || c->overtaken.number > 0 || map_count(&c->links) >= LINKS_MAX ||
+        !is_between_correct(b, r)) {
         return;
     }
     uint64_t *last = map_at(&c->links, (uint64_t)r->peer * b->nodes + r->node);
@@ -626,7 +663,8 @@ const record *breaches_first_duplicate(const breaches *b, const world *w, uint32
     for (uint32_t i = 0;; i++) {
         const record *send = world_duplicate(w, component, i);
         const lost_copies *known = send ? map_find(&b->lost_copies, send->number) : NULL;
-        if (known == NULL || known->lost + 1 < known->copies) {
+        if (send == NULL ||
+            (is_between_correct(b, send) && (known == NULL || known->lost + 1 < known->copies))) {
             return send;
         }
     }
@@ -650,6 +688,13 @@ const record *breaches_doubtful_loss(const breaches *b, uint32_t component)
 {
     const record *loss = &b->components[component].doubtful_loss;
     return loss->number > 0 ? loss : NULL;
+}
+
+const record *breaches_other_loss(const breaches *b, const record *loss)
+{
+    const record *other =
+        &b->components[loss->component].first_losses[!breaches_is_before_join(b, loss)];
+    return other->number > 0 ? other : NULL;
 }
 
 const series_log *breaches_loss_series(const breaches *b, uint32_t component)

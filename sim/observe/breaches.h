@@ -1,6 +1,7 @@
 /*
  * Which assumptions of the algorithms a run has broken: an algorithm keeps its promises only if its
- * assumptions are true.
+ * assumptions are true. They are about correct nodes: a Byzantine node may stop, and may omit,
+ * repeat or reorder the messages that it sends or receives.
  */
 #ifndef DASIM_OBSERVE_BREACHES_H
 #define DASIM_OBSERVE_BREACHES_H
@@ -20,6 +21,8 @@ void breaches_free(breaches *b); /* NULL is allowed */
 /* The component above has no handler for this indication, which is below DASIM_OWN. Call this
  * before breaches_observer(). */
 void breaches_note_unhandled(breaches *b, uint32_t component, uint32_t op);
+/* The scenario can change messages. Call this before breaches_observer(). */
+void breaches_note_changes(breaches *b);
 observer breaches_observer(breaches *b);
 void breaches_end(breaches *b, const world *w); /* after the last record of the run */
 
@@ -33,6 +36,12 @@ bool breaches_find(const breaches *b, uint32_t component, uint32_t flag, record 
  * starts again, the message could have arrived after that. Returns the first LOST that breaks
  * DASIM_RELIABLE if such messages count, too; NULL: there is none. */
 const record *breaches_doubtful_loss(const breaches *b, uint32_t component);
+
+/* Is the receiver of this lost message a node of `late` that had not joined? */
+bool breaches_is_before_join(const breaches *b, const record *loss);
+/* The first loss of the other kind than `loss`: to a node that had not joined, or to any other
+ * node. Either can be the harmless one. NULL: there is none that counts. */
+const record *breaches_other_loss(const breaches *b, const record *loss);
 
 /* The losses of messages to nodes that were up. NULL, unless the component has timeouts, and
  * parameters that let it survive losses. */
@@ -104,17 +113,20 @@ bool breaches_was_involved(const breaches *b, const world *w, uint32_t node, uin
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {
-    int64_t changed_at;      /* the last fault or repair of a node, a link or a disk */
-    moment_of_run step;      /* the first jump of a clock */
-    record lost_stable;      /* the first CRASH that loses the stable storage */
-    record suspicion;        /* the first SUSPECT of breaches_suspicions() */
-    uint32_t suspected;      /* this node */
-    record first_mistake;    /* the first SUSPECT of a node that is up, even if it is paused */
-    uint32_t first_mistaken; /* this node */
-    uint64_t mistakes;       /* all such SUSPECTs of the same component */
-    record stray;            /* the first answer of a channel to a call that is not in progress */
-    uint32_t answered;       /* the process that it names */
-    record unhandled;        /* the first indication of breaches_note_unhandled() */
+    int64_t changed_at;       /* the last fault or repair of a node, a link or a disk */
+    moment_of_run step;       /* the first jump of a clock */
+    record lost_stable;       /* the first CRASH that loses the stable storage */
+    record suspicion;         /* the first SUSPECT of breaches_suspicions() */
+    uint32_t suspected;       /* this node */
+    record first_mistake;     /* the first SUSPECT of a node that is up, even if it is paused */
+    uint32_t first_mistaken;  /* this node */
+    uint64_t mistakes;        /* all such SUSPECTs of the same component */
+    record stray;             /* the first answer of a channel to a call that is not in progress */
+    uint32_t answered;        /* the process that it names */
+    record unhandled;         /* the first indication of breaches_note_unhandled() */
+    uint64_t changes;         /* messages that arrived changed, after breaches_note_changes() */
+    record change;            /* the first RECEIVE of these */
+    record change_of_correct; /* the first one whose sender is not Byzantine */
 } disturbances;
 
 const disturbances *breaches_disturbances(const breaches *b);

@@ -46,6 +46,11 @@ static breaches *make_breaches(const execution *x)
             }
         }
     }
+    for (guint i = 0; i < x->scenario->rules->len; i++) {
+        if (g_array_index(x->scenario->rules, message_rule, i).change.value) {
+            breaches_note_changes(b);
+        }
+    }
     return b;
 }
 

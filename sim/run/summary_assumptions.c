@@ -83,26 +83,27 @@ static char *loss_words(const world *w, const record *r)
                            record_type_name(w, r), r->node, r->peer, duration_format(r->at).text);
 }
 
-/* The same for a loss that breaks an assumption. After a crash, a node of `late` can also be down
- * because it has crashed. */
-static char *breaking_loss_words(const run_result *r, const record *loss)
+static void append_breaking_loss(GString *text, const run_result *r, const record *loss)
 {
-    const world_config *config = world_config_of(r->world);
-    record crash;
-    bool is_late = false;
-    for (uint32_t i = 0; i < config->late_count; i++) {
-        is_late |= config->late[i] == loss->peer;
-    }
-    bool follows_crash = breaches_find(r->breaches, loss->component, DASIM_NO_CRASH, &crash) &&
-                         crash.number < loss->number;
     char *words = loss_words(r->world, loss);
-    if (!is_late || loss->reason != REASON_DOWN || follows_crash) {
-        return words;
+    g_string_append(text, words);
+    if (loss->reason == REASON_DOWN && breaches_is_before_join(r->breaches, loss)) {
+        g_string_append_printf(text, ", because node %" PRIu32 " had not joined", loss->peer);
     }
-    char *longer =
-        g_strdup_printf("%s, because node %" PRIu32 " had not joined", words, loss->peer);
     g_free(words);
-    return longer;
+}
+
+/* A node that joins late mostly misses the first messages, so its loss must not hide the others. */
+static char *breaking_loss_words(const run_result *r, const record *loss, moment_of_run until)
+{
+    GString *text = g_string_new(NULL);
+    append_breaking_loss(text, r, loss);
+    const record *other = breaches_other_loss(r->breaches, loss);
+    if (other && is_until(other, until)) {
+        g_string_append(text, "; and ");
+        append_breaking_loss(text, r, other);
+    }
+    return g_string_free(text, FALSE);
 }
 
 static char *copy_words(const world *w, const record *r)
@@ -165,10 +166,10 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
     if (!breaches_find(r->breaches, component, flag, &first) || !is_until(&first, until)) {
         const record *loss =
             flag == DASIM_RELIABLE ? breaches_doubtful_loss(r->breaches, component) : NULL;
-        return loss && is_until(loss, until) ? breaking_loss_words(r, loss) : NULL;
+        return loss && is_until(loss, until) ? breaking_loss_words(r, loss, until) : NULL;
     }
     return flag == DASIM_NO_CRASH   ? crash_words(&first)
-           : flag == DASIM_RELIABLE ? breaking_loss_words(r, &first)
+           : flag == DASIM_RELIABLE ? breaking_loss_words(r, &first, until)
                                     : order_words(r, component, &first);
 }
 
@@ -454,8 +455,8 @@ static uint32_t append_lost_heartbeats(GString *text, const run_result *r, const
     return count;
 }
 
-/* The reason of a liveness property names the losses itself. `has_other_cause`: then only a series
- * counts that has lasted for half a timeout, as for the delay of a message. */
+/* With `has_other_cause`, only a series counts that has lasted for half a timeout, as for the delay
+ * of a message. So it is for a liveness property, whose reason names single losses itself. */
 static void put_losses(page *p, const scenario *s, const run_result *r, uint32_t component,
                        bool has_other_cause)
 {
@@ -463,12 +464,17 @@ static void put_losses(page *p, const scenario *s, const run_result *r, uint32_t
         return;
     }
     const series_log *log = breaches_loss_series(r->breaches, component);
-    const uint64_t until = last_unsafe_record(s, r, component);
-    const int64_t length = has_other_cause ? component_timeout(&s->world.stack[component]) / 2 : 0;
+    const uint64_t unsafe = last_unsafe_record(s, r, component);
+    const uint64_t until = unsafe > 0 ? unsafe
+                                      : last_violation(&s->world, component, r->verdicts, false,
+                                                       last_timeout(r, component))
+                                            .record;
+    const int64_t length =
+        has_other_cause || unsafe == 0 ? component_timeout(&s->world.stack[component]) / 2 : 0;
     GString *text = g_string_new("messages are lost until a timeout expires");
     const uint32_t count =
         log ? append_series(text, r, log, until, length)
-            : append_lost_heartbeats(text, r, breaches_suspicions(r->breaches, component), until);
+            : append_lost_heartbeats(text, r, breaches_suspicions(r->breaches, component), unsafe);
     g_string_append(text, count > LOSSES_NAMED_MAX ? "; " MORE_POSSIBLE : "");
     char *words = g_string_free(text, count == 0);
     if (words) {
@@ -656,6 +662,43 @@ static void put_refused(page *p, const run_result *r)
                             record_type_name(r->world, &m), m.node, m.number, m.peer, name);
         put_remark(p, "not_accepted", "not accepted", words);
     }
+}
+
+static void append_change(GString *text, const world *w, const record *receive)
+{
+    g_string_append_printf(text, "the %s from node %" PRIu32 " to node %" PRIu32 " at %s",
+                           record_type_name(w, receive), receive->peer, receive->node,
+                           duration_format(receive->at).text);
+}
+
+/* The reason of a safety property names no fault, and no flag of `assumes` excludes lies. */
+static void put_changes(page *p, const scenario *s, const run_result *r)
+{
+    const disturbances *d = r->breaches ? breaches_disturbances(r->breaches) : NULL;
+    if (d == NULL || d->changes == 0) {
+        return;
+    }
+    GString *text = g_string_new(NULL);
+    append_grouped(text, d->changes);
+    g_string_append(text, d->changes > 1 ? ", first " : ": ");
+    append_change(text, r->world, &d->change);
+    bool needs_key = s->world.byzantine.count > 0;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        needs_key |= is_surprise(v) && v->property->knows_byzantine;
+    }
+    const record *lie = &d->change_of_correct;
+    if (needs_key && lie->number > 0) {
+        if (lie->number != d->change.number) {
+            g_string_append(text, ", and later ");
+            append_change(text, r->world, lie);
+        }
+        g_string_append_printf(text,
+                               "; node %" PRIu32
+                               " is not in `byzantine`, so the properties count it as correct",
+                               lie->peer);
+    }
+    put_remark(p, "changed_messages", "changed messages", g_string_free(text, FALSE));
 }
 
 /* It often explains why a process still waits. */
@@ -1212,6 +1255,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_one_client(p, s, r);
     put_missing_reads(p, s, r);
     put_no_chaos(p, r);
+    put_changes(p, s, r);
     put_refused(p, r);
     put_stray_answer(p, s, r);
     put_ignored_indication(p, s, r);

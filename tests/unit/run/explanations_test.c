@@ -754,6 +754,17 @@ Test (explanations, a_loss_counts_if_its_receiver_starts_again_or_has_not_starte
 
 #define RETRYING "token_ring { acknowledge = '4ms', retries = 3 }"
 
+#define LONE_CLIENT(faults)                                                                        \
+    "return scenario { nodes = 2, duration = '1s', run = mutex." RETRYING ", workload = "          \
+    "lock_clients { clients = { 1 }, think = '20ms', entries = 1 }, faults = { " faults " } }"
+
+Test (explanations, losses_until_a_timeout_also_explain_an_endless_wait) {
+    expect_words(LONE_CLIENT("drop('TOKEN', each())"),
+                 "can fail if messages are lost until a timeout expires; possible cause: TOKEN",
+                 true);
+    expect_words(LONE_CLIENT("drop('TOKEN', nth(1))"), "can fail if", false);
+}
+
 Test (explanations, losses_that_last_until_a_timeout_are_named) {
     expect_words(LOCK(RETRYING, "drop('TAKEN', each(), { from = 1, to = 0 })"),
                  "token_ring can fail if messages are lost until a timeout expires; possible "
@@ -1283,6 +1294,13 @@ Test (explanations, a_message_to_a_node_that_has_not_joined_is_a_loss) {
     expect_words(LATE_HOME("at('30ms', join(0))"), words, true);
     expect_words(LATE_HOME(""), words, true);
     expect_words(LATE_HOME("at(0, join(0)), at('1us', crash(0))"), "every message arrives", false);
+}
+
+Test (explanations, a_late_node_that_the_lock_can_do_without_follows_the_loss) {
+    expect_words("return scenario { nodes = 4, late = { 3 }, run = mutex.suzuki_kasami {}, "
+                 "workload = lock_clients { clients = { 1, 2 }, think = '20ms', entries = 4 }, "
+                 "faults = { drop('TOKEN', nth(5)) } }",
+                 "possible cause: the TOKEN from node 2 to node 1 was lost", true);
 }
 
 #define LATE_RECEIVER(faults)                                                                      \
