@@ -4,6 +4,7 @@
 #include "cli/late_output.h"
 #include "cli/memory_watch.h"
 #include "explore/confirm.h"
+#include "explore/counterexample.h"
 #include "plugin/plugin.h"
 #include "run/module_watch.h"
 #include "sandbox/self_test.h"
@@ -81,9 +82,10 @@ static void append_command(GString *text, const char *verb, const char *file, co
 }
 
 /* Writes the run that was found as a scenario. Returns the exit status. */
-static int write_counterexample(const arguments *a, const scenario *s, const char *scenario_text,
+static int write_counterexample(const arguments *a, const exploration *x, const char *scenario_text,
                                 GString *text)
 {
+    const scenario *s = x->scenario;
     char *name;
     int status =
         late_output_write(scenario_text, strlen(scenario_text), s->data_files->len > 0, &name);
@@ -92,6 +94,11 @@ static int write_counterexample(const arguments *a, const scenario *s, const cha
         append_command(text, "run", name, a);
         g_string_append(text, "In the browser:         ");
         append_command(text, "view", name, a);
+        if (counterexample_draws(x)) {
+            g_string_append(text,
+                            "The scenario has the same violation, but it draws its own random "
+                            "numbers, so its steps can differ.\n");
+        }
     }
     g_free(name);
     return status;
@@ -183,7 +190,7 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
             "\nThis run never ends, and dasim has found no scenario that shows the violation%s.\n",
             x->lacks_time ? " in the time that it had" : "");
     }
-    int status = run ? write_counterexample(a, s, run, text) : EXIT_AS_EXPECTED;
+    int status = run ? write_counterexample(a, x, run, text) : EXIT_AS_EXPECTED;
     const char *out = arguments_value(a, "out");
     bool prints_scenario = run && out && cli_is_stdout(out); /* its comment contains the steps */
     g_free(run);

@@ -48,11 +48,7 @@ static bool repeats_samples(const exploration *x)
 
 static bool has_random_steps(const exploration *x)
 {
-    bool has = x->result.is_partial || repeats_samples(x);
-    for (guint i = 0; i < x->result.steps->len; i++) {
-        has |= g_array_index(x->result.steps, search_step, i).is_random;
-    }
-    return has;
+    return x->result.is_partial || repeats_samples(x) || counterexample_draws(x);
 }
 
 /* Can other random numbers end the steps that repeat? */

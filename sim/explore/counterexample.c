@@ -329,8 +329,20 @@ static char *faults_of(const exploration *x, const schedule *t)
 
 /* ------------------------------------------------------------------------------------- the file */
 
+bool counterexample_draws(const exploration *x)
+{
+    bool draws = false;
+    for (guint i = 0; i < x->result.steps->len; i++) {
+        draws |= step_at(x, i)->is_random;
+    }
+    return draws;
+}
+
 static const char *heading_of(const exploration *x, uint32_t attempt)
 {
+    if (counterexample_draws(x)) {
+        return "This scenario draws its own random numbers, so its steps can differ from these";
+    }
     bool has_timers = false;
     for (guint i = x->config.nodes; i < x->result.steps->len; i++) {
         has_timers |= step_is_timer(step_at(x, i));
