@@ -110,6 +110,13 @@ static int make_form(lua_State *L)
     distribution_handle *h = handle_new(L, HANDLE_DISTRIBUTION, sizeof *h);
     h->distribution = (distribution){f->kind, 0, 0, INT64_MIN, INT64_MAX, NULL};
     location p = argument_of(L, f->name, 1);
+    if (f->kind == DISTRIBUTION_UNIFORM && lua_isinteger(L, 1) && lua_isinteger(L, 2) &&
+        lua_tointeger(L, 2) != 0) { /* no unit helps if the user wants a random integer */
+        fail_at(L, h->head.line,
+                "uniform() draws durations or ratios, as in %s, but no integers; an algorithm "
+                "draws these with me:random()",
+                f->example);
+    }
     h->distribution.a = take_part(L, 1, &p, &h->dimension);
     p.number = 2;
     if (f->second == SECOND_QUANTITY) {
