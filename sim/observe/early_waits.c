@@ -1,11 +1,17 @@
 #include "observe/early_waits.h"
 
-int64_t early_waits_limit(int64_t warm_up, int64_t span, int64_t longest, int64_t mean)
+int64_t early_waits_ordinary(int64_t span, int64_t longest, int64_t mean)
 {
     __int128 by_longest = MAX(span / 10, (__int128)2 * longest);
     __int128 by_mean = MAX(span / 2, (__int128)10 * mean);
     __int128 part = MIN(by_longest, by_mean);
-    return warm_up > 0 && part < span ? warm_up + (int64_t)part : INT64_MAX;
+    return (int64_t)MIN(part, span);
+}
+
+int64_t early_waits_limit(int64_t warm_up, int64_t span, int64_t longest, int64_t mean)
+{
+    int64_t part = early_waits_ordinary(span, longest, mean);
+    return warm_up > 0 && part < span ? warm_up + part : INT64_MAX;
 }
 
 static int64_t limit_of(const metrics *m, const histogram *times)

@@ -15,6 +15,8 @@
 /* A wait is long if it lasts beyond the returned time; INT64_MAX: no wait can be. `span`: the
  * measured time; `longest`, `mean`: of the counted times, or 0 to compare only with `span`. */
 int64_t early_waits_limit(int64_t warm_up, int64_t span, int64_t longest, int64_t mean);
+/* The longest part of `span` that is not long. */
+int64_t early_waits_ordinary(int64_t span, int64_t longest, int64_t mean);
 /* The long waits of a run, at most one for each node and service. */
 uint64_t early_waits_long(const metrics *m);
 

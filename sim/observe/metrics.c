@@ -4,6 +4,7 @@
  */
 #include "observe/metrics_locks.h"
 
+#include "observe/censored_times.h"
 #include "observe/early_waits.h"
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
@@ -124,7 +125,9 @@ static ALWAYS_INLINE bool is_counted(const metrics *m, const record *arrival)
 
 static void on_lost(metrics *m, const record *r)
 {
+    const bool is_by_chance = r->reason == REASON_LOSS || r->reason == REASON_CORRUPT;
     int64_t sent_at;
+    m->lost_by_chance_at = is_by_chance ? r->at : m->lost_by_chance_at;
     if (!is_counted(m, r)) {
         if (recent_take(&m->in_flight, r->cause, &sent_at)) {
             remember_lost(m, r->cause, sent_at);
@@ -136,7 +139,7 @@ static void on_lost(metrics *m, const record *r)
         if (sent_at >= 0) { /* without the fault, such messages could have gone on for ever */
             m->cut_short_at = MAX(m->cut_short_at, m->disturbed_at);
         }
-        if (m->following == 0 && (r->reason == REASON_LOSS || r->reason == REASON_CORRUPT)) {
+        if (m->following == 0 && is_by_chance) {
             m->cut_short_at = MAX(m->cut_short_at, sent_at);
         }
         remember_lost(m, r->cause, sent_at);
@@ -288,6 +291,7 @@ static void count_agreement(metrics *m, int64_t now)
     if (m->disagreed_at >= m->warm_up && m->disagreed_at < m->agreed_at) {
         measured_work_completed(m, m->disagreed_at, m->agreed_at);
         histogram_add(m->agreeing, m->agreed_at - m->disagreed_at);
+        censored_times_note(m, TIME_TO_AGREE, m->disagreed_at, m->agreed_at);
     }
     m->disagreed_at = -1;
     m->agreed_at = INT64_MAX;
@@ -305,6 +309,8 @@ static void on_access(metrics *m, const record *r)
         break;
     case ACCESS_COMPLETED:
         metrics_time_request(m, accesses_last_since(m->accesses), r->at);
+        censored_times_note(m, r->type == DASIM_READ_DONE ? TIME_READ : TIME_WRITE,
+                            accesses_last_since(m->accesses), r->at);
         metrics_complete(m, &m->memory_costs, r->at, false);
         break;
     case ACCESS_EARLY_COMPLETED:
@@ -331,6 +337,7 @@ static void on_response(metrics *m, const record *r)
     } else {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
+        censored_times_note(m, TIME_RESPONSE, since, r->at);
         m->answers.of[kind]++;
         if (!m->has_lock && !m->accesses) {
             metrics_time_request(m, since, r->at);
@@ -502,7 +509,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     metrics *m = g_new0(metrics, 1);
     m->warm_up = warm_up > 0 ? warm_up : 0;
     m->end = m->duration = duration;
-    m->completed_at = -1;
+    m->completed_at = m->lost_by_chance_at = -1;
     m->first_fault_at = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);
@@ -554,6 +561,7 @@ void metrics_free(metrics *m)
     g_free(m->messages);
     recent_clear(&m->in_flight);
     g_free(m->lost_first);
+    g_free(m->censoring);
     histogram_free(m->waiting);
     histogram_free(m->synchronisation);
     histogram_free(m->holding);

@@ -99,6 +99,8 @@ typedef struct metrics {
     int64_t work_ends_at, clients_end_at; /* these four: of measured_work.c */
     bool has_own_request;
     struct work_counts *at_end_of_work;
+    struct censoring *censoring; /* of censored_times.c; NULL: faults have not stopped */
+    int64_t lost_by_chance_at;   /* the last such loss; -1: none */
     early_messages *early;
     bool follows_early;  /* `early` still needs all records */
     message_owner owner; /* of the message that is sent now */

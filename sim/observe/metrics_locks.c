@@ -2,6 +2,7 @@
  * requests, only a counter of entries is stored for each node. */
 #include "observe/metrics_locks.h"
 
+#include "observe/censored_times.h"
 #include "observe/early_waits.h"
 #include "observe/fence.h"
 #include "observe/paused_requests.h"
@@ -203,6 +204,7 @@ static void count_handover(metrics *m)
 {
     if (m->handed_over_from >= m->warm_up && !m->is_between_readers) {
         histogram_add(m->synchronisation, m->handed_over_at - m->handed_over_from);
+        censored_times_note(m, TIME_SYNCHRONISATION, m->handed_over_from, m->handed_over_at);
     }
     m->handed_over_from = -1;
 }
@@ -255,6 +257,7 @@ static inline int64_t count_waiting(metrics *m, uint32_t node, const lock_use *u
                                                                : entry_requested_at(m, node, use);
     int64_t granted_at = m->together == 1 ? use->granted_at : of_node->granted_at;
     histogram_add(m->waiting, granted_at - since);
+    censored_times_note(m, TIME_WAITING, since, granted_at);
     metrics_time_request(m, since, granted_at);
     return granted_at;
 }

@@ -733,3 +733,24 @@ uint64_t recovery_missing(const recovery *y)
 {
     return evaluate(y);
 }
+
+static int64_t longest_pending(const recovery *y, const watch *v, int64_t now)
+{
+    int64_t since = v->unconfirmed->len > 0 && is_stalled(v) ? v->stalled_since : now;
+    for (guint i = 0; i < v->open->len && is_needed(y, v); i++) {
+        const fault *open = &g_array_index(v->open, fault, i);
+        since = open->took == 0 ? MIN(since, open->since) : since;
+    }
+    return now - since;
+}
+
+int64_t recovery_longest_pending(const recovery *y, int64_t now)
+{
+    int64_t longest = longest_pending(y, &y->whole, now);
+    for (uint32_t i = 0; i < y->resources; i++) {
+        if (y->parts[i]) {
+            longest = MAX(longest, longest_pending(y, y->parts[i], now));
+        }
+    }
+    return longest;
+}

@@ -81,5 +81,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
 
 const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */
 uint64_t recovery_missing(const recovery *y);      /* up to now */
+/* The longest time to recover that is still growing, in ns; 0: there is none. */
+int64_t recovery_longest_pending(const recovery *y, int64_t now);
 
 #endif

@@ -4,6 +4,7 @@
 #include "base/duration.h"
 #include "drive/request_clients.h"
 #include "drive/shortened.h"
+#include "observe/censored_times.h"
 
 #include <inttypes.h>
 
@@ -164,11 +165,27 @@ static char *why_cut_too_early(const execution *x, uint32_t rounds)
                                      advice);
 }
 
+/* The end of some faults, such as a delay(), has no record. */
+static bool has_shortened_fault(const execution *x)
+{
+    GArray *all = faults_shortened(x->session->faults, world_now(x->session->world));
+    bool has = all->len > 0;
+    g_array_free(all, TRUE);
+    return has;
+}
+
 void execution_stop_faults(execution *x)
 {
     world *w = x->session->world;
+    metrics *m = x->result->metrics;
     uint64_t before = world_records(w);
+    if (m) {
+        censored_times_stop(m, world_now(w));
+    }
     faults_stop(x->session->faults, w);
+    if (m && (world_records(w) > before || has_shortened_fault(x))) {
+        censored_times_note_fault(m);
+    }
     if (x->result->stopped_at < 0) {
         x->result->stopped_at = world_now(w);
     }

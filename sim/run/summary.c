@@ -7,6 +7,8 @@
 
 #include "base/plural.h"
 #include "drive/shortened.h"
+#include "observe/censored_times.h"
+#include "observe/metric_table.h"
 #include "check/operations.h"
 #include "drive/chaos.h"
 #include "observe/names.h"
@@ -661,6 +663,21 @@ static void put_warnings(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* Without these lines, the `duration` would seem to be a time that the algorithm needs. */
+static void put_censored_times(page *p, const run_result *r)
+{
+    for (time_kind kind = 0; r->metrics && kind < TIME_KINDS; kind++) {
+        const int64_t part = censored_times_longest(r->metrics, kind);
+        if (part > 0) {
+            put_remark(p, CENSORED_REMARK, metric_find(censored_metrics[kind])->title,
+                       g_strdup_printf("censored: one had lasted for %s when dasim stopped losses "
+                                       "and faults at %s; with them, it can be much longer",
+                                       duration_format(part).text,
+                                       duration_format(r->stopped_at).text));
+        }
+    }
+}
+
 static void put_remarks(page *p, const scenario *s, const run_result *r)
 {
     put_warnings(p, s, r);
@@ -671,6 +688,7 @@ static void put_remarks(page *p, const scenario *s, const run_result *r)
         put_remark(p, "cut_measure", "measure()", g_strdup(r->measure_remark));
     }
     put_shortened_faults(p, s, r);
+    put_censored_times(p, r);
     put_ignored_step(p, s, r);
     put_harmless_crashes(p, r);
     put_unchecked_promises(p, s, r);

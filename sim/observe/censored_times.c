@@ -1,0 +1,72 @@
+#include "observe/censored_times.h"
+
+#include "observe/early_waits.h"
+#include "observe/metric_table.h"
+
+const char *const censored_metrics[TIME_KINDS] = {
+    [TIME_WAITING] = "waiting_ns",
+    [TIME_SYNCHRONISATION] = "synchronisation_delay_ns",
+    [TIME_READ] = "read_ns",
+    [TIME_WRITE] = "write_ns",
+    [TIME_RESPONSE] = "response_ns",
+    [TIME_TO_AGREE] = "time_to_agree_ns",
+    [TIME_TO_RECOVER] = "time_to_recover_ns",
+};
+
+struct censoring {
+    int64_t stopped_at;
+    bool has_ended_fault;
+    int64_t ordinary[TIME_KINDS]; /* ns: a part before the stop is long if it is more than this */
+    int64_t longest[TIME_KINDS];  /* ns: the longest of these parts */
+};
+
+/* NULL if the run has no such times. */
+static const histogram *times_of(const metrics *m, time_kind kind)
+{
+    metric_value value = metric_find(censored_metrics[kind])->read(m);
+    return value.denominator > 0 ? value.times : NULL;
+}
+
+void censored_times_stop(metrics *m, int64_t now)
+{
+    if (m->censoring || m->has_ended) {
+        return;
+    }
+    struct censoring *c = m->censoring = g_new0(struct censoring, 1);
+    c->stopped_at = now;
+    for (time_kind kind = 0; kind < TIME_KINDS; kind++) {
+        const histogram *times = times_of(m, kind);
+        c->ordinary[kind] =
+            early_waits_ordinary(MAX(now - m->warm_up, 0), times ? histogram_max(times) : 0,
+                                 times ? histogram_mean(times) : 0);
+    }
+    c->longest[TIME_TO_RECOVER] = recovery_longest_pending(m->recovery, now);
+}
+
+void censored_times_note_fault(metrics *m)
+{
+    if (!m->has_ended) {
+        m->censoring->has_ended_fault = true;
+    }
+}
+
+void censored_times_note_late(metrics *m, time_kind kind, int64_t since, int64_t until)
+{
+    struct censoring *c = m->censoring;
+    if (until >= c->stopped_at && since <= m->work_ends_at) {
+        c->longest[kind] = MAX(c->longest[kind], c->stopped_at - since);
+    }
+}
+
+int64_t censored_times_longest(const metrics *m, time_kind kind)
+{
+    const struct censoring *c = m->censoring;
+    if (c == NULL || c->longest[kind] <= c->ordinary[kind]) {
+        return 0;
+    }
+    const int64_t part = c->longest[kind];
+    const histogram *times = times_of(m, kind);
+    bool is_counted = times && histogram_max(times) >= part; /* a recovery need not have ended */
+    bool is_disturbed = c->has_ended_fault || m->lost_by_chance_at >= c->stopped_at - part;
+    return is_counted && is_disturbed ? part : 0;
+}
