@@ -142,6 +142,18 @@ static void take_name(void *into, guint cell, sqlite3_stmt *row)
     g_ptr_array_add(into, text_of(row, 0));
 }
 
+static void take_censored(void *into, guint cell, sqlite3_stmt *row)
+{
+    analysis_cell *c = into;
+    (void)cell;
+    const char *title = (const char *)sqlite3_column_text(row, 0);
+    for (time_kind kind = 0; kind < TIME_KINDS; kind++) {
+        if (g_strcmp0(title, metric_find(censored_metrics[kind])->title) == 0) {
+            c->censored[kind] += (uint64_t)sqlite3_column_int64(row, 1);
+        }
+    }
+}
+
 static int ascending(const void *first, const void *second)
 {
     uint64_t a = *(const uint64_t *)first, b = *(const uint64_t *)second;
@@ -304,6 +316,8 @@ static const char select_checked[] =
     "(SELECT property FROM verdicts WHERE cell = ?1 AND verdict <> 2) ORDER BY name";
 static const char select_reported[] =
     "SELECT name FROM properties WHERE id IN (SELECT property FROM verdicts WHERE cell = ?1)";
+static const char select_censored[] =
+    "SELECT remark_label, runs FROM remarks WHERE cell = ?1 AND kind = '" CENSORED_REMARK "'";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
@@ -394,6 +408,7 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, c->seeds, i, select_seeds, c->id, take_seed, error) &&
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
+               each_row(s, c, i, select_censored, c->id, take_censored, error) &&
                each_row(s, c->checked, i, select_checked, c->id, take_name, error) &&
                each_row(s, c->reported, i, select_reported, c->id, take_name, error);
         g_array_sort(c->seeds, ascending);

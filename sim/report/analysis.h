@@ -5,6 +5,7 @@
 #ifndef DASIM_REPORT_ANALYSIS_H
 #define DASIM_REPORT_ANALYSIS_H
 
+#include "observe/censored_times.h"
 #include "statistics/statistics.h"
 #include "sweep/result.h"
 #include "sweep/store.h"
@@ -18,7 +19,7 @@ typedef struct analysis_gap {
     const char *mark, *explanation; /* of a cell that takes no part in comparisons of `affected` */
     const char *affected[12];
 } analysis_gap;
-enum { ANALYSIS_GAPS = 6 };
+enum { ANALYSIS_GAPS = 7 };
 extern const analysis_gap analysis_gaps[ANALYSIS_GAPS];
 
 typedef struct analysis_cell {
@@ -52,6 +53,7 @@ typedef struct analysis_cell {
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
     uint64_t gaps[ANALYSIS_GAPS];       /* runs in which the metric of each gap is not 0 */
+    uint64_t censored[TIME_KINDS];      /* runs with a censored time of each kind */
 } analysis_cell;
 
 enum { ANALYSIS_QUANTILES = 3 };
@@ -135,10 +137,12 @@ bool analysis_quantile(const analysis_values *v, int index, estimate *e);
 void analysis_explain_equal_cells(const analysis *a, GString *out);
 /* The number of runs that ended during a time that `m` measures, so its values lack that time. */
 uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m);
-/* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete", "unfinished"
- * or "undecided" runs, "unanswered" requests, or one of analysis_gaps[], so its means can look too
- * good. NULL: it does. `m` is the compared metric, or NULL for any: the number of unanswered
- * requests itself can be compared. */
+/* The number of runs in which such a time is censored (observe/censored_times.h). */
+uint64_t analysis_censored(const analysis_cell *c, const analysis_metric *m);
+/* Why the cell takes no part: it has "stalled", "unexpected", "failed", "incomplete", "unfinished",
+ * "censored" or "undecided" runs, "unanswered" requests, or one of analysis_gaps[], so its means
+ * can look too good. NULL: it does. `m` is the compared metric, or NULL for any: the number of
+ * unanswered requests itself can be compared. */
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m);
 
 typedef struct analysis_comparison {

@@ -98,6 +98,16 @@ uint64_t analysis_unfinished(const analysis_cell *c, const analysis_metric *m)
                                                               : 0;
 }
 
+uint64_t analysis_censored(const analysis_cell *c, const analysis_metric *m)
+{
+    for (time_kind kind = 0; kind < TIME_KINDS; kind++) {
+        if (g_str_equal(m->kind->name, censored_metrics[kind])) {
+            return c->censored[kind];
+        }
+    }
+    return 0;
+}
+
 #define TOTALS "messages_sent", "messages_received", "messages_lost", METRIC_LOSSES, "bytes_sent"
 static const char given_up[] = "the cell has given up waits, writes or requests. Values that can "
                                "look better for this\nreason take no part in comparisons.";
@@ -122,6 +132,10 @@ const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
      "waits that began before `warm_up` fill a large part of the measured time. The times of\n"
      "requests leave them out, so these times take no part in comparisons.",
      .affected = {"waiting_ns", "read_ns", "write_ns", "response_ns"}},
+    {"entries_lost", "lost entries", "loses entries",
+     "the lock has taken the resource from holders, for example when a lease expired.\n"
+     "Waiting and holding times can look better for this reason, and take no part in comparisons.",
+     .affected = {"waiting_ns", "holding_ns"}},
 };
 
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
@@ -130,6 +144,7 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
     bool hides_requests = c->unanswered > 0 && !counts_requests;
     bool hides_waits = c->undecided > 0 && !counts_requests;
     bool hides_times = m && analysis_unfinished(c, m) > 0;
+    bool cuts_times = m && analysis_censored(c, m) > 0;
     const char *gap = NULL;
     for (size_t i = 0; m && gap == NULL && i < ANALYSIS_GAPS; i++) {
         bool affects = g_strv_contains(analysis_gaps[i].affected, m->kind->name);
@@ -141,6 +156,7 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
            : c->limited > 0    ? "incomplete"
            : hides_requests    ? "unanswered"
            : hides_times       ? "unfinished"
+           : cuts_times        ? "censored"
            : hides_waits       ? "undecided"
                                : gap;
 }

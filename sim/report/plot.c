@@ -156,7 +156,7 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
 static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool has_intervals)
 {
     analysis_cell sum = {0};
-    uint64_t runs = 0, missing = 0, single = 0;
+    uint64_t runs = 0, missing = 0, single = 0, censored = 0;
     GString *text = g_string_new(NULL), *violate = g_string_new(NULL);
     GPtrArray *violated = g_ptr_array_new();
     for (guint i = 0; i < f->cells->len; i++) {
@@ -165,6 +165,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
         const uint64_t values = analysis_mean(&m->cells[cell]).runs;
         missing += c->seeds->len - values;
         single += values == 1;
+        censored += analysis_censored(c, m);
         sum.unanswered += c->unanswered;
         for (size_t k = 0; k < ANALYSIS_GAPS; k++) {
             sum.gaps[k] += c->gaps[k];
@@ -200,6 +201,8 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
                            "failed and are not in the values"));
     append_share(text, sum.not_agreed, runs, "ended without an agreed leader");
     append_share(text, sum.not_recovered, runs, "did not recover from a fault");
+    append_share(text, censored, runs,
+                 "had a censored time: it ended only after losses and faults had stopped");
     append_share(text, sum.limited, runs, "ended early, at a limit");
     append_share(text, sum.unanswered, runs, "left requests unanswered");
     for (size_t k = 0; k < ANALYSIS_GAPS; k++) {

@@ -114,6 +114,18 @@ static bool append_verdicts(store *s, const analysis *a, GString *out, GError **
                               out, error);
 }
 
+/* analysis_metric *, borrowed. */
+static GPtrArray *wanted_metrics(const analysis *a, const char *const *names)
+{
+    GPtrArray *wanted = g_ptr_array_new();
+    for (guint i = 0; i < a->metrics->len; i++) {
+        if (is_wanted(a->metrics->pdata[i], names)) {
+            g_ptr_array_add(wanted, a->metrics->pdata[i]);
+        }
+    }
+    return wanted;
+}
+
 static void append_comparisons(const analysis *a, const analysis_comparison *c,
                                const char *const *names, GString *out)
 {
@@ -126,19 +138,19 @@ static void append_comparisons(const analysis *a, const analysis_comparison *c,
                     "`significant`: the best value differs from each other one\nwith "
                     "p < 0.05. Values marked `unexpected` or `stalled` take no part: a lock that\n"
                     "admits two clients at the same time can look fast.\n");
-    report_explain_missing(a, out);
+    GPtrArray *compared = wanted_metrics(a, names);
+    report_explain_missing(a, compared, out);
     comparison_marks marks = {0};
-    for (guint i = 0; i < a->metrics->len; i++) {
-        const analysis_metric *m = a->metrics->pdata[i];
-        if (is_wanted(m, names)) {
-            char *title = report_title(a, m);
-            g_string_append_printf(out, "\n### %s, %s is better\n\n", title,
-                                   m->kind->less_is_better ? "less" : "more");
-            report_append_comparison(a, c, m, TEXT_TABLE_MARKDOWN, &marks, out);
-            g_free(title);
-        }
+    for (guint i = 0; i < compared->len; i++) {
+        const analysis_metric *m = compared->pdata[i];
+        char *title = report_title(a, m);
+        g_string_append_printf(out, "\n### %s, %s is better\n\n", title,
+                               m->kind->less_is_better ? "less" : "more");
+        report_append_comparison(a, c, m, TEXT_TABLE_MARKDOWN, &marks, out);
+        g_free(title);
     }
     report_explain_marks(marks, out);
+    g_ptr_array_free(compared, TRUE);
 }
 
 static void append_metrics(const analysis *a, const char *const *names, GString *out)
@@ -151,17 +163,15 @@ static void append_metrics(const analysis *a, const char *const *names, GString 
         "all values of all runs; `-`: fewer than 10 values are\nlarger. "
         "`runs` counts those that have a value of the metric. In other tables, ± is the\nlonger "
         "side of the interval; if that is more than twice the other one, they show both ends.\n");
-    GPtrArray *shown = g_ptr_array_new();
-    for (guint i = 0; i < a->metrics->len; i++) {
-        const analysis_metric *m = a->metrics->pdata[i];
-        if (is_wanted(m, names)) {
-            char *title = report_title(a, m);
-            g_string_append_printf(out, "\n### %s (`%s`)\n\n", title, m->kind->name);
-            report_append_metric(a, m, TEXT_TABLE_MARKDOWN, out);
-            g_free(title);
-            g_ptr_array_add(shown, a->metrics->pdata[i]);
-        }
+    GPtrArray *shown = wanted_metrics(a, names);
+    for (guint i = 0; i < shown->len; i++) {
+        const analysis_metric *m = shown->pdata[i];
+        char *title = report_title(a, m);
+        g_string_append_printf(out, "\n### %s (`%s`)\n\n", title, m->kind->name);
+        report_append_metric(a, m, TEXT_TABLE_MARKDOWN, out);
+        g_free(title);
     }
+    report_explain_censored(a, shown, out);
     report_explain_skewed(a, shown, out);
     g_ptr_array_free(shown, TRUE);
 }

@@ -28,8 +28,9 @@ static double upper_end(tally n, uint64_t seeds)
     return share_of_seeds(n.count + n.undecided, n.runs + n.undecided, seeds).high;
 }
 
-/* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". */
-static void add_share(text_table *t, tally n, uint64_t seeds, double upper)
+/* "323 of 1000" and "32.3 % (29.4 .. 35.3 %)"; "0 of 1000" and "at most 0.37 %". `left_out`: the
+ * inconclusive runs of cells in which no run has a verdict; they are not in `n`. */
+static void add_share(text_table *t, tally n, uint64_t seeds, double upper, uint64_t left_out)
 {
     uint64_t all = n.runs + n.undecided;
     estimate e = share_of_seeds(n.count, all, seeds);
@@ -38,7 +39,10 @@ static void add_share(text_table *t, tally n, uint64_t seeds, double upper)
     char *share = number_percent(e.value, width), *low = number_percent(e.low, width),
          *high = number_percent(upper, width);
     GString *text = g_string_new(NULL);
-    if (n.runs == 0) {
+    if (n.runs == 0 && left_out > 0) {
+        g_string_printf(text, "- (inconclusive in %" PRIu64 " run%s)", left_out,
+                        plural_s(left_out));
+    } else if (n.runs == 0) {
         g_string_append_c(text, '-');
     } else if (n.untested == n.runs) { /* an interval would look like evidence */
         g_string_printf(text, "never tested in %" PRIu64 " run%s", n.runs, plural_s(n.runs));
@@ -65,6 +69,10 @@ static void add_share(text_table *t, tally n, uint64_t seeds, double upper)
     }
     if (seeds < all) {
         g_string_append_printf(text, ", from %" PRIu64 " seed%s", seeds, plural_s(seeds));
+    }
+    if (n.runs > 0 && left_out > 0) {
+        g_string_append_printf(text, "; inconclusive in %" PRIu64 " run%s of other cells", left_out,
+                               plural_s(left_out));
     }
     text_table_take(t, g_string_free(text, FALSE));
     g_free(share);
@@ -119,7 +127,7 @@ static void add_property(text_table *t, const analysis *a, sqlite3_stmt *row)
     const char *sizes = (const char *)sqlite3_column_text(row, 6);
     uint64_t seeds = 0;
     double upper = weakest_bound(sizes ? sizes : "", n.count, &seeds);
-    add_share(t, n, seeds, upper);
+    add_share(t, n, seeds, upper, count_at(row, 9));
 }
 
 static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
@@ -130,7 +138,7 @@ static void add_case(text_table *t, const analysis *a, sqlite3_stmt *row)
                .undecided = count_at(row, 6),
                .failed = count_at(row, 6)};
     uint64_t seeds = count_at(row, 5);
-    add_share(t, n, seeds, upper_end(n, seeds));
+    add_share(t, n, seeds, upper_end(n, seeds), 0);
     if (sqlite3_column_type(row, 3) == SQLITE_NULL) {
         text_table_add(t, "-");
         return;
@@ -190,7 +198,7 @@ GArray *report_read_shares(store *s, const analysis *a, GError **error)
     return all;
 }
 
-/* A cell without any verdict says nothing. If no cell has a violation, all cells are one row. Its
+/* A cell without any verdict is in no bound. If no cell has a violation, all cells are one row. Its
  * bound is true for each of them. */
 bool report_append_violations(store *s, const analysis *a, text_table_style style, GString *out,
                               GError **error)
@@ -200,10 +208,11 @@ bool report_append_violations(store *s, const analysis *a, text_table_style styl
         "parts AS ("
         "  SELECT name, violated, runs, untested, iif(runs > 0, failed, 0) AS failed, "
         "         iif(runs > 0, inconclusive + failed, 0) AS undecided, "
+        "         iif(runs > 0, 0, inconclusive) AS left_out, "
         "         iif(sum(violated) OVER (PARTITION BY name) > 0, cell, NULL) AS cell FROM counts) "
         "SELECT name, sum(violated), sum(runs), cell, sum(runs > 0), sum(undecided), "
         "       group_concat(DISTINCT iif(runs > 0, runs || ' ' || undecided, NULL)), "
-        "       sum(untested), sum(failed) FROM parts "
+        "       sum(untested), sum(failed), sum(left_out) FROM parts "
         "GROUP BY name, cell ORDER BY name, cell",
         "llrl",
         {"property", "cell", "violated in runs", "share (95 % interval)", NULL},

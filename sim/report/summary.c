@@ -207,7 +207,7 @@ static void append_comparisons(const analysis *a, const sweep_options *o, GStrin
                                 "at the same time can look fast.\n"
                               : "");
     if (c) {
-        report_explain_missing(a, text);
+        report_explain_missing(a, chosen, text);
     }
     comparison_marks marks = {0};
     for (guint i = 0; c && i < chosen->len; i++) {

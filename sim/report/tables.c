@@ -52,14 +52,6 @@ static void add_count(text_table *t, uint64_t count)
     text_table_take(t, g_strdup_printf("%" PRIu64, count));
 }
 
-/* Returns true if measure() has returned a value in some runs of the cell, but not in all. */
-static bool is_partial(const analysis *a, const analysis_metric *m, guint cell)
-{
-    const analysis_cell *c = a->cells->pdata[cell];
-    return metric_is_own(m->kind) && analysis_has_values(&m->cells[cell]) &&
-           analysis_mean(&m->cells[cell]).runs < c->seeds->len;
-}
-
 static const analysis_metric *find_metric(const analysis *a, const char *name)
 {
     for (guint i = 0; i < a->metrics->len; i++) {
@@ -93,6 +85,14 @@ static uint64_t unfinished_runs(const analysis *a, const analysis_metric *m, gui
     return c->stalled == 0 ? analysis_unfinished(c, m) : 0;
 }
 
+/* Returns true if some runs of the cell have a value, but not all. */
+static bool is_partial(const analysis *a, const analysis_metric *m, guint cell)
+{
+    const analysis_cell *c = a->cells->pdata[cell];
+    return analysis_has_values(&m->cells[cell]) &&
+           analysis_mean(&m->cells[cell]).runs < c->seeds->len;
+}
+
 /* "20.4 ± 3.5", or "20.4 ± 3.5 from 8 runs" if the other runs have no value. `e`: the mean. */
 static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, estimate e,
                        number_unit unit)
@@ -105,9 +105,12 @@ static char *mean_text(const analysis *a, const analysis_metric *m, guint cell, 
     GString *text = g_string_new(NULL);
     char *mean = number_with_interval(e, unit);
     g_string_append(text, mean);
-    /* A single value has no interval, so it would look like the value of all runs. */
-    if (is_partial(a, m, cell) || (e.runs == 1 && m->cells[cell].runs->len > 1)) {
+    if (is_partial(a, m, cell)) {
         g_string_append_printf(text, " from %" PRIu64 " run%s", e.runs, plural_s(e.runs));
+    }
+    uint64_t censored = analysis_censored(a->cells->pdata[cell], m);
+    if (censored > 0) {
+        g_string_append_printf(text, ", %" PRIu64 " censored", censored);
     }
     if (unfinished > 0) {
         g_string_append_printf(text, ", %" PRIu64 " unfinished", unfinished);
@@ -379,6 +382,26 @@ void report_explain_skewed(const analysis *a, const GPtrArray *chosen, GString *
     }
 }
 
+void report_explain_censored(const analysis *a, const GPtrArray *shown, GString *out)
+{
+    const char *before =
+        "\ncensored: runs in which a long time ended only after dasim had stopped losses and "
+        "faults. Such a\nvalue depends on `duration`, and can be much too small, so it takes no "
+        "part in comparisons. Try a\nlonger `duration`.\n";
+    for (guint i = 0; i < shown->len; i++) {
+        const analysis_metric *m = shown->pdata[i];
+        guint count = 0;
+        for (guint cell = 0; cell < a->cells->len; cell++) {
+            count += analysis_censored(a->cells->pdata[cell], m) > 0;
+        }
+        if (count > 0) {
+            g_string_append_printf(out, "%s- %s, in %u of %u cell%s\n", before, m->kind->title,
+                                   count, a->cells->len, plural_s(a->cells->len));
+            before = "";
+        }
+    }
+}
+
 void report_append_cells(const analysis *a, const char *const *names, text_table_style style,
                          GString *out)
 {
@@ -412,9 +435,9 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     }
     if (has_partial) {
         g_string_append(
-            out, "\nfrom N runs: in the other runs, measure() has returned nothing, or a limit has "
-                 "ended the run first.\nMeans leave these out, so a cell can look good because its "
-                 "worst runs have no value.\n");
+            out, "\nfrom N runs: in the other runs, there was nothing to measure, measure() has "
+                 "returned nothing,\nor a limit has ended the run first. Means leave these out, so "
+                 "a cell can look good because its\nworst runs have no value.\n");
     }
     if (has_unanswered) {
         g_string_append(
@@ -427,6 +450,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
                              "a fault, also if that client has crashed. The mean leaves this time "
                              "out and can look too good, so\nit takes no part in comparisons.\n");
     }
+    report_explain_censored(a, chosen, out);
     explain_stalled(a, out);
     analysis_explain_equal_cells(a, out);
     explain_unmeasured(a, out);
@@ -518,7 +542,20 @@ static void explain_violated(const analysis *a, GString *out)
     }
 }
 
-void report_explain_missing(const analysis *a, GString *out)
+/* Returns true if a value of one of these metrics takes no part for this reason. */
+static bool has_mark(const analysis *a, const GPtrArray *compared, const char *reason)
+{
+    bool has = false;
+    for (guint i = 0; i < a->cells->len; i++) {
+        for (guint k = 0; k < compared->len; k++) {
+            has |=
+                g_strcmp0(analysis_excluded(a->cells->pdata[i], compared->pdata[k]), reason) == 0;
+        }
+    }
+    return has;
+}
+
+void report_explain_missing(const analysis *a, const GPtrArray *compared, GString *out)
 {
     explain_violated(a, out);
     if (report_has_excluded(a, "failed")) {
@@ -531,19 +568,19 @@ void report_explain_missing(const analysis *a, GString *out)
             out, "\nincomplete: cells take no part in comparisons if a limit has ended "
                  "some of their runs, because\nonly the beginning of these runs was measured.\n");
     }
-    if (report_has_excluded(a, "undecided")) {
+    if (has_mark(a, compared, "undecided")) {
         g_string_append(out, "\nundecided: runs of the cell ended while something that must happen "
                              "was still pending, for example\na grant. The means leave it out, so "
                              "the cell takes no part in comparisons. Try a longer `settle`.\n");
     }
     const char *explained = NULL; /* neighbours in the table can share an explanation */
     for (const analysis_gap *gap = analysis_gaps; gap < analysis_gaps + ANALYSIS_GAPS; gap++) {
-        if (total(a, gap->metric) > 0 && gap->explanation != explained) {
+        if (has_mark(a, compared, gap->mark) && gap->explanation != explained) {
             g_string_append_printf(out, "\n%s: %s\n", gap->mark, gap->explanation);
             explained = gap->explanation;
         }
     }
-    if (report_has_excluded(a, "unanswered")) {
+    if (has_mark(a, compared, "unanswered")) {
         g_string_append(out, "\nunanswered: cells with unanswered requests take no part in "
                              "comparisons, except in that of the\nmetric `unanswered`.\n");
     }
@@ -566,7 +603,7 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
     if (excluded == NULL) {
         analysis_append_names(text, " violates ", c->violated);
     } else if (!g_str_has_suffix(value, excluded)) { /* "7.6, 19 % unanswered" */
-        g_string_append_printf(text, " %s", excluded);
+        g_string_append_printf(text, "%s %s", is_partial(a, m, cell) ? "," : "", excluded);
     }
     if (unchecked && unchecked->len > 0) {
         g_string_append(text, c->violating > 0 ? "; not checked" : " not checked");

@@ -70,10 +70,14 @@ void report_append_comparison(const analysis *a, const analysis_comparison *c,
                               comparison_marks *marks, GString *out);
 void report_explain_marks(comparison_marks marks, GString *out);
 
+/* Names those of these metrics (analysis_metric *) that have censored times, if there are any. */
+void report_explain_censored(const analysis *a, const GPtrArray *shown, GString *out);
+
 /* Returns true if analysis_excluded() gives this reason for a cell. */
 bool report_has_excluded(const analysis *a, const char *reason);
-/* Explains the marks "failed", "incomplete" and "unanswered" of a comparison, if it has them. */
-void report_explain_missing(const analysis *a, GString *out);
+/* Explains the marks such as "failed" and "given up" that the comparisons of these metrics
+ * (analysis_metric *) have. */
+void report_explain_missing(const analysis *a, const GPtrArray *compared, GString *out);
 
 /* The verdicts that are not as expected, and the runs that failed. Similar ones are one row: their
  * number, and the shortest run with the command that repeats it. Appends nothing if there are none.
