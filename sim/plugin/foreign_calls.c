@@ -28,6 +28,24 @@ static const char allowed[] =
     " sqrt sqrtf floor floorf ceil ceilf trunc truncf round roundf rint lround llround fabs fabsf"
     " fmod fmodf ldexp frexp modf scalbn copysign fmin fmax ";
 
+/* All functions and variables of libdasim-foreign.a that the machine has, too. A module needs them
+ * from the machine only if the linker has not taken them from that archive. */
+static const char supplied[] =
+    " aligned_alloc asprintf calloc free malloc malloc_usable_size memalign posix_memalign realloc"
+    " reallocarray strdup strndup vasprintf"
+    " asctime asctime_r ctime ctime_r gmtime localtime localtime_r mktime strftime tzset"
+    " arc4random* clock clock_getres clock_gettime getentropy getenv getpid getrandom gettimeofday"
+    " localeconv rand random secure_getenv srand srandom strtok time"
+    " __assert_fail __cxa_atexit _exit abort atexit exit __stack_chk_fail __stack_chk_guard"
+    " exp expf log log10 log2 logf pow powf"
+    " __fprintf_chk __printf_chk __vfprintf_chk fflush fprintf fputc fputs fwrite perror printf"
+    " putc putchar puts stderr stdin stdout vfprintf vprintf"
+    " __isoc23_sscanf __isoc23_vsscanf __isoc99_sscanf __isoc99_vsscanf sscanf vsscanf"
+    " __cxa_guard_acquire __cxa_guard_release pthread_equal pthread_mutex_destroy"
+    " pthread_mutex_init pthread_mutex_lock pthread_mutex_trylock pthread_mutex_unlock"
+    " pthread_mutexattr_destroy pthread_mutexattr_init pthread_mutexattr_settype pthread_once"
+    " pthread_self ";
+
 static const struct {
     const char *functions, *reason; /* a word that ends with * is the beginning of names */
 } refused[] = {
@@ -63,6 +81,11 @@ static bool is_listed(const char *words, const char *name, size_t size)
         }
     }
     return false;
+}
+
+bool foreign_call_is_supplied(const char *function)
+{
+    return is_listed(supplied, function, strlen(function));
 }
 
 const char *foreign_call_refusal(const char *function)

@@ -297,6 +297,17 @@ static GPtrArray *refused_calls(const elf_file *e)
     return names;
 }
 
+/* The first of these functions that the module would contain if it were linked correctly. */
+static const char *find_supplied(const GPtrArray *names)
+{
+    for (guint i = 0; i < names->len; i++) {
+        if (foreign_call_is_supplied(names->pdata[i])) {
+            return names->pdata[i];
+        }
+    }
+    return NULL;
+}
+
 /* Names all of them, because a library often contains many calls that the module never reaches. */
 static bool inspect_foreign_calls(const report *r, const elf_file *e)
 {
@@ -305,6 +316,15 @@ static bool inspect_foreign_calls(const report *r, const elf_file *e)
         return true;
     }
     GPtrArray *names = refused_calls(e);
+    const char *supplied = find_supplied(names);
+    if (supplied) {
+        g_ptr_array_free(names, TRUE);
+        return refuse(r,
+                      "the module uses %.80s of the machine instead of that of dasim; put the "
+                      "flags of `pkg-config --libs dasim-foreign` last, after all sources and "
+                      "libraries, and omit -lm, -lc and -flto",
+                      supplied);
+    }
     GString *others = g_string_new(NULL);
     for (guint i = 1; i < MIN(names->len, NAMES_MAX); i++) {
         g_string_append_printf(others, "%s%.40s", i == 1 ? " The module also needs " : ", ",

@@ -43,6 +43,8 @@ bool inspect_module(const char *file, const void *bytes, size_t size, GError **e
 /* NULL if a foreign module may call this function of the C library; otherwise the reason why not.
  * */
 const char *foreign_call_refusal(const char *function);
+/* Does libdasim-foreign.a have a function that takes the place of this one? */
+bool foreign_call_is_supplied(const char *function);
 
 const dasim_algorithm *plugin_load_tried(const char *file, GError **error);
 /* Does all of this in this process, for a module that was built with dasim. */
