@@ -62,6 +62,7 @@ struct program {
     bool is_warned;           /* that two of its threads have run at the same time */
     bool has_set_timer;       /* it has tried to, and is warned */
     bool is_script;           /* so it may start other programs */
+    bool has_windows_line;    /* its #! line ends with \r, and it has written no message yet */
     bool has_refused_start;   /* dasim has refused that since its last message */
     uint64_t random;          /* the state of its random numbers */
     uint64_t steps;           /* how often a thread has done something and then waited */

@@ -16,8 +16,9 @@
 
 enum { OUTPUT_MAX = 1 << 20, INPUT_MAX = 16 << 20, STATUS_UNWATCHED = 126, STATUS_UNKNOWN = 127 };
 enum { PATIENCE_S = 10, PATIENCE_AT_END_S = 2 };
-enum { KEPT_MAX = 1 << 14 }; /* bytes of last_remarks */
-enum { SUBSTITUTE = 0x1A };  /* for a zero byte, which would end the text */
+enum { KEPT_MAX = 1 << 14 };   /* bytes of last_remarks */
+enum { ERROR_SHOWN_MAX = 60 }; /* bytes; a verdict must have room for the last line, too */
+enum { SUBSTITUTE = 0x1A };    /* for a zero byte, which would end the text */
 
 /* ------------------------------------------------------------------------------------- start */
 
@@ -81,6 +82,16 @@ static bool make_pipes(int pipes[6])
            fcntl(pipes[2], F_SETFL, O_NONBLOCK) == 0 && fcntl(pipes[4], F_SETFL, O_NONBLOCK) == 0;
 }
 
+/* Linux takes the \r as a part of the last word in the line. */
+static bool has_windows_line(const char *path)
+{
+    char text[256] = "";
+    int file = open(path, O_RDONLY | O_CLOEXEC);
+    bool is_script = read(file, text, sizeof text - 1) > 0 && g_str_has_prefix(text, "#!");
+    close(file);
+    return is_script && text[strcspn(text, "\r\n")] == '\r';
+}
+
 static program *start(char **words, const char *path, uint64_t seed, int64_t now, GString *reply)
 {
     /* for the standard input, output and error: an end to read, an end to write */
@@ -111,6 +122,7 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
                    .uptime_at_0 = first_uptime(seed) - now,
                    .random = seed,
                    .is_script = confine_is_script(path),
+                   .has_windows_line = has_windows_line(path),
                    .input = g_string_new(NULL),
                    .lines = g_string_new(NULL),
                    .last_remarks = g_string_new(NULL),
@@ -195,27 +207,78 @@ static bool follows_error(const char *line)
            strcmp(line, "stack backtrace:") == 0;
 }
 
-/* The line of its standard error that is most likely the reason for its end. Go writes it before
- * the calls of all its threads; in other languages it is the last one that is about the error. */
+/* A line of a stack trace of Java or JavaScript: "    at main (a.js:1:7)". */
+static bool is_call(const char *line)
+{
+    size_t indent = strspn(line, " \t");
+    return indent > 0 && g_str_has_prefix(line + indent, "at ") && strpbrk(line, ":(");
+}
+
+static bool is_error_of_go(const char *line)
+{
+    return g_str_has_prefix(line, "panic: ") || g_str_has_prefix(line, "fatal error: ");
+}
+
+/* The last line that names an error with a stack trace; NULL: there is none. Python writes this
+ * line after the calls, other languages before them. */
+static const char *find_error(char **lines)
+{
+    const char *error = NULL;
+    bool is_in_traceback = false;
+    for (char **line = lines; *line; line++) {
+        if (!follows_error(*line)) {
+            bool has_calls = is_in_traceback || (line[1] && is_call(line[1]));
+            error = has_calls || is_error_of_go(*line) ? *line : error;
+            is_in_traceback = g_str_has_suffix(*line, "Traceback (most recent call last):");
+        }
+    }
+    return error;
+}
+
+/* What can have caused the error in this line, but the program cannot know; NULL: nothing. */
+static const char *find_hint(const program *p, const char *line)
+{
+    enum { STATUS_NOT_EXECUTABLE = 126 }; /* of shells and env */
+    bool is_denied = strstr(line, "ermission denied") || strstr(line, "EACCES");
+    if (p->has_windows_line) {
+        return "its script has line ends of Windows";
+    }
+    /* Programs often survive a refused start, and end for another reason. */
+    if (is_denied && p->has_refused_start) {
+        return "in dasim, only a script can start another program";
+    }
+    if ((is_denied && WEXITSTATUS(p->status) != STATUS_NOT_EXECUTABLE) ||
+        strstr(line, "No usable temporary directory")) {
+        return "in dasim, programs cannot change files";
+    }
+    return NULL;
+}
+
+/* The lines of its standard error that are most likely the reason for its end: the last error, and
+ * the last line. The program can have survived the error, or have written more while it ended. */
 static void append_last_remark(program *p, GString *reply)
 {
     char *text = g_strconcat(p->last_remarks->str, p->remarks->str, NULL);
     char **lines = g_strsplit(text, "\n", -1);
-    const char *reason = NULL, *of_go = NULL;
+    const char *error = find_error(lines), *last = NULL;
     for (char **line = lines; *line; line++) {
-        bool is_of_go =
-            g_str_has_prefix(*line, "panic: ") || g_str_has_prefix(*line, "fatal error: ");
-        of_go = is_of_go ? *line : of_go;
-        reason = follows_error(*line) ? reason : *line;
+        last = follows_error(*line) ? last : *line;
     }
-    reason = of_go ? of_go : reason;
-    /* Programs often survive a refused start, and end for another reason. */
-    if (reason && p->has_refused_start &&
-        (strstr(reason, "ermission denied") || strstr(reason, "EACCES"))) {
-        g_string_append(reply, " (in dasim, only a script can start another program)");
+    last = error && is_error_of_go(error) ? error : last; /* the calls of Go are not indented */
+    error = error ? error : last;
+    const char *hint = last ? find_hint(p, last) : NULL;
+    hint = hint || !error ? hint : find_hint(p, error);
+    if (hint) {
+        g_string_append_printf(reply, " (%s)", hint);
     }
-    if (reason) {
-        g_string_append_printf(reply, ": %s", reason);
+    if (error != last) {
+        size_t size = strnlen(error, ERROR_SHOWN_MAX);
+        while (size > 0 && (error[size] & 0xC0) == 0x80) { /* inside a character of UTF-8 */
+            size--;
+        }
+        g_string_append_printf(reply, ": %.*s ... %s", (int)size, error, last);
+    } else if (last) {
+        g_string_append_printf(reply, ": %s", last);
     }
     g_strfreev(lines);
     g_free(text);
@@ -253,8 +316,9 @@ static void prepend_remarks(program *p, GString *reply)
 {
     GString *all = g_string_new(NULL);
     char **remarks = g_strsplit(g_strchomp(p->remarks->str), "\n", -1);
+    const char *error = find_error(remarks);
     for (char **r = remarks; *r; r++) {
-        g_string_append_printf(all, "%c%s\n", PROGRAM_REMARK, *r);
+        g_string_append_printf(all, "%c%s\n", *r == error ? PROGRAM_ERROR : PROGRAM_REMARK, *r);
     }
     g_string_prepend(reply, all->str);
     g_string_free(all, TRUE);
@@ -339,6 +403,7 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     g_string_append(reply, failure ? failure : "");
     keep_remarks(p, reply->len > 0);
     p->has_refused_start &= reply->len == 0;
+    p->has_windows_line &= reply->len == 0;
     prepend_remarks(p, reply);
     if (!has_room || reply->len > OUTPUT_MAX) {
         g_string_assign(reply, "its program has written more than 1 MiB without reading the "

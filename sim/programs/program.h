@@ -18,6 +18,7 @@ typedef struct program program;
 
 #define PROGRAM_NEVER INT64_MAX
 #define PROGRAM_REMARK '\1' /* before each line that it writes to its standard error */
+#define PROGRAM_ERROR '\2'  /* instead, before the last error with a stack trace among them */
 
 /* Returns NULL and the reason in `reply` if the program cannot be started. `now`: ns on the clock
  * of its node. `seed` is less than 2^30. It runs with the first program_continue(). */

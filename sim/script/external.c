@@ -3,6 +3,7 @@
  * program of the node, and carry out the lines with which it answers. */
 #include "script/external.h"
 
+#include "base/cut_text.h"
 #include "base/plural.h"
 #include "base/transfer.h"
 #include "drive/give_up.h"
@@ -40,6 +41,14 @@ typedef struct stray_answer {
     char type[TYPE_SIZE];
 } stray_answer;
 
+/* What a program has written to its standard error, in the order of importance. */
+typedef enum remark_kind {
+    REMARK_NONE,
+    REMARK_TEXT,
+    REMARK_ERROR,  /* with a stack trace; the program has survived it */
+    REMARK_WARNING /* dasim itself has added it */
+} remark_kind;
+
 typedef struct state {
     open_request open[OPEN_MAX];
     open_request sent[SENT_MAX];    /* the last ones, each at its number modulo SENT_MAX */
@@ -50,11 +59,11 @@ typedef struct state {
     uint32_t at_once;          /* lines at this time, since the last request of the client */
     uint32_t requests_at_once; /* of the client, at this time */
     uint32_t written;          /* the program has written a line */
-    uint32_t has_remarks;      /* it has written to its standard error */
+    uint32_t remark_kind;      /* the most important one that it has written */
     uint32_t is_ready;         /* it has answered init; until then, requests wait */
     uint32_t needs_topology;   /* it broadcasts, and has not got the topology yet */
     uint32_t sleeps;           /* it waits for a time, too, not only for the next line */
-    char warning[124];         /* the first remark that dasim itself has added */
+    char remark[124];          /* the first one of this kind */
 } state;
 
 /* It survives crashes: an old answer must not fit to a new request. */
@@ -84,17 +93,26 @@ static int64_t external_now(dasim_node *self)
 }
 
 /* Adds the remarks at the start of the lines to the trace. Returns what follows them. */
-static char *note_remarks(dasim_node *self, char *lines)
+static char *note_remarks(dasim_node *self, char *lines, bool has_failed)
 {
     static const char own[] = "dasim: ";
     state *my = self->state;
-    for (char *end; *lines == EXTERNAL_REMARK && (end = strchr(lines, '\n')); lines = end + 1) {
+    char *end;
+    while ((*lines == EXTERNAL_REMARK || *lines == EXTERNAL_ERROR) && (end = strchr(lines, '\n'))) {
         *end = '\0';
-        dasim_note(self, "%s", lines + 1);
-        my->has_remarks = true;
-        if (my->warning[0] == '\0' && strncmp(lines + 1, own, strlen(own)) == 0) {
-            g_strlcpy(my->warning, lines + 1 + strlen(own), sizeof my->warning);
+        const char *text = lines + 1;
+        dasim_note(self, "%s", text);
+        remark_kind kind = *lines == EXTERNAL_ERROR && !has_failed ? REMARK_ERROR : REMARK_TEXT;
+        if (strncmp(text, own, strlen(own)) == 0) {
+            kind = REMARK_WARNING;
+            text += strlen(own);
         }
+        if (kind > my->remark_kind) {
+            my->remark_kind = kind;
+            mark_cut(my->remark, sizeof my->remark,
+                     snprintf(my->remark, sizeof my->remark, "%s", text));
+        }
+        lines = end + 1;
     }
     return lines;
 }
@@ -340,19 +358,38 @@ static void carry_out(dasim_node *self, const char *line)
     }
 }
 
-/* Lets the program work: it gets a line, or the time has come that it waits for. */
-static void let_work(dasim_node *self, uint32_t kind, const char *line)
+/* The program waits after each line, so the messages are the loop. */
+static void complain_about_loop(dasim_node *self, uint32_t sender, const char *line)
+{
+    char text[256], shown[128], from[24] = "itself";
+    const char *body = json_member(line, "body");
+    if (sender != self->id) {
+        snprintf(from, sizeof from, "node %" PRIu32, sender);
+    }
+    snprintf(text, sizeof text,
+             "its program has received 10,000 lines, although no time passes; the last one is "
+             "from %s: %s",
+             from, body ? quote(body, json_size(body), shown) : quote(line, strlen(line), shown));
+    fail(self, text);
+}
+
+/* Lets the program work: it gets a line, or the time has come that it waits for. `sender`: the node
+ * whose program has written the line, or NOBODY. */
+static void let_work(dasim_node *self, uint32_t kind, uint32_t sender, const char *line)
 {
     state *my = self->state;
     int64_t now = external_now(self);
     my->at_once = now == my->last ? my->at_once + 1 : 0;
     my->requests_at_once = now == my->last ? my->requests_at_once : 0;
     my->last = now;
-    if (my->at_once > AT_ONCE_MAX) {
+    if (my->at_once > AT_ONCE_MAX && sender != NOBODY) {
+        complain_about_loop(self, sender, line);
+    } else if (my->at_once > AT_ONCE_MAX) {
         fail(self, "its program works without end, although no time passes");
     }
     bool has_failed;
-    char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line), &has_failed));
+    char *next = ask_launcher(self, kind, line, strlen(line), &has_failed);
+    next = note_remarks(self, next, has_failed);
     for (char *end; (end = strchr(next, '\n')) != NULL; next = end + 1) {
         *end = '\0';
         carry_out(self, next);
@@ -364,7 +401,7 @@ static void let_work(dasim_node *self, uint32_t kind, const char *line)
 
 static void tell(dasim_node *self, const char *line)
 {
-    let_work(self, EXTERNAL_TELL, line);
+    let_work(self, EXTERNAL_TELL, NOBODY, line);
 }
 
 /* ---------------------------------------------------------------------------------- handlers */
@@ -467,7 +504,7 @@ static void on_boot(dasim_node *self, bool recovering)
 static void check_answers(dasim_node *self)
 {
     const state *my = self->state;
-    if (!my->written && !my->sleeps && my->has_remarks) {
+    if (!my->written && !my->sleeps && my->remark_kind != REMARK_NONE) {
         fail(self, "its program has not answered init; " FLUSH_HINT " It has written to its "
                    "standard error: `--trace -` shows that");
     } else if (!my->written && !my->sleeps) {
@@ -558,7 +595,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
 {
     state *my = self->state;
     if (timer == TIMER_WAKE) {
-        let_work(self, EXTERNAL_WAKE, "");
+        let_work(self, EXTERNAL_WAKE, NOBODY, "");
         return;
     }
     if (my->needs_topology) {
@@ -591,7 +628,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     } else if (read_place(self, line, &is_client, &node) && is_client) {
         answer_client(self, message->from, json_member(line, "body"));
     } else {
-        tell(self, line);
+        let_work(self, EXTERNAL_TELL, message->from, line);
     }
 }
 
@@ -662,24 +699,37 @@ bool external_is_used(const scenario *s)
     return find_component(s) < s->world.stack_size;
 }
 
+/* The first node with a remark of the most important kind; returns this kind. */
+static remark_kind find_remark(const scenario *s, const world *w, uint32_t *first)
+{
+    remark_kind kind = REMARK_NONE;
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        const state *of_node = world_state(w, node, find_component(s));
+        if (of_node->remark_kind > kind) {
+            kind = of_node->remark_kind;
+            *first = node;
+        }
+    }
+    return kind;
+}
+
 bool external_has_remarks(const scenario *s, const world *w)
 {
-    bool has = false;
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        has |= ((const state *)world_state(w, node, find_component(s)))->has_remarks != 0;
-    }
-    return has;
+    uint32_t node;
+    return find_remark(s, w, &node) != REMARK_NONE;
 }
 
 char *external_warning(const scenario *s, const world *w)
 {
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *of_node = world_state(w, node, find_component(s));
-        if (of_node->warning[0] != '\0') {
-            return g_strdup_printf("the program of node %" PRIu32 ": %s", node, of_node->warning);
-        }
+    uint32_t node = 0;
+    remark_kind kind = find_remark(s, w, &node);
+    if (kind < REMARK_ERROR) {
+        return NULL;
     }
-    return NULL;
+    const state *of_node = world_state(w, node, find_component(s));
+    return g_strdup_printf("the program of node %" PRIu32 "%s: %s", node,
+                           kind == REMARK_ERROR ? " has continued after an error" : "",
+                           of_node->remark);
 }
 
 /* The first node whose client has ignored a stray that fits this request; NOBODY: none. */

@@ -38,8 +38,9 @@ typedef struct external_answer {
                    * line */
 } external_answer;
 
-/* A line that begins with this character is a remark of the program, not a message. */
-enum { EXTERNAL_REMARK = 1 };
+/* A line that begins with one of these characters is a remark of the program, not a message. The
+ * second one marks an error with a stack trace. */
+enum { EXTERNAL_REMARK = 1, EXTERNAL_ERROR = 2 };
 
 /* The socket to the launcher; -1: there is none, and scenarios with programs are refused. */
 extern int external_launcher;
@@ -63,7 +64,7 @@ bool external_is_used(const scenario *s);
 bool external_has_remarks(const scenario *s, const world *w);
 
 /* These return words, to be freed, or NULL: about the first warning that dasim has added to the
- * standard error of a program; about the first client that waits, although an answer was ignored;
+ * standard error of a program, or else the first error there that a program has survived; about the first client that waits, although an answer was ignored;
  * about the first request that a program has answered only with errors, or that waits for init. */
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
