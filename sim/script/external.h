@@ -64,8 +64,9 @@ bool external_is_used(const scenario *s);
 bool external_has_remarks(const scenario *s, const world *w);
 
 /* These return words, to be freed, or NULL: about the first warning that dasim has added to the
- * standard error of a program, or else the first error there that a program has survived; about the first client that waits, although an answer was ignored;
- * about the first request that a program has answered only with errors, or that waits for init. */
+ * standard error of a program, or else the first error there that a program has survived; about
+ * the first client that waits, although an answer was ignored; about the first request that a
+ * program has answered only with errors, or that waits for init. */
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
 char *external_missing_answer(const scenario *s, const world *w);
