@@ -100,7 +100,9 @@ static void serve(int socket)
         } else {
             g_string_truncate(reply, 0);
             bool good = carry_out(&r, socket, text, reply, &wake);
-            external_answer head = {!good, (uint32_t)reply->len, wake};
+            bool is_busy =
+                good && wake != PROGRAM_NEVER && program_is_busy(programs->pdata[r.node]);
+            external_answer head = {!good, is_busy, (uint32_t)reply->len, wake};
             helper_send(socket, &head, sizeof head);
             helper_send(socket, reply->str, reply->len);
         }

@@ -384,18 +384,24 @@ static threads_end give(program *p, int owner, const char *line, int64_t *wake)
     return end;
 }
 
-bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
-                      GString *reply, int64_t *wake)
+bool program_is_busy(const program *p)
 {
     bool is_busy = false;
     for (guint i = 0; i < p->threads->len; i++) {
-        thread *t = p->threads->pdata[i];
-        call_sees_step(t, stepped - p->stepped);
-        is_busy |= t->wait == WAIT_LOOK;
+        is_busy |= ((const thread *)p->threads->pdata[i])->wait == WAIT_LOOK;
+    }
+    return is_busy;
+}
+
+bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
+                      GString *reply, int64_t *wake)
+{
+    for (guint i = 0; i < p->threads->len; i++) {
+        call_sees_step(p->threads->pdata[i], stepped - p->stepped);
     }
     p->stepped = stepped;
     p->clock = MAX(p->clock, now);
-    p->looks = is_busy ? p->looks : 0;
+    p->looks = program_is_busy(p) ? p->looks : 0;
     threads_end end = give(p, owner, line, wake);
     bool has_room = program_collect(p);
     const char *failure = find_failure(p, end, wake);

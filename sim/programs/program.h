@@ -34,6 +34,9 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
 bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
                       GString *reply, int64_t *wake);
 
+/* Does a thread wait only because it has looked at the clock so often? */
+bool program_is_busy(const program *p);
+
 /* After the run: ends the input of the program, so that it empties its buffers. Appends the first
  * line that it writes then, if any. Returns false if it neither ends nor waits soon. The program
  * cannot continue afterwards, but another call has the same result. */

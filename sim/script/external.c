@@ -62,7 +62,8 @@ typedef struct state {
     uint32_t remark_kind;      /* the most important one that it has written */
     uint32_t is_ready;         /* it has answered init; until then, requests wait */
     uint32_t needs_topology;   /* it broadcasts, and has not got the topology yet */
-    uint32_t sleeps;           /* it waits for a time, too, not only for the next line */
+    uint16_t sleeps;           /* it waits for a time, too, not only for the next line */
+    uint16_t is_busy;          /* it is in a busy wait */
     char remark[124];          /* the first one of this kind */
 } state;
 
@@ -161,6 +162,7 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     lines[a.size] = '\0';
     *has_failed = a.failed;
     ((state *)self->state)->sleeps = a.wake != INT64_MAX;
+    ((state *)self->state)->is_busy = a.is_busy;
     if (a.failed || a.wake == INT64_MAX) {
         dasim_disarm(self, TIMER_WAKE);
     } else {
@@ -771,6 +773,18 @@ char *external_ignored_answer(const scenario *s, const world *w)
     return NULL;
 }
 
+static char *find_busy_wait(const scenario *s, const world *w)
+{
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        if (((const state *)world_state(w, node, find_component(s)))->is_busy) {
+            return g_strdup_printf("the program of node %" PRIu32 " is in a busy wait: it reads "
+                                   "the clock again and again",
+                                   node);
+        }
+    }
+    return NULL;
+}
+
 char *external_missing_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
@@ -793,7 +807,7 @@ char *external_missing_answer(const scenario *s, const world *w)
             }
         }
     }
-    return NULL;
+    return find_busy_wait(s, w);
 }
 
 char *external_buffered_line(const scenario *s, const world *w)

@@ -33,7 +33,9 @@ typedef struct external_request {
 } external_request;
 
 typedef struct external_answer {
-    uint32_t failed, size; /* failed: the reason follows the last line of the text */
+    uint16_t failed;  /* the reason follows the last line of the text */
+    uint16_t is_busy; /* the program is in a busy wait */
+    uint32_t size;
     int64_t wake; /* the time at which the program wants to continue; INT64_MAX: it waits for a
                    * line */
 } external_answer;
@@ -66,7 +68,7 @@ bool external_has_remarks(const scenario *s, const world *w);
 /* These return words, to be freed, or NULL: about the first warning that dasim has added to the
  * standard error of a program, or else the first error there that a program has survived; about
  * the first client that waits, although an answer was ignored; about the first request that a
- * program has answered only with errors, or that waits for init. */
+ * program has answered only with errors, or that waits for init, or else the first busy wait. */
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
 char *external_missing_answer(const scenario *s, const world *w);
