@@ -18,6 +18,7 @@ typedef struct program program;
 
 #define PROGRAM_NEVER INT64_MAX
 #define PROGRAM_REMARK '\1' /* before each line that it writes to its standard error */
+#define PROGRAM_ERROR '\2'  /* instead, before the last error with a stack trace among them */
 
 /* Returns NULL and the reason in `reply` if the program cannot be started. `now`: ns on the clock
  * of its node. `seed` is less than 2^30. It runs with the first program_continue(). */
@@ -32,6 +33,9 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
  * clock, which only dates show; `now` and *wake are without them. */
 bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,
                       GString *reply, int64_t *wake);
+
+/* Does a thread wait only because it has looked at the clock so often? */
+bool program_is_busy(const program *p);
 
 /* After the run: ends the input of the program, so that it empties its buffers. Appends the first
  * line that it writes then, if any. Returns false if it neither ends nor waits soon. The program
