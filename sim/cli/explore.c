@@ -18,7 +18,8 @@ static const option options[] = {
     {"faults", "LIST",
      "let these happen at any moment: \"loss 2, duplicate 1, crash 1, pause 1\"; "
      "\"crash 1 of 1 2\": only nodes 1 and 2 can crash; \"pause 1 for 20ms\": at most so long; "
-     "crashed nodes stay down, except with \"restart 1\""},
+     "crashed nodes stay down, except with \"restart 1\", which keeps or loses all unsynced "
+     "writes; no write is torn, and no sync fails"},
     {"anonymous", NULL, "let no message say who has sent it; implies --untimed without --timed"},
     {"bound", "FIELD=N", "leave out states in which a field of a node exceeds N; may be repeated"},
     {"entries", "N", "entries of each client (default: those of the scenario)"},
