@@ -234,7 +234,8 @@ static const struct {
 
 static void part_read(const reader *chaos, size_t i, const fault_plan *model, fault_handle *h)
 {
-    const char *const keys[] = {"every", parts[i].time, NULL};
+    const char *const keys[] = {"every", parts[i].time,
+                                parts[i].kind == ACTION_CRASH ? "stable" : NULL, NULL};
     char example[80];
     location p, at;
     lua_State *L = chaos->L;
@@ -250,6 +251,10 @@ static void part_read(const reader *chaos, size_t i, const fault_plan *model, fa
     period_take(L, -1, &at, &plan->fault);
     reader_need(&part, parts[i].time, example, &at);
     plan->action.action.lasts = take_quantity(L, -1, &at, DIMENSION_DURATION, 1, INT64_MAX);
+    if (reader_get(&part, "stable", &at)) {
+        plan->action.action.lose_stable = (stable_loss)take_choice(L, -1, &at, stable_loss_names);
+        lua_pop(L, 1);
+    }
     lua_pop(L, 3);
     plan->action.name = parts[i].key;
     plan->action.line = part.line;
