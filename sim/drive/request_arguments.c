@@ -32,16 +32,37 @@ static void draw_register_request(const request_service *service, world *w, uint
 
 /* The keys change with time, so that no list becomes long. */
 static void draw_transaction(world *w, uint32_t node, uint64_t turn, request_memory *m,
-                             number_list *list)
+                             bool only_reads, next_request *r)
 {
     enum { KEYS = 4, TURNS = 8 /* until a key is replaced */ };
+    number_list *list = &r->argument.list;
     uint64_t bits = world_choose(w, PURPOSE_VALUE, node, turn, 0);
     for (uint64_t left = bits % (NUMBERS_MAX / 2) + 1; left > 0; left--) {
         bits /= NUMBERS_MAX;
-        list->values[list->count++] = (int64_t)(turn / TURNS + bits / 2 % KEYS);
-        list->values[list->count++] =
-            bits % 2 ? (int64_t)(++m->changes * world_nodes(w) + node) : 0;
+        int64_t key = (int64_t)(turn / TURNS + bits / 2 % KEYS);
+        bool appends = bits % 2 && !only_reads;
+        list->values[list->count++] = key;
+        list->values[list->count++] = appends ? (int64_t)(++m->changes * world_nodes(w) + node) : 0;
+        r->keys = appends && key >= r->keys ? key + 1 : r->keys;
     }
+}
+
+static bool reads_by_transaction(const request_service *service)
+{
+    return service->read == service->change;
+}
+
+/* A transaction has at least one operation. */
+static next_request read_next_lists(const request_service *service, int64_t keys, request_memory *m)
+{
+    next_request r = {.op = service->read, .size = service->size};
+    number_list *list = &r.argument.list;
+    do {
+        list->values[list->count] = m->next_key++;
+        list->count += 2;
+    } while (list->count < NUMBERS_MAX && m->next_key < keys);
+    m->has_lists_left = m->next_key < keys;
+    return r;
 }
 
 static bool draw_is_read(const request_service *service, const requests_config *config, world *w,
@@ -69,6 +90,7 @@ static next_request offsets(uint32_t op, const request_memory *m, int64_t before
 void request_rewind(request_memory *m)
 {
     memset(m->next, 0, sizeof m->next);
+    m->next_key = 0;
     m->knows_next = true;
     m->has_news = false;
 }
@@ -102,8 +124,11 @@ void request_learn(const request_service *service, const world *w, uint32_t op, 
 
 /* ---------------------------------------------------------------------------------- all kinds */
 
-next_request request_last(const request_service *service, const request_memory *m)
+next_request request_last(const request_service *service, int64_t keys, request_memory *m)
 {
+    if (reads_by_transaction(service)) {
+        return read_next_lists(service, keys, m);
+    }
     return service->committed > 0 ? offsets(service->read, m, 0)
                                   : (next_request){.op = service->read};
 }
@@ -118,13 +143,14 @@ next_request request_draw(const request_service *service, const requests_config 
     if (service->committed > 0 && m->has_news) {
         return offsets(service->commit, m, 1);
     }
-    if (draw_is_read(service, config, w, node, turn)) {
-        return request_last(service, m);
+    bool is_read = draw_is_read(service, config, w, node, turn);
+    if (is_read && !reads_by_transaction(service)) {
+        return request_last(service, 0, m);
     }
     if (strcmp(service->name, "WRITE") == 0) {
         draw_register_request(service, w, node, turn, &r);
     } else if (strcmp(service->name, "TXN") == 0) {
-        draw_transaction(w, node, turn, m, &r.argument.list);
+        draw_transaction(w, node, turn, m, is_read, &r);
     } else if (strcmp(service->name, "SEND") == 0) {
         int64_t stream = (int64_t)world_choose(w, PURPOSE_VALUE, node, turn, STREAMS);
         r.argument.message =

@@ -16,15 +16,18 @@ enum { PURPOSE_START = PURPOSE_DRIVER + 12, PURPOSE_THINK, PURPOSE_READ, PURPOSE
 
 /* Part of the state of the driver. All is 0 at the start of the run. */
 typedef struct request_memory {
-    uint64_t changes;      /* values that the client has used */
-    int64_t next[STREAMS]; /* offset of the next message to poll */
-    uint32_t knows_next;   /* 0: it asks for the committed offsets first */
-    uint32_t has_news;     /* its last poll has returned messages */
+    uint64_t changes;        /* values that the client has used */
+    int64_t next[STREAMS];   /* offset of the next message to poll */
+    uint32_t knows_next;     /* 0: it asks for the committed offsets first */
+    uint32_t has_news;       /* its last poll has returned messages */
+    uint32_t next_key;       /* of the next list to read at the end */
+    uint32_t has_lists_left; /* its last transaction has not read the last list */
 } request_memory;
 
 typedef struct next_request {
     uint32_t op;
-    size_t size; /* of the argument */
+    size_t size;  /* of the argument */
+    int64_t keys; /* TXN: the lists to which it appends have lower keys */
     union {
         int64_t value;
         value_pair pair;
@@ -36,13 +39,13 @@ typedef struct next_request {
 /* `turn`: a different number for each request of the client. */
 next_request request_draw(const request_service *service, const requests_config *config, world *w,
                           uint32_t node, uint64_t turn, request_memory *memory);
-/* The READ or POLL at the end. */
-next_request request_last(const request_service *service, const request_memory *memory);
+/* The READ, POLL or TXN at the end. Transactions read the lists from 0 to `keys` - 1. */
+next_request request_last(const request_service *service, int64_t keys, request_memory *memory);
 
 /* The answer to the request `op`. */
 void request_learn(const request_service *service, const world *w, uint32_t op, uint32_t indication,
                    const void *argument, size_t size, request_memory *memory);
-/* The client polls all messages again. */
+/* The client polls all messages again, or reads all lists. */
 void request_rewind(request_memory *memory);
 
 #endif

@@ -31,6 +31,7 @@ typedef struct clients_state {
     int64_t ended_at;     /* the time of this record */
     int64_t reads_at;     /* last reads are postponed until then */
     int64_t deadline;     /* see request_clients_set_deadline(); 0: none */
+    int64_t keys;         /* TXN: the lists to which clients have appended have lower keys */
     client clients[];     /* by node */
 } clients_state;
 
@@ -113,6 +114,9 @@ static bool find_service(const dasim_algorithm *a, request_service *found)
         return found->read > 0 && found->commit > 0 && found->committed > 0;
     }
     found->read = find_request(a, "READ", 0);
+    if (found->read == 0 && strcmp(found->name, "TXN") == 0) {
+        found->read = found->change;
+    }
     found->cas = find_request(a, cas.name, cas.size);
     return true;
 }
@@ -182,7 +186,9 @@ char *request_service_flaw(const world_config *config, bool needs_read)
     char *flaw = NULL;
     if (request_service_find(config, &found)) {
         const dasim_algorithm *a = config->stack[found.component].algorithm;
-        flaw = needs_read && found.read == 0 ? flaw_of(a, &plain_read, false) : NULL;
+        flaw = needs_read && find_request(a, "READ", 0) == 0 && found.committed == 0
+                   ? flaw_of(a, &plain_read, false)
+                   : NULL;
         return !flaw && strcmp(found.name, "WRITE") == 0 ? flaw_of(a, &cas, false) : flaw;
     }
     for (uint32_t i = config->stack_size; i-- > 0 && !flaw;) {
@@ -296,10 +302,12 @@ static void prepare_last_read(request_clients *self, world *w, uint32_t node)
 
 static void send(request_clients *self, world *w, uint32_t node)
 {
-    client *c = &state_of(self, w)->clients[node];
+    clients_state *s = state_of(self, w);
+    client *c = &s->clients[node];
     const next_request r =
-        c->is_last ? request_last(&self->service, &c->memory)
+        c->is_last ? request_last(&self->service, s->keys, &c->memory)
                    : request_draw(&self->service, &self->config, w, node, c->turns, &c->memory);
+    s->keys = MAX(s->keys, r.keys);
     c->op = r.op;
     c->phase = PHASE_WAITING;
     c->is_repeated = false;
@@ -357,7 +365,10 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     request_learn(&self->service, w, c->op, op, arg, size, &c->memory);
     c->done++;
     s->counts.unfinished -= !had_finished && has_finished(self, c);
-    if (c->is_last && c->memory.has_news) { /* there can be more messages */
+    if (c->is_last && c->memory.has_lists_left) {
+        c->phase = PHASE_THINKING;
+        load_wake(&self->load, w, node, 0, ++c->turns);
+    } else if (c->is_last && c->memory.has_news) { /* there can be more messages */
         think(self, w, node, 0);
     } else if (c->is_last) {
         rest(self, w, node);

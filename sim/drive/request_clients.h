@@ -5,7 +5,8 @@
  * READ and CAS. The values are different, except those of ADD, WRITE and CAS.
  *
  * At the end, when no client sends such requests and all faults have stopped, each client waits and
- * then reads once more: properties judge what it reads (check/final_reads.c).
+ * then reads once more: properties judge what it reads (check/final_reads.c). With TXN, it reads
+ * all lists, in as many transactions as that needs.
  */
 #ifndef DASIM_DRIVE_REQUEST_CLIENTS_H
 #define DASIM_DRIVE_REQUEST_CLIENTS_H
@@ -51,9 +52,10 @@ typedef struct requests_config {
 /* The component that has such requests, and their numbers. */
 typedef struct request_service {
     uint32_t component, change, read, cas; /* read, cas: 0 if there is none */
-    uint32_t commit, committed;            /* of streams, whose `read` is POLL; otherwise 0 */
-    const char *name;                      /* of `change` */
-    size_t size;                           /* of its argument */
+    /* TXN without READ: `read` is `change`, with a transaction that only reads. */
+    uint32_t commit, committed; /* of streams, whose `read` is POLL; otherwise 0 */
+    const char *name;           /* of `change` */
+    size_t size;                /* of its argument */
 } request_service;
 
 /* One bit for each of the highest components that have such requests. */

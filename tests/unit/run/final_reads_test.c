@@ -274,3 +274,50 @@ Test (final_reads, are_not_those_after_which_a_node_stops_or_gets_another_reques
     expect_early_read("request(0, 'ADD')", VERDICT_INCONCLUSIVE, "each node that has read");
     expect_early_read("request(0, 'READ')", VERDICT_INCONCLUSIVE, "each node that has read");
 }
+
+/* The only node has a database that never syncs after its boot. With `lost_key`, this list is empty
+ * after 1 s. */
+static void expect_transactions(int lost_key, const char *clients, const char *faults,
+                                verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'db', "
+        "  promises = { 'strictly_serializable' }, requests = { TXN = { values = list(8, 0) } },\n"
+        "  indications = { TXN_OK = { values = list(200, 0) } }, answers = { TXN = 'TXN_OK' },\n"
+        "  stable = { log = list(300, { key = 0, value = 0 }) }, state = { lost = -1 },\n"
+        "  on_boot = function(me) me:sync() me:arm('t', '1s') end,\n"
+        "  on_timer = { t = function(me) me.lost = %d end },\n"
+        "  on_request = { TXN = function(me, m) local out = {}\n"
+        "    for i = 1, #m.values, 2 do local key, value = m.values[i], m.values[i + 1]\n"
+        "      if value ~= 0 then me.log:add { key = key, value = value } else\n"
+        "        local length = #out + 1 out[length] = 0\n"
+        "        for _, e in ipairs(me.log) do\n"
+        "          if e.key == key and key ~= me.lost then out[#out + 1] = e.value end end\n"
+        "        out[length] = #out - length end end\n"
+        "    me:indicate('TXN_OK', { values = out }) end } }\n"
+        "return scenario { nodes = 1, run = a {}, duration = '100ms', faults = { %s },\n"
+        "  workload = request_clients { think = '1ms', %s } }",
+        lost_key, faults, clients);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "strictly_serializable")->finding;
+    cr_expect_eq(f->verdict, expected, "%d, %s, %s: %s", lost_key, clients, faults, f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (final_reads, of_transactions_read_all_lists) {
+    expect_transactions(-1, "", "", VERDICT_HOLDS);
+    expect_transactions(2, "", "", VERDICT_VIOLATED);
+    expect_transactions(12, "", "", VERDICT_VIOLATED);
+}
+
+Test (final_reads, miss_nothing_if_all_transactions_only_read) {
+    expect_transactions(2, "reads = '100%'", "", VERDICT_HOLDS);
+}
+
+#define CHAOS_CRASH(stable) "chaos { crash = { every = '60ms', down = '1ms', " stable " } }"
+
+Test (final_reads, miss_what_a_crash_of_chaos_has_lost) {
+    expect_transactions(-1, "", CHAOS_CRASH(""), VERDICT_HOLDS);
+    expect_transactions(-1, "", CHAOS_CRASH("stable = 'unsynced lost'"), VERDICT_VIOLATED);
+}
