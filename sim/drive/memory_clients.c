@@ -85,7 +85,8 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
         access.value = memory_clients_value(node, ++c->writes);
     }
     bool accepted = self->component < STACK_MAX &&
-                    world_request(w, node, self->component, c->op, &access, sizeof access);
+                    world_client_request(w, node, self->component, c->op, &access, sizeof access,
+                                         world_alarm_time(w));
     c->phase = accepted ? PHASE_WAITING : PHASE_RESTING;
     s->counts.busy += accepted;
 }

@@ -109,6 +109,7 @@ void process_answer(const processes *self, world *w, uint32_t id, uint64_t value
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
     p->value = value;
+    p->wanted_at = world_now(w); /* an overdue alarm of its timeout can let it continue */
     process_take_answer(self, w, id, &value, sizeof value);
     if (!p->is_idle) {
         process_has_changed(self, w, id);
@@ -147,6 +148,7 @@ static void sleep_for(const processes *self, world *w, uint32_t id, const distri
 static void request(const processes *self, world *w, uint32_t id, const operation *o)
 {
     uint32_t node = process_node(self, process_state_of(self, w), id);
+    int64_t wanted_at = process_state_of(self, w)->processes[id].wanted_at;
     dasim_access access = {o->object, id, o->value};
     switch (o->kind) {
     case OPERATION_LOCK:
@@ -154,10 +156,10 @@ static void request(const processes *self, world *w, uint32_t id, const operatio
         break;
     case OPERATION_READ:
         access.value = 0;
-        world_request(w, node, self->memory, DASIM_READ, &access, sizeof access);
+        world_client_request(w, node, self->memory, DASIM_READ, &access, sizeof access, wanted_at);
         break;
     case OPERATION_WRITE:
-        world_request(w, node, self->memory, DASIM_WRITE, &access, sizeof access);
+        world_client_request(w, node, self->memory, DASIM_WRITE, &access, sizeof access, wanted_at);
         break;
     case OPERATION_ASK:
         process_ask(self, w, id);
@@ -207,6 +209,7 @@ static void begin_step(const processes *self, world *w, uint32_t id, const opera
     p->object = o->object;
     p->call = o->call;
     p->since = p->attempted = world_now(w);
+    p->wanted_at = MAX(p->wanted_at, world_alarm_time(w));
     p->is_woken = false;
     p->until = o->timeout >= 0 ? p->since + MIN(o->timeout, INT64_MAX - p->since) : -1;
     p->asked = world_records(w);

@@ -256,9 +256,6 @@ uint32_t processes_busy(const processes *p, const world *w);
 /* Has a process stopped waiting for the answer to an access or to p:ask(), because of a timeout or
  * a kill? The answer can still come when all processes have ended. */
 bool processes_have_left_request(const processes *p, const world *w);
-/* Has a p:ask() been sent late, because other processes of its node had made the same request? No
- * record shows this wait. */
-bool processes_have_queued(const processes *p);
 /* Does a process stand still only because the workload has ended? */
 bool processes_have_stopped(const processes *p, const world *w);
 /* Does it hold a resource, and wait for something that another process can cause, or stand still

@@ -36,7 +36,8 @@ static void send(const processes *self, world *w, uint32_t id)
     const process *p = &s->processes[id];
     size_t size;
     const void *argument = self->config.argument(self->config.context, id, &size);
-    world_request(w, process_node(self, s, id), p->object, p->call, argument, size);
+    world_client_request(w, process_node(self, s, id), p->object, p->call, argument, size,
+                         p->wanted_at);
 }
 
 void process_ask(const processes *self, world *w, uint32_t id)
@@ -45,6 +46,7 @@ void process_ask(const processes *self, world *w, uint32_t id)
     process *p = &s->processes[id];
     const dasim_algorithm *a = world_config_of(w)->stack[p->object].algorithm;
     if (operation_answers(a, p->call) == 0) {
+        p->wanted_at = world_now(w); /* it has no response time */
         send(self, w, id);
         process_answer(self, w, id, 0);
         return;
@@ -70,14 +72,8 @@ void process_stop_asking(const processes *self, world *w, uint32_t id)
     const process_state *s = process_state_of(self, w);
     queue rest = queue_of(self, s, id);
     if (rest.first != NOBODY && s->processes[id].value < s->processes[rest.first].value) {
-        *self->has_queued = true;
         send(self, w, rest.first);
     }
-}
-
-bool processes_have_queued(const processes *self)
-{
-    return *self->has_queued;
 }
 
 /* The process whose request this indication completes; NOBODY: there is none. */

@@ -308,7 +308,6 @@ processes *processes_new(world *w, const processes_config *config)
     self->config = *config;
     self->count = config->count + config->children;
     self->request = g_byte_array_new();
-    self->has_queued = g_new0(bool, 1);
     self->channels = find_channels(w);
     for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
         self->known_channels[i] = meetings_find_channel(world_config_of(w)->stack[i].algorithm);
@@ -345,7 +344,6 @@ void processes_free(processes *self)
         g_free(self->order);
         g_free(self->index);
         g_byte_array_free(self->request, TRUE);
-        g_free(self->has_queued);
         g_free(self);
     }
 }

@@ -111,6 +111,7 @@ typedef struct process {
     uint64_t draws;    /* n of its random draws */
     uint64_t value;    /* READY: the answer; WAITING with an ASK: its place in the queue */
     int64_t since;     /* of the operation that blocks, or of the end of the process */
+    int64_t wanted_at; /* `since`, less the time for which it had to wait for its node */
     int64_t attempted; /* `since`, or when it last attempted its call after it was woken */
     int64_t deferred;  /* 1 + the last time at which it waited for an overdue timer; 0: never */
     int64_t until;     /* WAITING: the end of the timeout; -1: none. SLEEPING: when it ends */
@@ -187,7 +188,6 @@ struct processes {
     uint32_t count;                   /* with the slots for children */
     uint32_t channels;                /* bit by component */
     GByteArray *request;              /* buffer for a call with its text */
-    bool *has_queued;                 /* see processes_have_queued(); no state of the world */
     int64_t patience;                 /* see process_repeat.c */
     uint32_t mutex, memory, election; /* components; STACK_MAX: there is none */
     const struct known_channel *known_channels[STACK_MAX]; /* by component; NULL: not known */

@@ -86,7 +86,8 @@ static void begin_step(const programs *self, world *w, uint32_t index)
     dasim_access access = {.object = step->object, .value = step->value};
     uint32_t op = step->kind == STEP_WRITE ? DASIM_WRITE : DASIM_READ;
     if (self->component < STACK_MAX &&
-        world_request(w, list->node, self->component, op, &access, sizeof access)) {
+        world_client_request(w, list->node, self->component, op, &access, sizeof access,
+                             world_alarm_time(w))) {
         p->phase = PHASE_BUSY;
         counts->busy++;
     } else {

@@ -311,8 +311,8 @@ static void send(request_clients *self, world *w, uint32_t node)
     c->op = r.op;
     c->phase = PHASE_WAITING;
     c->is_repeated = false;
-    if (!world_request(w, node, self->service.component, r.op, r.size > 0 ? &r.argument : NULL,
-                       r.size)) {
+    if (!world_client_request(w, node, self->service.component, r.op,
+                              r.size > 0 ? &r.argument : NULL, r.size, world_alarm_time(w))) {
         rest(self, w, node);
     } else if (self->config.timeout > 0) {
         load_wake(&self->load, w, node, self->config.timeout, c->turns);

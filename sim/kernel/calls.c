@@ -260,6 +260,25 @@ void world_planned_request(world *w, uint32_t node, uint32_t component, uint32_t
     }
 }
 
+bool world_client_request(world *w, uint32_t node, uint32_t component, uint32_t op, const void *arg,
+                          size_t size, int64_t wanted_at)
+{
+    enum { MS = 1000000 };
+    const int64_t waited = w->g.now - wanted_at;
+    const bool is_accepted = world_request(w, node, component, op, arg, size);
+    if (is_accepted && waited > 0) {
+        char text[80]; /* see record_waited() */
+        int length = snprintf(text, sizeof text,
+                              "a request has waited at its node for %" PRId64 ".%06" PRId64 " ms",
+                              waited / MS, waited % MS);
+        const uint32_t last = w->call_count - 1;
+        const uint64_t note = emit(w, RECORD_NOTE, component, node, NOBODY, NOBODY, w->cause, text,
+                                   (uint32_t)length, REASON_WAITED);
+        call_at(w, last)->cause = note;
+    }
+    return is_accepted;
+}
+
 void world_note(world *w, uint32_t node, uint32_t client, const char *text, size_t size)
 {
     ALWAYS(node < w->node_count && size <= ARGUMENT_MAX);
@@ -308,6 +327,11 @@ static uint32_t add_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t 
 void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data)
 {
     add_alarm(w, driver_index, at, node, data);
+}
+
+int64_t world_alarm_time(const world *w)
+{
+    return w->g.now - w->alarm_delay;
 }
 
 void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint32_t component,

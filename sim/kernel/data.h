@@ -95,7 +95,8 @@ typedef struct node_clock {
 typedef enum event_kind {
     EVENT_MESSAGE,  /* node <- peer; type; body */
     EVENT_TIMER,    /* type: timer; component; generation */
-    EVENT_ALARM,    /* component: driver; body: data; generation: incarnation, if a node */
+    EVENT_ALARM,    /* component: driver; body: data, or a waiting_alarm; generation: incarnation,
+                     * if a node */
     EVENT_WAKE,     /* the node continues with waiting events; generation: incarnation */
     EVENT_WANDER,   /* the node's drift changes */
     EVENT_SYNC,     /* the node's clock is synchronised */
@@ -129,6 +130,12 @@ typedef struct event {
 } event;
 
 _Static_assert(sizeof(event) == 32, "bodies are aligned to 16");
+
+/* The body of an alarm that waits at its node. */
+typedef struct waiting_alarm {
+    uint64_t data;
+    int64_t since;
+} waiting_alarm;
 
 enum { EVENT_CORRUPTED = 0x80, EVENT_CHANGED = 0x40, EVENT_FLAGS = 0xC0 }; /* in `kind` */
 
@@ -455,6 +462,7 @@ struct world {
 
     waiting_call *calls; /* ring buffer; empty between events */
     uint32_t call_first, call_count, call_capacity;
+    int64_t alarm_delay; /* how long the alarm that is being handled has waited; otherwise 0 */
     post *posts;
     uint32_t posts_done, post_count, post_capacity;
 

@@ -77,10 +77,13 @@ static void handle_alarm(world *w, uint32_t slot)
 {
     event e;
     uint64_t data;
-    memcpy(&data, event_take(w, slot, &e), sizeof data);
+    const waiting_alarm *body = event_take(w, slot, &e);
+    memcpy(&data, body, sizeof data);
     w->cause = e.cause;
+    w->alarm_delay = e.size == sizeof *body ? w->g.now - body->since : 0;
     driver *d = &w->drivers[e.component];
     d->on_alarm(d->self, w, e.node, data);
+    w->alarm_delay = 0;
 }
 
 static void handle_event(world *w, core *c, uint32_t slot)
@@ -219,6 +222,8 @@ static void alarm(world *w, uint32_t slot)
         if (e->asked > 0) {
             note_waiting_request(w, c, slot);
         }
+        event_at(w, slot)->size = sizeof(waiting_alarm); /* each slot has room for it */
+        ((waiting_alarm *)event_body(w, slot))->since = w->g.now;
         c->flags |= CORE_ALARMS;
         wait_add(w, c, node, slot); /* after the events that already wait */
     } else {

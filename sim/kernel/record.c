@@ -27,3 +27,13 @@ const char *record_reason_name(record_reason reason)
 {
     return (unsigned)reason < REASON_KINDS ? reason_names[reason] : "?";
 }
+
+int64_t record_waited(const record *note)
+{
+    const char *text = note->body;
+    uint64_t time = 0;
+    for (uint32_t i = 0; text && i < note->size; i++) {
+        time = text[i] >= '0' && text[i] <= '9' ? time * 10 + (uint64_t)(text[i] - '0') : time;
+    }
+    return time <= (uint64_t)note->at ? (int64_t)time : 0; /* a trace can contain any text */
+}

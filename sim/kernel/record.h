@@ -77,7 +77,8 @@ typedef enum record_kind {
            "mend") /* LINKS only: the cut of all links ends; other faults remain */                \
     REASON(REASON_WAITS, 16, "waits")     /* NOTE: the REQUEST that it causes waits from now on */ \
     REASON(REASON_PLANNED, 17, "planned") /* REQUEST with a cause: no client waits for it */       \
-    REASON(REASON_STILL_CUT, 18, "still_cut") /* LINKS only: the next mend leaves them out */
+    REASON(REASON_STILL_CUT, 18, "still_cut") /* LINKS only: the next mend leaves them out */      \
+    REASON(REASON_WAITED, 19, "waited") /* NOTE: the REQUEST that it causes is late; see below */
 
 #define REASON_CONSTANT(constant, number, name) constant = (number),
 typedef enum record_reason { RECORD_REASONS(REASON_CONSTANT) REASON_KINDS } record_reason;
@@ -194,6 +195,10 @@ typedef struct record {
 /* The text of the RECORD_NOTE about a fault of a disk begins with this. Its `component` is 0. */
 #define DISK_NOTE "the disk "
 #define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
+
+/* How long the request after a note with REASON_WAITED has waited at its node. The digits of the
+ * text are this time in ns. */
+int64_t record_waited(const record *note);
 
 static inline bool record_has_hop(const record *r)
 {

@@ -524,6 +524,10 @@ bool world_request(world *w, uint32_t node, uint32_t component, uint32_t op, con
  * it has no cause, or REASON_PLANNED. */
 void world_planned_request(world *w, uint32_t node, uint32_t component, uint32_t op,
                            const void *arg, size_t size);
+/* world_request() for a client that has wanted to make the request since time `wanted_at`. If that
+ * is earlier than now, a note with REASON_WAITED becomes its cause, and metrics count the wait. */
+bool world_client_request(world *w, uint32_t node, uint32_t component, uint32_t op, const void *arg,
+                          size_t size, int64_t wanted_at);
 
 /* Emit a RECORD_NOTE, RECORD_CLIENT or RECORD_PROCESS. Not from on_record. */
 void world_note(world *w, uint32_t node, uint32_t client, const char *text, size_t size);
@@ -539,6 +543,9 @@ void world_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uin
  * the node is paused or busy, a note with REASON_WAITS and this component becomes its cause. */
 void world_request_alarm(world *w, uint32_t driver_index, uint32_t node, uint32_t component,
                          uint64_t data);
+/* In on_alarm(): the time for which the alarm was set; it is earlier than now if the alarm has
+ * waited at its node. Elsewhere: now. */
+int64_t world_alarm_time(const world *w);
 /* Up to so many alarms have become stale, or do so in this event; they must not prolong the run.
  * At a crash, the kernel itself counts one, for a client of the workload. */
 void world_count_stale(world *w, uint32_t alarms);

@@ -293,7 +293,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      COUNT, LESS, .line = LINE_IF_NOT_ZERO, .read = not_agreed},
     {"response_ns", "response time",
      "from a request to the indication that answers it, if the algorithm declares `answers`; "
-     "without the time in which a p:ask() waits behind other processes of its node",
+     "with the time in which the request waits at its node",
      DURATION, LESS, .read = response},
     {"unanswered", "unanswered requests",
      "requests that have no answer at the end of the run; the response time counts only answers",

@@ -1,5 +1,8 @@
 /* A request() at a paused or busy node reaches its component when the node continues, but its time
- * begins earlier: with a note (REASON_WAITS), which is the cause of the REQUEST. */
+ * begins earlier: with a note (REASON_WAITS), which is the cause of the REQUEST.
+ *
+ * Other clients stop with their node. If that has delayed a request, a note (REASON_WAITED) says so
+ * afterwards. Only metrics use it: for properties, such a request begins with its REQUEST. */
 #ifndef DASIM_OBSERVE_PAUSED_REQUESTS_H
 #define DASIM_OBSERVE_PAUSED_REQUESTS_H
 
@@ -13,6 +16,8 @@ static inline int64_t paused_requests_record(map *paused, const record *r)
     int64_t since = r->at;
     if (r->kind == RECORD_NOTE && r->reason == REASON_WAITS) {
         map_put(paused, r->number, r->at);
+    } else if (r->kind == RECORD_NOTE && r->reason == REASON_WAITED) {
+        map_put(paused, r->number, r->at - record_waited(r));
     } else if (r->kind == RECORD_REQUEST && map_count(paused) > 0) {
         map_take(paused, r->cause, &since);
     }

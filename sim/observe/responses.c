@@ -21,7 +21,7 @@ struct responses {
     int64_t guessed_at; /* the last answer whose request is a guess; -1: none */
     pairing *pairing;
     old_answers old;
-    map waiting;    /* number of a note with REASON_WAITS -> its time, until its REQUEST follows */
+    map waiting;    /* see paused_requests_record() */
     map unanswered; /* number of a request -> its time */
 };
 

@@ -1,7 +1,7 @@
 /*
  * The response time of a service: from a request to the indication that answers it (`answers` in
  * the declaration of the algorithm), on the same node, from records alone. If the request has
- * waited at a paused or busy node, it begins with the note that says so (REASON_WAITS).
+ * waited at a paused or busy node, the wait counts, too: see paused_requests.h.
  *
  * pairing.h says which request an answer belongs to.
  */

@@ -809,17 +809,6 @@ static void put_guessed_pairs(page *p, const run_result *r)
     }
 }
 
-static void put_queued_requests(page *p, const run_result *r)
-{
-    const processes *all = r->session->processes;
-    if (all && processes_have_queued(all) && r->metrics &&
-        histogram_sum(r->metrics->response) > 0) {
-        put_remark(p, "queued_requests", "left out",
-                   g_strdup("the response time does not include the time in which a p:ask() waits "
-                            "behind other processes of its node; p:now() can measure it"));
-    }
-}
-
 /* Names the latest ones before the violation. If there is none, a wait can still last because of
  * the first one after its beginning. */
 static void put_suspicions(page *p, const scenario *s, const run_result *r, uint32_t component)
@@ -1221,7 +1210,6 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_unhandled_indication(p, s, r);
     put_wrong_request(p, s, r);
     put_guessed_pairs(p, r);
-    put_queued_requests(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->world.stack[i].algorithm;
         bool is_explained = false;

@@ -248,15 +248,63 @@ Test (times, the_recovery_of_an_own_service_has_no_value) {
     run_has(OWN_SERVICE("NO", ONE_ASKS ", faults = { at('1ms', crash(0)) }"), "not_recovered", "");
 }
 
-Test (times, a_remark_says_that_the_response_time_leaves_out_a_queue_of_processes) {
-    const char *const texts[] = {OWN_SERVICE("NO",
-                                             "processes = { process(1, asks), "
-                                             "process(1, function(p) p:sleep('1s') asks(p) end) }"),
-                                 OWN_SERVICE("NO",
-                                             "processes = { process(1, asks), process(1, asks) }")};
+static void times_sum_to(const char *text, int64_t ms)
+{
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq((int64_t)histogram_sum(o.result->metrics->response), ms * 1000000, "%s", text);
+    outcome_clear(&o);
+}
+
+/* An answer takes 10 ms. One process ends at 390 ms, the other one at 400 ms. */
+Test (times, the_response_time_includes_the_wait_behind_other_processes) {
+    times_sum_to(OWN_SERVICE("NO", "processes = { process(1, asks), process(1, asks) }"), 790);
+    times_sum_to(OWN_SERVICE("NO", "processes = { process(1, asks), "
+                                   "process(1, function(p) p:sleep('1s') asks(p) end) }"),
+                 400);
+}
+
+/* The node syncs at 1 ms, and answers immediately. */
+#define STORE(clients, fault)                                                                      \
+    "local a = algorithm { name = 'a', provides = 'x', requests = { GENERATE = {} }, "             \
+    "indications = { OK = {} }, answers = { GENERATE = 'OK' }, stable = { n = 0 }, "               \
+    "on_boot = function(me) me:arm('t', '1ms') end, "                                              \
+    "on_timer = { t = function(me) me:sync() end }, "                                              \
+    "on_request = { GENERATE = function(me) me:indicate('OK') end } } "                            \
+    "return scenario { nodes = 1, run = a {}, preempt = false, " clients ", faults = { " fault     \
+    " } }"
+#define SLOW_DISK "at(0, disk(0, { slow = '100ms' }))"
+#define PAUSE "at('1ms', pause(0, { lasts = '100ms' }))"
+#define CLIENT_AT_10 "workload = request_clients { requests = 1, start = '10ms' }"
+#define PROCESS_AT_10(then)                                                                        \
+    "processes = { process(0, function(p) p:sleep('10ms') " then " p:ask('GENERATE') end) }"
+
+Test (times, the_response_time_includes_the_wait_for_the_node) {
+    times_sum_to(STORE(CLIENT_AT_10, SLOW_DISK), 91);
+    times_sum_to(STORE(CLIENT_AT_10, PAUSE), 91);
+    times_sum_to(STORE(CLIENT_AT_10 ", service_time = '5ms'", SLOW_DISK), 96);
+    times_sum_to(STORE(PROCESS_AT_10(""), SLOW_DISK), 91);
+    times_sum_to(STORE(PROCESS_AT_10(""), PAUSE), 91);
+    times_sum_to(STORE(PROCESS_AT_10("p:ask('GENERATE')"), PAUSE), 91);
+    times_sum_to(STORE(PROCESS_AT_10("p:sleep('1s')"), PAUSE), 0);
+}
+
+/* The answer and then the timeout wait for the end of the pause at 101 ms. */
+Test (times, an_overdue_timeout_does_not_count_a_wait_twice) {
+    times_sum_to(OWN_SERVICE("NO", "processes = { process(1, function(p) for i = 1, 2 do "
+                                   "p:ask('CAS', {}, { timeout = '20ms' }) end end) }, "
+                                   "faults = { at('1ms', pause(1, { lasts = '100ms' })) }"),
+                 111);
+}
+
+#define PAUSED_READER(clients)                                                                     \
+    "return scenario { nodes = 1, run = memory.write_invalidate {}, preempt = false, " clients     \
+    ", faults = { " PAUSE " } }"
+
+Test (times, the_time_of_an_access_includes_the_wait_for_the_node) {
+    const char *const texts[] =
+        {PAUSED_READER("workload = memory_clients { accesses = 1, start = '10ms', writes = '0%' }"),
+         PAUSED_READER("processes = { process(0, function(p) p:sleep('10ms') p:read(0) end) }")};
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
-        outcome o = perform(texts[i], 1, NULL);
-        cr_expect_eq(strstr(o.result->remarks, "queued_requests") != NULL, i == 1, "%zu", i);
-        outcome_clear(&o);
+        run_has(texts[i], "read_ns", "91000000");
     }
 }
