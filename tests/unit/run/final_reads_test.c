@@ -277,7 +277,7 @@ Test (final_reads, are_not_those_after_which_a_node_stops_or_gets_another_reques
 
 /* The only node has a database that never syncs after its boot. With `lost_key`, this list is empty
  * after 1 s. */
-static void expect_transactions(int lost_key, const char *clients, const char *faults,
+static void expect_transactions(int lost_key, const char *clients, const char *chaos,
                                 verdict expected)
 {
     char *text = g_strdup_printf(
@@ -297,10 +297,10 @@ static void expect_transactions(int lost_key, const char *clients, const char *f
         "    me:indicate('TXN_OK', { values = out }) end } }\n"
         "return scenario { nodes = 1, run = a {}, duration = '100ms', faults = { %s },\n"
         "  workload = request_clients { think = '1ms', %s } }",
-        lost_key, faults, clients);
+        lost_key, chaos, clients);
     outcome o = perform(text, 1, NULL);
     const finding *f = &verdict_of(&o, "strictly_serializable")->finding;
-    cr_expect_eq(f->verdict, expected, "%d, %s, %s: %s", lost_key, clients, faults, f->reason);
+    cr_expect_eq(f->verdict, expected, "%d, %s, %s: %s", lost_key, clients, chaos, f->reason);
     outcome_clear(&o);
     g_free(text);
 }
