@@ -204,6 +204,19 @@ static char *without(const char *text, const spot *at)
     return replaced(text, begin, rest, "");
 }
 
+/* A comment at the end of its line describes the old value, so it disappears with that value. */
+static char *with_other_value(const char *text, const spot *at, const char *value)
+{
+    size_t size = at->end - at->value, end = at->end + strspn(text + at->end, " \t");
+    end = text[end] == ',' || text[end] == ';' ? end + 1 : at->end;
+    const char *rest = text + end + strspn(text + end, " \t");
+    bool is_same = strlen(value) == size && memcmp(value, text + at->value, size) == 0;
+    bool has_comment = g_str_has_prefix(rest, "--") && rest[2] != '[';
+    const char *next = has_comment && !is_same ? rest + strcspn(rest, "\r\n") : text + end;
+    return g_strdup_printf("%.*s%s%.*s%s", (int)at->value, text, value, (int)(end - at->end),
+                           text + at->end, next);
+}
+
 /* The number of columns before " =" if the line begins with `key =`: keys can be aligned. */
 static int key_width(const char *line)
 {
@@ -240,7 +253,7 @@ char *draft_set(const char *text, const char *path, const char *value)
         return NULL;
     }
     if (at.has_key) {
-        return value ? replaced(text, at.value, at.end, value) : without(text, &at);
+        return value ? with_other_value(text, &at, value) : without(text, &at);
     }
     return value ? with(text, &at, dot ? dot + 1 : path, value) : g_strdup(text);
 }

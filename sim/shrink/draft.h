@@ -24,7 +24,8 @@ int draft_original_line(const char *text, int line, const char *original);
  * name a line that is new or changed. */
 char *draft_original_error(const char *text, const char *error, const char *file,
                            const char *original);
-/* Gives the key another value; `value` is NULL: removes the key. */
+/* Gives the key another value; `value` is NULL: removes the key. A comment that directly
+ * follows the old value disappears with it. */
 char *draft_set(const char *text, const char *path, const char *value);
 /* The same for a number that can come from a parameter or a local variable: then it changes there,
  * because other values of the file can depend on it. NULL if the file computes it. */

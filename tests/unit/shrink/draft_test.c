@@ -43,6 +43,14 @@ Test (draft, a_value_can_be_replaced_added_and_removed) {
     changes(draft_set("scenario {\n  a = 1, b = 2,\n}", "b", NULL), "{\n  a = 1,\n}");
 }
 
+Test (draft, a_comment_disappears_with_the_value_that_it_describes) {
+    changes(draft_set(text, "nodes", "2"), "  nodes    = 2,\n  run");
+    changes(draft_set(text, "nodes", "n"), "  nodes    = n, -- all\n");
+    changes(draft_set("scenario { a = 1 -- one\r\n}", "a", "2"), "{ a = 2\r\n}");
+    changes(draft_set("scenario { a = 1, --[[ b ]] b = 1 }", "a", "2"), "2, --[[ b ]] b = 1 }");
+    changes(draft_set("scenario { a = 1, b = 1, -- b\n}", "a", "2"), "2, b = 1, -- b\n");
+}
+
 Test (draft, a_number_that_comes_from_a_parameter_changes_there) {
     changes(draft_set_number(text, "nodes", 3),
             "local n = param(\"nodes\", 3, \"number of nodes\")\n");
