@@ -107,7 +107,7 @@ static bool append_verdicts(store *s, const analysis *a, GString *out, GError **
                "`dasim show run.dtrace --why RECORD`. The commands repeat these runs only if the "
                "scenario\n"
                "has not changed since the sweep.\n\n"
-               "`dasim shrink` writes a small scenario that fails in the same way. From then on, "
+               "`dasim shrink` writes a small scenario with the same violation. From then on, "
                "this report\ncontains it.\n\n",
                report_append_failures, TEXT_TABLE_MARKDOWN, out, error) &&
            report_append_part(s, a, "\n## Faults\n\n", report_append_chaos, TEXT_TABLE_MARKDOWN,

@@ -256,7 +256,7 @@ bool summary_text(const sweep *s, const sweep_options *options, GString *text, G
                            "\nNot as expected, with the shortest run of each kind. For the causes "
                            "of a record, add\n--trace run.dtrace to the command, then run dasim "
                            "show run.dtrace --why RECORD.\nA second command, if any, finds a small "
-                           "scenario that fails in the same way, or runs it.\n",
+                           "scenario with the same violation, or runs it.\n",
                            report_append_failures, TEXT_TABLE_PLAIN, text, error) &&
         report_append_part(s->store, a, "\nFaults\n", report_append_chaos, TEXT_TABLE_PLAIN, text,
                            error);
