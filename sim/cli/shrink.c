@@ -147,6 +147,14 @@ static int shrink_loaded(const shrink_options *o)
                  "holds",
                  r.unasked);
     }
+    if (r.expected && status == EXIT_AS_EXPECTED) {
+        complain("the run violates %s as expected; the new scenario expects this, too, so "
+                 "dasim run does not report it as a failure",
+                 r.expected);
+    }
+    if (r.change && status == EXIT_AS_EXPECTED) {
+        complain("%s", r.change);
+    }
     if (r.doubt && status == EXIT_AS_EXPECTED) {
         complain("%s", r.doubt);
     }
@@ -154,6 +162,7 @@ static int shrink_loaded(const shrink_options *o)
         complain("stopped after %" PRIu64 " run%s; %s, it can become smaller", r.runs,
                  plural_s(r.runs), cli_signal ? "without the interruption" : "with more --runs");
     }
+    g_free(r.change);
     g_free(r.text);
     return status;
 }
@@ -226,7 +235,10 @@ const command command_shrink = {
         "If a run violates a property, or an assertion fails, this command removes everything "
         "that\n"
         "the failure does not need: faults, clients, entries, nodes. Random faults become faults\n"
-        "at fixed times. The new scenario fails with `dasim run`, without options.\n\n"
+        "at fixed times. With `dasim run`, without options, the new scenario violates the same\n"
+        "property or assertion. If several causes can do that, it can show another one than the\n"
+        "original run. If the original scenario expects this violation, the new one does so, "
+        "too.\n\n"
         "Exit status: 0 the new scenario was written; 1 the run does not fail; 2 wrong usage, or\n"
         "a scenario that cannot be changed; 3 the run is inconclusive; 4 a file cannot be read or\n"
         "written. After SIGINT, the smallest scenario so far is written.",

@@ -26,6 +26,17 @@ static void append_comment(GString *out, const char *words)
     g_free(visible);
 }
 
+/* `words` can be NULL. */
+static void append_warning(GString *out, const char *words)
+{
+    if (words) {
+        char *warning = g_strdup_printf("Warning: %s.", words);
+        append_comment(out, warning);
+        g_string_append(out, "--\n");
+        g_free(warning);
+    }
+}
+
 /* A database of results has the digest of the text alone if its cells read different data files. */
 static void append_digests(GString *words, const shrink_options *o)
 {
@@ -65,7 +76,8 @@ static char *reason_in_new_file(const trial *t)
     return g_string_free(reason, FALSE);
 }
 
-char *comment_on(const shrink_options *o, const trial *t, const char *doubt, const char *text)
+char *comment_on(const shrink_options *o, const trial *t, const shrink_result *result,
+                 const char *text)
 {
     GString *comment = g_string_new(NULL);
     char *reason = reason_in_new_file(t);
@@ -74,12 +86,8 @@ char *comment_on(const shrink_options *o, const trial *t, const char *doubt, con
     char *origin = origin_of(o);
     append_comment(comment, happened);
     g_string_append(comment, "--\n");
-    if (doubt) {
-        char *warning = g_strdup_printf("Warning: %s.", doubt);
-        append_comment(comment, warning);
-        g_string_append(comment, "--\n");
-        g_free(warning);
-    }
+    append_warning(comment, result->doubt);
+    append_warning(comment, result->change);
     append_comment(comment, origin);
     char *all = draft_set_comment(text, comment->str);
     g_string_free(comment, TRUE);

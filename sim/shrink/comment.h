@@ -5,8 +5,9 @@
 #include "shrink/shrink.h"
 #include "shrink/trial.h"
 
-/* Returns the text with this comment instead of its first one. `t` has the failure. `doubt`: see
- * shrink_result. */
-char *comment_on(const shrink_options *o, const trial *t, const char *doubt, const char *text);
+/* Returns the text with this comment instead of its first one. `t` has the failure. `result` has
+ * the warnings. */
+char *comment_on(const shrink_options *o, const trial *t, const shrink_result *result,
+                 const char *text);
 
 #endif

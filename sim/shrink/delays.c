@@ -20,14 +20,20 @@ static bool changes_delays(const planned *p)
            (p->fault.action.quality_mask & delays) != 0;
 }
 
+static guint delay_faults_in(const candidate *c)
+{
+    guint count = 0;
+    for (guint i = 0; i < c->plan->len; i++) {
+        count += changes_delays(&g_array_index(c->plan, planned, i));
+    }
+    return count;
+}
+
 /* Two late messages explain more than a fault that makes all delays random, but less than random
  * delays that the failure hardly needs. Returns how many faults there may be in the end. */
 static guint faults_max(const candidate *before)
 {
-    guint random = 0;
-    for (guint i = 0; i < before->plan->len; i++) {
-        random += changes_delays(&g_array_index(before->plan, planned, i));
-    }
+    guint random = delay_faults_in(before);
     return before->plan->len - random + 2 * MAX(random, 1);
 }
 
@@ -35,10 +41,7 @@ static bool has_random_delays(const candidate *c)
 {
     char *latency = draft_value(c->text, "links.latency");
     char *reorder = draft_value(c->text, "links.reorder");
-    bool has = reorder || (latency && strchr(latency, '('));
-    for (guint i = 0; i < c->plan->len; i++) {
-        has |= changes_delays(&g_array_index(c->plan, planned, i));
-    }
+    bool has = reorder || (latency && strchr(latency, '(')) || delay_faults_in(c) > 0;
     g_free(latency);
     g_free(reorder);
     return has;
@@ -114,6 +117,7 @@ void search_constant_delays(search *s)
             s->best = before;
             before = many;
         } else if (found) {
+            s->has_replaced_fault = delay_faults_in(&before) > 0;
             round_latency(s, usual);
         }
         candidate_clear(&before);

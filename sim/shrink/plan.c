@@ -29,6 +29,34 @@ bool plan_is_start(const planned *p)
     return (strstr(p->text, "join(") || strstr(p->text, "recover(")) && !strstr(p->text, "crash(");
 }
 
+bool plan_is_same_kind(const planned *a, const planned *b)
+{
+    if (a->kind == PLANNED_RULE && b->kind == PLANNED_RULE) {
+        return a->rule.what.drop == b->rule.what.drop;
+    }
+    const action *x = &a->fault.action, *y = &b->fault.action;
+    return a->kind == PLANNED_FAULT && b->kind == PLANNED_FAULT && x->kind == y->kind &&
+           x->quality_mask == y->quality_mask;
+}
+
+bool plan_make_harmless(GArray *plan, guint index, const char *file)
+{
+    planned *p = &g_array_index(plan, planned, index);
+    if (p->kind != PLANNED_FAULT || p->fault.action.lasts == 0) {
+        return false;
+    }
+    GString *code = g_string_new("at(");
+    write_quantity(code, DIMENSION_DURATION, p->fault.at);
+    g_string_append(code, ", set_links({ loss = \"0%\" }, { lasts = ");
+    write_quantity(code, DIMENSION_DURATION, p->fault.action.lasts);
+    g_string_append(code, " })) --[[ only keeps the run going ]]");
+    char *text = draft_calls(file, code->str);
+    *p = (planned){.kind = PLANNED_TEXT, .at = p->at, .text = g_intern_string(text)};
+    g_string_free(code, TRUE);
+    g_free(text);
+    return true;
+}
+
 static void write_planned(GString *out, const planned *p, uint32_t nodes, const char *file)
 {
     const world_config config = {.nodes = nodes};

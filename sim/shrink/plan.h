@@ -30,6 +30,12 @@ bool plan_is_request(const planned *p);
 /* join() and recover() are the same action. It does nothing to a node that is up. */
 bool plan_is_start(const planned *p);
 
+/* Are both pauses, or both lost messages, and so on? Text has no kind. */
+bool plan_is_same_kind(const planned *a, const planned *b);
+/* A run goes on until its temporary faults have ended. This replaces such a fault by one that lasts
+ * as long and does nothing. Returns false if it is no such fault. */
+bool plan_make_harmless(GArray *plan, guint index, const char *file); /* the text of the file */
+
 /* Does a fault act on this node, or on its links? Partitions do not count. */
 bool plan_has_node(const GArray *plan, uint32_t node);
 /* Removes these faults, and those whose text names the node. Returns false if there are none. */

@@ -1,4 +1,4 @@
-/* What the steps of the search share. Private to shrink.c, worlds.c and delays.c. */
+/* What the steps of the search share. Private to shrink.c and the files of its steps. */
 #ifndef DASIM_SHRINK_SEARCH_INTERNAL_H
 #define DASIM_SHRINK_SEARCH_INTERNAL_H
 
@@ -19,6 +19,10 @@ typedef struct search {
     bool has_tested_draws;     /* `needs_draws` is known */
     bool needs_draws;          /* the failure needs no fault, but other seeds have worked */
     bool has_doubt;            /* `best` may fail only because work was removed */
+    char *first_reason;        /* of the failure of the first run */
+    int64_t first_at;          /* its time; -1: it has none */
+    bool needs_no_fault;       /* a candidate without faults has had exactly that failure */
+    bool has_replaced_fault;   /* late messages stand for a fault that has made delays random */
     GPtrArray *pool;           /* memory of the plans */
 } search;
 
@@ -32,6 +36,9 @@ bool search_set(candidate *c, const char *path, const char *value);
 
 /* Delta debugging: removes faults until the failure needs each of them. */
 bool search_reduce_faults(search *s);
+
+/* Tries a single kind of faults, and otherwise all kinds but one, also at earlier times. */
+void search_fewer_kinds(search *s);
 
 /* Tries very small worlds with the same faults: with two clients, one entry, other seeds. */
 void search_small_worlds(search *s);

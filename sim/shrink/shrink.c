@@ -11,6 +11,7 @@
 #include "shrink/partners.h"
 #include "shrink/plan.h"
 #include "shrink/search_internal.h"
+#include "text/digits.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -222,6 +223,13 @@ static bool lacks_needed_work(const search *s, const candidate *c)
             c->acts.requests < s->best.acts.requests);
 }
 
+/* Has the last run failed at the same time as the first run, and with the same words? */
+static bool repeats_first_run(const search *s)
+{
+    const trial *t = &s->trial;
+    return t->at == s->first_at && have_same_words(t->reason, s->first_reason, "");
+}
+
 bool search_try(search *s, candidate c)
 {
     char *text = candidate_text(&c);
@@ -247,6 +255,7 @@ bool search_try(search *s, candidate c)
         s->requests = requests;
         s->majority = m;
         s->has_doubt = has_doubt;
+        s->needs_no_fault |= requests_in(&c) == c.plan->len && repeats_first_run(s);
         g_array_unref(s->permanent);
         s->permanent = g_steal_pointer(&permanent);
         c = before;
@@ -270,14 +279,15 @@ bool search_try_seeds(search *s, candidate c, uint64_t seeds)
 /* ------------------------------------------------------------------------------ delta debugging */
 
 /* Removes parts of one of the lists of the best candidate: first halves and in the end single
- * elements, until none can be removed. Keeps `min` elements. `list`: offset of the GArray *. */
-static bool minimise(search *s, size_t list, guint min)
+ * elements, until none can be removed. Keeps `min` elements. `list`: offset of the GArray *.
+ * It also ends when the whole search has done `runs_max` runs. */
+static bool minimise(search *s, size_t list, guint min, uint64_t runs_max)
 {
 #define LIST(c) (*(GArray **)(void *)((char *)&(c) + list))
     guint before = LIST(s->best)->len, size = (before + 1) / 2;
     while (LIST(s->best)->len > min && size > 0 && !is_over(s)) {
         bool removed = false;
-        for (guint begin = 0; begin < LIST(s->best)->len;) {
+        for (guint begin = 0; begin < LIST(s->best)->len && s->trial.runs < runs_max;) {
             guint length = LIST(s->best)->len, count = MIN(size, length - begin);
             candidate c = candidate_copy(&s->best);
             g_array_remove_range(LIST(c), begin, count);
@@ -294,7 +304,22 @@ static bool minimise(search *s, size_t list, guint min)
 
 bool search_reduce_faults(search *s)
 {
-    return minimise(s, offsetof(candidate, plan), 0);
+    return minimise(s, offsetof(candidate, plan), 0, UINT64_MAX);
+}
+
+/* If only few faults matter, delta debugging finds them quickly. Otherwise it uses all runs. */
+static void reduce_many_faults(search *s)
+{
+    enum { RUNS = 50, FAULTS_MANY = 20 };
+    const uint64_t runs_max = s->trial.runs + RUNS;
+    minimise(s, offsetof(candidate, plan), 0, runs_max);
+    if (s->trial.runs < runs_max) {
+        return;
+    }
+    if (s->best.plan->len - requests_in(&s->best) >= FAULTS_MANY) {
+        search_fewer_kinds(s);
+    }
+    search_reduce_faults(s);
 }
 
 /* The fifth message is lost? Then it can be the fourth, with one request less. */
@@ -318,7 +343,7 @@ static bool reduce_requests(search *s)
 
 static bool reduce_clients(search *s)
 {
-    return s->best.clients && minimise(s, offsetof(candidate, clients), 1);
+    return s->best.clients && minimise(s, offsetof(candidate, clients), 1, UINT64_MAX);
 }
 
 /* The scenario with only the first parts; NULL: it is invalid. */
@@ -572,6 +597,19 @@ static void round_times(search *s)
     }
 }
 
+/* A fault can be needed only because the run would end too early without it. */
+static void replace_idle_faults(search *s)
+{
+    for (guint i = 0; i < s->best.plan->len && !is_over(s); i++) {
+        candidate c = candidate_copy(&s->best);
+        if (plan_make_harmless(c.plan, i, c.text)) {
+            search_try(s, c);
+        } else {
+            candidate_clear(&c);
+        }
+    }
+}
+
 /* -------------------------------------------------------------------------------- the last step */
 
 /* The new scenario expects that the property holds, otherwise its run would not fail. Frees `text`
@@ -640,11 +678,27 @@ static const char *doubt_of(const search *s)
                         : NULL;
 }
 
+/* A property of dasim can be violated for several reasons, and the search keeps any of them. For a
+ * property() or an assertion, the words identify the failure. See shrink_result. */
+static char *change_of(const search *s, const shrink_result *result, uint64_t first_faults)
+{
+    const trial *t = &s->trial;
+    bool has_faults =
+        result->after.faults > 0 || (s->has_replaced_fault && result->after.late_messages > 0);
+    if (t->property == NULL || t->is_own || first_faults == 0 || has_faults || s->needs_no_fault) {
+        return NULL;
+    }
+    return g_strdup_printf(
+        "the small scenario needs none of the faults, so it can fail for another "
+        "reason than the original run. That run reports: %.*s",
+        (int)strcspn(s->first_reason, ";"), s->first_reason);
+}
+
 /* The complete file. The comment can move lines that the reason names, so the last run counts.
  *
  * With a limit `events`, the scenario would be inconclusive after the algorithm has been repaired.
  * So it gets one only if its run is very long. */
-static char *finished_text(search *s)
+static char *finished_text(search *s, const shrink_result *result)
 {
     trial *t = &s->trial;
     const uint64_t needed = t->events;
@@ -662,10 +716,10 @@ static char *finished_text(search *s)
         g_free(text);
         text = limited;
     }
-    char *all = comment_on(s->options, t, doubt_of(s), text);
+    char *all = comment_on(s->options, t, result, text);
     for (int i = 1; i < FINAL_RUNS && trial_fails(t, all, NULL); i++) {
         g_free(all);
-        all = comment_on(s->options, t, doubt_of(s), text);
+        all = comment_on(s->options, t, result, text);
     }
     g_free(text);
     return all;
@@ -683,7 +737,7 @@ static void shrink_all(search *s)
     remove_keys(s, questions);
     remove_keys(s, candidate_chances);
     drop_later_faults(s);
-    search_reduce_faults(s);
+    reduce_many_faults(s);
     search_small_worlds(s);
     reduce_all(s);
     remove_keys(s, optional);
@@ -694,6 +748,7 @@ static void shrink_all(search *s)
     search_try(s, c);
     round_times(s);
     reduce_all(s);
+    replace_idle_faults(s);
 }
 
 static void count_action(shrink_size *size, const fault *f)
@@ -780,7 +835,10 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
     bool found = first_candidate(o, &s.trial, s.pool, &s.best, &later_faults, error);
     if (found) {
         s.best.acts = s.trial.acts;
+        s.first_reason = g_strdup(s.trial.reason);
+        s.first_at = s.trial.at;
         result->before = size_of(&s);
+        const uint64_t first_faults = result->before.faults;
         result->before.faults += later_faults;
         s.permanent = g_steal_pointer(&s.trial.permanent);
         s.nodes = s.trial.nodes;
@@ -793,9 +851,12 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         s.has_doubt = s.has_doubt && !is_known_to_work(&s);
         result->doubt = doubt_of(&s);
         result->unasked = s.expected == EXPECT_ANY ? s.trial.property : NULL;
-        char *text = finished_text(&s);
+        result->expected = s.expected == EXPECT_VIOLATED ? s.trial.property : NULL;
+        result->change = change_of(&s, result, first_faults);
+        char *text = finished_text(&s, result);
         result->text = draft_without_marks(text);
         g_free(text);
+        g_free(s.first_reason);
         g_array_unref(s.permanent);
         candidate_clear(&s.best);
     }

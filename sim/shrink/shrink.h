@@ -1,6 +1,6 @@
 /*
- * Makes a failing run small: finds a scenario with few faults, nodes and entries that fails in the
- * same way, and writes it.
+ * Makes a failing run small: finds a scenario with few faults, nodes and entries that violates
+ * the same property (trial.h), and writes it.
  *
  * The random faults of the run become faults at fixed times on fixed nodes. Then delta debugging
  * (A. Zeller, R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE Transactions
@@ -46,7 +46,10 @@ typedef struct shrink_result {
     char *text; /* of a scenario that fails; for g_free() */
     shrink_size before, after;
     const char *doubt; /* why `text` may fail for another reason than the first run; can be NULL */
-    const char *unasked; /* the violated property, if the first run had no expectation for it */
+    const char *unasked;  /* the violated property, if the first run had no expectation for it */
+    const char *expected; /* the violated property, if the scenario expects its violation */
+    char *change; /* a warning that `text` lacks all faults of the first failure; can be NULL; for
+                   * g_free() */
     uint64_t runs;
     bool is_minimal; /* no fault, client, entry or node can be removed. False: runs_max or a signal
                       * ended the search */
