@@ -194,8 +194,9 @@ void faults_free(faults *f);
 
 /* From now on there are no new faults. Present faults whose end is planned, by `lasts` or by a
  * later repair at a given time, end now. Those without an end are permanent, and stay, as do rules
- * for each() message. See also world_calm(). */
-void faults_stop(faults *f, world *w);
+ * for each() message. See also world_calm().
+ * Returns true if this has ended a fault early, apart from the random losses of links and disks. */
+bool faults_stop(faults *f, world *w);
 
 /* Time of the last fault, or end of a fault, that will certainly happen; -1: there is none. This
  * includes faults at a given time, but not those that wait for an event or repeat without limit.

@@ -266,8 +266,21 @@ static void postpone(GArray *alarms, guint index, planned_end later)
     all[index] = later;
 }
 
-void faults_stop(faults *f, world *w)
+/* Has a rule such as drop("GRANT", nth(30, 100)) hit some of its messages, but not all? */
+static bool has_unfinished_rule(const faults *f, const fault_state *s)
 {
+    bool has = false;
+    for (uint32_t i = 0; i < f->config.rule_count; i++) {
+        const event_pattern *e = &f->config.rules[i].event;
+        const uint64_t count = s->progress[f->config.fault_count + i].count;
+        has |= e->times != UINT64_MAX && count >= e->nth && count - e->nth + 1 < e->times;
+    }
+    return has;
+}
+
+bool faults_stop(faults *f, world *w)
+{
+    const uint64_t before = world_records(w);
     fault_state *s = fault_state_of(f, w);
     GArray *alarms = pending_alarms(f), *rules = fault_link_rules(f);
     stop_progress stop = {0};
@@ -298,7 +311,12 @@ void faults_stop(faults *f, world *w)
     g_array_free(rules, TRUE);
     s->stop_record = s->stopped ? s->stop_record : world_records(w);
     s->stopped = true;
+    GArray *shortened = faults_shortened(f, world_now(w)); /* the end of some has no record */
+    const bool has_ended =
+        world_records(w) > before || shortened->len > 0 || has_unfinished_rule(f, s);
+    g_array_free(shortened, TRUE);
     world_calm(w);
+    return has_ended;
 }
 
 /* Does faults_stop() end the outage because of this alarm? */

@@ -435,9 +435,10 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     }
     if (has_partial) {
         g_string_append(
-            out, "\nfrom N runs: in the other runs, there was nothing to measure, measure() has "
-                 "returned nothing,\nor a limit has ended the run first. Means leave these out, so "
-                 "a cell can look good because its\nworst runs have no value.\n");
+            out,
+            "\nfrom N runs: in the other runs, nothing that began after the warm-up could be "
+            "measured, measure() has\nreturned nothing, or a limit has ended the run first. Means "
+            "leave these out, so a cell can look good\nbecause its worst runs have no value.\n");
     }
     if (has_unanswered) {
         g_string_append(

@@ -165,15 +165,6 @@ static char *why_cut_too_early(const execution *x, uint32_t rounds)
                                      advice);
 }
 
-/* The end of some faults, such as a delay(), has no record. */
-static bool has_shortened_fault(const execution *x)
-{
-    GArray *all = faults_shortened(x->session->faults, world_now(x->session->world));
-    bool has = all->len > 0;
-    g_array_free(all, TRUE);
-    return has;
-}
-
 void execution_stop_faults(execution *x)
 {
     world *w = x->session->world;
@@ -182,8 +173,7 @@ void execution_stop_faults(execution *x)
     if (m) {
         censored_times_stop(m, world_now(w));
     }
-    faults_stop(x->session->faults, w);
-    if (m && (world_records(w) > before || has_shortened_fault(x))) {
+    if (faults_stop(x->session->faults, w) && m) {
         censored_times_note_fault(m);
     }
     if (x->result->stopped_at < 0) {

@@ -94,7 +94,7 @@ static int extreme(lua_State *lua)
 {
     if (lua_gettop(lua) == 1 && is_container(lua))
         return luaL_error(lua, "math.max() and math.min() compare their arguments, not the entries "
-                               "of a list; give them table.unpack(list)");
+                               "of a list; visit these in a loop with pairs()");
     return safe_call_wrapped(lua);
 }
 
