@@ -28,6 +28,7 @@ struct diagram {
     const window *window;
     int64_t until; /* the end of the selected time, or when there was no room for a message */
     bool has_begun;
+    arrivals arrived;
 };
 
 static void widen(picture *p, int64_t at)
@@ -244,9 +245,11 @@ static void keep(diagram *d, message_arrow *message)
 
 static void on_end_of_message(diagram *d, const record *r, bool selected)
 {
+    const bool is_duplicate = arrivals_is_duplicate(&d->arrived, r);
     message_arrow *early = map_find(&d->earlier, r->cause);
     if (early && (selected || (early->is_selected && d->has_begun))) {
         early->fate = MESSAGE_IN_FLIGHT;
+        early->is_duplicate = is_duplicate;
         add_arrow(d, early, r->at);
         map_take(&d->earlier, r->cause, NULL);
     } else if (early && early->fate == MESSAGE_IN_FLIGHT) {
@@ -256,7 +259,7 @@ static void on_end_of_message(diagram *d, const record *r, bool selected)
     if (message && message->fate != MESSAGE_IN_FLIGHT) { /* this is another copy */
         message_arrow copy = *message;
         copy.fate = MESSAGE_IN_FLIGHT;
-        copy.is_duplicate = true;
+        copy.is_duplicate = is_duplicate;
         add_arrow(d, &copy, r->at);
         message = arrow_of(d, r->cause);
     }

@@ -19,7 +19,7 @@ typedef struct message_arrow {
     bool is_selected; /* by its sender, receiver and type */
     bool is_late;
     bool is_changed;   /* it arrives with other content than was sent */
-    bool is_duplicate; /* an earlier arrow has the same SEND */
+    bool is_duplicate; /* another copy has arrived before */
     bool is_merged;    /* an earlier arrow with the same ends shows its name, too */
 } message_arrow;
 

@@ -198,3 +198,11 @@ GArray *in_flight_numbers(const map *sent)
     g_array_sort(numbers, by_number);
     return numbers;
 }
+
+bool arrivals_is_duplicate(arrivals *known, const record *end)
+{
+    uint64_t *send = &known->sends[end->cause % G_N_ELEMENTS(known->sends)];
+    const bool is_duplicate = *send == end->cause;
+    *send = end->kind == RECORD_RECEIVE ? end->cause : *send;
+    return is_duplicate;
+}

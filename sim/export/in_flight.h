@@ -24,6 +24,15 @@ bool in_flight_is_send_selected(const in_flight *f, uint64_t number);
 uint64_t in_flight_pending(const in_flight *f);
 void in_flight_end(in_flight *f, int64_t at); /* the run ends: reports the rest and frees it */
 
+/* The messages that have arrived, whether they are selected or not. It starts as zeros. A message is
+ * forgotten when one arrives whose SEND has the same index. */
+typedef struct arrivals {
+    uint64_t sends[1 << 16];
+} arrivals;
+
+/* To be called once for each RECEIVE and LOST: has another copy of its message arrived before? */
+bool arrivals_is_duplicate(arrivals *known, const record *end);
+
 /* The format csv-in-flight, but with only as many rows as a figure can show. */
 extern const struct exporter export_in_flight_figure;
 

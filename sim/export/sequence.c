@@ -8,6 +8,7 @@
  * 26 that occur in the selected part have a lane.
  */
 #include "export/export.h"
+#include "export/in_flight.h"
 #include "export/lines.h"
 #include "export/record_words.h"
 #include "base/duration.h"
@@ -35,7 +36,7 @@ typedef struct sequence {
     bool is_out_of_order;   /* an arrow stands below a later event of its sender */
     uint64_t before_window; /* the last record before the selected time */
     uint64_t written, others;
-    uint64_t arrows[LINES_MAX]; /* by line: the SEND of its arrow; 0: it has none */
+    arrivals arrived;
     GString *body;
     const window *window;
     map sent; /* number of the SEND -> int64_t: message_state */
@@ -148,17 +149,7 @@ static void append_order(sequence *s, const record *end, uint32_t from, uint32_t
     }
 }
 
-/* Does an earlier line show another copy of the message with this SEND? */
-static bool has_arrow(const sequence *s, uint64_t sent)
-{
-    bool has = false;
-    for (uint64_t i = 0; i < s->written && !has; i++) {
-        has = s->arrows[i] == sent;
-    }
-    return has;
-}
-
-static void arrow(sequence *s, const world *w, const record *r)
+static void arrow(sequence *s, const world *w, const record *r, bool is_duplicate)
 {
     bool is_lost = r->kind == RECORD_LOST;
     uint32_t from = is_lost ? r->node : r->peer, to = is_lost ? r->peer : r->node;
@@ -168,8 +159,7 @@ static void arrow(sequence *s, const world *w, const record *r)
     g_string_append_printf(s->out.text, s->is_mermaid ? "  n%u%s%sn%u: " : "n%u %s%s n%u : ", from,
                            line, head, to);
     append_type(s, w, r);
-    g_string_append(s->out.text, has_arrow(s, r->cause) ? ", duplicate" : "");
-    s->arrows[s->written] = r->cause;
+    g_string_append(s->out.text, is_duplicate ? ", duplicate" : "");
     append_order(s, r, from, to);
     if (is_in_flight) {
         g_string_append_printf(s->out.text, ", in flight until %s", duration_format(r->at).text);
@@ -249,6 +239,7 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     } else if (is_message(r)) {
         selected |= selects_message(s, w, r);
     }
+    const bool is_duplicate = is_message(r) && arrivals_is_duplicate(&s->arrived, r);
     if (!selected || !(is_message(r) || is_note(w, r))) {
         return;
     }
@@ -257,7 +248,11 @@ static void on_record(void *self, const world *w, const record *r, bool selected
         s->others++;
         return;
     }
-    (is_message(r) ? arrow : note)(s, w, r);
+    if (is_message(r)) {
+        arrow(s, w, r, is_duplicate);
+    } else {
+        note(s, w, r);
+    }
     s->written++;
     lines_done(&s->out);
 }
@@ -272,18 +267,18 @@ static void end(void *self, const world *w, const export_end *how)
 {
     (void)w;
     sequence *s = self;
-    uint64_t in_flight = 0;
-    map_each(&s->sent, count_in_flight, &in_flight);
+    uint64_t pending = 0;
+    map_each(&s->sent, count_in_flight, &pending);
     map_clear(&s->sent);
     if (s->is_out_of_order) {
         begin_note(s, NOBODY);
         g_string_append(s->out.text, "arrows are in the order of arrival, not of sending\n");
     }
-    if (in_flight > 0) {
+    if (pending > 0) {
         const bool is_part = how->digest[0] == '\0'; /* the run went on */
         begin_note(s, NOBODY);
-        g_string_append_printf(s->out.text, "%" G_GUINT64_FORMAT " %s in flight %s\n", in_flight,
-                               plural_of(in_flight, "message is", "messages are"),
+        g_string_append_printf(s->out.text, "%" G_GUINT64_FORMAT " %s in flight %s\n", pending,
+                               plural_of(pending, "message is", "messages are"),
                                is_part ? "after the last record" : "at the end of the run");
     }
     if (s->others > 0) {
