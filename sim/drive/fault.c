@@ -10,6 +10,8 @@
 #include "base/duration.h"
 #include "base/rng.h"
 
+#include <string.h>
+
 /* Limit for one event; more is a cycle, such as a pause that triggers a resume, and so on. */
 enum { POSTED_MAX = 1000000 };
 /* No index in `posted`: the first boots and their requests are complete. */
@@ -212,10 +214,9 @@ static void change_body(const body_values *c, const record *send, interception *
         return;
     }
     for (uint32_t i = 0; i < c->size && i < send->size; i++) {
-        const unsigned char flipped = (what->body[i] ^ c->value[i]) & c->mask[i];
-        what->body[i] ^= flipped;
-        what->changed |= flipped != 0;
+        what->body[i] = (unsigned char)((what->body[i] & ~c->mask[i]) | (c->value[i] & c->mask[i]));
     }
+    what->changed = send->size > 0 && memcmp(what->body, send->body, send->size) != 0;
 }
 
 static void on_send(void *self, world *w, const record *send, interception *what)

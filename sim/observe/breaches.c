@@ -13,7 +13,7 @@
 
 /* More links need too much memory; then the order of messages is no longer followed. */
 enum { LINKS_MAX = 1 << 20 };
-/* The same for duplicated messages that have lost a copy; then each lost copy counts. */
+/* The same for duplicated messages that are changed or lose a copy; then each copy counts. */
 enum { COPIED_MAX = 1 << 20 };
 
 /* The same for timeouts; then the last one that is kept stands for the whole run. */
@@ -59,9 +59,10 @@ struct breaches {
     map lasting;    /* kind and node -> index in `timing` of the fault that has not ended */
     map joined;     /* node of `late` -> its first BOOT; INT64_MAX: none yet */
     node_set byzantine;
-    map lost_copies;   /* SEND of a duplicated message -> lost_copies */
-    uint32_t election; /* the component of breaches_led_at(); STACK_MAX: none */
-    map led_at;        /* node -> time */
+    map changed_copies; /* SEND of a duplicated message that has arrived changed -> 0 */
+    map lost_copies;    /* SEND of a duplicated message -> lost_copies */
+    uint32_t election;  /* the component of breaches_led_at(); STACK_MAX: none */
+    map led_at;         /* node -> time */
     clock_history *clocks;
     uint64_t *involved; /* for each node its first record of this kind; NULL: no clock drifts */
     bool sees_messages;
@@ -110,6 +111,7 @@ breaches *breaches_new(const world *w)
     map_init(&b->led_at, sizeof(int64_t));
     b->clocks = clock_history_new(b->nodes);
     map_init(&b->lost_copies, sizeof(lost_copies));
+    map_init(&b->changed_copies, sizeof(int64_t));
     b->byzantine = config->byzantine;
     map_init(&b->joined, sizeof(int64_t));
     for (uint32_t i = 0; i < config->late_count; i++) {
@@ -172,6 +174,7 @@ void breaches_free(breaches *b)
         g_free(b->involved);
         map_clear(&b->led_at);
         map_clear(&b->lost_copies);
+        map_clear(&b->changed_copies);
         map_clear(&b->joined);
     }
     g_free(b);
@@ -334,13 +337,16 @@ static void on_boot(breaches *b, const record *r)
     }
 }
 
-static void on_receive(breaches *b, const record *r)
+static void on_receive(breaches *b, const world *w, const record *r)
 {
     component_breaches *c = &b->components[r->component];
     if (c->series) {
         series_log_add(c->series, r);
     }
-    if (r->reason == REASON_CHANGED) {
+    if (r->reason == REASON_CHANGED && !map_find(&b->changed_copies, r->cause)) {
+        if (world_copies(w, r->cause) > 1 && map_count(&b->changed_copies) < COPIED_MAX) {
+            map_put(&b->changed_copies, r->cause, 0);
+        }
         b->others.changes++;
         keep(&b->others.change, r);
         if (!node_set_has(b->byzantine, r->peer)) {
@@ -597,7 +603,7 @@ static void on_record(void *self, const world *w, const record *r)
     } else if (r->kind == RECORD_LOST) {
         on_lost(self, w, r);
     } else if (r->kind == RECORD_RECEIVE) {
-        on_receive(self, r);
+        on_receive(self, w, r);
     } else if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {
         on_operation(b, r);
         find_timeout(b, w, r);
