@@ -66,6 +66,7 @@ typedef struct message {
     bool is_omitted;         /* see broadcasts_omit() */
     int64_t delivered_at;    /* for the first time */
     uint64_t times;          /* that it was broadcast; 0: it was only delivered */
+    uint64_t request; /* of a liveness property, without a sender: see endless_wait.request */
 } message;
 
 /* How often a node has delivered a value. A repetition has only `place` and `made`. */

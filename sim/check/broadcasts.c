@@ -147,7 +147,11 @@ static void record_delivery(void *state, const world *w, const record *r)
     (void)w;
     setbacks_record(self->setbacks, r);
     if (broadcasts_take(self, r, &index) && delivery_of(self, index, r->node)->total == 1) {
-        pace_serve(&self->pace, message_at(self, index)->at, r);
+        message *m = &g_array_index(self->messages, message, index);
+        pace_serve(&self->pace, m->at, r);
+        if (m->record == r->number) {
+            m->request = setbacks_request(self->setbacks, r);
+        }
     }
 }
 
@@ -194,15 +198,18 @@ static const message *find_due(broadcasts *self, uint32_t index, uint32_t *witne
 }
 
 /* The first message that the node can have delivered in place of `m`: it has the same origin or the
- * same value, no correct node has broadcast it, and the witness lacks it. NULL: there is none. */
+ * same value, no correct node has broadcast it, it does not follow from another request, and the
+ * witness lacks it. NULL: there is none. */
 static const message *find_substitute(const broadcasts *self, uint32_t node, const message *m,
                                       uint32_t witness)
 {
+    const uint64_t request = m->sender == NOBODY ? m->request : m->record;
     m = message_at(self, m->first);
     for (guint i = 0; i < self->delivered[node]->len; i++) {
         const uint32_t index = g_array_index(self->delivered[node], uint32_t, i);
         const message *other = message_at(self, index);
         if (other->times == 0 && (other->origin == m->origin || other->value == m->value) &&
+            (request == 0 || other->request == 0 || other->request == request) &&
             (witness == NOBODY || delivery_of(self, index, witness)->place == 0)) {
             return other;
         }
@@ -241,7 +248,8 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
         }
     }
     setbacks_begin_reason(self->setbacks, end);
-    endless_wait wait = {node, NOBODY, since, since.record, .is_common = true};
+    const uint64_t begin = m->request > 0 ? m->request : m->record;
+    endless_wait wait = {node, NOBODY, since, begin, .is_common = true, .request = m->request};
     since = setbacks_find(self->setbacks, w, &wait, text);
     return finding_at_end(end, since.record, since.at, text);
 }

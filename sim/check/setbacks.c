@@ -26,6 +26,7 @@ setbacks *setbacks_new(const world *w, const property *p)
     s->missed = g_new0(uint64_t, world_nodes(w));
     map_init(&s->lost, sizeof(losses));
     map_init(&s->altered, sizeof(alterations));
+    map_init(&s->first_altered, sizeof(setback));
     map_init(&s->rows, sizeof(loss_row));
     map_init(&s->first_losses, sizeof(setback));
     map_init(&s->hit_requests, sizeof(uint64_t));
@@ -43,10 +44,17 @@ void setbacks_separate(setbacks *s)
     s->is_separate = true;
 }
 
+uint64_t setbacks_request(const setbacks *s, const record *r)
+{
+    const request_id request = followups_request(s->followups, r->cause);
+    return request.node == NOBODY ? 0 : request.record;
+}
+
 void setbacks_free(setbacks *s)
 {
     map_clear(&s->lost);
     map_clear(&s->altered);
+    map_clear(&s->first_altered);
     map_clear(&s->rows);
     map_clear(&s->first_losses);
     map_clear(&s->hit_requests);
@@ -296,19 +304,22 @@ static NOINLINE void on_send_after_loss(setbacks *s, const record *r)
     followups_add(s->followups, r);
 }
 
-/* The altered messages of one type are one fault. Its ID is above those of all other faults. */
+/* The type and the reason identify the fault. Its ID is above those of all other faults. */
 COLD static void on_altered(setbacks *s, const record *r)
 {
     if (!(s->below >> r->component & 1)) {
         return;
     }
     setback next = {*r, followups_request(s->followups, r->cause),
-                    UINT64_MAX - 1 - key_of_way(r, 0, 0)};
+                    UINT64_MAX - 1 - key_of_way(r, 0, r->reason)};
     next.record.kind = FAULT_ALTERED;
     next.record.node = r->peer;
     next.record.peer = r->node;
-    alterations *known = map_at(&s->altered, key_of_way(r, r->peer, r->node));
+    alterations *known = map_at(&s->altered, way_of(s, r, r->peer, r->node));
     *known = (alterations){known->first.record.number > 0 ? known->first : next, next};
+    setback *first = map_at(&s->first_altered, next.fault);
+    *first = first->record.number > 0 ? *first : next;
+    first->has_more |= first->record.cause != r->cause; /* else it is a copy */
 }
 
 static HOT void on_send(void *self, const world *w, const record *r)

@@ -11,8 +11,10 @@
  * follow it, and a fault that has only prolonged another one. So a cause is certain only if no
  * other one can replace it.
  *
- * A message that arrives changed or corrupted ranks like a lost one, but no later message replaces
- * it, and it is never a certain cause. All such messages of one type are one fault.
+ * A message that arrives changed or corrupted is never a certain cause, does not date the wait, and
+ * follows the other faults of its closeness. It is remote unless it belongs to the request, the
+ * broadcast or the decision, or is a direct fault of an election. No later message replaces it. The
+ * changed messages of one type are one fault, and so are the corrupted ones.
  *
  * A message that chance or a rule loses while its receiver is down counts as lost to the crash,
  * unless the node starts again: no record shows when the message would have arrived.
@@ -66,6 +68,9 @@ typedef struct endless_wait {
     /* The record of the crash or pause of a holder that the wait leads to, if the lock has not
      * granted its resource since then; 0: none. */
     uint64_t unreleased;
+    /* With setbacks_separate(), if `since` is no request: the record of the request that has led to
+     * it; 0: none is known. The wait can depend on other requests, so no cause is certain. */
+    uint64_t request;
 } endless_wait;
 
 typedef enum closeness {
@@ -109,6 +114,9 @@ moment_of_run setbacks_date(const setbacks *s, const world *w, const endless_wai
 /* Messages that follow from different requests do not replace each other: if one of them is lost, a
  * later one of the same type does not help. To be called before the first record. */
 void setbacks_separate(setbacks *s);
+
+/* The record of the request that has led to one of the latest records; 0: none is known. */
+uint64_t setbacks_request(const setbacks *s, const record *r);
 
 /* To be called in each judge(), before the functions below: they note the faults that they name. */
 void setbacks_begin_reason(setbacks *s, run_end end);

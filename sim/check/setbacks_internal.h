@@ -11,7 +11,7 @@ typedef struct setback {
     record record;
     request_id request; /* that has led to a lost message */
     uint64_t fault;     /* equal for all records of one fault; of a crash, its record */
-    bool has_more;      /* in `first_losses`: the fault has lost further messages */
+    bool has_more;      /* in `first_losses` and `first_altered`: it has hit further messages */
 } setback;
 
 /* Of the messages on one way after which none arrived. */
@@ -43,7 +43,8 @@ struct setbacks {
     map first_losses;    /* fault -> setback, even if later messages have arrived */
     map hit_requests;    /* of first losses to a node that is down: record -> 1 if it was served */
     map lost;            /* way of a message -> losses */
-    map altered;         /* key_of_way() -> alterations */
+    map altered;         /* way of a message -> alterations */
+    map first_altered;   /* fault -> setback */
     map rows;            /* key_of_way() -> loss_row */
     map cuts;            /* link, whose ends can be NOBODY -> the fault that cuts it now */
     map faults;          /* fault -> record, the first ones of the run; crashes are in `stops` */

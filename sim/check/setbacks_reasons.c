@@ -241,7 +241,8 @@ static void prepend_lasting(const setbacks *s, const world *w, uint64_t since, G
     GString *all = g_string_new(NULL);
     uint32_t stopped = 0;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        bool is_down = s->missed[node] > since && !world_is_up(w, node);
+        bool is_down = s->missed[node] > since && !world_is_up(w, node) &&
+                       world_incarnation(w, node) > 0; /* see lasting_faults_complete() */
         bool is_paused = s->is_paused[node] && followups_last_message(s->followups, node) > since;
         if ((is_down || is_paused) && stopped++ < NODES_NAMED_MAX) {
             g_string_append_printf(all, ", node %" PRIu32 " is still %s", node,
@@ -281,7 +282,8 @@ static bool is_doubtful(const suspects *found)
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                              const suspects *found, GString *text)
 {
-    bool is_uncertain = wait->is_election || is_doubtful(found) || found->closest[0].is_doubtful;
+    bool is_uncertain = wait->is_election || wait->request > 0 || is_doubtful(found) ||
+                        found->closest[0].is_doubtful;
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
     size_t before = text->len;
@@ -290,7 +292,9 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
         const record *r = &found->closest[i].record;
         before = i > 0 ? before : text->len;
         bool is_holder = r->kind == RECORD_CRASH && r->number == wait->holder_crash;
-        prepend_with(s, w, r, is_holder ? held : "; ", text);
+        const setback *altered = map_find(&s->first_altered, found->closest[i].fault);
+        const char *end = altered && altered->has_more ? ", as did others of this type; " : "; ";
+        prepend_with(s, w, r, is_holder ? held : end, text);
         if (found->closest[i].crash) {
             prepend_with(s, w, found->closest[i].crash, ", and ", text);
         }

@@ -3,12 +3,18 @@
 
 #include "base/duration.h"
 
+/* Only for setbacks_separate(). */
+static bool is_of_request(const endless_wait *wait, const setback *message)
+{
+    return message->request.record == (wait->request > 0 ? wait->request : wait->since.record);
+}
+
 /* No later message has arrived on its way. */
 static closeness closeness_of_loss(const setbacks *s, const endless_wait *wait, const setback *loss)
 {
     const record *r = &loss->record;
     request_id request = loss->request;
-    bool is_other = s->is_separate ? request.record != wait->since.record
+    bool is_other = s->is_separate ? !is_of_request(wait, loss)
                                    : wait->resource != NOBODY && request.object != wait->resource;
     if ((request.node != NOBODY && is_other) || r->number < wait->agreed) {
         return FAULT_REMOTE;
@@ -65,6 +71,9 @@ static bool is_closer(const suspect *a, const suspect *b, const endless_wait *wa
 {
     if (a->closeness != b->closeness) {
         return a->closeness > b->closeness;
+    }
+    if ((a->record.kind == FAULT_ALTERED) != (b->record.kind == FAULT_ALTERED)) {
+        return b->record.kind == FAULT_ALTERED;
     }
     if (follows_disagreement(wait, &a->record) != follows_disagreement(wait, &b->record)) {
         return follows_disagreement(wait, &b->record);
@@ -154,15 +163,25 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     }
 }
 
-/* A common wait can be for the result of a wrong value, which has then arrived before it began. */
+/* A wrong value can block a broadcast or a decision at any node, also before the wait begins. */
+static closeness closeness_of_altered(const setbacks *s, const endless_wait *wait,
+                                      const setback *message)
+{
+    if (s->is_separate && !is_of_request(wait, message)) {
+        return FAULT_REMOTE;
+    }
+    return closeness_of_loss(s, wait, message) == FAULT_DIRECT ? FAULT_DIRECT
+           : wait->is_common && !wait->is_election             ? FAULT_NEAR
+                                                               : FAULT_REMOTE;
+}
+
 static void rank_altered(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
     ranking *k = context;
     const alterations *all = map_find(&k->of->altered, way);
-    const closeness least = k->wait->is_common && !k->wait->is_election ? FAULT_NEAR : FAULT_REMOTE;
-    rank(k, &all->first, MAX(closeness_of_loss(k->of, k->wait, &all->first), least));
-    rank(k, &all->last, MAX(closeness_of_loss(k->of, k->wait, &all->last), least));
+    rank(k, &all->first, closeness_of_altered(k->of, k->wait, &all->first));
+    rank(k, &all->last, closeness_of_altered(k->of, k->wait, &all->last));
 }
 
 /* An election does not list the lost messages of its failure detector, but it lists the partition,
@@ -356,7 +375,8 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         /* Every election calls the crashed leader. lasting_faults.h names it. */
         return (suspects){.since = wait->since};
     }
-    if (wait->is_election && best == FAULT_DIRECT) {
+    if (wait->is_election && best == FAULT_DIRECT &&
+        found->closest[0].record.kind != FAULT_ALTERED) {
         keep_direct(found);
     }
     for (uint32_t i = 0; i < found->count; i++) {
@@ -369,7 +389,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         } else if (each->record.kind == FAULT_ALTERED) {
             each->is_doubtful = true;
         }
-        if (each->closeness == best) {
+        if (each->closeness == best && each->record.kind != FAULT_ALTERED) {
             take_later(&found->since, (moment_of_run){harm.number, harm.at});
         }
     }
