@@ -685,7 +685,7 @@ static void put_changes(page *p, const scenario *s, const run_result *r)
     bool needs_key = s->world.byzantine.count > 0;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        needs_key |= is_surprise(v) && v->property->knows_byzantine;
+        needs_key |= v->property->knows_byzantine;
     }
     const record *lie = &d->change_of_correct;
     if (needs_key && lie->number > 0) {

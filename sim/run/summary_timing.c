@@ -242,6 +242,12 @@ static int compare_clocks(const void *left, const void *right)
                                 : (a->node > b->node) - (a->node < b->node);
 }
 
+/* The assumptions about timing are only about correct nodes. */
+static bool is_byzantine(const run_result *r, uint32_t node)
+{
+    return node_set_has(world_config_of(r->world)->byzantine, node);
+}
+
 /* At most one wrong_clock for each node, the largest error first. To be freed. */
 static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run until)
 {
@@ -253,6 +259,9 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
         suspicion_log_count(breaches_suspicions(r->breaches, t->component), until.record);
     until.at = MIN(until.at, world_now(r->world));
     for (uint32_t i = 0; t->timeout > 0 && !t->was_right && i < count; i++) {
+        if (is_byzantine(r, nodes[i])) {
+            continue;
+        }
         wrong_clock c = {.node = nodes[i]};
         c.fits_suspicion = fits_suspicion(t, r->breaches, until, &c) ||
                            adds_to_latest_losses(t, r->breaches, suspicions, &c);
@@ -375,6 +384,9 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
         }
         if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {
             longest = MAX(longest, f->amount);
+        }
+        if (is_byzantine(r, f->node)) {
+            continue; /* but the delays that its pause explains are no slow messages */
         }
         if (begin_cause(text, &found)) {
             append_fault(text, f);
