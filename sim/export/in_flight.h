@@ -24,8 +24,8 @@ bool in_flight_is_send_selected(const in_flight *f, uint64_t number);
 uint64_t in_flight_pending(const in_flight *f);
 void in_flight_end(in_flight *f, int64_t at); /* the run ends: reports the rest and frees it */
 
-/* The messages that have arrived, whether they are selected or not. It starts as zeros. A message is
- * forgotten when one arrives whose SEND has the same index. */
+/* The messages that have arrived, whether they are selected or not. It starts as zeros. A message
+ * is forgotten when one arrives whose SEND has the same index. */
 typedef struct arrivals {
     uint64_t sends[1 << 16];
 } arrivals;
