@@ -1,5 +1,7 @@
 #include "check/dependencies.h"
 
+#include <stdbool.h>
+
 #define FIRST(d, index) g_array_index((d)->first, guint, index)
 
 void dependencies_init(dependencies *d, guint count)
@@ -100,7 +102,7 @@ static void follow(walk *w, guint k)
 }
 
 /* For each thing, index + 1 of the last dependency from a thing on the way from `start`; 0: none.
- * `start` is on a cycle, so it reaches itself. */
+ * If `start` is on a cycle, it reaches itself. */
 static guint *reach(const dependencies *d, guint start, unsigned kinds, unsigned avoided)
 {
     const dependency *all = (const void *)d->all->data;
@@ -111,8 +113,11 @@ static guint *reach(const dependencies *d, guint start, unsigned kinds, unsigned
     GArray *later = g_array_new(FALSE, FALSE, sizeof(guint)); /* those to be avoided: index + 1 */
     g_array_append_val(w.now, start);
     for (guint i = 0, next = 0; w.reached_by[start] == 0; i++) {
-        while (i == w.now->len) {
+        while (i == w.now->len && next < later->len) {
             follow(&w, g_array_index(later, guint, next++));
+        }
+        if (i == w.now->len) {
+            break;
         }
         for (guint k = FIRST(d, g_array_index(w.now, guint, i)); k > 0; k = all[k - 1].next) {
             if (all[k - 1].kind & kinds & avoided) {
@@ -128,14 +133,15 @@ static guint *reach(const dependencies *d, guint start, unsigned kinds, unsigned
     return w.reached_by;
 }
 
-GArray *dependencies_cycle(const dependencies *d, unsigned kinds, unsigned avoided)
+/* No cycle through `start` has fewer of the kind `avoided`. NULL: there is none. */
+static GArray *cycle_through(const dependencies *d, guint start, unsigned kinds, unsigned avoided)
 {
     const dependency *all = (const void *)d->all->data;
-    guint start = find_on_cycle(d, kinds), first = start, at;
-    if (start == UINT32_MAX) {
+    guint *reached_by = reach(d, start, kinds, avoided), first = start, at;
+    if (reached_by[start] == 0) {
+        g_free(reached_by);
         return NULL;
     }
-    guint *reached_by = reach(d, start, kinds, avoided);
     for (at = all[reached_by[start] - 1].from; at != start; at = all[reached_by[at] - 1].from) {
         first = MIN(first, at);
     }
@@ -149,4 +155,59 @@ GArray *dependencies_cycle(const dependencies *d, unsigned kinds, unsigned avoid
     } while (at != first);
     g_free(reached_by);
     return cycle;
+}
+
+static guint count_kind(const GArray *cycle, unsigned kind)
+{
+    guint count = 0;
+    for (guint i = 0; i < cycle->len; i++) {
+        count += (g_array_index(cycle, dependency, i).kind & kind) != 0;
+    }
+    return count;
+}
+
+static bool has_kind(const dependencies *d, guint from, unsigned kind)
+{
+    const dependency *all = (const void *)d->all->data;
+    guint k = FIRST(d, from);
+    while (k > 0 && !(all[k - 1].kind & kind)) {
+        k = all[k - 1].next;
+    }
+    return k > 0;
+}
+
+/* A cycle with only one of the kind `avoided`; NULL: none was found. The search takes quadratic
+ * time, so it is limited. It begins with the last things, because they close cycles. */
+static GArray *cycle_with_one(const dependencies *d, unsigned kinds, unsigned avoided)
+{
+    enum { EFFORT_MAX = 4000000 };
+    guint tries = EFFORT_MAX / (d->all->len + d->first->len);
+    for (guint start = d->count; start-- > 0 && tries > 0;) {
+        if (!has_kind(d, start, avoided)) {
+            continue;
+        }
+        tries--;
+        GArray *cycle = cycle_through(d, start, kinds, avoided);
+        if (cycle && count_kind(cycle, avoided) <= 1) {
+            return cycle;
+        }
+        if (cycle) {
+            g_array_free(cycle, TRUE);
+        }
+    }
+    return NULL;
+}
+
+GArray *dependencies_cycle(const dependencies *d, unsigned kinds, unsigned avoided)
+{
+    guint start = find_on_cycle(d, kinds);
+    if (start == UINT32_MAX) {
+        return NULL;
+    }
+    GArray *cycle = cycle_through(d, start, kinds, avoided);
+    GArray *better = count_kind(cycle, avoided) > 1 ? cycle_with_one(d, kinds, avoided) : NULL;
+    if (better) {
+        g_array_free(cycle, TRUE);
+    }
+    return better ? better : cycle;
 }

@@ -181,6 +181,21 @@ Test (transactions, a_cycle_has_the_name_of_its_dependencies) {
               "to it (T1: node 0 at 1 ns, T2: node 1 at 2 ns)");
 }
 
+/* The last answer closes two cycles. The one through node 2 has three missed appends. Requests
+ * without an answer change the transaction at which the search begins. */
+Test (transactions, a_cycle_with_one_missed_append_is_preferred) {
+    static const char *const histories[] = {
+        "3:r2 0:r1a21a31 1:a11a22r4 2:r3a41 1=. 2=. 3=21. 0=.",
+        "3:r2 0:r1a21a31 1:a11a22r4 2:r3a41 1=. 2=. 3=21. 3:r5 0=.",
+        "3:r2 0:r1a21a31 1:a11a22r4 2:r3a41 1=. 2=. 3=21. 3:r5 2:r5 0=.",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(histories); i++) {
+        finding f = finding_of(&serializable, histories[i]);
+        cr_expect(f.reason && g_str_has_prefix(f.reason, "G-single: "), "%zu: %s", i, f.reason);
+        finding_clear(&f);
+    }
+}
+
 Test (transactions, only_strict_ones_keep_real_time) {
     judge_all(
         "0:a15 0= 1:r1 1=.", 2,
