@@ -68,9 +68,12 @@ Test (asking, processes_of_a_node_take_turns) {
         "end),\n"
         "process(1, function(p) p:note(p:ask(\"TIMES\", { a = 3, b = 3 }).value) p:note(p:now()) "
         "end)";
-    expect_notes("", both, "n1 p1: 4;n1 p1: 2ms;n1 p2: 9;n1 p2: 4ms;");
+    expect_notes("", both,
+                 "n1 a request has waited at its node for 2.000000 ms;"
+                 "n1 p1: 4;n1 p1: 2ms;n1 p2: 9;n1 p2: 4ms;");
     expect_notes("faults = { drop(\"Q\", nth(1)), at(\"1ms\", kill(\"p1\")) },", both,
-                 "n1 p1: killed by SIGKILL;n1 p2: 9;n1 p2: 3ms;");
+                 "n1 p1: killed by SIGKILL;n1 a request has waited at its node for 1.000000 ms;"
+                 "n1 p2: 9;n1 p2: 3ms;");
 }
 
 /* The second TOLD comes while the process sleeps. */
