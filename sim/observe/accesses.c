@@ -33,7 +33,7 @@ typedef struct cause {
 typedef struct node_accesses {
     int64_t count;
     int64_t origins;     /* the sum: of a single access, its origin */
-    int64_t early;       /* how many of them were requested in the warm-up */
+    int64_t early;       /* how many of them were wanted in the warm-up */
     int64_t early_until; /* the last access from the warm-up has ended */
 } node_accesses;
 
@@ -47,14 +47,14 @@ struct accesses {
     cause causes[CAUSES_REMEMBERED]; /* a ring buffer */
     uint64_t cause_count;
     recent in_flight;           /* number of a SEND of these components -> its origin */
-    map *open[ACCESS_KINDS];    /* open_key() -> time of the request */
+    map *open[ACCESS_KINDS];    /* open_key() -> `wanted_at` of the request */
     map *origins[ACCESS_KINDS]; /* open_key() -> origin */
     map *unfinished; /* origin of an access that is not completed -> its messages until now */
     map *paused;     /* see paused_requests.h */
     node_accesses *of_node;
     uint32_t nodes, message_types;
     uint32_t *requester_at; /* by type of message: offset of this field; UINT32_MAX: none */
-    uint64_t asked[ACCESS_KINDS], messages[ACCESS_KINDS];
+    uint64_t asked[ACCESS_KINDS], completed[ACCESS_KINDS], messages[ACCESS_KINDS];
     uint64_t given_up, stray_answers;
     histogram *time[ACCESS_KINDS];
 };
@@ -161,19 +161,19 @@ static bool close_access(accesses *a, const record *r, access_kind kind, int64_t
     return was_open;
 }
 
-static access_event on_request(accesses *a, const record *r, int64_t made_at)
+static access_event on_request(accesses *a, const record *r, request_times times)
 {
     access_kind kind = r->type == DASIM_WRITE ? ACCESS_WRITE : ACCESS_READ;
-    bool counts = made_at >= a->warm_up;
+    bool counts = times.made_at >= a->warm_up;
     int64_t origin = counts ? (int64_t)(r->number * ORIGINS + kind) : NEITHER, since, replaced;
     remember(a, r->number, origin);
     a->asked[kind] += counts;
     close_access(a, r, kind, &since, &replaced);
-    map_put(a->open[kind], open_key(r), made_at);
+    map_put(a->open[kind], open_key(r), times.wanted_at);
     map_put(a->origins[kind], open_key(r), origin);
     count_open(a, r->node, origin, 1);
-    a->of_node[r->node].early += !counts;
-    early_messages_request(a->early, r, open_key(r), made_at);
+    a->of_node[r->node].early += times.wanted_at < a->warm_up;
+    early_messages_request(a->early, r, open_key(r), times.made_at);
     if (counts) {
         map_put(a->unfinished, (uint64_t)origin, 0);
     }
@@ -193,11 +193,14 @@ static access_event on_done(accesses *a, const record *r)
         a->given_up += was_open;
         return ACCESS_OTHER;
     }
-    if (since < a->warm_up) {
+    if (origin == NEITHER) {
         return ACCESS_EARLY_COMPLETED;
     }
     a->last_since = since;
-    histogram_add(a->time[kind], r->at - since);
+    a->completed[kind]++;
+    if (since >= a->warm_up) {
+        histogram_add(a->time[kind], r->at - since);
+    }
     map_take(a->unfinished, (uint64_t)origin, &messages);
     a->messages[kind] += (uint64_t)messages;
     return ACCESS_COMPLETED;
@@ -224,7 +227,7 @@ static void on_crash(accesses *a, uint32_t node, int64_t at)
 access_event accesses_on_record(accesses *a, const record *r)
 {
     access_event event = ACCESS_OTHER;
-    int64_t made_at = paused_requests_record(a->paused, r);
+    const request_times times = paused_requests_record(a->paused, r);
     bool is_access =
         r->component == a->component && r->body != NULL && r->size >= sizeof(dasim_access);
     switch ((record_kind)r->kind) {
@@ -237,7 +240,7 @@ access_event accesses_on_record(accesses *a, const record *r)
         break;
     case RECORD_REQUEST:
         if (is_access && (r->type == DASIM_READ || r->type == DASIM_WRITE)) {
-            event = on_request(a, r, made_at);
+            event = on_request(a, r, times);
         } else {
             remember(a, r->number, is_of_memory(a, r) ? origin_of(a, r->cause) : NEITHER);
         }
@@ -345,7 +348,7 @@ uint64_t accesses_asked(const accesses *a, access_kind kind)
 
 uint64_t accesses_completed(const accesses *a, access_kind kind)
 {
-    return histogram_count(a->time[kind]);
+    return a->completed[kind];
 }
 
 uint64_t accesses_given_up(const accesses *a)

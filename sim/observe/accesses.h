@@ -42,7 +42,8 @@ uint64_t accesses_stray_answers(const accesses *a); /* for which no client waite
  * because the memory has also sent messages after a timer, a start or a duplicate. */
 bool accesses_messages(const accesses *a, access_kind kind, uint64_t *count);
 const histogram *accesses_time(const accesses *a, access_kind kind); /* of completed accesses, ns */
-/* After ACCESS_COMPLETED: the time at which this access was requested. */
+/* After ACCESS_COMPLETED: the time at which this access was wanted. If that was in the warm-up,
+ * the access counts, but its time does not. */
 int64_t accesses_last_since(const accesses *a);
 
 #endif

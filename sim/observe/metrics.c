@@ -308,9 +308,11 @@ static void on_access(metrics *m, const record *r)
                       m->messages);
         break;
     case ACCESS_COMPLETED:
-        metrics_time_request(m, accesses_last_since(m->accesses), r->at);
-        censored_times_note(m, r->type == DASIM_READ_DONE ? TIME_READ : TIME_WRITE,
-                            accesses_last_since(m->accesses), r->at);
+        if (accesses_last_since(m->accesses) >= m->warm_up) {
+            metrics_time_request(m, accesses_last_since(m->accesses), r->at);
+            censored_times_note(m, r->type == DASIM_READ_DONE ? TIME_READ : TIME_WRITE,
+                                accesses_last_since(m->accesses), r->at);
+        }
         metrics_complete(m, &m->memory_costs, r->at, false);
         break;
     case ACCESS_EARLY_COMPLETED:

@@ -422,7 +422,7 @@ static void on_lock(metrics *m, const record *r, int64_t made_at)
 
 void metrics_lock_record(metrics *m, const record *r)
 {
-    int64_t made_at = paused_requests_record(m->paused, r);
+    int64_t made_at = paused_requests_record(m->paused, r).made_at;
     if (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) {
         on_lock(m, r, made_at);
     } else if (r->kind == RECORD_CLIENT) {

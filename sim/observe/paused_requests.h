@@ -9,19 +9,25 @@
 #include "base/map.h"
 #include "kernel/record.h"
 
-/* To be called for each NOTE and REQUEST. Returns the time at which a REQUEST was made, or else
- * that of the record. `paused`: number of each note whose REQUEST has not followed -> its time. */
-static inline int64_t paused_requests_record(map *paused, const record *r)
+typedef struct request_times {
+    int64_t made_at;   /* for counts, messages and rates */
+    int64_t wanted_at; /* for times; earlier if the client had to wait for its node */
+} request_times;
+
+/* To be called for each NOTE and REQUEST. Returns the times of a REQUEST, or else that of the
+ * record. `paused`: number of each note whose REQUEST has not followed -> its time, or with
+ * REASON_WAITED the negated wait. */
+static inline request_times paused_requests_record(map *paused, const record *r)
 {
-    int64_t since = r->at;
+    int64_t noted = r->at;
     if (r->kind == RECORD_NOTE && r->reason == REASON_WAITS) {
         map_put(paused, r->number, r->at);
-    } else if (r->kind == RECORD_NOTE && r->reason == REASON_WAITED) {
-        map_put(paused, r->number, r->at - record_waited(r));
+    } else if (r->kind == RECORD_NOTE && r->reason == REASON_WAITED && record_waited(r) > 0) {
+        map_put(paused, r->number, -record_waited(r));
     } else if (r->kind == RECORD_REQUEST && map_count(paused) > 0) {
-        map_take(paused, r->cause, &since);
+        map_take(paused, r->cause, &noted);
     }
-    return since;
+    return noted < 0 ? (request_times){r->at, r->at + noted} : (request_times){noted, noted};
 }
 
 /* The requests to one component that wait now. */

@@ -91,13 +91,13 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     bool begins = r->kind == RECORD_REQUEST && a;
     pairing_record(x->pairing, r, begins);
     old_answers_record(&x->old, a, r);
-    int64_t made_at = paused_requests_record(&x->waiting, r);
+    int64_t wanted_at = paused_requests_record(&x->waiting, r).wanted_at;
     x->last_ended = 0;
     if (r->kind == RECORD_CRASH) {
         x->open_count -= x->open_counts[r->node];
         x->open_counts[r->node] = 0;
     } else if (begins && operation_answers(a, r->type) > 0) {
-        map_put(&x->unanswered, r->number, made_at);
+        map_put(&x->unanswered, r->number, wanted_at);
         x->last_ended = pairing_request(x->pairing, r);
         x->open_counts[r->node] += x->last_ended == 0;
         x->open_count += x->last_ended == 0;
