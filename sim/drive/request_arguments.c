@@ -52,15 +52,11 @@ static bool reads_by_transaction(const request_service *service)
     return service->read == service->change;
 }
 
-/* A transaction has at least one operation. */
-static next_request read_next_lists(const request_service *service, int64_t keys, request_memory *m)
+/* Only one list: the answer to several complete lists would be longer than all other answers. */
+static next_request read_next_list(const request_service *service, int64_t keys, request_memory *m)
 {
     next_request r = {.op = service->read, .size = service->size};
-    number_list *list = &r.argument.list;
-    do {
-        list->values[list->count] = m->next_key++;
-        list->count += 2;
-    } while (list->count < NUMBERS_MAX && m->next_key < keys);
+    r.argument.list = (number_list){.count = 2, .values = {m->next_key++, 0}};
     m->has_lists_left = m->next_key < keys;
     return r;
 }
@@ -127,7 +123,7 @@ void request_learn(const request_service *service, const world *w, uint32_t op, 
 next_request request_last(const request_service *service, int64_t keys, request_memory *m)
 {
     if (reads_by_transaction(service)) {
-        return read_next_lists(service, keys, m);
+        return read_next_list(service, keys, m);
     }
     return service->committed > 0 ? offsets(service->read, m, 0)
                                   : (next_request){.op = service->read};

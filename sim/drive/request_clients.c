@@ -18,6 +18,7 @@ typedef enum client_phase {
 typedef struct client {
     request_memory memory;
     uint64_t done, turns;
+    int64_t due_at; /* the end of its last time to think */
     uint32_t phase, op;
     bool is_last;     /* it waits for the last read, or for its answer */
     bool is_repeated; /* the request is a last read that has timed out */
@@ -26,13 +27,15 @@ typedef struct client {
 
 /* The state of the driver contains no pointers. */
 typedef struct clients_state {
-    load_counts counts;   /* first */
-    uint64_t last_record; /* last reads wait for the messages up to it; 0: all are delivered */
-    int64_t ended_at;     /* the time of this record */
-    int64_t reads_at;     /* last reads are postponed until then */
-    int64_t deadline;     /* see request_clients_set_deadline(); 0: none */
-    int64_t keys;         /* TXN: the lists to which clients have appended have lower keys */
-    client clients[];     /* by node */
+    load_counts counts;    /* first */
+    uint64_t last_record;  /* last reads wait for the messages up to it; 0: all are delivered */
+    int64_t ended_at;      /* the time of this record */
+    int64_t reads_at;      /* last reads are postponed until then */
+    int64_t deadline;      /* see request_clients_set_deadline(); 0: none */
+    int64_t keys;          /* TXN: the lists to which clients have appended have lower keys */
+    int64_t last_read_at;  /* see request_clients_last_read_at() */
+    uint64_t failed_reads; /* see request_clients_failed_reads() */
+    client clients[];      /* by node */
 } clients_state;
 
 typedef struct request_clients {
@@ -252,6 +255,7 @@ static void think(request_clients *self, world *w, uint32_t node, int64_t after)
     c->turns++;
     c->phase = PHASE_THINKING;
     after = duration_after(after, load_draw(w, &self->config.think, PURPOSE_THINK, node, c->turns));
+    c->due_at = duration_after(world_now(w), after);
     load_wake(&self->load, w, node, after, c->turns);
 }
 
@@ -308,6 +312,9 @@ static void send(request_clients *self, world *w, uint32_t node)
         c->is_last ? request_last(&self->service, s->keys, &c->memory)
                    : request_draw(&self->service, &self->config, w, node, c->turns, &c->memory);
     s->keys = MAX(s->keys, r.keys);
+    if (c->is_last && !c->memory.has_news) {
+        s->last_read_at = world_now(w);
+    }
     c->op = r.op;
     c->phase = PHASE_WAITING;
     c->is_repeated = false;
@@ -364,6 +371,7 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     bool had_finished = has_finished(self, c);
     request_learn(&self->service, w, c->op, op, arg, size, &c->memory);
     c->done++;
+    s->failed_reads += c->is_last && !g_str_has_suffix(a->indications[op - DASIM_OWN].name, "_OK");
     s->counts.unfinished -= !had_finished && has_finished(self, c);
     if (c->is_last && c->memory.has_lists_left) {
         c->phase = PHASE_THINKING;
@@ -419,14 +427,17 @@ static void on_crash(void *context, world *w, uint32_t node)
 
 /* -------------------------------------------------------------------------------- as a load */
 
-/* A client that waits for an answer reads after it. */
+/* A client that waits for an answer reads after it. So does one whose request is overdue: its
+ * response time has begun. */
 static void drain(client_load *load, world *w)
 {
     request_clients *self = (request_clients *)load;
     clients_state *s = state_of(self, w);
     s->counts.draining = true;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        if (s->clients[node].phase == PHASE_THINKING || s->clients[node].phase == PHASE_RESTING) {
+        const client *c = &s->clients[node];
+        bool is_overdue = !c->is_last && c->due_at < world_now(w) && !world_is_paused(w, node);
+        if ((c->phase == PHASE_THINKING && !is_overdue) || c->phase == PHASE_RESTING) {
             prepare_last_read(self, w, node);
         }
     }
@@ -486,6 +497,16 @@ void request_clients_set_deadline(client_load *load, world *w, int64_t at)
 int64_t request_clients_postponed_until(const client_load *load, const world *w)
 {
     return state_of((const request_clients *)load, w)->reads_at;
+}
+
+int64_t request_clients_last_read_at(const client_load *load, const world *w)
+{
+    return state_of((const request_clients *)load, w)->last_read_at;
+}
+
+uint64_t request_clients_failed_reads(const client_load *load, const world *w)
+{
+    return state_of((const request_clients *)load, w)->failed_reads;
 }
 
 uint32_t request_clients_yet_to_read(const client_load *load, const world *w)

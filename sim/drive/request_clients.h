@@ -6,7 +6,7 @@
  *
  * At the end, when no client sends such requests and all faults have stopped, each client waits and
  * then reads once more: properties judge what it reads (check/final_reads.c). With TXN, it reads
- * all lists, in as many transactions as that needs.
+ * all lists, each in a transaction of its own.
  */
 #ifndef DASIM_DRIVE_REQUEST_CLIENTS_H
 #define DASIM_DRIVE_REQUEST_CLIENTS_H
@@ -78,6 +78,11 @@ bool request_clients_has_client(const void *config, uint32_t node);
 void request_clients_set_deadline(client_load *load, world *w, int64_t at);
 /* The time to which messages have postponed the last reads; 0: they have not. */
 int64_t request_clients_postponed_until(const client_load *load, const world *w);
+/* When a client has most recently begun a last read; 0: never. Further polls do not count, because
+ * they need not end. */
+int64_t request_clients_last_read_at(const client_load *load, const world *w);
+/* How many last reads have an answer that is not NAME_OK. */
+uint64_t request_clients_failed_reads(const client_load *load, const world *w);
 /* A node that is not paused, and whose client has not begun its last read; NOBODY: none. */
 uint32_t request_clients_yet_to_read(const client_load *load, const world *w);
 

@@ -87,6 +87,18 @@ static int64_t end_after_postponed_reads(const execution *x, int64_t end)
                : end;
 }
 
+/* A final read can begin late: after the answer to another request, or to the read of another list.
+ * It still has `settle` for its answer. */
+static int64_t end_after_final_reads(const execution *x, int64_t end)
+{
+    const session *s = x->session;
+    int64_t at = has_final_reads(x->scenario) && !session_is_idle(s)
+                     ? request_clients_last_read_at(s->load, s->world)
+                     : 0;
+    return MAX(end_after_postponed_reads(x, end),
+               at > 0 ? duration_after(at, x->scenario->settle) : 0);
+}
+
 static bool has_busy_node(const execution *x)
 {
     return world_look_ahead(x->session->world).has_busy_node;
@@ -284,13 +296,13 @@ static char *run_settling(execution *x, int64_t since)
             !execution_finish_time(x, world_now(x->session->world))) {
             return NULL;
         }
-        if (!settle(x, end, &rounds, &quiet)) {
-            return NULL;
-        }
-        x->settles_until = rounds < UINT32_MAX ? end_after_postponed_reads(x, end) : end;
-        if (x->settles_until > end && !settle(x, x->settles_until, &rounds, &quiet)) {
-            return NULL;
-        }
+        do {
+            end = x->settles_until;
+            if (!settle(x, end, &rounds, &quiet)) {
+                return NULL;
+            }
+            x->settles_until = rounds < UINT32_MAX ? end_after_final_reads(x, end) : end;
+        } while (x->settles_until > end);
         /* A round is also short just before the end of a long delay, for which a client can wait.
          * So one round must have passed if clients wait. */
         bool is_quiet =

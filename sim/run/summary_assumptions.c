@@ -1061,6 +1061,24 @@ static void put_one_client(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* For these properties, a read without a result is no mistake, but it shows nothing. */
+static void put_failed_reads(page *p, const scenario *s, const run_result *r)
+{
+    bool holds = holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &serializable) ||
+                 holds_for_user(s, r, &strictly_serializable) ||
+                 holds_for_user(s, r, &read_committed);
+    uint64_t count = holds && s->workload.make == request_clients_make
+                         ? request_clients_failed_reads(r->session->load, r->world)
+                         : 0;
+    if (count > 0) {
+        put_remark(p, "missing_reads", "weak test",
+                   g_strdup_printf("%" PRIu64 " final read%s ended without a result, so a loss of "
+                                   "data can go unnoticed; clients do not repeat a read that is "
+                                   "aborted or uncertain",
+                                   count, plural_s(count)));
+    }
+}
+
 /* A litmus test holds easily without some of its reads. */
 static void put_missing_reads(page *p, const scenario *s, const run_result *r)
 {
@@ -1255,6 +1273,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_weak_lock_test(p, s, r);
     put_no_reads(p, s, r);
     put_one_client(p, s, r);
+    put_failed_reads(p, s, r);
     put_missing_reads(p, s, r);
     put_no_chaos(p, r);
     put_changes(p, s, r);

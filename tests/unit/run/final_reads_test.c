@@ -321,3 +321,44 @@ Test (final_reads, miss_what_a_crash_of_chaos_has_lost) {
     expect_transactions(-1, "", CHAOS_CRASH(""), VERDICT_HOLDS);
     expect_transactions(-1, "", CHAOS_CRASH("stable = 'unsynced lost'"), VERDICT_VIOLATED);
 }
+
+/* The answer to each final read takes 600 ms. `code`: the Lua code that gives it. */
+static outcome read_slowly(const char *code)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'db', promises = { 'serializable' },\n"
+        "  requests = { TXN = { values = list(8, 0) } },\n"
+        "  indications = { TXN_OK = { values = list(200, 0) }, TXN_ABORTED = {} },\n"
+        "  answers = { TXN = { 'TXN_OK', 'TXN_ABORTED' } },\n"
+        "  state = { log = list(300, { key = 0, value = 0 }), out = list(200, 0), size = 0 },\n"
+        "  on_timer = { t = function(me) %s end },\n"
+        "  on_request = { TXN = function(me, m) local out = {}\n"
+        "    for i = 1, #m.values, 2 do local key, value = m.values[i], m.values[i + 1]\n"
+        "      if value ~= 0 then me.log:add { key = key, value = value } else\n"
+        "        local length = #out + 1 out[length] = 0\n"
+        "        for _, e in ipairs(me.log) do\n"
+        "          if e.key == key then out[#out + 1] = e.value end end\n"
+        "        out[length] = #out - length end end\n"
+        "    if me:clock() < 5000 * ms then me:indicate('TXN_OK', { values = out })\n"
+        "    else me.out, me.size = out, #m.values me:arm('t', '600ms') end end } }\n"
+        "return scenario { nodes = 1, run = a {}, settle = '1s',\n"
+        "  workload = request_clients { think = '1ms', requests = 30 } }",
+        code);
+    outcome o = perform(text, 1, NULL);
+    g_free(text);
+    return o;
+}
+
+Test (final_reads, read_one_list_each_and_have_settle_for_each_answer) {
+    outcome o = read_slowly("assert(me.size == 2) me:indicate('TXN_OK', { values = me.out })");
+    cr_expect_eq(o.result->status, RUN_DONE);
+    cr_expect_eq(verdict_of(&o, "every_request_answered")->finding.verdict, VERDICT_HOLDS);
+    cr_expect(o.result->remarks == NULL || !strstr(o.result->remarks, "missing_reads"));
+    outcome_clear(&o);
+}
+
+Test (final_reads, that_are_aborted_get_a_remark) {
+    outcome o = read_slowly("me:indicate('TXN_ABORTED')");
+    cr_expect(o.result->remarks && strstr(o.result->remarks, "missing_reads"));
+    outcome_clear(&o);
+}
