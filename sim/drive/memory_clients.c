@@ -16,14 +16,12 @@ enum { PURPOSE_START = PURPOSE_DRIVER + 8, PURPOSE_THINK, PURPOSE_PICK, PURPOSE_
 typedef enum client_phase {
     PHASE_OFF,      /* the node is down or has no client */
     PHASE_THINKING, /* until its alarm */
-    PHASE_OVERDUE,  /* the same, but the alarm was overdue when the workload ended */
     PHASE_WAITING,  /* for the end of its access */
     PHASE_RESTING   /* nothing to do: completed or drained */
 } client_phase;
 
 typedef struct client {
     uint64_t done, turns, writes;
-    int64_t due_at; /* the end of its last time to think */
     uint32_t phase, op, object, unused;
 } client;
 
@@ -59,7 +57,6 @@ static void think(memory_clients *self, world *w, uint32_t node, clients_state *
     c->turns++;
     c->phase = PHASE_THINKING;
     after = duration_after(after, load_draw(w, &self->config.think, PURPOSE_THINK, node, c->turns));
-    c->due_at = duration_after(world_now(w), after);
     load_wake(&self->load, w, node, after, c->turns);
 }
 
@@ -75,8 +72,7 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     memory_clients *self = context;
     clients_state *s = state_of(self, w);
     client *c = &s->clients[node];
-    s->counts.busy -= c->phase == PHASE_OVERDUE;
-    if (data != c->turns || (s->counts.draining && c->phase != PHASE_OVERDUE)) {
+    if (data != c->turns || s->counts.draining) {
         c->phase = PHASE_RESTING;
         return;
     }
@@ -142,27 +138,13 @@ static void on_crash(void *context, world *w, uint32_t node)
     if (c->phase == PHASE_OFF) {
         return;
     }
-    s->counts.busy -= c->phase == PHASE_WAITING || c->phase == PHASE_OVERDUE;
+    s->counts.busy -= c->phase == PHASE_WAITING;
     s->counts.unfinished -= !has_finished(self, c);
     c->phase = PHASE_OFF;
     load_check_end(&self->load, w);
 }
 
 /* -------------------------------------------------------------------------------- as a load */
-
-/* A client still makes an access that is overdue: the time of this access has begun. */
-static void drain(client_load *load, world *w)
-{
-    clients_state *s = state_of((memory_clients *)load, w);
-    load_drain(load, w);
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
-        client *c = &s->clients[node];
-        if (c->phase == PHASE_THINKING && c->due_at < world_now(w) && !world_is_paused(w, node)) {
-            c->phase = PHASE_OVERDUE;
-            s->counts.busy++;
-        }
-    }
-}
 
 static bool is_complete(const client_load *load, const world *w)
 {
@@ -190,7 +172,7 @@ client_load *memory_clients_make(world *w, const void *config)
                 .on_crash = on_crash,
                 .on_indication = on_indication,
                 .on_alarm = on_alarm};
-    self->load = (client_load){.drain = drain,
+    self->load = (client_load){.drain = load_drain,
                                .is_complete = is_complete,
                                .is_idle = load_is_idle,
                                .waits = waits,

@@ -18,7 +18,6 @@ typedef enum client_phase {
 typedef struct client {
     request_memory memory;
     uint64_t done, turns;
-    int64_t due_at; /* the end of its last time to think */
     uint32_t phase, op;
     bool is_last;     /* it waits for the last read, or for its answer */
     bool is_repeated; /* the request is a last read that has timed out */
@@ -255,7 +254,6 @@ static void think(request_clients *self, world *w, uint32_t node, int64_t after)
     c->turns++;
     c->phase = PHASE_THINKING;
     after = duration_after(after, load_draw(w, &self->config.think, PURPOSE_THINK, node, c->turns));
-    c->due_at = duration_after(world_now(w), after);
     load_wake(&self->load, w, node, after, c->turns);
 }
 
@@ -427,17 +425,14 @@ static void on_crash(void *context, world *w, uint32_t node)
 
 /* -------------------------------------------------------------------------------- as a load */
 
-/* A client that waits for an answer reads after it. So does one whose request is overdue: its
- * response time has begun. */
+/* A client that waits for an answer reads after it. */
 static void drain(client_load *load, world *w)
 {
     request_clients *self = (request_clients *)load;
     clients_state *s = state_of(self, w);
     s->counts.draining = true;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const client *c = &s->clients[node];
-        bool is_overdue = !c->is_last && c->due_at < world_now(w) && !world_is_paused(w, node);
-        if ((c->phase == PHASE_THINKING && !is_overdue) || c->phase == PHASE_RESTING) {
+        if (s->clients[node].phase == PHASE_THINKING || s->clients[node].phase == PHASE_RESTING) {
             prepare_last_read(self, w, node);
         }
     }

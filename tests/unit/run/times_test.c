@@ -308,18 +308,3 @@ Test (times, the_time_of_an_access_includes_the_wait_for_the_node) {
         run_has(texts[i], "read_ns", "91000000");
     }
 }
-
-#define READS_AT_10 "workload = memory_clients { accesses = 1, start = '10ms', writes = '0%' }"
-
-Test (times, an_access_that_has_waited_since_the_warm_up_counts_without_its_time) {
-    run_has(PAUSED_READER(READS_AT_10 ", warm_up = '50ms'"), "reads", "1");
-    run_has(PAUSED_READER(READS_AT_10 ", warm_up = '50ms'"), "read_ns", "");
-}
-
-Test (times, a_request_that_is_overdue_at_the_end_of_the_duration_is_made) {
-    times_sum_to(STORE(CLIENT_AT_10 ", duration = '50ms'", PAUSE), 40);
-    times_sum_to(STORE(CLIENT_AT_10 ", duration = '50ms'", SLOW_DISK), 91);
-    times_sum_to(STORE(CLIENT_AT_10 ", duration = '5ms'", PAUSE), 0);
-    run_has(PAUSED_READER(READS_AT_10 ", duration = '50ms'"), "read_ns", "40000000");
-    run_has(PAUSED_READER(READS_AT_10 ", duration = '5ms'"), "reads", "0");
-}
