@@ -96,7 +96,7 @@ static void move_to_restored_world(execution *x)
 static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
 {
     uint64_t own = x->scenario->events, max = x->options->events;
-    bool is_own = max == 0 || own <= max;
+    bool is_own = max == 0 || own < max;
     *left = (is_own ? own : max) - done;
     const char *advice = !is_own ? ", the maximum of this run: set a shorter `duration`"
                          : x->scenario->duration < 0

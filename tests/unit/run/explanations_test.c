@@ -1315,3 +1315,13 @@ Test (explanations, an_algorithm_for_crashes_needs_no_node_that_never_joins) {
     expect_words(LATE_RECEIVER(""), "every message arrives", false);
     expect_words(LATE_RECEIVER("at('9ms', join(1))"), "because node 1 had not joined", true);
 }
+
+/* As with --untrusted: a higher limit in the scenario would change nothing. */
+Test (explanations, a_limit_of_events_that_cannot_be_raised_is_not_to_be_raised) {
+    outcome o = perform("return scenario { nodes = 2, run = mutex.coordinator {}, events = 100, "
+                        "workload = lock_clients { entries = 1000 } }",
+                        1, &(run_options){.events = 100});
+    cr_expect(strstr(o.result->explanation, "the maximum of this run"), "%s",
+              o.result->explanation);
+    outcome_clear(&o);
+}
