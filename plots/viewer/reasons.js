@@ -396,10 +396,10 @@ function driftsOf(run, node) {
     const events = run.events.subarray(run.eventStart[node], run.eventStart[node + 1]), [first] = events, drifts = [];
     for (const i of events.filter((event) => run.kind[event] === KIND.CLOCK)) {
         if (drifts.length === 0 && run.skew && run.at[i] > run.at[first]) {
-            const gain = run.skew[i] - run.skew[first] - Number(fieldOf(run, i, 'step'));
+            const gain = run.skew[i] - run.skew[first] - clockStep(run, i);
             drifts.push({ rate: 1e9 * gain / (run.at[i] - run.at[first]), at: run.at[first], records: [], end: -1 });
         }
-        const rate = Number(fieldOf(run, i, 'rate')), last = drifts.at(-1);
+        const rate = clockRate(run, i), last = drifts.at(-1);
         if (last && Math.abs(rate - last.rate) <= SAME_RATE * Math.abs(last.rate)) {
             last.records.push(i);
             continue;
@@ -423,7 +423,7 @@ function leaseGrant(run, scene, node) {
 
 /* Can this step of a clock have influenced the violation? Processes see steps, but a monotonic clock does not. */
 function stepMatters(run, scene, i) {
-    const node = run.node[i], last = scene.reach[node], step = Number(fieldOf(run, i, 'step'));
+    const node = run.node[i], last = scene.reach[node], step = clockStep(run, i);
     const seesSteps = run.processNames.size > 0 || !run.about.stack.every(({ monotonic }) => monotonic);
     if (!seesSteps || step === 0 || Math.abs(step) < run.usualLatency) {
         return false;
@@ -494,7 +494,7 @@ function durationOfReason(run, scene, reason) {
     const { kind, fault, drift, index, at } = reason, now = run.at[scene.index];
     const ifRecent = (time, end) => (now - end <= time ? time : 0);
     if (kind === 'clock') {
-        return drift ? Math.abs(gainOf(run, drift, 0, now)) : ifRecent(Math.abs(Number(fieldOf(run, index, 'step'))), run.at[index]);
+        return drift ? Math.abs(gainOf(run, drift, 0, now)) : ifRecent(Math.abs(clockStep(run, index)), run.at[index]);
     }
     if (isSlowMessage(reason)) {
         return ifRecent(reason.latency, run.at[run.messageSend[reason.m]] + reason.latency);
@@ -630,7 +630,7 @@ function clockReason(run, { index, at, drift }, violation) {
         return `${subject} ${clockInWords(run, index).replace('jumps', 'jumped')} ${timeInWords(at)}`;
     }
     const { rate, records, end } = drift, words = driftInWords(rate);
-    const varies = records.some((i) => i <= violation.index && driftInWords(Number(fieldOf(run, i, 'rate'))) !== words);
+    const varies = records.some((i) => i <= violation.index && driftInWords(clockRate(run, i)) !== words);
     const verbs = ['ran', 'has run'].map((verb) => `${verb} ${varies ? 'about ' : ''}${words}`);
     return `${subject} ${periodInWords(violation, verbs, at, end < 0 ? null : { index: end, at: run.at[end] })}`;
 }

@@ -111,10 +111,14 @@ function previousOfKind(run, index) {
     return -1;
 }
 
+/* A record of the kind CLOCK has "step=-1.500000000s rate=0.250ppm". These are its values in ns and in ppb. */
+const clockStep = (run, index) => Math.round(parseFloat(fieldOf(run, index, 'step') ?? '0') * 1e9);
+const clockRate = (run, index) => Math.round(parseFloat(fieldOf(run, index, 'rate')) * 1e3);
+
 /* 'step', 'drift', 'exact' (its drift ends), 'right' (it has no drift now, but may have had one from the start) or 'none'. */
 function clockChange(run, index) {
-    const rateAt = (i) => (i < 0 ? 0 : Number(fieldOf(run, i, 'rate')));
-    if (Number(fieldOf(run, index, 'step') ?? 0) !== 0) {
+    const rateAt = (i) => (i < 0 ? 0 : clockRate(run, i));
+    if (clockStep(run, index) !== 0) {
         return 'step';
     }
     if (rateAt(index) === 0 && run.skew?.[index] && previousOfKind(run, index) < 0) {
@@ -130,9 +134,9 @@ function driftInWords(ppb) {
 }
 
 function clockInWords(run, index) {
-    const step = Number(fieldOf(run, index, 'step'));
+    const step = clockStep(run, index);
     return { none: 'does not change', exact: 'runs at the right speed again', right: 'runs at the right speed',
-        drift: `runs ${driftInWords(Number(fieldOf(run, index, 'rate')))}` }[clockChange(run, index)] ??
+        drift: `runs ${driftInWords(clockRate(run, index))}` }[clockChange(run, index)] ??
         `jumps ${step > 0 ? 'forward' : 'back'} by ${formatDuration(Math.abs(step))}`;
 }
 
