@@ -59,10 +59,11 @@ function spansAt(run, kind, index) {
 /* In a part of a run, a wait can end after the last record. */
 const endlessWaits = (run) => spansAt(run, 'waits', run.count - 1).filter(({ lasts }) => lasts);
 
-/* Does the client of this span get a resource after the record? */
+/* Does the client of this span get or release a resource after the record? */
 function isServedAfter(run, { node, client }, index) {
     const { spans } = run, holds = run.about.spanKinds.indexOf('holds');
-    return spans.from.some((from, i) => from > index && spans.kind[i] === holds && spans.node[i] === node && spans.client[i] === client);
+    const isLater = (from, i) => from > index || (spans.to[i] > index && !spans.lasts[i]);
+    return spans.from.some((from, i) => isLater(from, i) && spans.kind[i] === holds && spans.node[i] === node && spans.client[i] === client);
 }
 
 /* The edges { client, holder } of the wait-for graph that belong to a cycle; both are spans. */

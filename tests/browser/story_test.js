@@ -23,7 +23,7 @@ const EXPLANATIONS = {
     'lecture/23_arrival_is_not_happened_before': /^Node 2 gets resource 0 before node 1, although node 1 requested it first\. Before that, REQUEST .* delayed by 20\.0 ms/,
     'lecture/27_dead_or_only_late': /^Nodes 1 and 2 are in the critical section at the same time\. Before that, HOLD .* from node 1 was delayed by 20\.0 ms on its way to node 0, the coordinator\.$/,
     'lecture/29_a_late_holder': /at the same time\. Before that, node 1 was paused from 12\.0 ms to 55\.0 ms\.$/,
-    'lecture/31_the_coordinator_crashes': /^Nodes 0, 1 and 2 wait for the resource and never get it\. Before that, node 3, the coordinator, crashed at 12\.0 ms\.$/,
+    'lecture/31_the_coordinator_crashes': /^Nodes 1 and 2 wait for the resource and never get it\. Before that, node 3, the coordinator, crashed at 12\.0 ms\.$/,
     'lecture/45_it_needs_fifo': /at the same time\. Before that, ACK from node 0 overtook its REQUEST .* on the way to node 1\.$/,
     'lecture/54_a_lost_token': /^All nodes wait for the resource and never get it\. Before that, TOKEN .* from node 0 to node 1 was lost at 12\.0 ms\.$/,
     'lecture/65_split_brain': /^Nodes 1 and 4 are both leaders at the same time\. Before that, the network was split at 12\.0 ms into nodes 0 and 1 and nodes 2, 3 and 4\.$/,
