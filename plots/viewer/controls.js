@@ -8,6 +8,13 @@
 
 const COUNTED_KEYS = new Set(['nodes', 'resources', 'objects', 'entries', 'accesses', 'together', 'times', 'after_sends']);
 
+/* A 0 needs no unit, but the other values of its slider do. So its key, or the parameter of the algorithm, gives it one. */
+const UNIT_OF_KEY = new Map([
+    ...['loss', 'duplicate', 'corrupt', 'reorder', 'probability', 'enter', 'leave', 'reads', 'writes', 'drift', 'wander'].map((key) => [key, '%']),
+    ...['latency', 'base', 'think', 'hold', 'start', 'offset', 'service_time', 'settle', 'warm_up'].map((key) => [key, 'ms']),
+]);
+const UNIT_OF_PARAMETER = { duration: 'ms', ratio: '%', bytes: 'B' };
+
 /* Keys of scenario { ... } that add nothing to the names of the values in them. */
 const PLAIN_KEYS = new Set(['run', 'links', 'workload', 'faults', 'clocks', 'processes', 'topology']);
 
@@ -33,19 +40,20 @@ const textOfLua = (token) => (token?.kind === 'string' ? token.text.slice(1, -1)
  * parameters: those of the algorithms, [{component, name, unit, min, max, help}].
  */
 function findControls(text, parameters = [], nodes = 0) {
-    const found = [], root = outlineOf(text);
+    const entries = [], root = outlineOf(text);
     const visit = (group, context) => group.entries.forEach((entry, index) => {
         const here = { ...context, group, entry, index, path: `${context.path}/${entry.key || index}` };
         if (entry.key) {
             here.parameter = parameters.find((p) => p.component === context.algorithm && p.name === entry.key);
         }
-        const control = context.section === 'algorithm' ? null : controlOf(here, nodes);
-        if (control) {
-            found.push({ id: here.path, places: [{ from: entry.tokens[0].from, to: entry.tokens.at(-1).to }], ...control });
-        }
+        entries.push(here);
         entry.groups.forEach((nested, i) => visit(nested, contextWithin(here, nested, i)));
     });
     visit(root, { path: '', section: 'code', words: '', algorithm: '' });
+    const units = unitsOfValues(root, entries), found = entries.flatMap((here) => {
+        const { entry, path, section } = here, control = section !== 'algorithm' && controlOf(here, nodes, units.get(entry));
+        return control ? [{ id: path, places: [{ from: entry.tokens[0].from, to: entry.tokens.at(-1).to }], ...control }] : [];
+    });
     const all = joinParameters([...found, ...constantsOf(root)]);
     for (const control of all) {
         const { options, chosen, section, places: [{ from, to }] } = control;
@@ -53,6 +61,24 @@ function findControls(text, parameters = [], nodes = 0) {
         control.label = section === 'code' && commentAfter(text, to) || control.label;
     }
     return numberEqualLabels(inOrder(all.sort((a, b) => a.places[0].from - b.places[0].from)));
+}
+
+/* entry -> the unit that its key needs. The default of a param() has it, too, if that is the whole value: directly, or
+ * through `local name = param(...)`. */
+function unitsOfValues(root, entries) {
+    const units = new Map(), { tokens = [], groups = [] } = root.entries[0] ?? {};
+    const callOfLocal = (name) => {
+        const at = tokens.findIndex((_, i) => ['local', name, '=', 'param', '('].every((word, k) => tokens[i + k]?.text === word)), next = tokens[at + 5];
+        return at >= 0 && next?.kind !== 'symbol' ? groups.find(({ from }) => from === tokens[at + 4].from) : undefined;
+    };
+    for (const { entry, section, algorithm, parameter } of entries.filter((here) => here.entry.key !== '')) {
+        const unit = algorithm ? UNIT_OF_PARAMETER[parameter?.unit] : !['code', 'run'].includes(section) && UNIT_OF_KEY.get(entry.key);
+        if (unit) {
+            const call = entry.tokens.length === 1 ? callOfLocal(entry.tokens[0].text) : entry.tokens.length === 2 && entry.groups[0];
+            units.set(call?.head === 'param' ? call.entries[1] : entry, unit);
+        }
+    }
+    return units;
 }
 
 /* `p:sleep("5ms") -- eats`: the comment says more than "sleep". */
@@ -99,8 +125,8 @@ function wordsOfCall(call) {
     return spaced(name, nodeOf(first) || first?.length === 1 && !quantityOf(first) && textOfLua(first[0]));
 }
 
-function controlOf({ group, entry, index, section, words, parameter }, nodes) {
-    const name = lastName(group.head), quantity = entry.groups.length === 0 ? quantityOf(entry.tokens) : null;
+function controlOf({ group, entry, index, section, words, parameter }, nodes, unit) {
+    const name = lastName(group.head), quantity = entry.groups.length === 0 ? quantityOf(entry.tokens, unit) : null;
     if (name === 'param' && group.kind === '(') {
         return index === 1 ? paramControl(group, quantity, parameter, nodes) : null;
     }

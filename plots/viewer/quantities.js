@@ -27,8 +27,9 @@ function dimensionOf(unit) {
  * The quantity that these tokens write, null if they do not write one.
  * {dimension, amount, unit, form}: amount is in the smallest unit of the dimension. form is 'string' for
  * "5ms", 'product' for 5 * ms, 'number' for 5 and 'switch' for true. Counts and switches have no dimension.
+ * With `unitOfZero`, a plain 0 is read as "0ms", for example.
  */
-function quantityOf(tokens) {
+function quantityOf(tokens, unitOfZero = '') {
     const [first, times, unit] = tokens;
     if (tokens.length === 1 && (first.text === 'true' || first.text === 'false')) {
         return { dimension: '', amount: first.text === 'true' ? 1 : 0, unit: '', form: 'switch' };
@@ -42,7 +43,9 @@ function quantityOf(tokens) {
         return null;
     }
     if (tokens.length === 1) {
-        return { dimension: '', amount: numberOfLua(first.text), unit: '', form: 'number' };
+        const amount = numberOfLua(first.text);
+        return amount === 0 && unitOfZero ? { dimension: dimensionOf(unitOfZero), amount, unit: unitOfZero, form: 'string' }
+            : { dimension: '', amount, unit: '', form: 'number' };
     }
     if (tokens.length !== 3 || times.text !== '*' || unit.kind !== 'name') {
         return null;
