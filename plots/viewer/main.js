@@ -215,7 +215,7 @@ function verdictsInWords(run) {
     }
     const missed = run.about.missedFaults;
     if (missed.length > 0) {
-        const partial = missed.filter(({ text }) => text.startsWith('did not happen ')).length; // "each time", "completely"
+        const partial = missed.filter(happenedInPart).length;
         const words = partial === 0 ? 'did not happen' : partial === missed.length ? 'happened only in part' : 'did not happen, or only in part';
         parts.push(h('span.open', { title: missed.map(missedInWords).join('\n') },
             `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length + run.about.missedFaultsLeftOut, 'fault')} ${words}`));

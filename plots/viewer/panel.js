@@ -272,6 +272,7 @@ const remarkInWords = ({ label, text }) => (label ? `${label}: ${text}` : text);
 const cutInWords = ({ about }) => `shown only until ${formatDuration(about.ended)}, record ${groupThousands(about.records)}; ${about.explanation}`;
 
 /* A verdict says nothing about such a fault. */
+const happenedInPart = ({ text }) => text.startsWith('did not happen '); /* "each time", "completely" */
 const missedInWords = ({ line, text }) => `The fault in line ${line} ${text}.`;
 
 /* A case of `reach` that was not seen is no mistake. */

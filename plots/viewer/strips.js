@@ -9,7 +9,7 @@ const STRIP_RUN_MS_MAX = 1500, SLOW_RUNS_MAX = 3; /* after so many runs in a row
 
 const STRIP_RESULTS = {
     good: 'as expected', bad: 'not as expected', open: 'inconclusive', none: 'cannot run',
-    same: 'no effect on records and verdicts', replaced: 'replaced by --set',
+    missed: 'a fault did not happen', same: 'no effect on records and verdicts', replaced: 'replaced by --set',
 };
 
 const strips = {
@@ -18,8 +18,9 @@ const strips = {
     round: 0, /* a newer one ends the older */
 };
 
-function resultOfStatus(exitStatus) {
-    return { 0: 'good', 3: 'open' }[exitStatus] ?? 'bad';
+/* A run without one of its faults does not show that this fault is harmless. */
+function resultOfRun(exitStatus, missedFaults) {
+    return { 0: missedFaults.every(happenedInPart) ? 'good' : 'missed', 3: 'open' }[exitStatus] ?? 'bad';
 }
 
 /* What the strip keeps of a run. `outcome` is equal for equal runs; it is unknown if the run was cut. */
@@ -30,8 +31,8 @@ function cellOf(control, request, reply) {
     if (Object.keys(request.settings).some((name) => control.id === `param ${name}`)) {
         return { result: 'replaced' };
     }
-    const { exitStatus, digest, ended, verdicts } = JSON.parse(reply.about);
-    return { result: resultOfStatus(exitStatus), outcome: reply.isCut ? '' : JSON.stringify([exitStatus, digest, ended, verdicts]) };
+    const { exitStatus, digest, ended, verdicts, missedFaults } = JSON.parse(reply.about);
+    return { result: resultOfRun(exitStatus, missedFaults), outcome: reply.isCut ? '' : JSON.stringify([exitStatus, digest, ended, verdicts]) };
 }
 
 /* If all values give the same run, perhaps none of them reaches it: --set can replace it, or nothing
@@ -111,6 +112,9 @@ function stripInWords(control, cells) {
 
 function renderStripLegend() {
     const entries = Object.entries(STRIP_RESULTS).slice(0, 2);
+    if (byId('sliders').querySelector('.missed')) {
+        entries.push(['missed', STRIP_RESULTS.missed]);
+    }
     if (byId('sliders').querySelector('.same, .replaced')) {
         entries.push(['same', 'no effect']);
     }
