@@ -53,8 +53,9 @@ function indentAt(text, at) {
 
 /* The end of the line if only a comment follows, or else `at`: the comment belongs to what is before it. */
 function afterComment(text, at) {
-    const end = endOfLine(text, at);
-    return /^[ \t]*(--.*)?$/.test(text.slice(at, end)) ? end : at;
+    const start = endOfMatch(/[ \t]*/y, text, at), next = readToken(text, start);
+    const rest = next.kind === 'comment' ? next.to : start, end = endOfLine(text, rest);
+    return text.slice(rest, end).trim() === '' ? end : at;
 }
 
 /* Adds `item` to the table `group` after its entry number `after`. */
@@ -74,8 +75,9 @@ function addItem(text, group, item, after = group.entries.length - 1) {
     if (line.length <= LINE_MAX) {
         return short;
     }
-    const indent = indentAt(text, group.from), inner = text.slice(group.from + 1, close).trim().replace(/,$/, '');
-    return replaceRange(text, group.from + 1, close, `\n${indent}  ${inner},\n${indent}  ${item},\n${indent}`);
+    const indent = indentAt(text, group.from), last = group.entries.at(-1);
+    const inner = `${text.slice(group.from + 1, last.to)}${last.hasComma ? '' : ','}${text.slice(last.to, close)}`.trim();
+    return replaceRange(text, group.from + 1, close, `\n${indent}  ${inner}\n${indent}  ${item},\n${indent}`);
 }
 
 /* Returns true if the value of the entry is { ... } and nothing else. */
@@ -120,6 +122,15 @@ function addToScenario(text, key, code) {
     }
     const isComplete = last.groups.every((nested) => nested.to >= 0);
     return isComplete ? addToScenario(replaceRange(text, from, to, `{ ${text.slice(from, to)} }`), key, code) : null;
+}
+
+/* The text with this seed as its own. null: see pathToScenario(), or Lua has no such integer. */
+function withSeed(text, seed) {
+    const group = pathToScenario(outlineOf(text))?.at(-1), entry = group?.entries.find(({ key }) => key === 'seed');
+    if (!group || BigInt(seed) >= 2n ** 63n || entry?.tokens.length === 0) {
+        return null;
+    }
+    return entry ? replaceRange(text, entry.tokens[0].from, endOfValue(entry), seed) : addItem(text, group, `seed = ${seed}`);
 }
 
 /* Not if the scenario has the key already, for example with a variable as its value. Nor if the links are

@@ -187,6 +187,15 @@ async function withoutComputedSettings(version) {
     return settings === version.settings ? version : { ...version, settings };
 }
 
+/* A trace does not contain the topology, but the simulator finds it in the text. */
+function learnTopology(run, { neighbours }) {
+    if (neighbours?.length === run.nodes && !run.about.neighbours) {
+        run.about.neighbours = neighbours;
+        indexPositions(run);
+        repaint();
+    }
+}
+
 async function startEditor() {
     const [run] = app.runs, { about } = run;
     if (app.runs.length > 1 || !about.files?.length || about.files[0].text === null) {
@@ -201,7 +210,8 @@ async function startEditor() {
     const tooLarge = about.files.find(({ text }) => text === null);
     const reason = tooLarge ? `${tooLarge.name} is too large for it` : await whyNotRun(requestOf(versions.now));
     if (reason === '') {
-        const { textSeed = null } = await simulate(requestOf(versions.now, { maxRecords: 1, onlyVerdicts: true }));
+        const { textSeed = null, about: again } = await simulate(requestOf(versions.now, { maxRecords: 1, onlyVerdicts: true }));
+        learnTopology(run, JSON.parse(again ?? '{}'));
         startVersions({ ...await withoutComputedSettings(versions.now), textSeed });
         rerun.known[0].version = versions.now;
     }
@@ -242,7 +252,7 @@ function listenToEditTools() {
     on('reset', reset);
     on('compare', toggleComparison);
     on('tab-summary', showSummary);
-    on('copy-text', () => copy(byId('copy-text'), shownText()));
+    on('copy-text', copyText);
     on('copy-link', copyLink);
     on('save-page', savePage);
     window.addEventListener('hashchange', openSharedVersion);

@@ -1,21 +1,49 @@
 /*
- * Where nodes stand on the stage. The messages of the run decide: if all of them are from or to one node, it
- * stands in the middle of a star; if the links form a tree, its levels are rows; all others form a ring.
+ * Where nodes stand on the stage. The links decide: if all of them end at one node, it
+ * stands in the middle of a star; if they form a tree, its levels are rows; all others form a ring.
  * Positions are from -1 to 1.
  */
 
 const LINKS_MAX = 5000;
 
-/* [a, b] for each pair of nodes that has exchanged a message, a < b. */
+/* [a, b] for each link, a < b. With routing, these are the links of the topology; otherwise those that messages have used. */
 function findLinks(run) {
-    const pairs = new Set();
+    const { neighbours } = run.about, pairs = new Set();
+    if (neighbours) {
+        return neighbours.flatMap((others, a) => others.filter((b) => a < b).map((b) => [a, b])).slice(0, LINKS_MAX);
+    }
     for (let m = 0; m < run.messageSend.length && pairs.size < LINKS_MAX; m++) {
         const a = run.node[run.messageSend[m]], b = run.peer[run.messageSend[m]];
-        if (a !== b && b >= 0) {
+        if (a !== b && b >= 0 && run.what[run.whatOf[run.messageEnd[m]]]?.reason !== 'no link') {
             pairs.add(Math.min(a, b) * run.nodes + Math.max(a, b));
         }
     }
     return [...pairs].map((pair) => [Math.floor(pair / run.nodes), pair % run.nodes]);
+}
+
+/* The number of links from each node to this one; -1: there is no path. */
+function distancesTo(neighbours, to) {
+    const distances = new Int16Array(neighbours.length).fill(-1), found = [to];
+    distances[to] = 0;
+    for (const node of found) { /* also visits those that it adds */
+        for (const other of neighbours[node].filter((candidate) => distances[candidate] < 0)) {
+            distances[other] = distances[node] + 1;
+            found.push(other);
+        }
+    }
+    return distances;
+}
+
+/* The nodes that a message passes, with both ends. As in sim/kernel/routes.c, the lowest ID decides between equal paths. */
+function routeOf(run, from, to) {
+    const { neighbours } = run.about, route = [from];
+    if (neighbours?.length > 0) {
+        const distances = (run.distances ??= [])[to] ??= distancesTo(neighbours, to);
+        for (let left = distances[from] - 1; left > 0; left--) {
+            route.push(neighbours[route.at(-1)].find((node) => distances[node] === left));
+        }
+    }
+    return [...route, to];
 }
 
 function ringOf(nodes, start = -Math.PI / 2) {
@@ -42,7 +70,8 @@ function cycleOf(near, count) {
     return order;
 }
 
-/* Rows from the root (node 0) down; each node is above the middle of its children. Null: no tree. */
+/* Rows from the root (node 0) down; each node is above the middle of its children. Null: no tree, or a line,
+ * which has more room as an open ring. */
 function treeOf(near, count) {
     const parent = new Map([[0, -1]]), levels = [[0]];
     while (levels[levels.length - 1].length > 0) {
@@ -50,7 +79,7 @@ function treeOf(near, count) {
             .filter((other) => !parent.has(other) && parent.set(other, node))));
     }
     levels.pop();
-    if (parent.size < count || levels.length < 3) {
+    if (parent.size < count || levels.length < 3 || levels.length === count) {
         return null;
     }
     const x = new Map();

@@ -117,7 +117,20 @@ async function copyLink() {
 
 /* ------------------------------------------------------------------------------- clipboard */
 
-async function copy(button, text) {
+/* { text, message }: the copy of a scenario makes the run of this version, or the message says that it does not. */
+function copyOfScenario(version) {
+    const { files: [{ text }], seed, textSeed } = version, seeded = seed === textSeed ? text : withSeed(text, seed);
+    const isComplete = seeded !== null && Object.keys(settingsOf(version)).length === 0;
+    return { text: seeded ?? text, message: `Copied${(seeded ?? text) === text ? '' : `, with seed = ${seed}`}.${
+        isComplete ? '' : ' To repeat this run, use the command in the tab Summary: it has further options.'}` };
+}
+
+function copyText() {
+    const { text, message } = editor.file === 0 ? copyOfScenario(versions.now) : { text: shownText() };
+    return copy(byId('copy-text'), text, message);
+}
+
+async function copy(button, text, message = 'Copied.') {
     try {
         await navigator.clipboard.writeText(text);
     } catch {
@@ -128,7 +141,7 @@ async function copy(button, text) {
         document.execCommand('copy');
         box.remove();
     }
-    say('Copied.');
+    say(message);
     const words = button.dataset.words ??= button.textContent;
     button.textContent = 'copied';
     setTimeout(() => { button.textContent = words; }, 1500);

@@ -201,14 +201,26 @@ function reasonsByMessage(run, index) {
     return new Map(reasons.filter((reason) => reason.m !== undefined).map((reason) => [reason.m, reason]));
 }
 
-/* A lost message after this share of its way. The way ends on the link that loses it. */
+/* The point after this many links of a route; a fraction is a part of the next link. */
+function pointOnRoute(layout, route, links, lane) {
+    const hop = Math.min(Math.floor(links), route.length - 2);
+    return pointBetween(layout, route[hop], route[hop + 1], links - hop, lane);
+}
+
+const routeOfMessage = (run, m) => routeOf(run, run.node[run.messageSend[m]], run.peer[run.messageSend[m]]);
+
+/* A message after this share of its way. No record says when it passes a node, so each link gets the same time. */
+function pointOfMessage(run, layout, m, share, lane = 0) {
+    const route = routeOfMessage(run, m);
+    return pointOnRoute(layout, route, share * (route.length - 1), lane);
+}
+
+/* The same for a lost message. Its way ends on the link that loses it. */
 function pointOfLost(run, layout, m, share, lane = 0) {
-    const sent = run.messageSend[m], sender = run.node[sent], [from, to] = run.what[run.whatOf[run.messageEnd[m]]].link ?? [sender, run.peer[sent]];
-    if (from === sender) {
-        return pointBetween(layout, from, to, share * LOST_AT, lane);
-    }
-    const start = pointBetween(layout, sender, from, 0), end = pointBetween(layout, from, to, LOST_AT, lane);
-    return { x: start.x + (end.x - start.x) * share, y: start.y + (end.y - start.y) * share };
+    const whole = routeOfMessage(run, m), { link, reason } = run.what[run.whatOf[run.messageEnd[m]]];
+    const [from, to] = link ?? (reason === 'dropped' ? whole : whole.slice(-2)); /* drop() acts at the sender, the others at the receiver */
+    const route = [...whole.slice(0, whole.indexOf(from)), from, to];
+    return pointOnRoute(layout, route, share * (route.length - 2 + LOST_AT), lane);
 }
 
 /* isWrong: a violation is explained, so only the messages that matter have names if there are many. */
@@ -220,7 +232,7 @@ function drawFlights(pen, run, layout, flights, reasons, isWrong) {
     const labelled = [];
     for (const flight of flights) {
         const p = flight.isLost ? pointOfLost(run, layout, flight.m, flight.share, flight.lane)
-            : pointBetween(layout, run.node[flight.sent], run.peer[flight.sent], isCalm ? 0.5 : flight.share, flight.lane);
+            : pointOfMessage(run, layout, flight.m, isCalm ? 0.5 : flight.share, flight.lane);
         if (areNamed && isNamed(flight) && !isSecondary(flight)) {
             labelled.push([flight, p]);
         } else if (flight.isGone) {
@@ -296,7 +308,7 @@ function drawEarlierReasons(pen, run, layout, reasons, flights) {
     for (const { kind, m } of reasons.values()) {
         if (kind !== 'inFlight' && !flights.some((flight) => flight.m === m)) {
             const sent = run.messageSend[m], isGone = kind === 'dropped';
-            const p = isGone ? pointOfLost(run, layout, m, 1) : pointBetween(layout, run.node[sent], run.peer[sent], 0.75);
+            const p = isGone ? pointOfLost(run, layout, m, 1) : pointOfMessage(run, layout, m, 0.75);
             drawMessage(pen, run, layout, { m, sent, isGone }, p, reasons.get(m));
         }
     }

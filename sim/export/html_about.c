@@ -333,7 +333,29 @@ void html_describe_files(GString *json, const export_about *about)
     g_string_append_c(json, ']');
 }
 
-void html_describe_latencies(GString *json, const export_about *about, const world *w)
+/* The page needs the topology only with routing: otherwise, the messages show the links. */
+static void add_neighbours(GString *json, const world *w)
+{
+    enum { SIZE_OF_LIST_MAX = 1 << 20 }; /* bytes; a longer list is left empty */
+    g_string_append(json, ",\n\"neighbours\":[");
+    const size_t start = json->len;
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        uint32_t count;
+        const uint32_t *neighbours = world_neighbours(w, node, &count);
+        g_string_append(json, node > 0 ? ",[" : "[");
+        for (uint32_t i = 0; i < count; i++) {
+            g_string_append_printf(json, "%s%" PRIu32, i > 0 ? "," : "", neighbours[i]);
+        }
+        g_string_append_c(json, ']');
+        if (json->len - start > SIZE_OF_LIST_MAX) {
+            g_string_truncate(json, start);
+            break;
+        }
+    }
+    g_string_append_c(json, ']');
+}
+
+void html_describe_network(GString *json, const export_about *about, const world *w)
 {
     GArray *latencies = export_latencies(about, w);
     g_string_append(json, ",\n\"latencies\":[");
@@ -343,6 +365,9 @@ void html_describe_latencies(GString *json, const export_about *about, const wor
     }
     g_string_append_c(json, ']');
     g_array_free(latencies, TRUE);
+    if (world_route_links(w) > 1) {
+        add_neighbours(json, w);
+    }
 }
 
 void html_add_lesson(GString *lessons, const export_about *about)

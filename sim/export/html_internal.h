@@ -74,8 +74,9 @@ int html_span_kind(interval_kind kind);
 /* Appends "files":[...]. The text of a file that is too large for a trace is null. */
 void html_describe_files(GString *json, const export_about *about);
 
-/* Appends ,"latencies":[...], by sender and then by receiver. */
-void html_describe_latencies(GString *json, const export_about *about, const world *w);
+/* Appends ,"latencies":[...], by sender and then by receiver. With routing, it also appends
+ * ,"neighbours":[[...], ...], by node; a trace does not contain them. */
+void html_describe_network(GString *json, const export_about *about, const world *w);
 
 /* Fills h->about. */
 void html_describe(html_run *h, const world *w, const export_end *how);

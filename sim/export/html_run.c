@@ -318,7 +318,7 @@ html_run *html_run_new(const world *w, const export_about *about)
     h->lacks_types = about->window->types && about->window->types->len > 0;
     h->files = g_string_new(NULL);
     html_describe_files(h->files, about);
-    html_describe_latencies(h->files, about, w);
+    html_describe_network(h->files, about, w);
     h->about = g_string_new(NULL);
     c->changes = about->without_state ? NULL : changes_new(w);
     c->pending = g_array_new(FALSE, FALSE, sizeof(new_value));

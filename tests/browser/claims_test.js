@@ -8,7 +8,7 @@ const { loadViewer } = require('./viewer');
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
     'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost',
-    'lastSteps', 'namesProcess');
+    'routeOf', 'pointOfMessage', 'lastSteps', 'namesProcess');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -426,6 +426,30 @@ function crossStandsOnItsLink() {
     claim(x > 100 && x < 200, 'so has the stage', x);
 }
 
+function onlyLinksOfTheTopologyAreDrawn() {
+    const runWith = (keys) => runOfText('drawn_links', `local a = algorithm { name = "a", provides = "a", messages = { M = {} }, on_message = { M = function() end },
+            on_boot = function(me) if me.id == 1 then me:send(3, "M") end end }
+        return scenario { nodes = 4, run = a {}, duration = "1s", ${keys} }`);
+    const star = runWith('topology = star(), routing = "shortest"');
+    equal(star.links, [[0, 1], [0, 2], [0, 3]], 'with routing, the stage has the links of the topology');
+    equal(runWith('topology = star()').links, [], 'a message that finds no link makes no line');
+    claim(new Set(runWith('topology = line(), routing = "shortest"').positions.map(([x]) => x)).size > 1, 'the nodes of a line are not squeezed into one column');
+    const layout = { at: (node) => ({ x: node === 0 ? 0 : 100 * (node - 2), y: node === 0 ? 0 : 100 }), radius: 5, size: 1 };
+    const { x, y } = viewer.pointOfMessage(star, layout, 0, 0.5);
+    claim(Math.hypot(x, y) < 10, 'a message passes the node that forwards it', [x, y]);
+    const dropped = runWith('topology = star(), routing = "shortest", faults = { drop("M", nth(1)) }');
+    claim(viewer.pointOfLost(dropped, layout, 0, 1).x < 0, 'drop() loses it on its first link');
+    const ring = runWith('topology = ring(), routing = "shortest", links = { link(0, 3, { loss = "100%" }) }');
+    equal([viewer.routeOf(ring, 1, 3), ring.what.find(({ link }) => link).link], [[1, 0, 3], [0, 3]], 'of two equal paths, the page takes that of the simulator');
+}
+
+function holdersDoNotWait() {
+    const run = runOfText('holder_waits_later', `return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { latency = exponential("2ms") },
+        workload = lock_clients { think = exponential("10ms"), hold = "5ms", entries = 2 }, faults = { drop("REPLY", nth(1), { from = 2, to = 1 }) } }`);
+    equal([explanationOf(run), viewer.explain(run, viewer.mainViolation(run), run.count - 1)].map(({ what }) => what.split(' wait')[0]),
+        ['Nodes 1 and 2', 'Nodes 0, 1 and 2'], 'a node that still holds the resource does not wait in vain yet');
+}
+
 /* The algorithm has the names of programs as nodes, so the test needs no right to start programs. */
 function servicesAreNotWithinNodes() {
     const wordsOf = (name) => viewer.messagesInWords(runOfText('services', `local a = algorithm { name = "${name}", provides = "a",
@@ -503,5 +527,5 @@ module.exports = { mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArri
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
     sentencesTellEqualNamesApart,
-    holdersExplainOnlyTheirWaits,
+    holdersExplainOnlyTheirWaits, holdersDoNotWait, onlyLinksOfTheTopologyAreDrawn,
     processesHoldFromTheirGrant };

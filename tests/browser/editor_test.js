@@ -330,8 +330,18 @@ async function commandRepeatsRun(browser, name) {
     fs.rmSync(folder, { recursive: true });
 }
 
+async function tracesGetTheirTopology(browser, name) {
+    const file = path.join(work, `routed-${browser.name}.lua`);
+    fs.writeFileSync(file, `return scenario { nodes = 4, run = mutex.ricart_agrawala {}, topology = star(), routing = "shortest",
+        workload = lock_clients { entries = 1 } }`);
+    execFileSync(DASIM, ['export', writePage(file, `${file}.dtrace`), '-o', `${file}.html`]);
+    const page = await openLive(browser, `${file}.html`);
+    equal(await page.evaluate('viewer.app.run.links'), [[0, 1], [0, 2], [0, 3]], `${name}: the page of a trace has the links of its text`);
+    await page.close();
+}
+
 module.exports = {
     refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
-    changedPastIsNamed,
+    changedPastIsNamed, tracesGetTheirTopology,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };

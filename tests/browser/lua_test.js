@@ -11,7 +11,7 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readTokens', 'outlineOf', 'findControls', 'replaceRange', 'addToScenario', 'readSettings', 'versionOf',
-    'readRun', 'indexRun', 'faultsOfMessage', 'exactTime', 'roundTimeBetween', 'KIND');
+    'readRun', 'indexRun', 'faultsOfMessage', 'exactTime', 'roundTimeBetween', 'KIND', 'copyOfScenario', 'startVersions', 'cellOf');
 
 function scenariosIn(...folders) {
     return folders.flatMap((folder) => fs.readdirSync(path.join(SRC, 'scenarios', folder)).filter((name) => name.endsWith('.lua'))
@@ -164,6 +164,57 @@ function settingsAreRead() {
     equal(viewer.findControls('scenario { links = { ["loss"] = "5%" } }').map(({ section }) => section), ['loss'], 'a key in brackets is that key');
 }
 
+function commentsStayComments() {
+    const file = path.join(work, 'comments.lua'), keys = 'nodes = 3, run = mutex.ricart_agrawala {}, workload = lock_clients { think = "10ms", entries = 2 }';
+    for (const end of [' -- two\n', ', -- two\n', '; ', ' --[[ two ]] ', ' --[[ two\neach ]]\n']) {
+        const results = [' ', '\n'].map((start) => {
+            fs.writeFileSync(file, viewer.addToScenario(`return scenario {${start}${keys}${end}}`, 'faults', 'drop("REPLY", nth(1))'));
+            return run(file, '--quiet').status;
+        });
+        equal(results, [1, 1], `a fault that is added after ${JSON.stringify(end)} happens`);
+    }
+}
+
+function zeroGetsItsUnit() {
+    const second = (keys, locals = '') => viewer.findControls(`${locals} return scenario { ${keys} }`, [{ component: 'coordinator', name: 'lease', unit: 'duration', min: 0, max: 1e12 }])
+        .map(({ options }) => options[1].text);
+    equal(['links = { loss = 0 }', 'links = { loss = param("p", 0) }', 'workload = lock_clients { think = 0 }', 'run = mutex.coordinator { lease = param("p", 0) }']
+        .flatMap((keys) => second(keys)), ['"0.1%"', '"0.1%"', '"800us"', '"800us"'], 'the slider of a plain 0 writes the unit of its key');
+    equal(second('links = { loss = p }', 'local p = param("p", 0)'), ['"0.1%"'], 'also through a variable');
+    equal([second('links = { loss = param("p", 0) * percent }'), second('links = { loss = p }', 'local p = param("p", 0) * percent'), second('', 'local counts = { loss = 0 }')],
+        [['1'], ['1'], []], 'a factor and a counter get no unit');
+}
+
+function copiesKeepTheSeed() {
+    const file = path.join(work, 'copied.lua'), digestOf = (text, ...options) => {
+        fs.writeFileSync(file, text);
+        return /digest +(\w+)/.exec(run(file, ...options).stdout)[1];
+    };
+    const copyOf = (text, others) => {
+        const version = { files: [{ text }], seed: '5', textSeed: '1', settings: {}, ...others };
+        viewer.startVersions(version);
+        return viewer.copyOfScenario(version);
+    };
+    for (const seed of ['', 'seed = 1,', 'seed = param("s", 1),']) {
+        const text = `return scenario { ${seed} nodes = 2, run = mutex.coordinator {}, workload = lock_clients { hold = math.random(1000) * us, entries = 1 } }`;
+        equal(digestOf(copyOf(text).text), digestOf(text, '--seed', '5'), `the copy of a text with '${seed}' has the seed of the slider`);
+    }
+    equal(copyOf('scenario {}', { seed: '1' }), { text: 'scenario {}', message: 'Copied.' }, 'a text with the right seed is copied as it is');
+    equal([copyOf('scenario(base)'), copyOf('scenario {}', { settings: { '--chaos': 'allowed' } })].map(({ message }) => message.includes('Summary')), [true, true],
+        'the page says if the copy alone does not repeat the run');
+}
+
+function missedFaultsAreNotGreen() {
+    const file = path.join(work, 'strip.lua'), html = path.join(work, 'strip.html');
+    const resultWith = (number) => {
+        fs.writeFileSync(file, `return scenario { nodes = 2, run = mutex.ricart_agrawala {}, workload = lock_clients { entries = 1 }, faults = { delay("REPLY", nth(${number}), "1ms") } }`);
+        run(file, '--trace', html);
+        return viewer.cellOf({}, { settings: {} }, runInPage(html)).result;
+    };
+    equal([1, 3].map(resultWith), ['good', 'missed'], 'a strip does not call a fault harmless that did not happen');
+}
+
 module.exports = {
+    commentsStayComments, zeroGetsItsUnit, copiesKeepTheSeed, missedFaultsAreNotGreen,
     luaIsRead, slidersWriteExactly, faultsHitTheirMessage, faultsAreAdded, faultsKeepTheirPlaces, hiddenNamesAreAvoided, timesAreRound, settingsAreRead,
 };
