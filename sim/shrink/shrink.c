@@ -678,20 +678,18 @@ static const char *doubt_of(const search *s)
                         : NULL;
 }
 
-/* A property of dasim can be violated for several reasons, and the search keeps any of them. For a
- * property() or an assertion, the words identify the failure. See shrink_result. */
+/* A failure can have several causes, even if its words are the same, and the search keeps any of
+ * them. See shrink_result. */
 static char *change_of(const search *s, const shrink_result *result, uint64_t first_faults)
 {
-    const trial *t = &s->trial;
     bool has_faults =
         result->after.faults > 0 || (s->has_replaced_fault && result->after.late_messages > 0);
-    if (t->property == NULL || t->is_own || first_faults == 0 || has_faults || s->needs_no_fault) {
+    if (first_faults == 0 || has_faults || s->needs_no_fault) {
         return NULL;
     }
-    return g_strdup_printf(
-        "the small scenario needs none of the faults, so it can fail for another "
-        "reason than the original run. That run reports: %.*s",
-        (int)strcspn(s->first_reason, ";"), s->first_reason);
+    return g_strdup_printf("the small scenario needs none of the faults. If the original run needs "
+                           "one, it fails for another reason. That run reports: %s",
+                           s->first_reason);
 }
 
 /* The complete file. The comment can move lines that the reason names, so the last run counts.
