@@ -207,11 +207,24 @@ static bool follows_error(const char *line)
            strcmp(line, "stack backtrace:") == 0;
 }
 
-/* A line of a stack trace of Java or JavaScript: "    at main (a.js:1:7)". */
+/* A line of a stack trace of Java or JavaScript: "    at main (a.js:1:7)", "    at A.f(...)". */
 static bool is_call(const char *line)
 {
     size_t indent = strspn(line, " \t");
-    return indent > 0 && g_str_has_prefix(line + indent, "at ") && strpbrk(line, ":(");
+    if (indent == 0 || !g_str_has_prefix(line + indent, "at ")) {
+        return false;
+    }
+    const char *call = line + indent + strlen("at "), *colon = strrchr(call, ':');
+    return call[strcspn(call, " (")] == '(' || (colon && g_ascii_isdigit(colon[1])) ||
+           strstr(call, "(<anonymous>)");
+}
+
+/* Python writes "  | " before the lines of a group of exceptions, and "  + " before the first. */
+static const char *without_margin(const char *line)
+{
+    const char *mark = line + strspn(line, " ");
+    bool has_margin = mark > line && (g_str_has_prefix(mark, "| ") || g_str_has_prefix(mark, "+ "));
+    return has_margin ? mark + 2 : line;
 }
 
 static bool is_error_of_go(const char *line)
@@ -226,10 +239,11 @@ static const char *find_error(char **lines)
     const char *error = NULL;
     bool is_in_traceback = false;
     for (char **line = lines; *line; line++) {
-        if (!follows_error(*line)) {
+        const char *text = without_margin(*line);
+        if (!follows_error(text)) {
             bool has_calls = is_in_traceback || (line[1] && is_call(line[1]));
-            error = has_calls || is_error_of_go(*line) ? *line : error;
-            is_in_traceback = g_str_has_suffix(*line, "Traceback (most recent call last):");
+            error = has_calls || is_error_of_go(text) ? text : error;
+            is_in_traceback = g_str_has_suffix(text, "Traceback (most recent call last):");
         }
     }
     return error;
@@ -238,7 +252,6 @@ static const char *find_error(char **lines)
 /* What can have caused the error in this line, but the program cannot know; NULL: nothing. */
 static const char *find_hint(const program *p, const char *line)
 {
-    enum { STATUS_NOT_EXECUTABLE = 126 }; /* of shells and env */
     bool is_denied = strstr(line, "ermission denied") || strstr(line, "EACCES");
     if (p->has_windows_line) {
         return "its script has line ends of Windows";
@@ -246,10 +259,6 @@ static const char *find_hint(const program *p, const char *line)
     /* Programs often survive a refused start, and end for another reason. */
     if (is_denied && p->has_refused_start) {
         return "in dasim, only a script can start another program";
-    }
-    if ((is_denied && WEXITSTATUS(p->status) != STATUS_NOT_EXECUTABLE) ||
-        strstr(line, "No usable temporary directory")) {
-        return "in dasim, programs cannot change files";
     }
     return NULL;
 }
@@ -263,6 +272,7 @@ static void append_last_remark(program *p, GString *reply)
     const char *error = find_error(lines), *last = NULL;
     for (char **line = lines; *line; line++) {
         last = follows_error(*line) ? last : *line;
+        last = without_margin(*line) == error ? error : last;
     }
     last = error && is_error_of_go(error) ? error : last; /* the calls of Go are not indented */
     error = error ? error : last;
@@ -318,7 +328,8 @@ static void prepend_remarks(program *p, GString *reply)
     char **remarks = g_strsplit(g_strchomp(p->remarks->str), "\n", -1);
     const char *error = find_error(remarks);
     for (char **r = remarks; *r; r++) {
-        g_string_append_printf(all, "%c%s\n", *r == error ? PROGRAM_ERROR : PROGRAM_REMARK, *r);
+        char mark = without_margin(*r) == error ? PROGRAM_ERROR : PROGRAM_REMARK;
+        g_string_append_printf(all, "%c%s\n", mark, *r);
     }
     g_string_prepend(reply, all->str);
     g_string_free(all, TRUE);

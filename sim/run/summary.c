@@ -263,6 +263,7 @@ static void put_programs(page *p, const scenario *s, const run_result *r)
     static const char words[] = "a program has written to its standard error: --trace - prints it";
     if (r->world && external_has_remarks(s, r->world)) {
         put_about_program(p, "standard_error", external_warning(s, r->world));
+        put_about_program(p, "standard_error", external_file_hint(s, r->world));
         put_about_program(p, "standard_error", g_strdup(words));
     }
     if (r->world && r->exit_status != 0) {

@@ -45,7 +45,7 @@ typedef struct stray_answer {
 typedef enum remark_kind {
     REMARK_NONE,
     REMARK_TEXT,
-    REMARK_ERROR,  /* with a stack trace; the program has survived it */
+    REMARK_ERROR,  /* the line that belongs to a stack trace */
     REMARK_WARNING /* dasim itself has added it */
 } remark_kind;
 
@@ -59,7 +59,8 @@ typedef struct state {
     uint32_t at_once;          /* lines at this time, since the last request of the client */
     uint32_t requests_at_once; /* of the client, at this time */
     uint32_t written;          /* the program has written a line */
-    uint32_t remark_kind;      /* the most important one that it has written */
+    uint16_t remark_kind;      /* the most important one that it has written */
+    uint16_t may_need_files;   /* one of its errors can come from an attempt to change a file */
     uint32_t is_ready;         /* it has answered init; until then, requests wait */
     uint32_t needs_topology;   /* it broadcasts, and has not got the topology yet */
     uint16_t sleeps;           /* it waits for a time, too, not only for the next line */
@@ -93,8 +94,24 @@ static int64_t external_now(dasim_node *self)
     return world_steady_time(module_context_of(self).world, self->id);
 }
 
+/* dasim does not see the attempt itself, and these errors can also have other causes. */
+static bool fits_refused_file(const char *error)
+{
+    static const char *const words[] = {"ermission denied",
+                                        "EACCES",
+                                        "AccessDenied",
+                                        "No usable temporary directory",
+                                        "unable to open database",
+                                        "readonly database"};
+    bool fits = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
+        fits |= strstr(error, words[i]) != NULL;
+    }
+    return fits;
+}
+
 /* Adds the remarks at the start of the lines to the trace. Returns what follows them. */
-static char *note_remarks(dasim_node *self, char *lines, bool has_failed)
+static char *note_remarks(dasim_node *self, char *lines)
 {
     static const char own[] = "dasim: ";
     state *my = self->state;
@@ -103,10 +120,14 @@ static char *note_remarks(dasim_node *self, char *lines, bool has_failed)
         *end = '\0';
         const char *text = lines + 1;
         dasim_note(self, "%s", text);
-        remark_kind kind = *lines == EXTERNAL_ERROR && !has_failed ? REMARK_ERROR : REMARK_TEXT;
+        remark_kind kind = REMARK_TEXT;
         if (strncmp(text, own, strlen(own)) == 0) {
             kind = REMARK_WARNING;
             text += strlen(own);
+        } else if (*lines == EXTERNAL_ERROR) {
+            kind = REMARK_ERROR;
+            text += strspn(text, " |"); /* the margin of a group of exceptions in Python */
+            my->may_need_files |= fits_refused_file(text);
         }
         if (kind > my->remark_kind) {
             my->remark_kind = kind;
@@ -116,6 +137,17 @@ static char *note_remarks(dasim_node *self, char *lines, bool has_failed)
         lines = end + 1;
     }
     return lines;
+}
+
+/* The summary must not repeat an error that the reason quotes. Both can have cut its end. */
+static void note_failure(state *my, const char *reason)
+{
+    char start[56];
+    g_strlcpy(start, my->remark, sizeof start);
+    if (my->remark_kind == REMARK_ERROR && strstr(reason, start)) {
+        my->remark_kind = REMARK_TEXT;
+    }
+    my->may_need_files |= fits_refused_file(reason);
 }
 
 static bool receive_answer(external_answer *a, char *lines)
@@ -390,8 +422,11 @@ static void let_work(dasim_node *self, uint32_t kind, uint32_t sender, const cha
         fail(self, "its program works without end, although no time passes");
     }
     bool has_failed;
-    char *next = ask_launcher(self, kind, line, strlen(line), &has_failed);
-    next = note_remarks(self, next, has_failed);
+    char *next = note_remarks(self, ask_launcher(self, kind, line, strlen(line), &has_failed));
+    if (has_failed) {
+        const char *last_end = strrchr(next, '\n');
+        note_failure(self->state, last_end ? last_end + 1 : next);
+    }
     for (char *end; (end = strchr(next, '\n')) != NULL; next = end + 1) {
         *end = '\0';
         carry_out(self, next);
@@ -730,8 +765,20 @@ char *external_warning(const scenario *s, const world *w)
     }
     const state *of_node = world_state(w, node, find_component(s));
     return g_strdup_printf("the program of node %" PRIu32 "%s: %s", node,
-                           kind == REMARK_ERROR ? " has continued after an error" : "",
+                           kind == REMARK_ERROR ? " has written a stack trace" : "",
                            of_node->remark);
+}
+
+char *external_file_hint(const scenario *s, const world *w)
+{
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        if (((const state *)world_state(w, node, find_component(s)))->may_need_files) {
+            return g_strdup_printf("if the program of node %" PRIu32 " has tried to create or "
+                                   "change a file: dasim does not allow that",
+                                   node);
+        }
+    }
+    return NULL;
 }
 
 /* The first node whose client has ignored a stray that fits this request; NOBODY: none. */

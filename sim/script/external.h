@@ -66,12 +66,15 @@ bool external_is_used(const scenario *s);
 bool external_has_remarks(const scenario *s, const world *w);
 
 /* These return words, to be freed, or NULL: about the first warning that dasim has added to the
- * standard error of a program, or else the first error there that a program has survived; about
+ * standard error of a program, or else the first error there with a stack trace; about
  * the first client that waits, although an answer was ignored; about the first request that a
  * program has answered only with errors, or that waits for init, or else the first busy wait. */
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
 char *external_missing_answer(const scenario *s, const world *w);
+
+/* The same about the first program with an error that a refused change of a file can cause. */
+char *external_file_hint(const scenario *s, const world *w);
 
 /* The same about the first program that writes a message only when its input ends. The run must be
  * over: its programs cannot continue afterwards. */
