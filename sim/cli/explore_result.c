@@ -419,6 +419,36 @@ static void append_end(const exploration *x, GString *text)
     }
 }
 
+static bool has_endless_latency(const exploration *x)
+{
+    bool has = false;
+    for (uint32_t i = 0; x->options.latency && i < x->times.links; i++) {
+        has |= i / x->times.nodes != i % x->times.nodes &&
+               x->options.latency[i].all.max == INTERVAL_ENDLESS;
+    }
+    return has;
+}
+
+/* Names a cause only if the longest runs of the search show it. */
+static void append_cause_of_limit(const exploration *x, const scenario *s, GString *text)
+{
+    enum { LOOP_MIN = 4 }; /* equal operations */
+    if (x->result.mostly_waits && has_endless_latency(x)) {
+        g_string_append(
+            text, "  Nearly all steps of the longest runs only let time pass, and stored times "
+                  "or timers make each\n  tick a new state. A latency has no maximum: give it "
+                  "one, as in uniform(\"0ms\", \"5ms\").\n");
+    }
+    if (x->options.judge && scenario_operations_read(s) > 0 &&
+        judge_repetitions(x->options.judge) >= LOOP_MIN) {
+        g_string_append(text,
+                        "  A property of the scenario reads past operations, as in run.history, so "
+                        "each of them makes a\n  new state. If one can repeat without end, as in a "
+                        "spin loop, the search has no end either:\n  limit the loop, or use "
+                        "assert() instead of the property.\n");
+    }
+}
+
 void explore_append_result(const exploration *x, const scenario *s, GString *text)
 {
     const search_result *r = &x->result;
@@ -461,12 +491,8 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
             append_lock_search(x, &x->of_lock[i], text);
         }
     }
-    if (explore_limit(x) && x->options.judge && scenario_operations_read(s) > 0) {
-        g_string_append(text,
-                        "  A property of the scenario reads past operations, as in run.history, so "
-                        "each of them makes a\n  new state. If one can repeat without end, as in a "
-                        "spin loop, the search has no end either:\n  limit the loop, or use "
-                        "assert() instead of the property.\n");
+    if (explore_limit(x)) {
+        append_cause_of_limit(x, s, text);
     }
     /* The violation in another run does not confirm these steps. */
     const bool is_unconfirmed = x->witness[0] && r->steps && r->repeats == r->steps->len;

@@ -686,12 +686,25 @@ static bool has_event(const search *x)
     return has;
 }
 
+static bool mostly_waits(const found_states *f)
+{
+    enum { LONG_RUN = 100 };
+    uint64_t waits = 0, events = 0;
+    for (uint32_t state = found_states_count(f); state > 1;) {
+        const origin *o = &g_array_index(f->origins, origin, state);
+        *(input_is_time(o->input) ? &waits : &events) += 1;
+        state = o->state;
+    }
+    return waits >= LONG_RUN && waits >= 9 * events;
+}
+
 static void count(const search *x, search_result *result)
 {
     const found_states *f = &x->found;
     result->may_repeat = f->may_repeat;
     result->is_bounded = f->is_bounded;
     result->is_idle = f->is_bounded && !has_event(x);
+    result->mostly_waits = mostly_waits(f);
     result->states = found_states_count(f) - x->begun;
     result->transitions = f->steps;
     result->starts = x->starts;
