@@ -16,9 +16,10 @@ typedef struct client_action {
     uint32_t size;          /* of the argument */
     uint32_t same;          /* the answer begins with so many bytes of the argument */
     uint32_t resource, acquires, releases; /* of a lock; the others are 0 or 1 */
-    uint16_t is_other; /* 1: the client does this, or the action before it, but not both */
-    uint16_t skips;    /* afterwards it leaves out so many actions after client_program_after() */
-    interval wait;     /* `time` in ticks; any time if times do not matter */
+    uint8_t is_often_immediate;            /* 1: `time` is drawn, and is often 0 */
+    uint8_t is_other; /* 1: the client does this, or the action before it, but not both */
+    uint16_t skips;   /* afterwards it leaves out so many actions after client_program_after() */
+    interval wait;    /* `time` in ticks; any time if times do not matter */
     time_bounds time; /* from the end of the action before, or the start of the node, to this one */
     time_bounds gap;  /* it can be later than `time.max` by `min`, but never by more than `max` */
     const char *name; /* of this time in the scenario */
@@ -40,7 +41,7 @@ static inline bool client_action_takes_tag(const client_action *a, uint32_t memo
 
 static inline bool client_action_is_immediate(const client_action *a)
 {
-    return a->time.max == 0 && a->gap.max == 0;
+    return (a->time.max == 0 || a->is_often_immediate) && a->gap.max == 0;
 }
 
 typedef enum client_return {
@@ -56,12 +57,13 @@ typedef struct client_program {
     uint32_t rounds;  /* and does so until it has come to the end this often; UINT32_MAX: always */
     bool has_entries; /* if it loses a resource, it begins the entry again; else it continues */
     bool stops_early; /* it has a limit, but can think until the `duration` is over */
-    bool reacts_to_loss;   /* then it does something else than `actions` */
-    bool reads_token;      /* a fencing token changes its variables, or what it does */
-    bool remembers_reads;  /* `reads` of its client lasts until the next request */
-    client_return returns; /* when its node starts again after a crash */
-    time_bounds start;     /* before the time of the first action; 0: none */
-    interval first;        /* both together, in ticks, if there is a `start` */
+    bool reacts_to_loss;       /* then it does something else than `actions` */
+    bool reads_token;          /* a fencing token changes its variables, or what it does */
+    bool remembers_reads;      /* `reads` of its client lasts until the next request */
+    bool starts_often_at_zero; /* `start` is often 0 */
+    client_return returns;     /* when its node starts again after a crash */
+    time_bounds start;         /* before the time of the first action; 0: none */
+    interval first;            /* both together, in ticks, if there is a `start` */
 } client_program;
 
 /* Does the client request a resource that it can share with other readers? */

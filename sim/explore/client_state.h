@@ -32,6 +32,8 @@ typedef struct client {
     uint32_t lets_wait; /* 1: its node lets the next messages to itself wait */
     uint32_t takes_own; /* see node_view */
     uint32_t own;       /* such messages, as a number of node_steps.c; 0: none */
+    uint16_t ahead;     /* 1 + how many of them can be ahead of a request of at(); 0: none */
+    uint16_t has_zero_timer; /* 1: the node has armed a timer of 0 while they wait */
     request_order order;
     access_tags tags; /* of its actions, see client_action_takes_tag() */
 } client;

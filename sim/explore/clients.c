@@ -50,6 +50,12 @@ time_bounds bounds_of(const distribution *d)
     return (time_bounds){limited(d, b.min), limited(d, b.max)};
 }
 
+bool is_often_zero(const distribution *d)
+{
+    const uint64_t rare = UINT64_MAX / 1000;
+    return distribution_sample(d, rare) <= 0 || distribution_sample(d, UINT64_MAX - rare) <= 0;
+}
+
 /* ------------------------------------------------------------------------------------ actions */
 
 client_action lock_action(const world *w, uint32_t resource, bool releases, time_bounds time,
@@ -128,6 +134,7 @@ static GArray *entry_actions(const world *w, const lock_clients_config *c)
 {
     GArray *actions = new_actions();
     client_action a = lock_action(w, resource_of(c), false, bounds_of(&c->think), "think");
+    a.is_often_immediate = is_often_zero(&c->think);
     if (c->shared < UINT64_MAX) {
         g_array_append_val(actions, a);
     }
@@ -137,6 +144,7 @@ static GArray *entry_actions(const world *w, const lock_clients_config *c)
         g_array_append_val(actions, a);
     }
     a = lock_action(w, resource_of(c), true, bounds_of(&c->hold), "hold");
+    a.is_often_immediate = is_often_zero(&c->hold);
     return g_array_append_val(actions, a);
 }
 
@@ -154,6 +162,7 @@ static const char *read_lock_clients(const scenario *s, const world *w, uint32_t
         if (lock_clients_has_client(c, i)) {
             set_program(&programs[i], entry_actions(w, c), rounds);
             programs[i].start = bounds_of(&c->start);
+            programs[i].starts_often_at_zero = is_often_zero(&c->start);
             programs[i].has_entries = true;
             programs[i].stops_early = !is_endless && can_think_to_the_end(s, &c->think, entries);
             programs[i].returns = RETURN_TO_ENTRY;
@@ -181,6 +190,7 @@ static void add_access(GArray *actions, const world *w, const memory_config *c, 
             client_action a = access_action(w, writes ? DASIM_WRITE : DASIM_READ, first + i / 2,
                                             writes ? memory_clients_value(node, written + 1) : 0,
                                             bounds_of(&c->think));
+            a.is_often_immediate = is_often_zero(&c->think);
             a.is_other = is_other;
             is_other = true;
             g_array_append_val(actions, a);
@@ -224,6 +234,7 @@ static const char *read_memory_clients(const scenario *s, const world *w, uint32
             set_program(&programs[i], actions, 1);
             programs[i].stops_early = can_think_to_the_end(s, &c->think, accesses);
             programs[i].start = bounds_of(&c->start);
+            programs[i].starts_often_at_zero = is_often_zero(&c->start);
         }
     }
     return NULL;

@@ -32,5 +32,6 @@ client_action access_action(const world *w, uint32_t op, uint32_t object, uint64
 
 /* All values that a distribution of times can have. */
 time_bounds bounds_of(const distribution *d);
+bool is_often_zero(const distribution *d); /* in at least one of a thousand draws */
 
 #endif

@@ -1,5 +1,7 @@
 #include "explore/instants.h"
 
+#include "explore/client_state.h"
+
 #include <string.h>
 
 static bool is_over(const successors *s)
@@ -148,21 +150,37 @@ static bool take_own_steps(successors *s)
     return has_begun;
 }
 
-/* What can have become due within the instant: timers of 0, and requests without a delay. The whole
- * step of a node has shown before whether they can come between its own messages. */
+/* Can all messages of nodes to themselves that have arrived be ahead of a request of at()? */
+static bool lets_request(const successors *s)
+{
+    bool lets = true;
+    for (uint32_t i = 0; i < s->row.n; i++) {
+        const node_view *v = node_steps_view(s->nodes, s->row.numbers[i]);
+        lets &= v->takes_own == OWN_WAITS || v->lets_request;
+    }
+    return lets;
+}
+
+/* What can have become due within the instant: timers of 0, requests of at(), and requests without
+ * a delay. The whole step of a node has shown before whether the last ones can come between its own
+ * messages. */
 static void take_immediate_steps(successors *s, uint32_t node)
 {
     const node_view v = *node_steps_view(s->nodes, s->row.numbers[node]);
     const bool is_free = v.takes_own == OWN_WAITS;
     const bool is_between =
         v.takes_own == OWN_ARRIVES && (node_steps_omissions(s->nodes) & OMITS_OWN_CLIENT);
-    if ((is_free || is_between) && v.action != 0 && v.client.min == 0 &&
-        client_action_is_immediate(&s->options->clients[node].actions[v.current])) {
+    const client_program *p =
+        v.action != 0 && v.client.min == 0 ? &s->options->clients[node] : NULL;
+    if (p && (((is_free || is_between) && client_action_is_immediate(&p->actions[v.current])) ||
+              (client_acts_apart(p) && lets_request(s)))) {
         for (uint32_t i = 0; i < v.actions && !is_over(s); i++) {
             successors_step_patiently(s, node, v.action + i);
         }
     }
-    uint64_t timers = is_free && s->options->times.tick > 0 ? v.timers : 0;
+    const uint64_t due =
+        s->options->times.tick > 0 ? UINT64_MAX : node_steps_zero_timers(s->nodes, node);
+    uint64_t timers = is_free ? v.timers & due : 0;
     for (; timers != 0 && !is_over(s); timers &= timers - 1) {
         successors_step_patiently(s, node, INPUT_TIMER + (uint32_t)__builtin_ctzll(timers));
     }

@@ -59,13 +59,6 @@ int64_t links_matrix_delay(const world *w, uint32_t from, uint32_t to)
     return network->matrix->delay[(size_t)a * places + b];
 }
 
-/* In at least one of a thousand draws. */
-static bool is_often_zero(const distribution *d)
-{
-    const uint64_t rare = UINT64_MAX / 1000;
-    return distribution_sample(d, rare) <= 0 || distribution_sample(d, UINT64_MAX - rare) <= 0;
-}
-
 /* `reach`: for each node, a bit for each node to which it has a link. Returns the nodes from which
  * these links lead back. */
 static uint32_t nodes_in_cycles(uint32_t *reach, uint32_t n)

@@ -129,7 +129,7 @@ static bool request(node_steps *s, uint32_t component, uint32_t op, const void *
     bool fine =
         steps_request(s->world, s->client.id, component, op, arg, size, node_steps_take_message, s);
     s->clock_readers |= steps_clock_readers(s->world);
-    return fine && node_steps_handle_own(s, false, 0);
+    return fine && node_steps_handle_own(s, false);
 }
 
 /* Is one of the answers from index `first` on for this process? */
@@ -217,7 +217,7 @@ static bool call_channels(node_steps *s, const process_call *c, size_t size)
         }
         fine = steps_expire(s->world, s->client.id, (uint32_t)__builtin_ctzll(armed),
                             node_steps_take_message, s) &&
-               node_steps_handle_own(s, false, 0);
+               node_steps_handle_own(s, false);
     }
     if (s->answers->len == answers && c->op != DASIM_EXIT) {
         node_steps_omit(s, OMITS_OVERTAKING_CYCLE);

@@ -1,4 +1,11 @@
-/* The messages of a node to itself, see instants.h. */
+/*
+ * The messages of a node to itself, see instants.h.
+ *
+ * In a run, at() sets its alarm when all nodes have booted, and the alarm puts the request at the
+ * end of the queue. So the request comes after the messages that earlier events of its instant have
+ * sent, and before those that these messages cause. Such events are the timers and messages of a
+ * first boot, and a restart.
+ */
 #include "explore/node_steps_internal.h"
 
 #include <string.h>
@@ -39,8 +46,71 @@ static bool can_come_first(const node_steps *s, guint output)
            (s->times.shuffles || output < s->before_own);
 }
 
-void node_steps_note_before_own(node_steps *s, guint first)
+void node_steps_note_events(node_steps *s, bool has_booted, guint first)
 {
+    for (uint32_t i = 0; i < steps_timers(s->world); i++) {
+        const bool is_armed = steps_timer_left(s->world, s->client.id, i) >= 0;
+        const bool is_zero = steps_timer_is_zero(s->world, s->client.id, i);
+        s->boot_timers[s->client.id] |= (uint64_t)(has_booted && is_armed) << i;
+        s->zero_timers[s->client.id] |= (uint64_t)is_zero << i;
+    }
+    for (guint i = first; has_booted && i < s->outputs->len; i++) {
+        const node_output *out = node_steps_output(s, i);
+        uint32_t component, type, size;
+        node_steps_message(s, out->message, &component, &type, &size);
+        s->boot_messages[out->to][component] |= UINT64_C(1) << type % 64;
+    }
+}
+
+uint64_t node_steps_zero_timers(const node_steps *s, uint32_t id)
+{
+    return s->zero_timers[id];
+}
+
+/* Can a run have this input before an alarm of at() of the same instant? */
+static bool can_precede_alarm(const node_steps *s, uint32_t input)
+{
+    if (input < INPUT_BOOT) {
+        uint32_t component, type, size;
+        node_steps_message(s, input, &component, &type, &size);
+        return s->boot_messages[s->client.id][component] >> type % 64 & 1;
+    }
+    return input_is_timer(input) ? s->boot_timers[s->client.id] >> (input - INPUT_TIMER) & 1
+                                 : input == INPUT_RESTART;
+}
+
+/* Can at() make a request to the present node at this instant? */
+static bool is_request_due(const node_steps *s)
+{
+    return client_acts_apart(node_steps_program(s)) && s->client.rounds > 0 &&
+           s->client.wait.min == 0;
+}
+
+/* Does it matter which messages are ahead of a request? With `sees_nodes`, it can be one to any
+ * node. */
+static bool expects_request(const node_steps *s)
+{
+    bool expects = is_request_due(s);
+    for (uint32_t i = 0; s->sees_nodes && s->clients && i < world_nodes(s->world); i++) {
+        expects |= client_acts_apart(&s->clients[i]) && s->clients[i].count > 0;
+    }
+    return expects;
+}
+
+static bool has_armed_zero_timer(const node_steps *s)
+{
+    bool has = s->client.has_zero_timer;
+    for (uint32_t i = 0; i < steps_timers(s->world) && !has; i++) {
+        has = steps_timer_is_zero(s->world, s->client.id, i);
+    }
+    return has;
+}
+
+void node_steps_note_before_own(node_steps *s, uint32_t input, guint first)
+{
+    if (can_precede_alarm(s, input)) {
+        s->client.ahead = (uint16_t)MIN(1 + s->own->len, UINT16_MAX);
+    }
     if (s->outputs->len > first && (s->times.early_replies >> s->client.id & 1)) {
         node_steps_omit(s, OMITS_OWN_BETWEEN);
     }
@@ -52,15 +122,6 @@ void node_steps_note_before_own(node_steps *s, guint first)
             node_steps_omit(s, OMITS_OWN_REACTION);
         }
     }
-}
-
-uint64_t node_steps_due_timers(const node_steps *s)
-{
-    uint64_t due = 0;
-    for (uint32_t i = 0; s->times.tick > 0 && i < steps_timers(s->world); i++) {
-        due |= (uint64_t)(steps_timer_left(s->world, s->client.id, i) == 0) << i;
-    }
-    return due;
 }
 
 /* Message `index` is the next one. Returns the first one that a request without a delay overtakes
@@ -75,7 +136,7 @@ static guint first_overtaken(const node_steps *s, guint index, bool has_booted)
         return G_MAXUINT;
     }
     if (has_booted) {
-        return p->start.max > 0 ? G_MAXUINT : s->own->len;
+        return p->start.max > 0 && !p->starts_often_at_zero ? G_MAXUINT : s->own->len;
     }
     const bool follows_release = c->next > 0 && p->actions[c->next - 1].releases;
     if (client_acts_apart(p) || a->acquires || follows_release) {
@@ -85,18 +146,20 @@ static guint first_overtaken(const node_steps *s, guint index, bool has_booted)
 }
 
 /* Notes what can happen in a run, but not in the search, before message `index` arrives. */
-static void note_omissions(node_steps *s, guint index, bool has_booted, uint64_t due_before)
+static void note_omissions(node_steps *s, guint index, bool has_booted)
 {
-    if ((index > 0 || has_booted) &&
-        (s->times.overtakes_own || (node_steps_due_timers(s) & ~due_before))) {
+    if ((index > 0 || has_booted) && (s->times.overtakes_own || has_armed_zero_timer(s))) {
         node_steps_omit(s, OMITS_OWN_BETWEEN);
+    }
+    if (index > 0 && index < s->client.ahead && is_request_due(s)) {
+        node_steps_omit(s, OMITS_OWN_CLIENT);
     }
     if (index > 0 && !has_booted && s->is_selective) { /* a waiting message can be accepted now */
         node_steps_omit(s, OMITS_OWN_BETWEEN);
     }
 }
 
-bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
+bool node_steps_handle_own(node_steps *s, bool has_booted)
 {
     enum { OWN_MAX = 10000 };
     guint overtaken = G_MAXUINT;
@@ -112,7 +175,7 @@ bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
         if (i >= overtaken) {
             node_steps_omit(s, has_booted ? OMITS_OWN_REQUEST : OMITS_OWN_CLIENT);
         }
-        note_omissions(s, i, has_booted, due_before);
+        note_omissions(s, i, has_booted);
         s->clock_readers |= steps_clock_readers(s->world);
         node_steps_begin_event(s);
         const guint facts = s->facts->len;
@@ -123,6 +186,7 @@ bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before)
         }
     }
     g_array_set_size(s->own, 0);
+    s->client.ahead = s->client.has_zero_timer = 0;
     return fine;
 }
 
@@ -131,6 +195,7 @@ bool node_steps_handle_first_own(node_steps *s)
     uint32_t message = g_array_index(s->own, uint32_t, 0);
     g_array_remove_index(s->own, 0);
     s->client.takes_own = MAX(s->client.takes_own, OWN_ARRIVES);
+    s->client.ahead -= s->client.ahead > 0;
     return node_steps_step_message(s, message, false);
 }
 
@@ -138,8 +203,11 @@ void node_steps_save_own(node_steps *s, guint first)
 {
     if (s->own->len == 0 || !world_is_up(s->world, s->client.id)) {
         s->client.takes_own = OWN_WAITS;
+        s->client.ahead = s->client.has_zero_timer = 0;
         return;
     }
+    s->client.ahead = expects_request(s) ? s->client.ahead : 0;
+    s->client.has_zero_timer = has_armed_zero_timer(s);
     guint count = s->own->len;
     g_array_prepend_val(s->own, count);
     if (s->sees_nodes) {

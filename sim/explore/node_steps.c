@@ -417,14 +417,13 @@ bool node_steps_run(node_steps *s, uint32_t input)
                                  : 0,
                              NO_TOKEN, boots};
     const guint first = s->outputs->len;
-    const uint64_t expires = input_is_timer(input) ? UINT64_C(1) << (input - INPUT_TIMER) : 0;
-    const uint64_t due = node_steps_due_timers(s) & ~expires;
     node_steps_load_own(s);
     bool fine = run_handler(s, input);
     if (s->own->len > 0) {
-        node_steps_note_before_own(s, first);
+        node_steps_note_before_own(s, input, first);
     }
-    fine = fine && (waits || node_steps_handle_own(s, input == INPUT_BOOT, due));
+    fine = fine && (waits || node_steps_handle_own(s, input == INPUT_BOOT));
+    node_steps_note_events(s, input == INPUT_BOOT, first);
     if (s->doom > 0 && !world_is_up(s->world, id)) {
         stop_clients(s);
     }

@@ -58,6 +58,7 @@ typedef struct node_view {
     interval resumes;  /* time until it resumes, if it is paused */
     bool has_own;      /* messages to itself wait until it has handled other things */
     uint8_t takes_own; /* OWN_... */
+    bool lets_request; /* a request of at() can come before the next of these messages */
     bool is_outside;   /* a field exceeds its bound */
     bool has_called;   /* the client has called an election, and learned of no leader since */
     uint8_t leader;    /* that the node names: its ID + 1; 0: none */
@@ -231,6 +232,8 @@ uint32_t node_steps_doomed(node_steps *s, uint32_t node, uint32_t moment);
 uint32_t node_steps_patient(node_steps *s, uint32_t node);
 /* Only before the first step: it notes what nodes send while messages to themselves wait. */
 void node_steps_show(node_steps *s);
+/* A bit for each timer that the node with this ID has armed with 0 in any step so far. */
+uint64_t node_steps_zero_timers(const node_steps *s, uint32_t id);
 /* How often has the node sent this message since then, so that it cannot arrive before them? */
 uint32_t node_steps_just_sent(node_steps *s, uint32_t node, uint32_t to, uint32_t message);
 /* The index of the first way to crash within the step; 0: there is none. The others have the next

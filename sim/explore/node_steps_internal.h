@@ -31,14 +31,18 @@ struct node_steps {
     numbers *nodes, *messages;
     GArray *marks; /* node_marks, by number of a node; empty if it follows none */
     mark_fields mark_fields;
-    token_hands hands;        /* of the node that makes a step */
-    GArray *own;              /* uint32_t: messages of this node to itself */
-    GArray *sent;             /* node_output: other messages that cannot arrive before these, */
-    bool sees_nodes;          /* which are only noted if this is true */
-    uint64_t own_record;      /* the SEND of the first one of `own`; 0: in an earlier step */
-    guint before_own;         /* the `outputs` below this index were sent before it */
-    bool has_own;             /* the step has sent some */
-    numbers *waiting;         /* lists of them */
+    token_hands hands;   /* of the node that makes a step */
+    GArray *own;         /* uint32_t: messages of this node to itself */
+    GArray *sent;        /* node_output: other messages that cannot arrive before these, */
+    bool sees_nodes;     /* which are only noted if this is true */
+    uint64_t own_record; /* the SEND of the first one of `own`; 0: in an earlier step */
+    guint before_own;    /* the `outputs` below this index were sent before it */
+    bool has_own;        /* the step has sent some */
+    numbers *waiting;    /* lists of them */
+    uint64_t zero_timers[SEARCH_NODES_MAX]; /* see node_steps_zero_timers() */
+    /* For each node, a bit for each timer that its first boot can arm, and for each type of message
+     * (modulo 64) of each component that the first boot of another node can send to it. */
+    uint64_t boot_timers[SEARCH_NODES_MAX], boot_messages[SEARCH_NODES_MAX][STACK_MAX];
     GArray *results;          /* node_result; the first is unused */
     GArray *outputs;          /* node_output */
     GArray *answers;          /* node_answer */
@@ -128,12 +132,11 @@ bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks);
 void node_steps_load_own(node_steps *s);
 /* After the first handler of a step: notes what can happen in a run before the messages of its node
  * to itself arrive. `first`: its first output. */
-void node_steps_note_before_own(node_steps *s, guint first);
-/* A bit for each timer of the present node that expires now; 0 in a search without times. */
-uint64_t node_steps_due_timers(const node_steps *s);
-/* Its messages arrive, in the order of sending. `due_before`: timers that were already due before
- * this step, and did not expire in it. */
-bool node_steps_handle_own(node_steps *s, bool has_booted, uint64_t due_before);
+void node_steps_note_before_own(node_steps *s, uint32_t input, guint first);
+/* After a step: notes its timers of 0, and the events that a first boot schedules. */
+void node_steps_note_events(node_steps *s, bool has_booted, guint first);
+/* Its messages arrive, in the order of sending. */
+bool node_steps_handle_own(node_steps *s, bool has_booted);
 bool node_steps_handle_first_own(node_steps *s); /* the others still wait */
 /* They wait. `first`: of the outputs of this step. */
 void node_steps_save_own(node_steps *s, guint first);

@@ -64,6 +64,7 @@ node_view node_steps_look(node_steps *s)
                       .is_up = world_is_up(s->world, s->client.id),
                       .has_own = s->client.own != 0,
                       .takes_own = (uint8_t)s->client.takes_own,
+                      .lets_request = s->client.ahead > 0,
                       .is_paused = s->client.is_paused != 0,
                       .resumes = s->client.resumes};
     view.doubts = s->doubts ? numbers_of(s->all_doubts, s->doubts, sizeof *s->doubts) : 0;

@@ -10,7 +10,7 @@ typedef enum omission {
     OMITS_OWN_LAST = 1 << 0,    /* all of them, with `own_first` or processes */
     OMITS_OWN_BETWEEN = 1 << 1, /* replies; those after an earlier such message or a first boot */
     OMITS_OWN_REQUEST = 1 << 2, /* a request at time 0 */
-    OMITS_OWN_CLIENT = 1 << 3,  /* a request directly after an answer */
+    OMITS_OWN_CLIENT = 1 << 3,  /* a request directly after an answer, or one of at() */
     OMITS_OWN_DELAY = 1 << 4,   /* those of other nodes, while this one pauses or is busy */
     OMITS_OWN_ORDER = 1 << 5,   /* an operation of another node between two of this one */
 

@@ -10,9 +10,11 @@
  *
  * If several steps of a node happen at the same instant, before its messages to itself arrive, the
  * node pauses until the last one: then it handles all of them at once, in their order. But if
- * the first one is a restart, they all get its time.
+ * the first one is a restart, or if a request comes between such messages, they all get its time.
  */
 #include "explore/schedule.h"
+
+#include "explore/client_state.h"
 
 #include "base/rng.h"
 
@@ -62,13 +64,36 @@ static bool is_pause(const search_step *s)
     return !s->is_message && (s->input == INPUT_PAUSE || s->input == INPUT_RESUME);
 }
 
-/* The restart with which the instant of step i begins; 0: it begins with another step. */
-static guint restart_of(const exploration *x, guint i)
+/* Is step i a request of at() that follows a message of a node to itself? */
+static bool is_late_request(const exploration *x, guint i)
+{
+    const search_step *s = step_at(x, i), *before = step_at(x, i - 1);
+    return !s->is_message && input_action(s->input) != UINT32_MAX &&
+           client_acts_apart(&x->clients[s->node]) && !before->is_message &&
+           before->input == INPUT_OWN;
+}
+
+/* The first step of the instant of step i, if all its steps get this time; 0: they do not. The
+ * order of a late request need not matter, so some attempts pause nevertheless. */
+static guint unpaused_from(const exploration *x, const schedule *t, guint i)
 {
     while (i > 0 && step_at(x, i - 1)->is_first) {
         i--;
     }
-    return !step_at(x, i)->is_message && step_at(x, i)->input == INPUT_RESTART ? i : 0;
+    bool is = !step_at(x, i)->is_message && step_at(x, i)->input == INPUT_RESTART;
+    const bool tries = !t->pauses && t->seed % 3 != 2;
+    for (guint k = i + 1; tries && !is && k < x->result.steps->len && step_at(x, k - 1)->is_first;
+         k++) {
+        is = is_late_request(x, k);
+    }
+    return is ? i : 0;
+}
+
+/* Does step i get the time of an earlier one of its instant? */
+static bool shares_time(const exploration *x, const schedule *t, guint i)
+{
+    const guint first = unpaused_from(x, t, i);
+    return first > 0 && first < i;
 }
 
 /* Equal times leave the order of tied steps to the kernel. A pause keeps their order. */
@@ -97,10 +122,10 @@ static guint source_of(const exploration *x, const schedule *t, const guint *sou
     if (s->is_of_start) {
         return 0;
     }
-    const guint earlier = step_is_timer(s)       ? last_of_instant(x, t, s->armed, i)
-                          : restart_of(x, i) > 0 ? restart_of(x, i)
-                          : t->pauses            ? i
-                                                 : s->tied_to;
+    const guint earlier = step_is_timer(s)             ? last_of_instant(x, t, s->armed, i)
+                          : unpaused_from(x, t, i) > 0 ? unpaused_from(x, t, i)
+                          : t->pauses                  ? i
+                                                       : s->tied_to;
     return earlier == i ? i : sources[earlier];
 }
 
@@ -196,7 +221,9 @@ static bool fit_timer(const exploration *x, const search_timer *t, bool is_loose
 static bool fit_step(const exploration *x, guint i, guint own, bool is_loose, schedule *s)
 {
     const search_step *step = step_at(x, i);
-    const int64_t after = step_is_timer(step) || step->is_of_start ? 0 : 2 * s->gap + step->slept;
+    const int64_t after = step_is_timer(step) || step->is_of_start || shares_time(x, s, i)
+                              ? 0
+                              : 2 * s->gap + step->slept;
     const guint sent = step->is_message
                            ? g_array_index(x->result.messages, search_message, step->input).sent
                            : own;
@@ -291,9 +318,7 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
         tick == 0 ? attempt == 0 || (a->seed > 0 && schedule_has_ties(x)) : order_ticks(x, a, s);
     for (guint i = nodes; i < count; i++) {
         int64_t after = (1 + (step_at(x, i)->slept + ms - 1) / ms) * ms;
-        after = step_at(x, i)->is_of_start || (restart_of(x, i) > 0 && restart_of(x, i) < i)
-                    ? 0
-                    : after;
+        after = step_at(x, i)->is_of_start || shares_time(x, s, i) ? 0 : after;
         s->at[i] = tick == 0 ? s->at[i - 1] + after : s->at[i] + step_at(x, i)->at * tick;
     }
     s->at[count] = s->at[count - 1] + MAX(tick, ms);
@@ -308,7 +333,7 @@ int64_t schedule_end(const exploration *x, const schedule *t)
 bool schedule_waits(const exploration *x, const schedule *t, guint i)
 {
     return (schedule_joins_next(x, t, i) || (i > 0 && schedule_joins_next(x, t, i - 1))) &&
-           restart_of(x, i) == 0;
+           unpaused_from(x, t, i) == 0;
 }
 
 /* Nodes resume in the order in which they have paused, and their messages to themselves arrive in

@@ -317,6 +317,12 @@ int64_t steps_timer_duration(const world *w, uint32_t node, uint32_t timer)
     return slot->armed != TIMER_IDLE && left > 0 ? left : 0;
 }
 
+bool steps_timer_is_zero(const world *w, uint32_t node, uint32_t timer)
+{
+    const timer_slot *slot = &timers_of(w, core_of(w, node))[timer];
+    return slot->armed != TIMER_IDLE && slot->cause != 0 && slot->deadline <= w->steps_clock;
+}
+
 static uint32_t component_of_timer(const world *w, uint32_t timer)
 {
     uint32_t component = 0;

@@ -67,6 +67,8 @@ int64_t steps_timer_left(const world *w, uint32_t node, uint32_t timer);
 /* If it does not matter: the duration with which the timer was armed since the node was loaded, ns;
  * 0 if it was not. */
 int64_t steps_timer_duration(const world *w, uint32_t node, uint32_t timer);
+/* Is the timer armed, and was this done with a duration of 0 since the node was loaded? */
+bool steps_timer_is_zero(const world *w, uint32_t node, uint32_t timer);
 
 /* The time that the handlers of the next steps read; STEPS_NOW if never called. */
 void steps_set_clock(world *w, int64_t now);
