@@ -205,12 +205,13 @@ static bool has_slow_message(const execution *x)
 /* To be freed; NULL: no queue has grown. */
 static char *growth_words(const execution *x)
 {
-    char *queue = marks_growing_queue(&x->marks, x->scenario->settle);
-    char *words = queue ? g_strdup_printf("stopped after the default `settle` of %s, but %s has "
-                                          "grown during this time: set a much longer `settle`",
-                                          duration_format(x->scenario->settle).text, queue)
-                        : NULL;
-    g_free(queue);
+    char *growth = marks_growth_words(&x->marks, x->scenario->settle, "during this time");
+    char *words = growth ? g_strdup_printf("stopped after the default `settle` of %s, but %s: "
+                                           "reduce its load, or set a much longer `settle` to see "
+                                           "whether it still grows",
+                                           duration_format(x->scenario->settle).text, growth)
+                         : NULL;
+    g_free(growth);
     return words;
 }
 
@@ -252,7 +253,9 @@ bool execution_find_slow_message(execution *x, char **why)
         left = world_deliveries(x->session->world, end.record);
         is_slow = is_slow || has_slow_message(x);
     }
-    *why = is_slow ? slow_words(x, left) : growth_words(x);
+    /* A growing queue also makes messages slow, but then no `settle` includes them all. */
+    char *growth = growth_words(x);
+    *why = is_slow && growth == NULL ? slow_words(x, left) : growth;
     return true;
 }
 

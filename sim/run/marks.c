@@ -2,6 +2,7 @@
 #include "run/marks.h"
 
 #include "base/duration.h"
+#include "base/plural.h"
 #include "kernel/backlogs.h"
 
 #include <glib.h>
@@ -91,33 +92,43 @@ static int64_t mean_of(queue_lengths lengths)
 typedef struct growth_search {
     const marks *marks;
     int64_t settle;
-    queue_kind kind;
-    uint64_t key; /* the lowest one of a queue that grows; UINT64_MAX: none */
+    queue_kind kind; /* of the queues that are examined now */
+    uint64_t count;  /* of the queues that grow */
+    struct {
+        queue_kind kind;
+        uint64_t key;
+        int64_t growth;
+    } worst; /* of equal ones, that with the lowest kind and key */
 } growth_search;
 
 /* The length of a stable queue also goes up and down. So a queue grows only if it was never empty
  * after the first quarter, its mean has risen from each quarter to the next, and the last mean is
- * above the maximum in the first quarter. */
-static bool grows(const marks *m, int64_t settle, queue_kind kind, uint64_t key)
+ * above the maximum in the first quarter. Returns the rise of the mean in ns; 0: no growth. */
+static int64_t growth_of(const marks *m, int64_t settle, queue_kind kind, uint64_t key)
 {
     const queue_lengths first = lengths_in(m, settle, 0, kind, key);
     int64_t mean = mean_of(first);
     for (int64_t quarter = 1; quarter < QUARTERS; quarter++) {
         const queue_lengths next = lengths_in(m, settle, quarter, kind, key);
         if (next.min == 0 || mean_of(next) <= mean) {
-            return false;
+            return 0;
         }
         mean = mean_of(next);
     }
-    return first.count > 0 && mean > first.max;
+    return first.count > 0 && mean > first.max ? mean - mean_of(first) : 0;
 }
 
 static void look_at_queue(void *context, uint64_t key, int64_t unused)
 {
     (void)unused;
     growth_search *s = context;
-    if (key < s->key && grows(s->marks, s->settle, s->kind, key)) {
-        s->key = key;
+    const int64_t growth = growth_of(s->marks, s->settle, s->kind, key);
+    s->count += growth > 0;
+    if (growth > s->worst.growth ||
+        (growth == s->worst.growth && s->kind == s->worst.kind && key < s->worst.key)) {
+        s->worst.kind = s->kind;
+        s->worst.key = key;
+        s->worst.growth = growth;
     }
 }
 
@@ -135,14 +146,22 @@ char *queue_name(queue_kind kind, uint64_t key)
                            to);
 }
 
-char *marks_growing_queue(const marks *m, int64_t settle)
+char *marks_growth_words(const marks *m, int64_t settle, const char *period)
 {
-    for (queue_kind kind = 0; kind < QUEUE_KINDS && m->count > 0; kind++) {
-        growth_search search = {m, settle, kind, UINT64_MAX};
-        map_each(m->all[0].lengths[kind], look_at_queue, &search);
-        if (search.key < UINT64_MAX) {
-            return queue_name(kind, search.key);
-        }
+    growth_search s = {.marks = m, .settle = settle};
+    for (; s.kind < QUEUE_KINDS && m->count > 0; s.kind++) {
+        map_each(m->all[0].lengths[s.kind], look_at_queue, &s);
     }
-    return NULL;
+    if (s.count == 0) {
+        return NULL;
+    }
+    char *name = queue_name(s.worst.kind, s.worst.key);
+    GString *text = g_string_new(name);
+    g_string_append_printf(text, " has grown %s", period);
+    if (s.count > 1) {
+        g_string_append_printf(text, " (%" PRIu64 " other queue%s, too)", s.count - 1,
+                               plural_s(s.count - 1));
+    }
+    g_free(name);
+    return g_string_free(text, FALSE);
 }

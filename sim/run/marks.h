@@ -33,9 +33,10 @@ int64_t marks_next(const marks *m, int64_t settle, int64_t limit);
 
 /* Is a message pending that needs more than a quarter of `settle`? */
 bool marks_show_slow_message(const marks *m, const world *w, int64_t settle);
-/* A queue that has grown during the `settle` before the latest mark: "the queue of node 2", to be
- * freed. NULL: there is none. The marks do not show whether it has levelled off at the end. */
-char *marks_growing_queue(const marks *m, int64_t settle);
+/* Names the queue that has grown most during the `settle` before the latest mark, and counts the
+ * others: "the queue of node 2 has grown PERIOD (1 other queue, too)". To be freed; NULL: none has
+ * grown. The marks do not show whether it has levelled off at the end. */
+char *marks_growth_words(const marks *m, int64_t settle, const char *period);
 
 /* For example "the queue of node 2", to be freed. `key`: see kernel/backlogs.h. */
 char *queue_name(queue_kind kind, uint64_t key);

@@ -635,6 +635,7 @@ void run_result_free(run_result *r)
     g_free(r->explanation);
     g_free(r->measure_remark);
     g_free(r->property_remark);
+    g_free(r->growing_queue);
     g_free(r->suffered);
     g_free(r->reached);
     g_free(r->missed_faults);

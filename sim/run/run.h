@@ -71,6 +71,7 @@ typedef struct run_result {
     char *explanation;    /* why the run ended before its workload was complete; NULL: it did not */
     char *measure_remark; /* why measure() has no value, or an uncertain one; NULL: neither */
     char *property_remark; /* why a property() that holds can be violated later; NULL: no reason */
+    char *growing_queue;   /* words about a queue that grew in a complete run; NULL: none did */
     int exit_status; /* of `dasim run`: 0 as expected, 1 a property is violated, or not violated as
                         * expected, 2 a callback failed, 3 inconclusive */
     uint64_t events, records, faults;

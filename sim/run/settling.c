@@ -237,17 +237,26 @@ static char *why_election_can_change(const execution *x, int64_t last_change)
                            duration_format(x->scenario->settle).text);
 }
 
+/* To be freed; NULL: no queue has grown. */
+static char *growth_in_settle(const execution *x)
+{
+    const int64_t settle = x->scenario->settle;
+    char *period = g_strdup_printf("throughout `settle` = %s", duration_format(settle).text);
+    char *words = marks_growth_words(&x->marks, settle, period);
+    g_free(period);
+    return words;
+}
+
 /* To be freed. If a queue grows for ever, it can be that no `settle` is long enough. */
 static char *why_short(const execution *x)
 {
-    const int64_t settle = x->scenario->settle;
-    char *queue = marks_growing_queue(&x->marks, settle);
-    char *why = queue ? g_strdup_printf("%s has grown throughout `settle` = %s: it gets more than "
-                                        "it can handle, so a longer `settle` may not help",
-                                        queue, duration_format(settle).text)
-                      : g_strdup_printf("`settle` = %s is too short for what is still pending",
-                                        duration_format(settle).text);
-    g_free(queue);
+    char *growth = growth_in_settle(x);
+    char *why = growth ? g_strdup_printf("%s: it gets more than it can handle, so a longer "
+                                         "`settle` may not help",
+                                         growth)
+                       : g_strdup_printf("`settle` = %s is too short for what is still pending",
+                                         duration_format(x->scenario->settle).text);
+    g_free(growth);
     return why;
 }
 
@@ -409,6 +418,9 @@ void execution_settle(execution *x)
         }
         judge_guess(x);
         judge_pending(x, slow);
+        if (x->result->status == RUN_DONE && x->result->growing_queue == NULL) {
+            x->result->growing_queue = growth_in_settle(x);
+        }
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
     }

@@ -1192,6 +1192,17 @@ static void put_no_bytes(page *p, const run_result *r)
     }
 }
 
+/* A `settle` that the scenario gives is the time of the verdicts, even if the run is overloaded. */
+static void put_growing_queue(page *p, const run_result *r)
+{
+    if (r->growing_queue) {
+        put_remark(p, "growing_queue", "growing queue",
+                   g_strdup_printf("%s; if its delay keeps growing, a longer run can have other "
+                                   "verdicts",
+                                   r->growing_queue));
+    }
+}
+
 /* Traces and properties then read wrong values. It is no error, because a union is allowed. */
 static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, const char *owner,
                         const dasim_field *fields)
@@ -1271,6 +1282,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_counted_set(p, s);
     put_replaced_link(p, s);
     put_no_bytes(p, r);
+    put_growing_queue(p, r);
     put_missing_requests(p, s, r);
     put_weak_lock_test(p, s, r);
     put_no_reads(p, s, r);

@@ -816,6 +816,41 @@ Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
     }
 }
 
+#define OVERLOADED(more)                                                                           \
+    "return scenario { nodes = 4, duration = '5s', run = election.bully { failure_detector = "     \
+    "failure_detector.heartbeat {} }, " more " }"
+#define NARROW_UPLINKS "links = { uplink = '1kB/s', header = '20B' }"
+
+Test (settle, a_growing_queue_is_named_even_if_its_messages_are_slow) {
+    outcome o = perform(OVERLOADED(NARROW_UPLINKS), 1, NULL);
+    const char *why = o.result->explanation;
+    cr_expect_eq(agreement_in(&o), VERDICT_INCONCLUSIVE);
+    cr_expect(why && strstr(why, "has grown during this time (3 other queues, too)"), "%s", why);
+    outcome_clear(&o);
+}
+
+Test (settle, one_that_is_given_does_not_hide_a_growing_queue) {
+    outcome full = perform(OVERLOADED("settle = '20s', " NARROW_UPLINKS), 1, NULL);
+    outcome busy =
+        perform(OVERLOADED("settle = '20s', links = { uplink = '1kB/s', header = '16B' }"), 1,
+                NULL);
+    cr_expect_eq(agreement_in(&full), VERDICT_HOLDS);
+    cr_expect(full.result->remarks && strstr(full.result->remarks, "growing_queue"));
+    cr_expect(!busy.result->remarks || !strstr(busy.result->remarks, "growing_queue"));
+    outcome_clear(&full);
+    outcome_clear(&busy);
+}
+
+Test (settle, the_queue_that_has_grown_most_is_named) {
+    outcome o = perform(OVERLOADED("links = { header = '60B', bandwidth = '1kB/s', "
+                                   "link(2, 1, { header = '60B', bandwidth = '500B/s' }) }"),
+                        1, NULL);
+    const char *why = o.result->explanation;
+    cr_expect(why && strstr(why, "from node 2 to node 1 has grown during this time (11 other"),
+              "%s", why);
+    outcome_clear(&o);
+}
+
 /* The link carries one REQUEST in 60 ms or more, and the client repeats it every 50 ms. */
 Test (settle, it_is_not_blamed_while_a_queue_grows) {
     static const char *const cases[][2] = {
@@ -826,7 +861,7 @@ Test (settle, it_is_not_blamed_while_a_queue_grows) {
         {"return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '50ms' }, "
          "links = { bandwidth = '100B/s' }, "
          "workload = lock_clients { hold = '2ms', entries = 20 } }",
-         "the link from node 0 to node 1 has grown throughout"},
+         "the link from node 1 to node 0 has grown throughout"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         outcome o = perform(cases[i][0], 1, SMALL_BUDGET);
