@@ -573,11 +573,24 @@ static bool is_fault_or_repair(const world *w, const record *r)
     return (RECORDS(r->kind) & kinds) || is_disk_fault(w, r);
 }
 
+static void follow_suspicions(breaches *b, const record *r)
+{
+    for (uint32_t i = 0; i < r->component; i++) {
+        if (b->components[i].is_detector) {
+            suspicion_log_follow(b->components[i].suspicions, r);
+        }
+    }
+}
+
 static void on_record(void *self, const world *w, const record *r)
 {
     breaches *b = self;
     if (b->involved) {
         find_involved(b, r);
+    }
+    if (b->others.suspicion.number > 0 &&
+        (r->kind == RECORD_TIMER || r->kind == RECORD_INDICATION)) {
+        follow_suspicions(b, r);
     }
     if (r->kind == RECORD_TIMER || (r->kind == RECORD_INDICATION && r->type == DASIM_LEADER)) {
         note_leader(b, w, r);

@@ -5,6 +5,7 @@
 #include <glib.h>
 
 enum { SUSPICIONS_MAX = 1 << 16, LOSSES_MAX = 1 << 16, LINKS_MAX = 1 << 20 };
+enum { EFFECTS_MAX = 1 << 16 };
 
 /* Losses and suspicions are numbered from 1; 0: there is none. */
 typedef struct kept_loss {
@@ -22,7 +23,8 @@ struct suspicion_log {
     GArray *all;    /* wrong_suspicion */
     GArray *recent; /* a ring of kept_loss */
     uint64_t losses;
-    map links; /* link_key() -> watched_link; only links that have lost a message */
+    map links;   /* link_key() -> watched_link; only links that have lost a message */
+    map origins; /* record of a suspicion or of its effect -> the suspicion */
 };
 
 static uint64_t link_key(uint32_t from, uint32_t to)
@@ -36,6 +38,7 @@ suspicion_log *suspicion_log_new(void)
     log->all = g_array_new(FALSE, FALSE, sizeof(wrong_suspicion));
     log->recent = g_array_new(FALSE, FALSE, sizeof(kept_loss));
     map_init(&log->links, sizeof(watched_link));
+    map_init(&log->origins, sizeof(int64_t));
     return log;
 }
 
@@ -44,6 +47,7 @@ void suspicion_log_free(suspicion_log *log)
     g_array_free(log->all, TRUE);
     g_array_free(log->recent, TRUE);
     map_clear(&log->links);
+    map_clear(&log->origins);
     g_free(log);
 }
 
@@ -93,6 +97,7 @@ void suspicion_log_add(suspicion_log *log, const wrong_suspicion *next)
 {
     if (log->all->len < SUSPICIONS_MAX) {
         g_array_append_vals(log->all, next, 1);
+        map_put(&log->origins, next->when.record, log->all->len);
         watched_link *link = map_find(&log->links, link_key(next->suspected, next->node));
         if (link) {
             link->suspicion = log->all->len;
@@ -106,6 +111,21 @@ void suspicion_log_end(suspicion_log *log, uint32_t node, uint32_t suspected)
     if (link) {
         link->suspicion = 0;
     }
+}
+
+void suspicion_log_follow(suspicion_log *log, const record *r)
+{
+    const uint32_t origin = suspicion_log_origin(log, r->cause);
+    if (origin > 0 && map_count(&log->origins) - log->all->len < EFFECTS_MAX) {
+        map_put(&log->origins, r->number, origin);
+    }
+}
+
+uint32_t suspicion_log_origin(const suspicion_log *log, uint64_t number)
+{
+    int64_t origin = 0;
+    map_get(&log->origins, number, &origin);
+    return (uint32_t)origin;
 }
 
 uint32_t suspicion_log_count(const suspicion_log *log, uint64_t until)

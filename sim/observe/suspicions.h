@@ -31,6 +31,12 @@ wrong_suspicion suspicion_log_examine(const suspicion_log *log, const record *su
 /* A long run keeps only its first ones. */
 void suspicion_log_add(suspicion_log *log, const wrong_suspicion *next);
 void suspicion_log_end(suspicion_log *log, uint32_t node, uint32_t suspected);
+/* Notes whether a suspicion has caused this TIMER or INDICATION of another component, directly or
+ * through other such records. */
+void suspicion_log_follow(suspicion_log *log, const record *r);
+/* The suspicion that has led to this record, counted from 1; 0: unknown. The log does not follow
+ * messages, and knows only the first 65,536 effects. */
+uint32_t suspicion_log_origin(const suspicion_log *log, uint64_t number);
 
 /* Their number up to the record `until`. */
 uint32_t suspicion_log_count(const suspicion_log *log, uint64_t until);

@@ -287,6 +287,17 @@ static char *drift_breach(const scenario *s, const run_result *r, uint32_t compo
     return until.record > 0 ? drift_words(component, r, until) : NULL;
 }
 
+static bool has_relevant_breach(const scenario *s, const run_result *r, uint32_t component)
+{
+    char *breach = drift_breach(s, r, component);
+    for (size_t k = 0; breach == NULL && k < ASSUMPTIONS; k++) {
+        breach = relevant_breach(s, r, component, &assumptions[k]);
+    }
+    const bool has = breach != NULL;
+    g_free(breach);
+    return has;
+}
+
 char *likely_cause(const scenario *s, const run_result *r)
 {
     const record *m = world_last_damaged(r->world);
@@ -302,12 +313,7 @@ char *likely_cause(const scenario *s, const run_result *r)
     }
     /* The assumptions of other components are listed, too, but need not be the cause. */
     uint32_t failed = world_failure(r->world)->component;
-    char *breach = drift_breach(s, r, failed);
-    for (size_t k = 0; breach == NULL && k < ASSUMPTIONS; k++) {
-        breach = relevant_breach(s, r, failed, &assumptions[k]);
-    }
-    if (breach) {
-        g_free(breach);
+    if (has_relevant_breach(s, r, failed)) {
         return g_strdup_printf("the run has broken an assumption of %s, see below",
                                s->world.stack[failed].algorithm->name);
     }
@@ -760,6 +766,16 @@ static bool was_hindered(const run_result *r, uint32_t component)
     return was;
 }
 
+/* breaches_broken() does not know the assumptions about time. */
+static bool has_broken_assumption(const scenario *s, const run_result *r)
+{
+    bool has = breaches_broken(r->breaches, r->world) != 0;
+    for (uint32_t i = 0; i < s->world.stack_size && !has; i++) {
+        has = has_relevant_breach(s, r, i);
+    }
+    return has;
+}
+
 /* The reason of a violation names a fault or a step without a message, which can be harmless.
  * Records do not show at which step an indication is missing. A broken assumption or a hindrance
  * says more, and so does any fault if an answer is missing. */
@@ -774,8 +790,8 @@ static void put_missing_indication(page *p, const scenario *s, const run_result 
     }
     uint32_t component = property_component(&s->world, needed->property);
     if (!waits || component == STACK_MAX || r->breaches == NULL ||
-        breaches_has_indicated(r->breaches, component, needed->op) ||
-        breaches_broken(r->breaches, r->world) != 0 || was_hindered(r, component)) {
+        breaches_has_indicated(r->breaches, component, needed->op) || has_broken_assumption(s, r) ||
+        was_hindered(r, component)) {
         return;
     }
     bool is_undisturbed = !r->has_fault && r->metrics && r->metrics->lost == 0;
@@ -852,8 +868,31 @@ static void put_guessed_pairs(page *p, const run_result *r)
     }
 }
 
-/* Names the latest ones before the violation. If there is none, a wait can still last because of
- * the first one after its beginning. */
+/* The last violation of a safety property, up to the record `until`, to which a suspicion is known
+ * to have led. Returns its record; 0: there is none. */
+static uint64_t violation_by_suspicion(const run_result *r, const suspicion_log *log,
+                                       uint64_t until)
+{
+    uint64_t last = 0;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (is_surprise(v) && !v->property->liveness && v->finding.record <= until &&
+            suspicion_log_origin(log, v->finding.record) > 0) {
+            last = MAX(last, v->finding.record);
+        }
+    }
+    return last;
+}
+
+static void append_suspicion(GString *text, const char *before, const wrong_suspicion *suspicion)
+{
+    g_string_append_printf(text, "%snode %" PRIu32 " suspected node %" PRIu32 " at %s", before,
+                           suspicion->node, suspicion->suspected,
+                           duration_format(suspicion->when.at).text);
+}
+
+/* Begins with the one that has led to the violation, or else with the latest one before it. If
+ * there is none, a wait can still last because of the first one after its beginning. */
 static void put_suspicions(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
     enum { NAMED_MAX = 3 };
@@ -867,22 +906,31 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
     if (suspicion_log_count(log, end.record) == 0) {
         return;
     }
-    const uint32_t before = suspicion_log_count(log, begin.record), count = MAX(before, 1);
+    const uint32_t before = suspicion_log_count(log, begin.record);
+    const uint64_t caused = violation_by_suspicion(r, log, begin.record);
+    const uint32_t count = caused > 0 ? suspicion_log_origin(log, caused) : MAX(before, 1);
+    const wrong_suspicion *blamed = suspicion_log_get(log, count - 1);
     GString *text = g_string_new(s->world.stack[component].algorithm->name);
-    for (uint32_t i = 0; i < MIN(count, NAMED_MAX); i++) {
-        const wrong_suspicion *each = suspicion_log_get(log, count - 1 - i);
-        g_string_append(text, i == 0 ? " on " : i == 1 ? "; before that, " : ", and ");
-        g_string_append_printf(text, "node %" PRIu32 " suspected node %" PRIu32 " at %s%s",
-                               each->node, each->suspected, duration_format(each->when.at).text,
-                               i == 0 ? ", although that node was up" : "");
+    append_suspicion(text, " on ", blamed);
+    g_string_append(text, ", although that node was up");
+    for (uint32_t i = 1; i < MIN(count, NAMED_MAX); i++) {
+        append_suspicion(text, i == 1 ? "; before that, " : ", and ",
+                         suspicion_log_get(log, count - 1 - i));
     }
     if (count > NAMED_MAX) {
         g_string_append_printf(text, "; the first wrong suspicion was at %s",
                                duration_format(suspicion_log_get(log, 0)->when.at).text);
     }
-    const wrong_suspicion *latest = suspicion_log_get(log, count - 1);
-    if (latest->losses > 0 && latest->when.record > last_unsafe_record(s, r, component)) {
-        append_losses_before(text, r->world, 0, latest); /* put_losses() has not named them */
+    const uint64_t unsafe = last_unsafe_record(s, r, component);
+    if (blamed->losses > 0 && blamed->when.record > unsafe) {
+        append_losses_before(text, r->world, 0, blamed); /* put_losses() has not named them */
+    }
+    if (before > count) {
+        const wrong_suspicion *latest = suspicion_log_get(log, before - 1);
+        append_suspicion(text, "; later, ", latest);
+        if (latest->losses > 0 && latest->when.record > MAX(unsafe, caused)) {
+            append_losses_before(text, r->world, 0, latest); /* for another, later violation */
+        }
     }
     put_remark(p, "wrong_suspicion", "wrong suspicion", g_string_free(text, FALSE));
 }

@@ -1172,6 +1172,29 @@ Test (explanations, the_latest_wrong_suspicions_before_the_violation_are_named) 
     expect_words(text, "node 2 suspected node 3", false);
 }
 
+Test (explanations, the_suspicion_that_has_led_to_the_violation_comes_first) {
+    static const char text[] =
+        "return scenario { nodes = 4, duration = '3s', expect = { one_leader_per_term = 'holds' }, "
+        "run = election.bully { failure_detector = failure_detector.heartbeat {} }, faults = { "
+        "at('1s', cut(3, 2, { lasts = '500ms' })), "
+        "drop('HEARTBEAT', nth(22, 5), { from = 0, to = 3 }) } }";
+    expect_words(text,
+                 "heartbeat on node 2 suspected node 3 at 1.15 s, although that node was up; "
+                 "possible cause: HEARTBEAT from node 3 to node 2 was lost",
+                 true);
+    expect_words(text, "; later, node 3 suspected node 0 at 1.20 s", true);
+}
+
+Test (explanations, a_lock_whose_timeout_is_too_short_does_not_lack_an_indication) {
+    static const char text[] =
+        "return scenario { nodes = 2, duration = '1s', settle = '5s', links = { latency = '30ms' "
+        "}, "
+        "run = mutex.coordinator { lease = '50ms', request_timeout = '10ms' }, "
+        "workload = lock_clients { clients = { 1 }, hold = '2ms' } }";
+    expect_words(text, "the slowest message took 30.0 ms", true);
+    expect_words(text, "has never indicated", false);
+}
+
 Test (explanations, a_slow_clock_whose_heartbeats_are_in_time_is_no_cause) {
     expect_words(TRUSTING("2", BRIEF_SPLIT "at(0, set_drift(0, '-40%'))"), "slow clock", false);
     expect_words(LOCK(WATCHED("interval = '150ms'"), "at(0, set_drift(0, '-50%'))"),
