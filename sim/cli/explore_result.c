@@ -429,23 +429,20 @@ static bool has_endless_latency(const exploration *x)
     return has;
 }
 
-/* Names a cause only if the longest runs of the search show it. */
+/* The longest runs of the search can show why it has no end. Otherwise this is only a guess. */
 static void append_cause_of_limit(const exploration *x, const scenario *s, GString *text)
 {
-    enum { LOOP_MIN = 4 }; /* equal operations */
     if (x->result.mostly_waits && has_endless_latency(x)) {
         g_string_append(
             text, "  Nearly all steps of the longest runs only let time pass, and stored times "
                   "or timers make each\n  tick a new state. A latency has no maximum: give it "
                   "one, as in uniform(\"0ms\", \"5ms\").\n");
-    }
-    if (x->options.judge && scenario_operations_read(s) > 0 &&
-        judge_repetitions(x->options.judge) >= LOOP_MIN) {
+    } else if (x->options.judge && scenario_operations_read(s) > 0) {
         g_string_append(text,
                         "  A property of the scenario reads past operations, as in run.history, so "
                         "each of them makes a\n  new state. If one can repeat without end, as in a "
-                        "spin loop, the search has no end either:\n  limit the loop, or use "
-                        "assert() instead of the property.\n");
+                        "spin loop, the search has no end either:\n  limit the loop or the "
+                        "requests, or use assert() instead of the property.\n");
     }
 }
 

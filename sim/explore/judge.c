@@ -361,11 +361,6 @@ uint32_t judge_after(property_judge *j, uint32_t before, uint32_t fact)
     return (uint32_t)(*known - 1);
 }
 
-uint32_t judge_repetitions(const property_judge *j)
-{
-    return past_repetitions(j->past);
-}
-
 static bool is_report(const property_judge *j, uint32_t fact)
 {
     const record r = past_record(j->past, fact);

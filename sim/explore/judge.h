@@ -33,8 +33,6 @@ uint32_t judge_fact(property_judge *j, const world *w, const record *r);
 uint32_t judge_selects(property_judge *j, const world *w, const record *r);
 /* What has happened after one more fact. */
 uint32_t judge_after(property_judge *j, uint32_t before, uint32_t fact);
-/* See past_repetitions(). */
-uint32_t judge_repetitions(const property_judge *j);
 /* What has happened after time has passed. In a search without times, it passes after each step. */
 uint32_t judge_after_time(property_judge *j, uint32_t before);
 

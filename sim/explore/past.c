@@ -2,7 +2,6 @@
 
 #include "explore/numbers.h"
 
-#include "base/map.h"
 #include "kernel/steps.h"
 #include "observe/names.h"
 
@@ -82,33 +81,6 @@ uint32_t past_before(const past *p, uint32_t number, uint32_t *fact)
 uint32_t past_length(const past *p, uint32_t number)
 {
     return g_array_index(p->lengths, uint32_t, number);
-}
-
-static uint32_t repetitions_in(const past *p, uint32_t number)
-{
-    uint32_t max = 0;
-    map counts;
-    map_init(&counts, sizeof(uint64_t));
-    while (number != 0) {
-        uint32_t fact;
-        number = past_before(p, number, &fact);
-        uint64_t *count = map_at(&counts, fact);
-        *count += fact != PAST_TIME;
-        max = MAX(max, (uint32_t)*count);
-    }
-    map_clear(&counts);
-    return max;
-}
-
-uint32_t past_repetitions(const past *p)
-{
-    enum { PASTS_MAX = 256 };
-    uint32_t max = 0;
-    for (uint32_t i = 0; i < MIN(p->lengths->len, PASTS_MAX); i++) {
-        const uint32_t count = repetitions_in(p, p->lengths->len - 1 - i);
-        max = MAX(max, count);
-    }
-    return max;
 }
 
 record past_record(const past *p, uint32_t fact)

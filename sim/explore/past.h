@@ -32,8 +32,6 @@ uint32_t past_before(const past *p, uint32_t number, uint32_t *fact);
 uint32_t past_length(const past *p, uint32_t number); /* facts */
 /* The fact as a record; its body is valid until the next call of past_fact(). */
 record past_record(const past *p, uint32_t fact);
-/* The most equal records in one of the pasts that were numbered last. */
-uint32_t past_repetitions(const past *p);
 uint64_t past_memory(const past *p); /* bytes */
 
 #endif
