@@ -10,9 +10,16 @@ const COUNTED_KEYS = new Set(['nodes', 'resources', 'objects', 'entries', 'acces
 
 /* A 0 needs no unit, but the other values of its slider do. So its key, or the parameter of the algorithm, gives it one. */
 const UNIT_OF_KEY = new Map([
-    ...['loss', 'duplicate', 'corrupt', 'reorder', 'probability', 'enter', 'leave', 'reads', 'writes', 'drift', 'wander'].map((key) => [key, '%']),
-    ...['latency', 'base', 'think', 'hold', 'start', 'offset', 'service_time', 'settle', 'warm_up'].map((key) => [key, 'ms']),
+    ...['loss', 'duplicate', 'corrupt', 'reorder', 'probability', 'enter', 'leave', 'reads', 'writes', 'drift', 'wander', 'shared', 'fails', 'slew']
+        .map((key) => [key, '%']),
+    ...['latency', 'base', 'think', 'hold', 'start', 'offset', 'service_time', 'settle', 'warm_up', 'duration', 'final_read', 'timeout',
+        'lasts', 'every', 'down', 'until_', 'slow', 'step', 'error'].map((key) => [key, 'ms']),
+    ...['header', 'queue'].map((key) => [key, 'B']),
+    ...['bandwidth', 'uplink', 'downlink'].map((key) => [key, 'kbit/s']),
 ]);
+/* The same by the function around a key, and by the position of an argument. Elsewhere, `from` is a node. */
+const UNIT_IN_CALL = new Map([['at 0', 'ms'], ['every 0', 'ms'], ['every from', 'ms'], ['chaos from', 'ms'], ['delay 2', 'ms'], ['duplicate 2', 'ms'],
+    ['slow 1', 'ms'], ['step_clock 1', 'ms'], ['set_drift 1', '%'], ['sleep 0', 'ms'], ['reorder by', 'ms'], ['wander by', '%']]);
 const UNIT_OF_PARAMETER = { duration: 'ms', ratio: '%', bytes: 'B' };
 
 /* Keys of scenario { ... } that add nothing to the names of the values in them. */
@@ -46,8 +53,9 @@ function findControls(text, parameters = [], nodes = 0) {
         if (entry.key) {
             here.parameter = parameters.find((p) => p.component === context.algorithm && p.name === entry.key);
         }
+        here.unit = unitOfEntry(here);
         entries.push(here);
-        entry.groups.forEach((nested, i) => visit(nested, contextWithin(here, nested, i)));
+        entry.groups.forEach((nested, i) => visit(nested, { ...contextWithin(here, nested, i), outer: here }));
     });
     visit(root, { path: '', section: 'code', words: '', algorithm: '' });
     const units = unitsOfValues(root, entries), found = entries.flatMap((here) => {
@@ -63,19 +71,35 @@ function findControls(text, parameters = [], nodes = 0) {
     return numberEqualLabels(inOrder(all.sort((a, b) => a.places[0].from - b.places[0].from)));
 }
 
-/* entry -> the unit that its key needs. The default of a param() has it, too, if that is the whole value: directly, or
- * through `local name = param(...)`. */
+/* The unit that the value of this entry needs, if the page knows it. `outer` is the entry that contains its group. */
+function unitOfEntry({ group, entry, index, section, algorithm, parameter, outer }) {
+    const name = lastName(group.head);
+    if (group.kind === '(') {
+        return index < DISTRIBUTIONS.get(name)?.length ? outer.unit : UNIT_IN_CALL.get(`${name} ${index}`);
+    }
+    if (algorithm) {
+        return UNIT_OF_PARAMETER[parameter?.unit];
+    }
+    if (entry.key === '' || ['code', 'run'].includes(section)) {
+        return undefined;
+    }
+    return UNIT_OF_KEY.get(entry.key) ?? UNIT_IN_CALL.get(`${name || outer.entry.key || outer.group.head} ${entry.key}`);
+}
+
+/* entry -> its unit. The default of a param() has it if that is the whole value: directly, or through `local name = param(...)`.
+ * Another 0 gets a slider only if it has a key: `at(0, ...)` means "from the start". */
 function unitsOfValues(root, entries) {
     const units = new Map(), { tokens = [], groups = [] } = root.entries[0] ?? {};
     const callOfLocal = (name) => {
         const at = tokens.findIndex((_, i) => ['local', name, '=', 'param', '('].every((word, k) => tokens[i + k]?.text === word)), next = tokens[at + 5];
         return at >= 0 && next?.kind !== 'symbol' ? groups.find(({ from }) => from === tokens[at + 4].from) : undefined;
     };
-    for (const { entry, section, algorithm, parameter } of entries.filter((here) => here.entry.key !== '')) {
-        const unit = algorithm ? UNIT_OF_PARAMETER[parameter?.unit] : !['code', 'run'].includes(section) && UNIT_OF_KEY.get(entry.key);
-        if (unit) {
-            const call = entry.tokens.length === 1 ? callOfLocal(entry.tokens[0].text) : entry.tokens.length === 2 && entry.groups[0];
-            units.set(call?.head === 'param' ? call.entries[1] : entry, unit);
+    for (const { entry, unit } of entries.filter((here) => here.unit)) {
+        const call = entry.tokens.length === 1 ? callOfLocal(entry.tokens[0].text) : entry.tokens.length === 2 && entry.groups[0];
+        if (call?.head === 'param') {
+            units.set(call.entries[1], unit);
+        } else if (entry.key !== '') {
+            units.set(entry, unit);
         }
     }
     return units;

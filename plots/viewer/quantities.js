@@ -115,7 +115,7 @@ function valuesAround(quantity, { min = 0, max = Infinity } = {}) {
     } else if (dimension === '' && form === 'number' && Number.isInteger(amount)) {
         values = countValues(size, Math.max(min, 0));
     } else {
-        values = logarithmicValues(size || (dimension === 'duration' ? 1e7 : 1));
+        values = logarithmicValues(size || (['duration', 'rate'].includes(dimension) ? 1e7 : 1));
         if (size === 0 || min === 0) {
             values[0] = 0; /* "no delay" is worth trying, too */
         }
