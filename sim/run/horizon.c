@@ -231,10 +231,12 @@ bool execution_find_slow_message(execution *x, char **why)
     /* The search lasts at most for SETTLES times `settle`. Its steps grow, so that a long queue
      * needs few of them. */
     enum { SETTLES = 4, GROWTH = 8 };
+    if (slow_messages_matter(x) || x->scenario->has_settle) {
+        marks_set(&x->marks, x->session->world); /* the growth of queues is measured until now */
+    }
     if (!slow_messages_matter(x)) {
         return true;
     }
-    marks_set(&x->marks, x->session->world);
     const moment_of_run end = x->marks.all[0].moment;
     deliveries left = world_deliveries(x->session->world, end.record);
     bool is_slow = left.until >= 0 && has_slow_message(x);

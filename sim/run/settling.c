@@ -241,7 +241,7 @@ static char *why_election_can_change(const execution *x, int64_t last_change)
 static char *growth_in_settle(const execution *x)
 {
     const int64_t settle = x->scenario->settle;
-    char *period = g_strdup_printf("throughout `settle` = %s", duration_format(settle).text);
+    char *period = g_strdup_printf("during `settle` = %s", duration_format(settle).text);
     char *words = marks_growth_words(&x->marks, settle, period);
     g_free(period);
     return words;
@@ -418,7 +418,9 @@ void execution_settle(execution *x)
         }
         judge_guess(x);
         judge_pending(x, slow);
-        if (x->result->status == RUN_DONE && x->result->growing_queue == NULL) {
+        /* A short end is forgotten, with its explanation, if no verdict depends on it. */
+        if ((x->result->status == RUN_DONE || x->result->status == RUN_SHORT) &&
+            x->result->growing_queue == NULL) {
             x->result->growing_queue = growth_in_settle(x);
         }
         /* Processes in endless loops have no events only because they were stopped. */

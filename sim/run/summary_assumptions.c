@@ -1243,7 +1243,7 @@ static void put_no_bytes(page *p, const run_result *r)
 /* A `settle` that the scenario gives is the time of the verdicts, even if the run is overloaded. */
 static void put_growing_queue(page *p, const run_result *r)
 {
-    if (r->growing_queue) {
+    if (r->growing_queue && !(r->explanation && strstr(r->explanation, r->growing_queue))) {
         put_remark(p, "growing_queue", "growing queue",
                    g_strdup_printf("%s; if its delay keeps growing, a longer run can have other "
                                    "verdicts",

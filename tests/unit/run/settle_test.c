@@ -841,6 +841,29 @@ Test (settle, one_that_is_given_does_not_hide_a_growing_queue) {
     outcome_clear(&busy);
 }
 
+#define LONG_TIMEOUT(settle, limit)                                                                \
+    "return scenario { nodes = 2, duration = '2s', settle = '" settle "', run = election.bully { " \
+    "failure_detector = failure_detector.heartbeat { interval = '100ms', timeout = '10s' } }, "    \
+    "links = { header = '92B', bandwidth = '500B/s', " limit " } }"
+
+/* These are too short for the timeouts, but no verdict depends on that. 20 s is the default. */
+Test (settle, a_short_one_does_not_hide_a_growing_queue) {
+    static const char *const cases[] = {LONG_TIMEOUT("5s", ""), LONG_TIMEOUT("20s", "")};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i], 1, NULL);
+        cr_expect_eq(agreement_in(&o), VERDICT_HOLDS);
+        cr_expect(o.result->remarks && strstr(o.result->remarks, "growing_queue"), "%s", cases[i]);
+        outcome_clear(&o);
+    }
+}
+
+/* The queue is full after 36 s. */
+Test (settle, a_full_queue_is_not_said_to_grow_until_its_end) {
+    outcome o = perform(LONG_TIMEOUT("60s", "queue = '15kB'"), 1, NULL);
+    cr_expect(o.result->remarks && strstr(o.result->remarks, "has grown during `settle`"));
+    outcome_clear(&o);
+}
+
 Test (settle, the_queue_that_has_grown_most_is_named) {
     outcome o = perform(OVERLOADED("links = { header = '60B', bandwidth = '1kB/s', "
                                    "link(2, 1, { header = '60B', bandwidth = '500B/s' }) }"),
@@ -857,11 +880,11 @@ Test (settle, it_is_not_blamed_while_a_queue_grows) {
         {"return scenario { nodes = 3, duration = '600s', settle = '30s', "
          "run = mutex.coordinator { lease = '100ms', request_timeout = '50ms' }, links = { "
          "bandwidth = '400B/s' }, workload = lock_clients { clients = { 1 }, hold = '2ms' } }",
-         "the link from node 1 to node 0 has grown throughout"},
+         "the link from node 1 to node 0 has grown during `settle`"},
         {"return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '50ms' }, "
          "links = { bandwidth = '100B/s' }, "
          "workload = lock_clients { hold = '2ms', entries = 20 } }",
-         "the link from node 1 to node 0 has grown throughout"},
+         "the link from node 1 to node 0 has grown during `settle`"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         outcome o = perform(cases[i][0], 1, SMALL_BUDGET);
