@@ -64,6 +64,7 @@ struct breaches {
     uint32_t election;  /* the component of breaches_led_at(); STACK_MAX: none */
     map led_at;         /* node -> time */
     clock_history *clocks;
+    bool has_first_drifts;
     uint64_t *involved; /* for each node its first record of this kind; NULL: no clock drifts */
     bool sees_messages;
     disturbances others;
@@ -86,6 +87,15 @@ static void add_drift(breaches *b, const world *w, uint32_t node, int64_t at)
     if (drift != 0 && b->involved == NULL) {
         b->involved = g_new0(uint64_t, b->nodes);
     }
+}
+
+/* The world draws these when it starts, which is after breaches_new(). They have no record. */
+static void add_first_drifts(breaches *b, const world *w)
+{
+    for (uint32_t node = 0; node < b->nodes; node++) {
+        add_drift(b, w, node, 0);
+    }
+    b->has_first_drifts = true;
 }
 
 static void involve(breaches *b, uint32_t node, const record *r)
@@ -116,9 +126,6 @@ breaches *breaches_new(const world *w)
     map_init(&b->joined, sizeof(int64_t));
     for (uint32_t i = 0; i < config->late_count; i++) {
         map_put(&b->joined, config->late[i], INT64_MAX);
-    }
-    for (uint32_t node = 0; node < b->nodes; node++) {
-        add_drift(b, w, node, 0);
     }
     for (uint32_t i = 0; i < b->count; i++) {
         b->algorithms[i] = config->stack[i].algorithm;
@@ -585,6 +592,9 @@ static void follow_suspicions(breaches *b, const record *r)
 static void on_record(void *self, const world *w, const record *r)
 {
     breaches *b = self;
+    if (!b->has_first_drifts) {
+        add_first_drifts(b, w);
+    }
     if (b->involved) {
         find_involved(b, r);
     }

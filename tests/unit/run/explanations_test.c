@@ -575,6 +575,15 @@ Test (explanations, a_fast_clock_that_makes_a_timeout_too_short_is_named) {
     expect_words(ELECTION("bully {}", DRIFTING("20%")), "fast clock", false);
 }
 
+Test (explanations, a_drift_from_the_key_clocks_is_named) {
+#define ALL_DRIFT(drift)                                                                           \
+    "return scenario { nodes = 3, run = election.bully { timeout = '12ms' }, duration = '1s', "    \
+    "links = { latency = '5ms' }, clocks = { drift = '" drift "' }, "                              \
+    "faults = { at('1ms', elect(0)) }, expect = { one_leader_per_term = 'holds' } }"
+    expect_words(ALL_DRIFT("40%"), "clock of node 0 shortens a timeout of 12.0 ms to 8.57 ms",
+                 true);
+}
+
 Test (explanations, a_missing_call_of_an_election_is_named) {
 #define JOINS(more) "late = { 2 }, faults = { at('1ms', elect(0)), at('1s', join(2)" more ") }"
     expect_words(ELECTION("chang_roberts {}", JOINS("")),
