@@ -25,8 +25,10 @@ function flightsAt(run, moment) {
         }
         const key = `${run.node[sent]},${run.peer[sent]},${run.at[sent]}`, lane = lanes.get(key) ?? 0;
         lanes.set(key, lane + 1);
-        flights.push({ m, sent, end, lane, isLost, isGone: isLost && moment >= arrival,
-            share: Math.min(1, (moment - run.moment[sent]) / Math.max(arrival - run.moment[sent], 0.01)) });
+        /* The time of the story is smoother, but on a route the link must fit the simulated time. */
+        const isTimed = end >= 0 && !isLost && run.at[end] > run.at[sent] && routeOfMessage(run, m).length > 2;
+        const share = isTimed ? (at - run.at[sent]) / (run.at[end] - run.at[sent]) : (moment - run.moment[sent]) / Math.max(arrival - run.moment[sent], 0.01);
+        flights.push({ m, sent, end, lane, isLost, isGone: isLost && moment >= arrival, share: Math.min(1, share) });
     }
     return flights;
 }

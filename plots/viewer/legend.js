@@ -74,6 +74,7 @@ function toggleHelp() {
     help.replaceChildren(h('p.title', 'How to use this page'),
         h('p', 'Time runs to the right. Each node has a lane. A message is an arrow from its sender to its receiver. ',
             'Click: select. Wheel: zoom. Shift and wheel, or drag: move in time. Alt and wheel: scroll the lanes.'),
+        h('p', 'With routing, the position of a message on its path is an estimate: the run does not record when it passes a node.'),
         h('h2', 'Keys'),
         h('div.keys', KEYS.map(([key, does]) => h('p', h('kbd', key), ' ', does))),
         h('p.quiet', 'The address of this page ends in #e= and the number of the selected record. Use it as a link.'),

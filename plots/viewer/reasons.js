@@ -391,14 +391,15 @@ function isNamedAsLasting(violation, { what, node, lasts }) {
 
 /* The periods in which the clock of the node has about the same rate, so that `wander` and `sync` do not cut a drift into pieces.
  * Each is { rate, at, records, end }; `end` is the first record of the next period, or -1. A drift from the start has no
- * record, but the local times show it. */
+ * record, but the local times show it; it has `first`, the first event of the node. */
 function driftsOf(run, node) {
     const events = run.events.subarray(run.eventStart[node], run.eventStart[node + 1]), [first] = events, drifts = [];
-    for (const i of events.filter((event) => run.kind[event] === KIND.CLOCK)) {
-        if (drifts.length === 0 && run.skew && run.at[i] > run.at[first]) {
-            const gain = run.skew[i] - run.skew[first] - clockStep(run, i);
-            drifts.push({ rate: 1e9 * gain / (run.at[i] - run.at[first]), at: run.at[first], records: [], end: -1 });
-        }
+    const changes = events.filter((event) => run.kind[event] === KIND.CLOCK), until = changes[0] ?? events.at(-1);
+    if (run.skew && run.at[until] > run.at[first]) {
+        const gain = run.skew[until] - run.skew[first] - (changes.length > 0 ? clockStep(run, until) : 0);
+        drifts.push({ rate: 1e9 * gain / (run.at[until] - run.at[first]), at: run.at[first], records: [], end: -1, first });
+    }
+    for (const i of changes) {
         const rate = clockRate(run, i), last = drifts.at(-1);
         if (last && Math.abs(rate - last.rate) <= SAME_RATE * Math.abs(last.rate)) {
             last.records.push(i);
@@ -434,15 +435,24 @@ function stepMatters(run, scene, i) {
     return (i <= last && Math.abs(run.skew?.[last] ?? 0) >= run.usualLatency) || endsTimeout || prolongsLease;
 }
 
+/* Has the drift changed a timeout that led to the violation by half of the usual latency? */
+function movesTimeout(run, scene, node, drift) {
+    return scene.steps.some((i) => run.kind[i] === KIND.TIMER && run.node[i] === node && run.cause[i] >= 0 &&
+        2 * Math.abs(gainOf(run, drift, run.at[run.cause[i]], run.at[i])) >= run.usualLatency);
+}
+
 /* The steps and drifts of a clock that can have influenced the violation. Each counts only by what the clock gains or loses
  * through it, not by an offset. A holder need not have had an event since its lease became longer. */
 function oddClock(run, scene, node) {
     const last = scene.reach[node], grant = leaseGrant(run, scene, node), isLarge = (gain) => gain > 0 && gain >= run.usualLatency;
     return driftsOf(run, node).flatMap((drift) => {
-        const records = drift.records.filter((i) => i <= scene.index), index = records.find((i) => clockChange(run, i) === 'drift');
+        const records = drift.records.filter((i) => i <= scene.index), change = records.find((i) => clockChange(run, i) === 'drift');
         const steps = records.filter((i) => stepMatters(run, scene, i)).map((i) => ({ kind: 'clock', index: i, weight: WEIGHTS.clock, at: run.at[i] }));
         const prolongsLease = grant !== undefined && isLarge(-gainOf(run, drift, run.at[grant], run.at[scene.index]));
-        if (index === undefined || !(prolongsLease || (last >= 0 && isLarge(Math.abs(gainOf(run, drift, 0, run.at[last])))))) {
+        /* Every clock with a drift from the start is far off after some time, so that alone says nothing. */
+        const index = change ?? drift.first, hasEffect = change === undefined ? movesTimeout(run, scene, node, drift)
+            : last >= 0 && isLarge(Math.abs(gainOf(run, drift, 0, run.at[last])));
+        if (index === undefined || !(prolongsLease || hasEffect)) {
             return steps;
         }
         const weight = prolongsLease || Math.abs(drift.rate) >= USUAL_DRIFT ? WEIGHTS.clock : WEIGHTS.usualDrift;

@@ -201,18 +201,23 @@ function reasonsByMessage(run, index) {
     return new Map(reasons.filter((reason) => reason.m !== undefined).map((reason) => [reason.m, reason]));
 }
 
-/* The point after this many links of a route; a fraction is a part of the next link. */
-function pointOnRoute(layout, route, links, lane) {
-    const hop = Math.min(Math.floor(links), route.length - 2);
-    return pointBetween(layout, route[hop], route[hop + 1], links - hop, lane);
+/* The point after this share of the time on a route, which ends at the share `end` of its last link. No record says when
+ * a message passes a node. So the links divide the time by their usual latencies, or equally if one of these is unknown. */
+function pointOnRoute(run, layout, route, share, end, lane) {
+    const latencies = route.slice(1).map((to, i) => run.about.latencies[route[i] * run.nodes + to]);
+    const times = latencies.every((latency) => latency > 0) ? latencies : latencies.map(() => 1);
+    let hop = 0, rest = share * (times.reduce((sum, time) => sum + time) - (1 - end) * times.at(-1));
+    while (hop < times.length - 1 && rest >= times[hop]) {
+        rest -= times[hop++];
+    }
+    return pointBetween(layout, route[hop], route[hop + 1], rest / times[hop], lane);
 }
 
 const routeOfMessage = (run, m) => routeOf(run, run.node[run.messageSend[m]], run.peer[run.messageSend[m]]);
 
-/* A message after this share of its way. No record says when it passes a node, so each link gets the same time. */
+/* A message after this share of its time. */
 function pointOfMessage(run, layout, m, share, lane = 0) {
-    const route = routeOfMessage(run, m);
-    return pointOnRoute(layout, route, share * (route.length - 1), lane);
+    return pointOnRoute(run, layout, routeOfMessage(run, m), share, 1, lane);
 }
 
 /* The same for a lost message. Its way ends on the link that loses it. */
@@ -220,7 +225,7 @@ function pointOfLost(run, layout, m, share, lane = 0) {
     const whole = routeOfMessage(run, m), { link, reason } = run.what[run.whatOf[run.messageEnd[m]]];
     const [from, to] = link ?? (reason === 'dropped' ? whole : whole.slice(-2)); /* drop() acts at the sender, the others at the receiver */
     const route = [...whole.slice(0, whole.indexOf(from)), from, to];
-    return pointOnRoute(layout, route, share * (route.length - 2 + LOST_AT), lane);
+    return pointOnRoute(run, layout, route, share, LOST_AT, lane);
 }
 
 /* isWrong: a violation is explained, so only the messages that matter have names if there are many. */

@@ -33,12 +33,25 @@ function isPassedOn(run, index) {
     return first === index && isSame(index);
 }
 
+/* `sync` writes a record for all nodes at the same time, also if it has nothing to correct. A fault without an effect is told. */
+function isIdleSync(run, index) {
+    const hasClockBeside = (step) => {
+        let i = index + step;
+        while (run.at[i] === run.at[index] && !(run.kind[i] === KIND.CLOCK && run.node[i] !== run.node[index])) {
+            i += step;
+        }
+        return run.at[i] === run.at[index];
+    };
+    return run.kind[index] === KIND.CLOCK && [-1, 1].some(hasClockBeside) && clockChange(run, index) === 'none';
+}
+
 function isTold(run, index) {
     const kind = run.kind[index];
     if (isBackground(run, index)) {
         return lostText(run, index) !== null;
     }
-    return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index) && !isPassedOn(run, index);
+    return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index) && !isPassedOn(run, index) &&
+        !isIdleSync(run, index);
 }
 
 /* Records with the same key at the same time can share a sentence. null: the record has its own. */

@@ -8,7 +8,7 @@ const { loadViewer } = require('./viewer');
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
     'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost',
-    'routeOf', 'pointOfMessage', 'lastSteps', 'namesProcess');
+    'routeOf', 'pointOfMessage', 'momentOfTime', 'lastSteps', 'namesProcess');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -82,6 +82,20 @@ function clocksAreNamedIfTheyMatter() {
         faults = { at("10ms", cut(1, 0, { both = true })), ${fault} } }`));
     equal(['at(0, set_drift(1, "-20%"))', 'at("20ms", step_clock(1, "-50ms"))'].map(lease),
         ['the clock of node 1 has run 20 % too slow since the start', 'the clock of node 1 jumped back by 50.0 ms at 20.0 ms'], 'the clock that makes a lease too long is named');
+}
+
+function firstDriftIsNamed() {
+    const causes = (drift, timeout) => causesOf(runOfText('first_drift', `return scenario { nodes = 4, run = election.bully { timeout = "${timeout}" }, duration = "100s",
+        links = { latency = "5ms" }, clocks = { drift = "${drift}" }, faults = { at("10ms", crash(3)), at("90s", elect(0)) } }`));
+    const fast = causes('40%', '12ms'), harmless = causes('0.2%', '8ms');
+    claim(/^the clock of node \d has run 40 % too fast since the start/.test(fast), 'a drift from the start that makes a timeout too short is named', fast);
+    claim(!harmless.includes('clock'), 'one that hardly changes the timeout is not', harmless);
+}
+
+function idleSyncIsNotTold() {
+    const story = storyOf(runOfText('idle_sync', `return scenario { nodes = 2, run = mutex.coordinator {}, duration = "100ms", clocks = { sync = { every = "10ms", step = "1ms" } },
+        faults = { at("15ms", step_clock(0, "5ms")), at("95ms", step_clock(1, 0)) } }`));
+    equal(story, ['The clock of n0 jumps forward by 5.00 ms', 'The clock of n0 jumps back by 5.00 ms', 'The clock of n1 does not change'], 'a sync is told only if it changes the clock');
 }
 
 function idlePausesAreNoCauses() {
@@ -443,6 +457,20 @@ function onlyLinksOfTheTopologyAreDrawn() {
     equal([viewer.routeOf(ring, 1, 3), ring.what.find(({ link }) => link).link], [[1, 0, 3], [0, 3]], 'of two equal paths, the page takes that of the simulator');
 }
 
+function slowLinksKeepTheirMessage() {
+    const sideAt = (links, at) => {
+        const run = runOfText('slow_link', `local a = algorithm { name = "a", provides = "a", messages = { M = {} }, on_message = { M = function() end },
+                on_boot = function(me) if me.id == 0 then me:send(2, "M") end end }
+            return scenario { nodes = 3, run = a {}, duration = "1s", topology = line(), routing = "shortest", links = { latency = "10ms", ${links} },
+                faults = { every("1ms", step_clock(1, "1ms"), { times = 50 }) } }`);
+        const [{ m, share }] = viewer.flightsAt(run, viewer.momentOfTime(run, at));
+        return Math.sign(viewer.pointOfMessage(run, { at: (node) => ({ x: 100 * (node - 1), y: 0 }), radius: 5, size: 1 }, m, share).x);
+    };
+    equal([295e6, 305e6].map((at) => sideAt('link(0, 1, { latency = "300ms" })', at)), [-1, 1], 'a routed message stays on a slow link for its latency');
+    equal([5e6, 15e6].map((at) => sideAt('link(1, 2, { latency = "300ms" })', at)), [-1, 1], 'it leaves a fast link early, also if the story has much to tell');
+    equal([9e6, 11e6].map((at) => sideAt('bandwidth = "1GB/s"', at)), [-1, 1], 'links with unknown latencies get the same time');
+}
+
 function holdersDoNotWait() {
     const run = runOfText('holder_waits_later', `return scenario { nodes = 3, run = mutex.ricart_agrawala {}, links = { latency = exponential("2ms") },
         workload = lock_clients { think = exponential("10ms"), hold = "5ms", entries = 2 }, faults = { drop("REPLY", nth(1), { from = 2, to = 1 }) } }`);
@@ -527,5 +555,5 @@ module.exports = { mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArri
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
     sentencesTellEqualNamesApart,
-    holdersExplainOnlyTheirWaits, holdersDoNotWait, onlyLinksOfTheTopologyAreDrawn,
+    holdersExplainOnlyTheirWaits, holdersDoNotWait, onlyLinksOfTheTopologyAreDrawn, slowLinksKeepTheirMessage, firstDriftIsNamed, idleSyncIsNotTold,
     processesHoldFromTheirGrant };
