@@ -1,5 +1,5 @@
 /*
- * Deadlock detection with probes, as a component above any lock.
+ * Deadlock detection with probes, as a component above any lock, for exclusive requests.
  *
  * After: K. M. Chandy, J. Misra, L. M. Haas, "Distributed deadlock detection", ACM Transactions on
  * Computer Systems 1(2), 1983, pp. 144-156: the resource (AND) model.
@@ -447,7 +447,8 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
 }
 
 DASIM_ALGORITHM(
-        .name = "chandy_misra_haas", .title = "deadlock detection with probes, above any lock",
+        .name = "chandy_misra_haas",
+        .title = "deadlock detection with probes, above any lock, without readers",
         .reference = "K. M. Chandy, J. Misra, L. M. Haas, ACM TOCS 1(2), 1983, pp. 144-156",
         .description =
             "Requests and grants pass through to the lock below. A node that has waited for the\n"
@@ -459,7 +460,9 @@ DASIM_ALGORITHM(
             "A search sends one PROBE along each edge. So it costs at most n only if each node "
             "waits\n"
             "for one resource at a time. To find the holders, each entry also costs WAITS, HELD\n"
-            "and FREE, and a HOLDER for each node that waits meanwhile.",
+            "and FREE, and a HOLDER for each node that waits meanwhile.\n"
+            "A resource has one holder: clients cannot lock with shared = true, even above\n"
+            "mutex.read_write.",
         .provides = DASIM_MUTEX, .uses = (const dasim_use[]){[LOCK] = {DASIM_MUTEX}, {0}},
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH |
                    DASIM_MONOTONIC_CLOCK,
