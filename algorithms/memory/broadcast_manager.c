@@ -57,13 +57,19 @@ static const dasim_field index_fields[] = {
     {0},
 };
 
+/* The first words of each help tell dasim for which access the message counts (README.md). */
 static const dasim_message messages[] = {
-    [ASK_READ] = {"ASK_READ", sizeof(page_fault), fault_fields, "requests a copy of the page"},
-    [ASK_WRITE] = {"ASK_WRITE", sizeof(page_fault), fault_fields, "requests the page to write it"},
-    [COPY] = {"COPY", sizeof(page_message), page_fields, "a copy of the page"},
-    [PAGE] = {"PAGE", sizeof(page_message), page_fields, "transfers the page and its ownership"},
-    [INVALIDATE] = {"INVALIDATE", sizeof(uint32_t), index_fields, "the copy is no longer valid"},
-    [INVALIDATED] = {"INVALIDATED", sizeof(uint32_t), index_fields, "acknowledges INVALIDATE"},
+    [ASK_READ] = {"ASK_READ", sizeof(page_fault), fault_fields,
+                  "from the requester: requests a copy of the page"},
+    [ASK_WRITE] = {"ASK_WRITE", sizeof(page_fault), fault_fields,
+                   "from the requester: requests the page to write it"},
+    [COPY] = {"COPY", sizeof(page_message), page_fields, "to the requester: a copy of the page"},
+    [PAGE] = {"PAGE", sizeof(page_message), page_fields,
+              "to the requester: transfers the page and its ownership"},
+    [INVALIDATE] = {"INVALIDATE", sizeof(uint32_t), index_fields,
+                    "from the requester: the copy is no longer valid"},
+    [INVALIDATED] = {"INVALIDATED", sizeof(uint32_t), index_fields,
+                     "to the requester: acknowledges INVALIDATE"},
     {0},
 };
 
@@ -85,7 +91,7 @@ typedef struct requests {
 static const dasim_field state_fields[] = {
     PAGE_FIELDS,
     {"voided_by", DASIM_NODE, OF_PAGE(voided_by),
-     .help = "the owner whose INVALIDATE has overtaken the copy"},
+     .help = "per page: the owner whose INVALIDATE has overtaken the copy"},
     COPIES_FIELD,
     {0},
 };

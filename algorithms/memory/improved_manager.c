@@ -79,8 +79,9 @@ static const dasim_field state_fields[] = {
     {"manages", DASIM_BOOL, offsetof(state, manages), .role = "coordinator",
      .help = "this node is a manager"},
     PAGE_FIELDS,
-    {"owner", DASIM_NODE, OF_PAGE(owner), .help = "the owner, as the manager knows it"},
-    {"waiting", DASIM_U32, OF_PAGE(waiting), .help = "requests of other nodes that wait here"},
+    {"owner", DASIM_NODE, OF_PAGE(owner), .help = "per page: the owner, as the manager knows it"},
+    {"waiting", DASIM_U32, OF_PAGE(waiting),
+     .help = "per page: requests of other nodes that wait here"},
     COPIES_FIELD,
     {0},
 };

@@ -68,19 +68,20 @@ typedef struct state {
 
 #define PAGE_FIELDS                                                                                \
     {"value", DASIM_I64, OF_PAGE(value), .help = "value of the object"},                           \
-        {"valid", DASIM_BOOL, OF_PAGE(valid), "reader", "this node has a copy of the page"},       \
-        {"writable", DASIM_BOOL, OF_PAGE(writable), "writer", "it is the only copy"},              \
-        {"owned", DASIM_BOOL, OF_PAGE(owned), .help = "this node is the owner"},                   \
-        {"fault", DASIM_U8, OF_PAGE(fault), .help = "fault in progress: 1 read, 2 write"},         \
+        {"valid", DASIM_BOOL, OF_PAGE(valid), "reader", "per page: this node has a copy"},         \
+        {"writable", DASIM_BOOL, OF_PAGE(writable), "writer", "per page: it is the only copy"},    \
+        {"owned", DASIM_BOOL, OF_PAGE(owned), .help = "per page: this node is the owner"},         \
+        {"fault", DASIM_U8, OF_PAGE(fault),                                                        \
+         .help = "per page: fault in progress: 1 read, 2 write"},                                  \
     {                                                                                              \
-        "missing", DASIM_U32, OF_PAGE(missing), .help = "missing acknowledgements"                 \
+        "missing", DASIM_U32, OF_PAGE(missing), .help = "per page: missing acknowledgements"       \
     }
 
 /* The last entry in the list of fields. */
 #define COPIES_FIELD                                                                               \
     {                                                                                              \
         "copies", DASIM_BOOL, DASIM_AFTER, DASIM_PER_RESOURCE_AND_NODE,                            \
-            .help = "nodes with a copy, as the owner knows them"                                   \
+            .help = "per page: nodes with a copy, as the owner knows them"                         \
     }
 
 static inline size_t copies_size(uint32_t resources, uint32_t nodes)

@@ -69,8 +69,9 @@ static const dasim_param params[] = {
 
 static const dasim_field state_fields[] = {
     PAGE_FIELDS,
-    {"hint", DASIM_NODE, OF_PAGE(hint), .help = "the probable owner"},
-    {"waiting", DASIM_U32, OF_PAGE(waiting), .help = "requests of other nodes that wait here"},
+    {"hint", DASIM_NODE, OF_PAGE(hint), .help = "per page: the probable owner"},
+    {"waiting", DASIM_U32, OF_PAGE(waiting),
+     .help = "per page: requests of other nodes that wait here"},
     COPIES_FIELD,
     {0},
 };

@@ -4,6 +4,7 @@
 #include "check/operations.h"
 #include "complexity/complexity.h"
 #include "observe/metric_table.h"
+#include "observe/pages.h"
 #include "sandbox/formula.h"
 #include "script/external.h"
 
@@ -67,12 +68,13 @@ static void append_fields(GString *text, const char *title, const dasim_field *f
     }
     heading(text, title);
     for (; fields->name; fields++) {
-        const char *count = fields->count == DASIM_PER_NODE                ? "[node]"
-                            : fields->count == DASIM_PER_RESOURCE          ? "[resource]"
-                            : fields->count == DASIM_PER_RESOURCE_AND_NODE ? "[resource][node]"
-                            : fields->count > 1                            ? "[]"
-                                                                           : "";
-        char *name = g_strconcat(fields->name, count, NULL);
+        bool has_both = fields->count == DASIM_PER_RESOURCE_AND_NODE;
+        const char *count = field_is_per_page(fields)                         ? "[page]"
+                            : fields->count == DASIM_PER_NODE                 ? "[node]"
+                            : fields->count == DASIM_PER_RESOURCE || has_both ? "[resource]"
+                            : fields->count > 1                               ? "[]"
+                                                                              : "";
+        char *name = g_strconcat(fields->name, count, has_both ? "[node]" : "", NULL);
         g_string_append_printf(text, "  %-28s %-6s %s", name, types[fields->type],
                                fields->help ? fields->help : "");
         if (fields->role) {

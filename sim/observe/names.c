@@ -5,6 +5,7 @@
 #include "observe/names.h"
 
 #include "base/duration.h"
+#include "observe/pages.h"
 #include "plugin/plugin.h"
 #include "text/digits.h"
 #include "text/escape.h"
@@ -548,6 +549,10 @@ const char *node_role(const world *w, uint32_t node)
                 fields[i].role || fields[i].values
                     ? field_present(state, SIZE_MAX, fields, i, config->nodes, config->resources)
                     : 0;
+            if (count > 0 && fields[i].count == DASIM_PER_RESOURCE) {
+                uint32_t pages = field_pages(config, c, &fields[i]);
+                count = pages > 0 ? MIN(count, pages) : count;
+            }
             for (uint32_t k = 0; k < count; k++) {
                 int64_t value = field_value(state, &fields[i], at, k);
                 const char *name = field_value_name(&fields[i], value);

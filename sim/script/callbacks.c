@@ -7,6 +7,7 @@
 #include "script/script.h"
 
 #include "observe/names.h"
+#include "observe/pages.h"
 
 #include <lauxlib.h>
 #include <string.h>
@@ -252,15 +253,22 @@ static int make_act(lua_State *L)
     return 0;
 }
 
-static void push_state(lua_State *L, const world *w, const void *block, const dasim_field *fields,
-                       uint32_t which)
+static void push_state(lua_State *L, const world *w, const void *block, state_field f)
 {
+    const dasim_field *fields = f.fields;
+    const uint32_t which = f.index;
     const world_config *config = world_config_of(w);
     location p = argument_of(L, "state", 3);
     uint32_t count = field_count(&fields[which], config->nodes, config->resources);
     int64_t first = field_first_index(&fields[which]);
     int64_t index =
         lua_isnoneornil(L, 3) ? 0 : take_integer(L, 3, &p, first, first + count - 1) - first;
+    uint32_t pages = field_pages(config, f.component, &fields[which]);
+    uint32_t page = (uint32_t)index / MAX(count / config->resources, 1);
+    if (pages > 0 && page >= pages) {
+        fail_at(L, p.line, "state(): this value of `%s` is for page %u, but " LAST_PAGE_WORDS,
+                fields[which].name, page, pages - 1);
+    }
     uint32_t offset = field_offset(fields, which, config->nodes, config->resources);
     uint32_t present =
         field_present(block, SIZE_MAX, fields, which, config->nodes, config->resources);
@@ -315,7 +323,7 @@ static int make_state(lua_State *L)
     }
     const void *block = state_field_block(L, w, who, found);
     sandbox_charge(L, 1 + found.index);
-    push_state(L, w, block, found.fields, found.index);
+    push_state(L, w, block, found);
     if (!found.is_stable && !is_seen_up(script_of(L), who)) {
         lua_pushnil(L);
     }

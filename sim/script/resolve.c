@@ -5,6 +5,7 @@
 #include "base/access_tags.h"
 #include "base/service.h"
 #include "observe/names.h"
+#include "observe/pages.h"
 #include "observe/stack_name.h"
 #include "script/external.h"
 
@@ -132,6 +133,11 @@ static void resolve_role(lua_State *L, const action_plan *plan, const target_pla
         fail_at(L, plan->line, "%s(): no algorithm has a role %.40s; the roles are %s%s",
                 plan->name, from->role, name_set_words(&roles, words),
                 did_you_mean(from->role, roles.list, hint));
+    }
+    uint32_t pages = role_pages(config, to->component, to->role);
+    if (pages > 0 && to->number >= pages) {
+        fail_at(L, plan->line, "%s(): the role %s is for page %u, but " LAST_PAGE_WORDS, plan->name,
+                to->role, to->number, pages - 1);
     }
     uint32_t count = MAX(config->resources, 1);
     for (uint32_t i = 0; i < config->stack_size; i++) {

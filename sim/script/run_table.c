@@ -17,6 +17,7 @@
 #include "script/view.h"
 
 #include "base/duration.h"
+#include "observe/pages.h"
 
 #include <inttypes.h>
 #include <lauxlib.h>
@@ -130,9 +131,10 @@ static int refuse_change_of_copy(lua_State *L)
             "change a copy, for example e.log:sub(1)");
 }
 
-/* Pushes a field of the part in argument 1. `list`: the number of `fields`, below FIELD_LISTS. */
+/* Pushes a field of the part in argument 1. `list`: the number of `fields`, below FIELD_LISTS.
+ * `pages`: see field_pages(). */
 static void push_field(lua_State *L, uint32_t list, const dasim_field *fields, uint32_t which,
-                       const void *block, size_t size)
+                       const void *block, size_t size, uint32_t pages)
 {
     script *s = script_of(L);
     const world_config *config = world_config_of(s->world);
@@ -151,8 +153,12 @@ static void push_field(lua_State *L, uint32_t list, const dasim_field *fields, u
         return;
     }
     field_push_all(L, config, fields, which, block, size);
-    lua_pushvalue(L, -1);
     uint32_t rows = fields[which].count == DASIM_PER_RESOURCE_AND_NODE ? config->resources : 0;
+    if (pages > 0) {
+        value_mark_per_page(L, rows == 0 && fields[which].type == DASIM_NODE, pages);
+        rows = MIN(rows, pages);
+    }
+    lua_pushvalue(L, -1);
     if (s->kept_values < KEPT_MAX) {
         uint64_t values = lua_rawlen(L, -1) + (uint64_t)rows * config->nodes;
         s->kept_values += KEPT_PER_TABLE * (1 + (uint64_t)rows) +
@@ -253,7 +259,7 @@ static int record_get(lua_State *L, const script *s, const operation_entry *entr
                 searched_reads_time(L, "a time");
             }
             push_field(L, FIELDS_OF_OPERATION, fields, i, history_body(s->history, entry),
-                       entry->size);
+                       entry->size, 0);
             return 1;
         }
     }
@@ -343,7 +349,8 @@ static int state_get(lua_State *L, script *s, uint32_t node, state_field f)
     if (f.is_stable || is_seen_up(s, node)) {
         const void *block = state_field_block(L, s->world, node, f);
         refuse_cut_list(L, node, f, block);
-        push_field(L, 2 * f.component + f.is_stable, f.fields, f.index, block, SIZE_MAX);
+        push_field(L, 2 * f.component + f.is_stable, f.fields, f.index, block, SIZE_MAX,
+                   field_pages(world_config_of(s->world), f.component, &f.fields[f.index]));
     } else {
         s->nil_field = f.fields[f.index].name;
         s->down_node = node;

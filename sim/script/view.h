@@ -39,6 +39,8 @@ int value_refuse_as_list(lua_State *L);
 /* Gives the table on top of the stack this check, and the operators and methods of a copy of a row.
  * `has_nodes`: its values are nodes or nobody. */
 void value_mark_from_zero(lua_State *L, bool has_nodes);
+/* The same for a field with values per page. It removes the values from index `pages` on. */
+void value_mark_per_page(lua_State *L, bool has_nodes, uint32_t pages);
 /* The same for a list. */
 void value_mark_list(lua_State *L);
 /* __index of such a list. It gives only methods. */

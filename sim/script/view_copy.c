@@ -2,6 +2,7 @@
  * views, and those methods that only read. */
 #include "script/view_internal.h"
 
+#include "observe/pages.h"
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
@@ -250,26 +251,52 @@ static int get_missing_from_zero(lua_State *L)
     return 0;
 }
 
-void value_mark_from_zero(lua_State *L, bool has_nodes)
+static int get_missing_page(lua_State *L)
+{
+    if (lua_type(L, 2) != LUA_TNUMBER) {
+        return get_missing_from_zero(L);
+    }
+    char found[128];
+    sandbox_open_constant(L, 1);
+    uint32_t last = (uint32_t)lua_rawlen(L, 1);
+    fail_at(L, line_of_caller(L), "the index %s of this field is a page, but " LAST_PAGE_WORDS,
+            describe(L, 2, found), last);
+}
+
+static void mark_from_zero(lua_State *L, bool has_nodes, bool has_pages)
 {
     static const luaL_Reg functions[] = {{SANDBOX_CHECK_LIST, value_refuse_as_list},
                                          {"__len", count_from_zero},
                                          {"__le", is_at_most},
                                          {NULL, NULL}};
-    static char keys[2];
+    static char keys[2][2];
     luaL_checkstack(L, 3, "value");
-    if (lua_rawgetp(L, LUA_REGISTRYINDEX, &keys[has_nodes]) != LUA_TTABLE) {
+    if (lua_rawgetp(L, LUA_REGISTRYINDEX, &keys[has_nodes][has_pages]) != LUA_TTABLE) {
         lua_pop(L, 1);
         new_metatable(L, are_equal);
         luaL_setfuncs(L, functions, 0);
         lua_pushboolean(L, has_nodes);
         lua_pushcclosure(L, count_values, 1);
-        lua_pushcclosure(L, get_missing_from_zero, 1);
+        lua_pushcclosure(L, has_pages ? get_missing_page : get_missing_from_zero, 1);
         lua_setfield(L, -2, "__index");
         lua_pushvalue(L, -1);
-        lua_rawsetp(L, LUA_REGISTRYINDEX, &keys[has_nodes]);
+        lua_rawsetp(L, LUA_REGISTRYINDEX, &keys[has_nodes][has_pages]);
     }
     lua_setmetatable(L, -2);
+}
+
+void value_mark_from_zero(lua_State *L, bool has_nodes)
+{
+    mark_from_zero(L, has_nodes, false);
+}
+
+void value_mark_per_page(lua_State *L, bool has_nodes, uint32_t pages)
+{
+    for (lua_Integer i = (lua_Integer)lua_rawlen(L, -1); i >= pages; i--) {
+        lua_pushnil(L);
+        lua_rawseti(L, -2, i);
+    }
+    mark_from_zero(L, has_nodes, true);
 }
 
 static int find_entry(lua_State *L)
