@@ -9,6 +9,7 @@
 #include "base/map.h"
 #include "base/recent.h"
 #include "observe/early_waits.h"
+#include "observe/pages.h"
 #include "observe/paused_requests.h"
 
 #include <dasim.h>
@@ -29,10 +30,32 @@ typedef struct cause {
     int64_t origin;
 } cause;
 
+typedef struct open_access {
+    uint64_t key; /* open_key() */
+    int64_t origin;
+    uint32_t page;
+    access_kind kind;
+} open_access;
+
+/* A message that a node has sent for an access of its own. */
+typedef struct own_send {
+    uint64_t number; /* of the record */
+    int64_t origin;
+    uint32_t node, page;
+    bool counts; /* it goes to another node */
+} own_send;
+
+/* What the declaration of a message type says about the access that it serves. */
+typedef struct message_facts {
+    uint32_t requester_at, page_at; /* offsets of these fields; NO_FIELD: none */
+    bool is_from_requester, is_to_requester, is_after_fault;
+} message_facts;
+
+#define NO_FIELD UINT32_MAX
+
 /* The accesses that a node has in progress. */
 typedef struct node_accesses {
-    int64_t count;
-    int64_t origins;     /* the sum: of a single access, its origin */
+    GArray *open;        /* open_access, the oldest first; NULL: no message names a requester */
     int64_t early;       /* how many of them were wanted in the warm-up */
     int64_t early_until; /* the last access from the warm-up has ended */
 } node_accesses;
@@ -43,7 +66,7 @@ struct accesses {
     int64_t warm_up;
     uint32_t component;              /* the memory that clients use */
     uint32_t components;             /* a bit for it, and for each component that it uses */
-    bool has_unknown;                /* it has sent a message that belongs to an unknown access */
+    bool has_unknown;                /* the access of one of its messages is not known */
     cause causes[CAUSES_REMEMBERED]; /* a ring buffer */
     uint64_t cause_count;
     recent in_flight;           /* number of a SEND of these components -> its origin */
@@ -52,8 +75,12 @@ struct accesses {
     map *unfinished; /* origin of an access that is not completed -> its messages until now */
     map *paused;     /* see paused_requests.h */
     node_accesses *of_node;
+    GArray *own_sends; /* since the last RECEIVE */
     uint32_t nodes, message_types;
-    uint32_t *requester_at; /* by type of message: offset of this field; UINT32_MAX: none */
+    message_facts *facts;      /* by type of message */
+    bool names_requesters;     /* a type of message does */
+    uint32_t objects_per_page; /* 0: the memory has no pages */
+    uint64_t completing;       /* the last record whose handler has completed its own access */
     uint64_t asked[ACCESS_KINDS], completed[ACCESS_KINDS], messages[ACCESS_KINDS];
     uint64_t given_up, stray_answers;
     histogram *time[ACCESS_KINDS];
@@ -79,28 +106,76 @@ static bool is_of_memory(const accesses *a, const record *r)
     return a->components >> r->component & 1;
 }
 
+static const message_facts *facts_of(const accesses *a, const record *r)
+{
+    static const message_facts none = {NO_FIELD, NO_FIELD};
+    return r->component == a->component && r->type < a->message_types ? &a->facts[r->type] : &none;
+}
+
+/* NOBODY if the body has no value at this offset. */
+static uint32_t value_at(const record *r, uint32_t offset)
+{
+    uint32_t value = NOBODY;
+    if (r->body && (uint64_t)offset + sizeof value <= r->size) {
+        memcpy(&value, (const char *)r->body + offset, sizeof value);
+    }
+    return value;
+}
+
 uint32_t accesses_requester(const accesses *a, const record *r)
 {
-    uint32_t node;
-    if (r->component != a->component || r->type >= a->message_types || r->body == NULL ||
-        (uint64_t)a->requester_at[r->type] + sizeof node > r->size) {
-        return NOBODY;
+    const message_facts *facts = facts_of(a, r);
+    return facts->is_from_requester ? r->node
+           : facts->is_to_requester ? r->peer
+                                    : value_at(r, facts->requester_at);
+}
+
+/* The page that the message names; NOBODY: none. */
+static uint32_t page_of(const accesses *a, const record *r)
+{
+    return a->objects_per_page > 0 ? value_at(r, facts_of(a, r)->page_at) : NOBODY;
+}
+
+/* The oldest access of the node to the page, or its only access if `page` is NOBODY. Returns
+ * `otherwise` if there is no such access. */
+static int64_t origin_of_waiting(const accesses *a, uint32_t node, uint32_t page, int64_t otherwise)
+{
+    const GArray *open = node < a->nodes ? a->of_node[node].open : NULL;
+    for (guint i = 0; open && i < open->len; i++) {
+        const open_access *access = &g_array_index(open, open_access, i);
+        if (page != NOBODY ? access->page == page : open->len == 1) {
+            return access->origin;
+        }
     }
-    memcpy(&node, (const char *)r->body + a->requester_at[r->type], sizeof node);
-    return node;
+    return otherwise;
 }
 
-/* The access for which the message is sent, if it names the node; otherwise `origin`. */
-static int64_t origin_of_requester(const accesses *a, const record *r, int64_t origin)
+static void add_open(accesses *a, const record *r, open_access access)
 {
-    uint32_t node = accesses_requester(a, r);
-    return node < a->nodes && a->of_node[node].count == 1 ? a->of_node[node].origins : origin;
+    GArray **open = &a->of_node[r->node].open;
+    if (a->names_requesters) {
+        *open = *open ? *open : g_array_new(FALSE, FALSE, sizeof access);
+        access.page = ((const dasim_access *)r->body)->object / MAX(a->objects_per_page, 1);
+        g_array_append_val(*open, access);
+    }
 }
 
-static void count_open(accesses *a, uint32_t node, int64_t origin, int64_t change)
+static void remove_open(GArray *open, uint64_t key, access_kind kind)
 {
-    a->of_node[node].count += change;
-    a->of_node[node].origins += change * origin;
+    for (guint i = 0; open && i < open->len; i++) {
+        const open_access *access = &g_array_index(open, open_access, i);
+        if (access->key == key && access->kind == kind) {
+            g_array_remove_index(open, i);
+            return;
+        }
+    }
+}
+
+static void forget_open(node_accesses *of_node)
+{
+    if (of_node->open) {
+        g_array_free(of_node->open, TRUE);
+    }
 }
 
 static void end_early(node_accesses *of_node, int64_t count, int64_t at)
@@ -111,18 +186,52 @@ static void end_early(node_accesses *of_node, int64_t count, int64_t at)
     }
 }
 
+static void count_messages(accesses *a, int64_t origin, int64_t change)
+{
+    if (origin >= ORIGINS) {
+        uint64_t *until_now = map_find(a->unfinished, (uint64_t)origin);
+        *(until_now ? until_now : &a->messages[origin % ORIGINS]) += (uint64_t)change;
+    }
+}
+
 static void on_send(accesses *a, const record *r)
 {
     int64_t origin = origin_of(a, r->cause);
     if (!is_of_memory(a, r)) {
         return;
     }
-    origin = origin == UNKNOWN ? UNKNOWN : origin_of_requester(a, r, origin);
+    if (origin != UNKNOWN && !facts_of(a, r)->is_after_fault) {
+        uint32_t requester = accesses_requester(a, r), page = page_of(a, r);
+        origin = origin_of_waiting(a, requester, page, origin);
+        if (requester == r->node && page != NOBODY) {
+            own_send sent = {r->number, origin, r->node, page, r->node != r->peer};
+            g_array_append_val(a->own_sends, sent);
+        }
+    }
     recent_put(&a->in_flight, r->number, origin);
     a->has_unknown |= origin == UNKNOWN;
-    if (r->node != r->peer && origin >= ORIGINS) {
-        uint64_t *until_now = map_find(a->unfinished, (uint64_t)origin);
-        ++*(until_now ? until_now : &a->messages[origin % ORIGINS]);
+    count_messages(a, origin, r->node != r->peer);
+}
+
+/* An indication is recorded after the messages of its handler. So a handler can complete an access
+ * and begin the fault of the next one, whose first messages then count for the completed access.
+ * `done`: the indication of this access. */
+static void pass_on_sends(accesses *a, const record *done, int64_t origin)
+{
+    for (guint i = a->own_sends->len; i-- > 0;) {
+        own_send *sent = &g_array_index(a->own_sends, own_send, i);
+        if (sent->number < done->cause) {
+            break;
+        }
+        if (sent->origin == origin && sent->node == done->node) {
+            int64_t old;
+            sent->origin = origin_of_waiting(a, sent->node, sent->page, origin);
+            count_messages(a, origin, -(int64_t)sent->counts);
+            count_messages(a, sent->origin, sent->counts);
+            if (recent_take(&a->in_flight, sent->number, &old)) {
+                recent_put(&a->in_flight, sent->number, sent->origin);
+            }
+        }
     }
 }
 
@@ -154,7 +263,7 @@ static bool close_access(accesses *a, const record *r, access_kind kind, int64_t
     bool was_open = map_take(a->open[kind], open_key(r), since) &&
                     map_take(a->origins[kind], open_key(r), origin);
     if (was_open) {
-        count_open(a, r->node, *origin, -1);
+        remove_open(a->of_node[r->node].open, open_key(r), kind);
         end_early(&a->of_node[r->node], *since < a->warm_up, r->at);
         early_messages_end(a->early, r->node, a->component, open_key(r));
     }
@@ -171,7 +280,7 @@ static access_event on_request(accesses *a, const record *r, request_times times
     close_access(a, r, kind, &since, &replaced);
     map_put(a->open[kind], open_key(r), times.wanted_at);
     map_put(a->origins[kind], open_key(r), origin);
-    count_open(a, r->node, origin, 1);
+    add_open(a, r, (open_access){.key = open_key(r), .origin = origin, .kind = kind});
     a->of_node[r->node].early += times.wanted_at < a->warm_up;
     early_messages_request(a->early, r, open_key(r), times.made_at);
     if (counts) {
@@ -180,11 +289,27 @@ static access_event on_request(accesses *a, const record *r, request_times times
     return counts ? ACCESS_REQUESTED : ACCESS_OTHER;
 }
 
+/* If a message of a write completes a read, or the reverse, then it was counted for the wrong one,
+ * unless it has completed its own access too. */
+static void check_completion(accesses *a, const record *r, int64_t origin)
+{
+    int64_t handled = origin_of(a, r->cause);
+    if (handled == origin) {
+        a->completing = r->cause;
+    } else if (r->cause != a->completing && handled >= ORIGINS && origin >= ORIGINS) {
+        a->has_unknown |= handled % ORIGINS != origin % ORIGINS;
+    }
+}
+
 static access_event on_done(accesses *a, const record *r)
 {
     access_kind kind = r->type == DASIM_READ_DONE ? ACCESS_READ : ACCESS_WRITE;
     int64_t since, origin = NEITHER, messages = 0;
     bool was_open = close_access(a, r, kind, &since, &origin);
+    if (was_open) {
+        pass_on_sends(a, r, origin);
+        check_completion(a, r, origin);
+    }
     if (r->at < a->warm_up) {
         return ACCESS_OTHER;
     }
@@ -221,6 +346,7 @@ static void on_crash(accesses *a, uint32_t node, int64_t at)
     }
     node_accesses *of_node = &a->of_node[node];
     end_early(of_node, of_node->early, at);
+    forget_open(of_node);
     *of_node = (node_accesses){.early_until = of_node->early_until};
 }
 
@@ -235,6 +361,9 @@ access_event accesses_on_record(accesses *a, const record *r)
         on_send(a, r);
         break;
     case RECORD_RECEIVE:
+        g_array_set_size(a->own_sends, 0);
+        on_arrival(a, r);
+        break;
     case RECORD_LOST:
         on_arrival(a, r);
         break;
@@ -262,26 +391,35 @@ access_event accesses_on_record(accesses *a, const record *r)
 
 /* ---------------------------------------------------------------------------------- new, free */
 
-static uint32_t requester_offset(const dasim_field *fields, const world_config *config)
+static uint32_t offset_of(const dasim_field *fields, const char *name, dasim_type type,
+                          const world_config *config)
 {
-    for (uint32_t i = 0; fields && fields[i].name; i++) {
-        if (fields[i].type == DASIM_NODE && strcmp(fields[i].name, "requester") == 0) {
-            return field_offset(fields, i, config->nodes, config->resources);
-        }
-    }
-    return UINT32_MAX;
+    const dasim_field *field = field_named(fields, name);
+    return field && field->type == type
+               ? field_offset(fields, (uint32_t)(field - fields), config->nodes, config->resources)
+               : NO_FIELD;
 }
 
-static void find_requesters(accesses *a, const world_config *config)
+static void find_facts(accesses *a, const world_config *config)
 {
     const dasim_message *messages = config->stack[a->component].algorithm->messages;
     while (messages && messages[a->message_types].name) {
         a->message_types++;
     }
-    a->requester_at = g_new(uint32_t, a->message_types);
+    a->facts = g_new(message_facts, a->message_types);
     for (uint32_t i = 0; i < a->message_types; i++) {
-        a->requester_at[i] = requester_offset(messages[i].fields, config);
+        const char *help = messages[i].help ? messages[i].help : "";
+        const message_facts facts =
+            {.requester_at = offset_of(messages[i].fields, "requester", DASIM_NODE, config),
+             .page_at = offset_of(messages[i].fields, "page", DASIM_U32, config),
+             .is_from_requester = g_str_has_prefix(help, "from the requester: "),
+             .is_to_requester = g_str_has_prefix(help, "to the requester: "),
+             .is_after_fault = g_str_has_prefix(help, "after the fault: ")};
+        a->facts[i] = facts;
+        a->names_requesters |=
+            facts.requester_at != NO_FIELD || facts.is_from_requester || facts.is_to_requester;
     }
+    a->objects_per_page = objects_per_page(config, a->component);
 }
 
 accesses *accesses_new(const world *w, int64_t warm_up, early_messages *early)
@@ -297,8 +435,9 @@ accesses *accesses_new(const world *w, int64_t warm_up, early_messages *early)
     a->components = world_below(w, component);
     a->nodes = world_config_of(w)->nodes;
     a->of_node = g_new0(node_accesses, a->nodes);
-    find_requesters(a, world_config_of(w));
+    find_facts(a, world_config_of(w));
     recent_init(&a->in_flight);
+    a->own_sends = g_array_new(FALSE, FALSE, sizeof(own_send));
     a->paused = map_new();
     a->unfinished = map_new();
     for (int kind = 0; kind < ACCESS_KINDS; kind++) {
@@ -314,8 +453,12 @@ void accesses_free(accesses *a)
     if (a == NULL) {
         return;
     }
+    for (uint32_t node = 0; node < a->nodes; node++) {
+        forget_open(&a->of_node[node]);
+    }
     g_free(a->of_node);
-    g_free(a->requester_at);
+    g_free(a->facts);
+    g_array_free(a->own_sends, TRUE);
     recent_clear(&a->in_flight);
     map_free(a->paused);
     map_free(a->unfinished);

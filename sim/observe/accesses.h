@@ -3,8 +3,9 @@
  *
  * A message belongs to a read or a write if the causes of its SEND lead back to the request of that
  * access. If the end of one access lets another continue, causes lead to the wrong one. So a
- * message with a field `requester` belongs to the access of this node, if it has exactly one in
- * progress. Messages from a node to itself are not counted.
+ * message that names a requester belongs to the oldest access of this node to its `page`; without
+ * pages, to the only access of this node. algorithms/memory/README.md says how messages name them.
+ * Messages from a node to itself are not counted.
  */
 #ifndef DASIM_OBSERVE_ACCESSES_H
 #define DASIM_OBSERVE_ACCESSES_H
@@ -30,7 +31,7 @@ accesses *accesses_new(const world *w, int64_t warm_up, early_messages *early);
 void accesses_free(accesses *a);
 /* Says whether the record begins or completes a counted access. */
 access_event accesses_on_record(accesses *a, const record *r);
-/* The node in the field `requester` of a message; NOBODY if it has no such field. */
+/* The requester that the message of this SEND names; NOBODY if it names none. */
 uint32_t accesses_requester(const accesses *a, const record *r);
 
 uint64_t accesses_open(const accesses *a); /* in progress */
@@ -39,7 +40,8 @@ uint64_t accesses_completed(const accesses *a, access_kind kind);
 uint64_t accesses_given_up(const accesses *a);      /* writes that ended with WRITE_UNCERTAIN */
 uint64_t accesses_stray_answers(const accesses *a); /* for which no client waited */
 /* Counts the messages that belong to completed accesses. Returns false if this is not known,
- * because the memory has also sent messages after a timer, a start or a duplicate. */
+ * because the memory has also sent messages after a timer, a start or a duplicate, or because a
+ * message that counts for a write has completed only a read, or the reverse. */
 bool accesses_messages(const accesses *a, access_kind kind, uint64_t *count);
 const histogram *accesses_time(const accesses *a, access_kind kind); /* of completed accesses, ns */
 /* After ACCESS_COMPLETED: the time at which this access was wanted. If that was in the warm-up,

@@ -258,9 +258,13 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "messages of the memory per completed access; without a `duration`, messages for clients that "
      "still wait after the last access do not count",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_access},
-    {"messages_per_read", "messages per read", "messages that completed reads caused, per read",
+    {"messages_per_read", "messages per read",
+     "messages sent for completed reads, per read; no value if dasim cannot assign each message "
+     "to an access",
      RATIO, LESS, .line = LINE_ALWAYS, .read = messages_per_read},
-    {"messages_per_write", "messages per write", "messages that completed writes caused, per write",
+    {"messages_per_write", "messages per write",
+     "messages sent for completed writes, per write; no value if dasim cannot assign each message "
+     "to an access",
      RATIO, LESS, .line = LINE_ALWAYS, .read = messages_per_write},
     {"read_ns", "time of a read", "from the request of a read to its end", DURATION, LESS,
      .read = read_time},

@@ -139,6 +139,21 @@ Test (accesses, after_a_timer_or_a_duplicate_the_costs_of_reads_and_writes_are_u
     end();
 }
 
+Test (accesses, the_costs_are_unknown_if_a_message_of_a_write_completes_only_a_read) {
+    for (int completes_both = 0; completes_both < 2; completes_both++) {
+        begin(0, &stub_memory);
+        uint64_t write = request(0, DASIM_WRITE, 0, 1);
+        request(0, DASIM_READ, 0, 2);
+        uint64_t answer = message(1, 1, 0, message(0, 0, 1, write));
+        if (completes_both) {
+            done(2, DASIM_WRITE_DONE, 0, 1, answer);
+        }
+        done(2, DASIM_READ_DONE, 0, 2, answer);
+        cr_expect_eq(is_known(), completes_both);
+        end();
+    }
+}
+
 Test (accesses, messages_of_a_lock_do_not_belong_to_an_access) {
     begin_beside(&stub_lock, 0, &stub_memory);
     uint64_t read = request(0, DASIM_READ, 0, 1);

@@ -1468,3 +1468,35 @@ Test (summary, a_repeated_acquire_does_not_stop_the_time_of_a_deadlock_detector)
                 "at('16ms', request(2, 'ACQUIRE')), at('50ms', request(1, 'RELEASE')) } }",
                 "as expected");
 }
+
+static void expect_split(const char *memory, const char *clients, int read, int write)
+{
+    char *source = g_strdup_printf("return scenario { nodes = 3, objects = 4, preempt = false, "
+                                   "run = memory.%s, processes = { %s } }",
+                                   memory, clients);
+    char *lines =
+        g_strdup_printf("  messages per read       %d.000\n  messages per write      %d.000\n",
+                        read, write);
+    outcome o = perform(source, 1, NULL);
+    GString *text = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, text);
+    expect_part(text, lines);
+    g_string_free(text, TRUE);
+    outcome_clear(&o);
+    g_free(lines);
+    g_free(source);
+}
+
+Test (summary, messages_of_overlapping_faults_count_for_the_access_that_they_serve) {
+    const char *two_nodes = "process(1, function(p) p:write(0, 1) end), "
+                            "process(2, function(p) p:sleep('500us') p:read(0) end)";
+    const char *one_node = "process(1, function(p) p:read(2) end), "
+                           "process(1, function(p) p:write(3, 5) end)";
+    expect_split("broadcast_manager {}", two_nodes, 3, 3);
+    expect_split("broadcast_manager { page_size = '2KiB' }", one_node, 3, 3);
+    expect_split("improved_manager { page_size = '2KiB' }", one_node, 2, 2);
+    expect_split("probable_owner { page_size = '2KiB' }", one_node, 2, 2);
+    expect_split("write_invalidate { page_size = '2KiB' }", one_node, 3, 3);
+    expect_split("write_invalidate { page_size = '2KiB', copy_on_read = false }", one_node, 3, 3);
+    expect_split("write_invalidate {}", one_node, 3, 3);
+}
