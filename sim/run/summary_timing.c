@@ -117,8 +117,9 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
 typedef struct wrong_clock {
     uint32_t node;
     bool fits_suspicion;
-    int64_t length; /* of one timeout, in simulated time */
-    int64_t error;  /* by which the timeout was too short or too long */
+    bool is_unlikely; /* it is slow, but lengthens neither a lease nor an interval */
+    int64_t length;   /* of one timeout, in simulated time */
+    int64_t error;    /* by which the timeout was too short or too long */
 } wrong_clock;
 
 /* The time between two heartbeats of the node, in simulated time. */
@@ -238,6 +239,9 @@ static bool can_be_wrong(const timing *t, const clock_history *h, uint32_t node)
 static int compare_clocks(const void *left, const void *right)
 {
     const wrong_clock *a = left, *b = right;
+    if (a->is_unlikely != b->is_unlikely) {
+        return a->is_unlikely ? 1 : -1;
+    }
     return a->error != b->error ? (a->error > b->error ? -1 : 1)
                                 : (a->node > b->node) - (a->node < b->node);
 }
@@ -248,7 +252,8 @@ static bool is_byzantine(const run_result *r, uint32_t node)
     return node_set_has(world_config_of(r->world)->byzantine, node);
 }
 
-/* At most one wrong_clock for each node, the largest error first. To be freed. */
+/* At most one wrong_clock for each node: the likely ones first, and then by the size of their
+ * errors. To be freed. */
 static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run until)
 {
     GArray *all = g_array_new(FALSE, FALSE, sizeof(wrong_clock));
@@ -268,6 +273,7 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
         if (c.fits_suspicion ||
             (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
              can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c))) {
+            c.is_unlikely = c.length > t->timeout && t->drift < 0 && t->interval == 0;
             g_array_append_val(all, c);
         }
     }

@@ -261,9 +261,10 @@ static void push_state(lua_State *L, const world *w, const void *block, state_fi
     location p = argument_of(L, "state", 3);
     uint32_t count = field_count(&fields[which], config->nodes, config->resources);
     int64_t first = field_first_index(&fields[which]);
-    int64_t index =
-        lua_isnoneornil(L, 3) ? 0 : take_integer(L, 3, &p, first, first + count - 1) - first;
     uint32_t pages = field_pages(config, f.component, &fields[which]);
+    const bool is_too_high = lua_isinteger(L, 3) && lua_tointeger(L, 3) >= first + count;
+    const int64_t last = pages > 0 && is_too_high ? INT32_MAX : first + count - 1; /* see below */
+    int64_t index = lua_isnoneornil(L, 3) ? 0 : take_integer(L, 3, &p, first, last) - first;
     uint32_t page = (uint32_t)index / MAX(count / config->resources, 1);
     if (pages > 0 && page >= pages) {
         fail_at(L, p.line, "state(): this value of `%s` is for page %u, but " LAST_PAGE_WORDS,

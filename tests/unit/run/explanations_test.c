@@ -398,6 +398,15 @@ Test (explanations, the_clock_with_the_largest_error_is_named_first) {
                  FAST_FIRST "; also possible: the slow clock of node 1", true);
 }
 
+Test (explanations, a_short_timeout_is_named_before_a_long_one) {
+    expect_words(
+        "return scenario { nodes = 3, run = election.bully { timeout = '12ms' }, "
+        "links = { latency = '5ms' }, duration = '1s', faults = { at(0, set_drift(0, '40%'), "
+        "set_drift(1, '-40%')), at('10ms', crash(2)), at('100ms', elect(0)) }, "
+        "expect = { one_leader_per_term = 'holds' } }",
+        "; also possible: the slow clock of node 1", true);
+}
+
 Test (explanations, the_rate_of_a_clock_after_the_violation_does_not_count) {
     expect_words(SHORT_LEASE("nodes = 4, duration = '200ms'",
                              "at(0, set_drift(1, '-20%')), at('90ms', set_drift(1, '-50%'))"),
