@@ -148,6 +148,10 @@ static void append_conditions(GString *text, const dasim_algorithm *a)
         {NULL, "best", NULL, "best: no operation costs less"},
         {NULL, "worst", NULL, "worst: no operation costs more"},
         {NULL, "mean", NULL, "mean: the average over all arrangements of the nodes"},
+        {DASIM_MUTEX, NULL, "synchronisation delay",
+         "synchronisation delay: from a release to the next grant, if the clients already wait "
+         "long\n"
+         "    before the release. After a later request, the delay can be different."},
         {NULL, NULL, "if all nodes", "if all nodes: they do so at the same time"},
         {NULL, NULL, "with a sequencer", "with a sequencer: the sequencer itself does not write"},
         {NULL, NULL, "probes", "probes: the clients wait for each other in one cycle"},

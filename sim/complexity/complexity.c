@@ -90,10 +90,19 @@ static char *unknown_metric(const dasim_algorithm *a, const char *metric)
         }
     }
     const char *nearest = nearest_name(metric, (const char *const *)names->pdata, names->len);
-    char *words = nearest ? g_strdup_printf("unknown metric; did you mean '%s'?", nearest)
-                          : g_strdup("dasim cannot measure this");
+    GString *words = g_string_new(NULL);
+    if (nearest) {
+        g_string_append_printf(words, "unknown metric; did you mean '%s'?", nearest);
+    } else {
+        g_string_append(words, "dasim cannot measure this");
+        for (guint i = 0; i < names->len; i++) {
+            g_string_append_printf(words, "%s\n    %s",
+                                   i == 0 ? "; the metrics for this algorithm are:" : "",
+                                   (const char *)names->pdata[i]);
+        }
+    }
     g_ptr_array_free(names, TRUE);
-    return words;
+    return g_string_free(words, FALSE);
 }
 
 static const cost_method *method_of(const dasim_algorithm *a, const char *metric)

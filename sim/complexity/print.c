@@ -106,6 +106,10 @@ static void append_row(const cost_row *row, GString *text)
         g_string_append(text, "  measured only with one operation at a time; operations that "
                               "overlap were not checked\n");
     }
+    if (g_str_has_prefix(row->cost->metric, "synchronisation delay") && row->points->len > 0) {
+        g_string_append(text, "  measured only with clients that already wait long before the "
+                              "release; after a later request,\n  the delay can be different\n");
+    }
     if (row->has_one_order) {
         g_string_append(text, "  only one order of the ring was tried; for others, the module must "
                               "use dasim_ring_node()\n");
