@@ -105,6 +105,26 @@ static const char *explain_constant(const world *w, const void *address)
     return NULL;
 }
 
+/* Is it the element UINT32_MAX of an array in the block? This is the index -1 in unsigned
+ * arithmetic. The element lies gigabytes away, far beyond the pages that protect the block. */
+static bool is_element_minus_one(const unsigned char *block, size_t size, const void *address)
+{
+    uint64_t first = (uintptr_t)block, at = (uintptr_t)address;
+    return at >= first + UINT32_MAX && (at - first) % UINT32_MAX < size;
+}
+
+static const char *explain_minus_one(const world *w, const void *address)
+{
+    if (is_element_minus_one(w->nodes, nodes_bytes(w), address)) {
+        return "it used an address far outside of its state; is an index -1 or DASIM_NO_NODE?";
+    }
+    if (is_element_minus_one(w->stable, stable_bytes(w), address)) {
+        return "it used an address far outside of its stable storage; is an index -1 or "
+               "DASIM_NO_NODE?";
+    }
+    return NULL;
+}
+
 const char *guard_explain_address(const world *w, const void *address)
 {
     static char text[128];
@@ -133,7 +153,8 @@ const char *guard_explain_address(const world *w, const void *address)
                "end of a static array?";
     }
     const char *reason = explain_undeclared(w, address);
-    return reason ? reason : explain_constant(w, address);
+    reason = reason ? reason : explain_constant(w, address);
+    return reason ? reason : explain_minus_one(w, address);
 }
 
 /* -------------------------------------------------------------------------------- full checks */

@@ -91,12 +91,27 @@ static const char *explain_failure(const world *w)
 /* Valid until the next call. */
 __attribute__((format(printf, 1, 2))) static const char *layout_error(const char *format, ...)
 {
-    static char text[256];
+    static char text[512];
     va_list arguments;
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
     return text;
+}
+
+/* What the size of a state must include, so that the field has room. */
+static const char *what_to_count(const dasim_field *field)
+{
+    switch (field->count) {
+    case DASIM_PER_NODE:
+        return "the structure and config->nodes elements";
+    case DASIM_PER_RESOURCE:
+        return "the structure and config->resources elements";
+    case DASIM_PER_RESOURCE_AND_NODE:
+        return "the structure and config->resources * config->nodes elements";
+    default:
+        return "the whole structure";
+    }
 }
 
 /* `key`: the function of the module that returned `size`. */
@@ -110,11 +125,13 @@ static const char *check_memory(const dasim_algorithm *a, const dasim_config *co
     uint64_t end;
     const dasim_field *outside =
         fields_outside(fields, size, config->nodes, config->resources, &end);
-    return outside == NULL ? NULL
-                           : layout_error("the field %s of %s ends at byte %" PRIu64
-                                          ", but %s is %" PRIu64 " bytes; is its "
-                                          "type or its offset wrong?",
-                                          outside->name, a->name, end, key, size);
+    if (outside == NULL) {
+        return NULL;
+    }
+    return layout_error("the field %s of %s ends at byte %" PRIu64 ", but %s is %" PRIu64
+                        " bytes; does %s count %s? If so, check the type and the offset of the "
+                        "field",
+                        outside->name, a->name, end, key, size, key, what_to_count(outside));
 }
 
 static const char *size_component(const world *w, component_info *l, component_sizes *sizes)

@@ -1,7 +1,7 @@
 /* Declares a field with a type that is larger than its member.
  *
- * unfit: : the field wants of field_outside_state ends at byte 8, but state_size is 2 bytes; is its
- *   type or its offset wrong?
+ * unfit: : the field wants of field_outside_state ends at byte 8, but state_size is 2 bytes; does
+ *   state_size count the whole structure? If so, check the type and the offset of the field
  */
 #include <dasim.h>
 
