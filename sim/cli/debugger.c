@@ -139,6 +139,11 @@ static void print_record(const world *w, const record *r, bool has_handler)
             "dasim: this was found after the mistake; to watch the handler, use --stop-at %" PRIu64
             "\n",
             f->cause);
+    } else if (!has_handler && r->kind != RECORD_CHECK && r->cause != 0) {
+        fprintf(stderr,
+                "dasim: gdb shows no handler; to stop at the cause of this record, use "
+                "--stop-at %" PRIu64 "\n",
+                r->cause);
     }
 }
 
