@@ -40,6 +40,8 @@ struct client_load {
     bool (*is_idle)(const client_load *self, const world *w);
     /* True if a client on this node waits for an answer. */
     bool (*waits)(const client_load *self, const world *w, uint32_t node);
+    /* True if a client would have work on this node, which is down, after its recovery. */
+    bool (*awaits_recovery)(const client_load *self, const world *w, uint32_t node);
     /* Does this alarm belong to a client that holds something and will release it, or that waits
      * and will stop waiting? NULL: no client of this kind does so by itself. */
     bool (*is_of_busy)(const client_load *self, const world *w, uint32_t node, uint64_t alarm);

@@ -151,6 +151,13 @@ static bool is_complete(const client_load *load, const world *w)
     return ((const memory_clients *)load)->config.accesses > 0 && load_is_complete(load, w);
 }
 
+static bool awaits_recovery(const client_load *load, const world *w, uint32_t node)
+{
+    const memory_clients *self = (const memory_clients *)load;
+    const clients_state *s = state_of(self, w);
+    return memory_clients_has_client(&self->config, node) && !has_finished(self, &s->clients[node]);
+}
+
 static bool waits(const client_load *load, const world *w, uint32_t node)
 {
     return state_of((const memory_clients *)load, w)->clients[node].phase == PHASE_WAITING;
@@ -176,6 +183,7 @@ client_load *memory_clients_make(world *w, const void *config)
                                .is_complete = is_complete,
                                .is_idle = load_is_idle,
                                .waits = waits,
+                               .awaits_recovery = awaits_recovery,
                                .free = destroy,
                                .driver = world_drive(w, &d),
                                .time_keys = self->config.accesses == 0 ? "`think`" : NULL};

@@ -141,6 +141,23 @@ static bool is_idle(const client_load *load, const world *w)
     return s->counts.busy + s->requests == 0;
 }
 
+static bool awaits_recovery(const client_load *load, const world *w, uint32_t node)
+{
+    const processes *self = (const processes *)load;
+    const process_state *s = process_state_of(self, w);
+    uint32_t host = self->host_of[node];
+    if (host == NOBODY) {
+        return false;
+    }
+    for (uint32_t i = self->first[host]; i < self->first[host + 1]; i++) {
+        uint32_t id = self->order[i], phase = s->processes[id].phase;
+        if (phase == PHASE_NEW || (phase == PHASE_DEAD && self->config.processes[id].on_recover)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool waits(const client_load *load, const world *w, uint32_t node)
 {
     const processes *self = (const processes *)load;
@@ -330,6 +347,7 @@ processes *processes_new(world *w, const processes_config *config)
                                .is_complete = load_is_complete,
                                .is_idle = is_idle,
                                .waits = waits,
+                               .awaits_recovery = awaits_recovery,
                                .is_of_busy = is_of_busy,
                                .free = destroy,
                                .driver = world_drive(w, &d)};

@@ -173,6 +173,13 @@ static bool outcome(const client_load *load, const world *w, uint32_t i, reading
     return true;
 }
 
+static bool awaits_recovery(const client_load *load, const world *w, uint32_t node)
+{
+    const programs *self = (const programs *)load;
+    uint32_t index = self->programs[node];
+    return index != NOBODY && progress_of(self, w, index)->phase == PHASE_NEW;
+}
+
 static bool waits(const client_load *load, const world *w, uint32_t node)
 {
     const programs *self = (const programs *)load;
@@ -227,6 +234,7 @@ client_load *programs_make(world *w, const void *config)
                                .is_complete = load_is_complete,
                                .is_idle = load_is_idle,
                                .waits = waits,
+                               .awaits_recovery = awaits_recovery,
                                .outcome = outcome,
                                .free = destroy,
                                .driver = world_drive(w, &d)};

@@ -443,6 +443,14 @@ static bool is_complete(const client_load *load, const world *w)
     return ((const request_clients *)load)->config.requests > 0 && load_is_complete(load, w);
 }
 
+static bool awaits_recovery(const client_load *load, const world *w, uint32_t node)
+{
+    const request_clients *self = (const request_clients *)load;
+    const clients_state *s = state_of(self, w);
+    return request_clients_has_client(&self->config, node) &&
+           !has_finished(self, &s->clients[node]);
+}
+
 static bool waits(const client_load *load, const world *w, uint32_t node)
 {
     return state_of((const request_clients *)load, w)->clients[node].phase == PHASE_WAITING;
@@ -477,6 +485,7 @@ client_load *request_clients_make(world *w, const void *config)
                                .is_complete = is_complete,
                                .is_idle = load_is_idle,
                                .waits = waits,
+                               .awaits_recovery = awaits_recovery,
                                .is_of_busy = is_of_busy,
                                .free = destroy,
                                .driver = world_drive(w, &d),

@@ -110,14 +110,51 @@ horizon horizon_after_clients(const execution *x)
     return needs_more ? MAX(x->horizon, HORIZON_QUIET) : x->horizon;
 }
 
+static bool is_permanently_down(const GArray *permanent, uint32_t node)
+{
+    bool is = false;
+    for (guint i = 0; i < permanent->len && !is; i++) {
+        const outage *o = &g_array_index(permanent, outage, i);
+        is = o->kind == OUTAGE_DOWN && o->node == node;
+    }
+    return is;
+}
+
+/* Can a node recover whose client has work left? */
+static bool client_can_return(const execution *x)
+{
+    const session *s = x->session;
+    const bool on_can_act = scenario_acting_line(x->scenario, s->world, NULL) > 0;
+    GArray *permanent = faults_permanent(s->faults, true);
+    bool can = false;
+    for (uint32_t node = 0; node < world_nodes(s->world) && !can; node++) {
+        for (uint32_t i = 0; i < s->load_count && !can && !world_is_up(s->world, node); i++) {
+            can = s->loads[i]->awaits_recovery(s->loads[i], s->world, node) &&
+                  (on_can_act || !is_permanently_down(permanent, node));
+        }
+    }
+    g_array_free(permanent, TRUE);
+    return can;
+}
+
+/* A recovery can violate a property even if it gives no work to a client, so the run waits for it.
+ * But endless crashes can overlap for ever: only those before the end of the clients count. */
+static int64_t last_recovery_or_request(const execution *x)
+{
+    const faults *f = x->session->faults;
+    const int64_t work = faults_last_work(f);
+    const int64_t bound = MAX(x->recovers_until, faults_last_beside_endless(f));
+    return work <= bound || client_can_return(x) ? work : MAX(bound, faults_last_request(f));
+}
+
 int64_t horizon_last_work(const execution *x)
 {
     const faults *f = x->session->faults;
     if (x->horizon < HORIZON_QUIET) {
-        return faults_last_work(f);
+        return last_recovery_or_request(x);
     }
     return x->horizon == HORIZON_QUIET && x->scenario->duration < 0
-               ? MAX(faults_last_work(f), faults_last_beside_endless(f))
+               ? MAX(last_recovery_or_request(x), faults_last_beside_endless(f))
                : INT64_MAX;
 }
 

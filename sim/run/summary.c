@@ -414,6 +414,18 @@ static short_label fault_label(int line)
     return label;
 }
 
+/* "fault 2 in line 7"; the first fault of a line has no number, as in JSON. */
+static short_label missed_label(const run_result *r, int line, uint32_t index)
+{
+    short_label label = fault_label(line);
+    uint32_t *numbers = faults_numbers_in_lines(r->session->faults);
+    if (numbers[index] > 1) {
+        g_snprintf(label.text, sizeof label.text, "fault %u in line %d", numbers[index], line);
+    }
+    g_free(numbers);
+    return label;
+}
+
 /* Moves `*next` after the missed faults that follow `first` with the same line and reason. Returns
  * their count. */
 static uint32_t skip_equal_faults(const run_result *r, const missed_fault *first, uint32_t *next)
@@ -446,7 +458,7 @@ static void put_missed_faults(page *p, const run_result *r)
             g_string_append_c(p->text, '\n');
             return;
         }
-        put_label(p, fault_label(missed.line).text);
+        put_label(p, missed_label(r, missed.line, next - 1).text);
         put(p, YELLOW, "did not happen");
         append_missed_reason(p->text, &missed, r);
         const uint32_t equal = skip_equal_faults(r, &missed, &next);
@@ -621,6 +633,14 @@ static void put_unmeasured_elections(page *p, const scenario *s)
 static void put_epilogue(page *p, const run_result *r)
 {
     static const char label[] = "after the workload";
+    if (r->waiting_faults > 0) {
+        put_label(p, label);
+        g_string_append_printf(p->text,
+                               "%" PRIu64 " fault%s, while the run waited for a recovery; the "
+                               "clients had finished at %s\n",
+                               r->waiting_faults, plural_s(r->waiting_faults),
+                               duration_format(r->worked_until).text);
+    }
     bool has_records = r->epilogue.record > 0 && world_records(r->world) > r->epilogue.record;
     if (r->epilogue_faults > 0 || has_records) {
         put_label(p, label);

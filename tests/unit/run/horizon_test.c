@@ -305,3 +305,28 @@ Test (horizon, collisions_that_a_drift_can_end_are_no_violation) {
                "every_request_granted", VERDICT_INCONCLUSIVE, "can still change");
     expect_end(COLLISIONS(""), 1, "every_request_granted", VERDICT_VIOLATED, NULL);
 }
+
+#define FEW_CLIENTS(faults)                                                                        \
+    "return scenario { nodes = 5, run = mutex.coordinator {}, workload = lock_clients { "          \
+    "clients = { 1, 2, 3 }, think = '20ms', hold = '5ms', entries = 5 }, faults = { " faults       \
+    " } }"
+#define OVERLAPPING "every('100ms', crash(4, { lasts = '150ms' })), "
+
+Test (horizon, a_run_waits_for_recoveries_but_not_for_endless_crashes) {
+    static const struct {
+        const char *text;
+        bool waits;
+    } cases[] = {
+        {FEW_CLIENTS(OVERLAPPING), false},
+        {FEW_CLIENTS(OVERLAPPING "at(0, crash(1))"), false},
+        {FEW_CLIENTS(OVERLAPPING "at(0, crash(1, { lasts = '2s' }))"), true},
+        {FEW_CLIENTS(OVERLAPPING "at(0, crash(1)), at('2s', recover(1))"), true},
+        {FEW_CLIENTS("at('50ms', crash(4, { lasts = '10s' }))"), true},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "mutual_exclusion")->finding.verdict, VERDICT_HOLDS, "%zu", i);
+        cr_expect_eq(o.result->ended_at > 1000000000, cases[i].waits, "case %zu", i);
+        outcome_clear(&o);
+    }
+}

@@ -330,6 +330,7 @@ static bool all_faults_happen(const char *file)
 }
 
 #define DID_NOT "fault in line 2         did not happen: "
+#define NTH_DID_NOT(n) "fault " #n " in line 2       did not happen: "
 
 Test (summary, a_fault_that_waited_names_its_whole_pattern) {
     summary_has(LOCK("faults = { drop('GRANT', nth(1), { from = 1, to = 0 }) }"),
@@ -353,14 +354,14 @@ Test (summary, a_fault_that_waited_names_its_whole_pattern) {
     "at('1ms', request(0, 'GO')), " faults " } }"
 
 Test (summary, a_rule_whose_messages_are_lost_anyway_is_named) {
-    const char *lost = DID_NOT "the message was lost anyway\n";
+    const char *lost = NTH_DID_NOT(3) "the message was lost anyway\n";
     summary_has(TWO_MESSAGES("drop('M', nth(1)), duplicate('M', nth(1))"), lost);
     summary_has(TWO_MESSAGES("at(0, cut(0, 1)), delay('M', nth(2), '5ms')"), lost);
     summary_has(TWO_MESSAGES("at(0, disk(0, { slow = '5ms' })), at('3ms', cut(0, 1)), "
                              "change('M', nth(1), { k = 1 })"),
-                lost);
+                NTH_DID_NOT(4) "the message was lost anyway\n");
     summary_has(TWO_MESSAGES("at(0, set_links { loss = '100%' }), duplicate('M', each())"),
-                DID_NOT "all of its messages were lost anyway\n");
+                NTH_DID_NOT(3) "all of its messages were lost anyway\n");
 }
 
 Test (summary, a_change_of_a_field_that_the_messages_leave_out_is_named) {
@@ -477,7 +478,7 @@ Test (summary, a_fault_that_finds_no_target_is_named) {
 Test (summary, a_fault_that_changes_nothing_is_named) {
     summary_has(LOCK("faults = { at('1ms', recover(1)) }"), DID_NOT "the node was up already\n");
     summary_has(LOCK("faults = { at('1ms', crash(1), crash(1)) }"),
-                DID_NOT "the node was down already\n");
+                NTH_DID_NOT(2) "the node was down already\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 1 })) }"),
                 DID_NOT "it waited for a step that sends more than 1 message\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 2, immediately = true })) }"),
@@ -515,7 +516,7 @@ Test (summary, a_request_on_a_paused_node_is_made_when_the_pause_ends_or_is_name
     summary_has(REQUEST_AFTER("pause(1, { lasts = '2s' })"), "time to recover           1.00 s");
     cr_expect(all_faults_happen(REQUEST_AFTER("pause(1, { lasts = '2s' })")));
     summary_has(REQUEST_AFTER("pause(1)"), "completely: the request was still waiting at its node");
-    summary_has(REQUEST_AFTER("crash(1)"), DID_NOT "the node of the request was down\n");
+    summary_has(REQUEST_AFTER("crash(1)"), NTH_DID_NOT(2) "the node of the request was down\n");
 }
 
 Test (summary, a_waiting_request_can_have_ended_with_a_crash) {
@@ -628,7 +629,17 @@ Test (summary, five_faults_that_did_not_happen_are_named) {
 Test (summary, equal_faults_that_did_not_happen_share_a_line) {
     summary_has(LOCK("faults = { at('5h', crash(1), crash(2), pause(0)), at('6h', heal()) }"),
                 "18000 s, but the workload ended at 8.00 ms (3 faults)\n"
-                "  fault in line 2         did not happen: it was planned for 21600 s");
+                "  fault 4 in line 2       did not happen: it was planned for 21600 s");
+}
+
+Test (summary, faults_during_the_wait_for_a_recovery_are_counted) {
+    summary_has(LOCK("faults = { at('7.5ms', crash(0, { lasts = '10s' })), at('5s', crash(1)) }"),
+                "after the workload      1 fault, while the run waited for a recovery");
+}
+
+Test (summary, a_later_fault_of_a_line_has_its_number) {
+    summary_has(LOCK("faults = { at('1ms', pause(1, { lasts = '1ms' }), resume(2)) }"),
+                "fault 2 in line 2       did not happen: the node was not paused\n");
 }
 
 Test (summary, an_action_that_finds_nothing_to_change_is_named) {
@@ -636,7 +647,7 @@ Test (summary, an_action_that_finds_nothing_to_change_is_named) {
                 DID_NOT "there was no partition, and no link was cut\n");
     summary_has(LOCK("faults = { at('1ms', slow(1, 0)) }"), DID_NOT "the node was not slow\n");
     summary_has(LOCK("faults = { at('1ms', cut(1, 2), cut(1, 2, { lasts = '1ms' })) }"),
-                DID_NOT "the link was cut already\n");
+                NTH_DID_NOT(2) "the link was cut already\n");
     cr_assert(
         all_faults_happen(LOCK("faults = { at('1ms', cut(1, 2, { lasts = '1ms' }), "
                                "cut(1, 2), slow(1, '1ms')), at('3ms', heal(), slow(1, 0)) }")));
