@@ -50,7 +50,6 @@ typedef struct execution {
     bool was_complete;       /* the workload, when the world stopped the last time */
     int64_t completed_at;    /* when the workload became complete, the last time */
     int64_t recovers_until;  /* faults_last_work() at that time */
-    uint64_t faults_in_work; /* faults_done() at that time */
     bool is_blocked;         /* the first phase ended because the clients seemed to be blocked */
     bool leaves_servers;     /* it ended while only servers were still at work */
     bool cuts_measures;      /* a limit has ended an epilogue that only measure() needs */

@@ -213,7 +213,6 @@ static void note_stop(execution *x)
         x->completed_at = world_now(x->session->world);
         if (session_is_complete(x->session)) {
             x->recovers_until = faults_last_work(x->session->faults);
-            x->faults_in_work = faults_done(x->session->faults, x->session->world);
         }
     }
     note_end_of_clients(x);
@@ -347,10 +346,6 @@ static void run_both_phases(execution *x)
     }
     x->unseen = unseen_now(x->session);
     r->worked_until = end_of_work(x, r->status != RUN_DONE);
-    if (x->horizon < HORIZON_QUIET && session_is_complete(x->session) &&
-        r->worked_until == x->completed_at && x->recovers_until > x->completed_at) {
-        r->waiting_faults = faults_done(x->session->faults, x->session->world) - x->faults_in_work;
-    }
     world_set_worked_until(x->session->world, r->worked_until < 0 ? INT64_MAX : r->worked_until);
     if (can_settle) {
         execution_settle(x);

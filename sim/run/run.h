@@ -84,7 +84,6 @@ typedef struct run_result {
     int64_t stopped_at;             /* ns: the time of that call; -1: there was none */
     moment_of_run epilogue;         /* it begins after this record, at this time; record 0: none */
     uint64_t epilogue_faults;       /* those of `faults` that happened in it */
-    uint64_t waiting_faults;        /* those after the workload, during the wait for a recovery */
     GArray *late_lines;             /* int: lines whose faults happened only in it; or NULL */
     bool has_late_error;            /* after the last record: an error, or an interrupted check */
     run_status status_before;       /* that error */

@@ -633,14 +633,6 @@ static void put_unmeasured_elections(page *p, const scenario *s)
 static void put_epilogue(page *p, const run_result *r)
 {
     static const char label[] = "after the workload";
-    if (r->waiting_faults > 0) {
-        put_label(p, label);
-        g_string_append_printf(p->text,
-                               "%" PRIu64 " fault%s, while the run waited for a recovery; the "
-                               "clients had finished at %s\n",
-                               r->waiting_faults, plural_s(r->waiting_faults),
-                               duration_format(r->worked_until).text);
-    }
     bool has_records = r->epilogue.record > 0 && world_records(r->world) > r->epilogue.record;
     if (r->epilogue_faults > 0 || has_records) {
         put_label(p, label);

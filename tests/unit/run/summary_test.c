@@ -632,11 +632,6 @@ Test (summary, equal_faults_that_did_not_happen_share_a_line) {
                 "  fault 4 in line 2       did not happen: it was planned for 21600 s");
 }
 
-Test (summary, faults_during_the_wait_for_a_recovery_are_counted) {
-    summary_has(LOCK("faults = { at('7.5ms', crash(0, { lasts = '10s' })), at('5s', crash(1)) }"),
-                "after the workload      1 fault, while the run waited for a recovery");
-}
-
 Test (summary, a_later_fault_of_a_line_has_its_number) {
     summary_has(LOCK("faults = { at('1ms', pause(1, { lasts = '1ms' }), resume(2)) }"),
                 "fault 2 in line 2       did not happen: the node was not paused\n");
