@@ -69,7 +69,7 @@ void client_pass(client *c, const client_program *p, uint32_t ticks)
     if (client_acts_apart(p) && c->rounds > 0 && ticks > c->wait.max) {
         uint32_t rest = 0; /* until the last request: a longer delay makes no difference */
         for (uint32_t i = c->next + 1; i < p->count; i++) {
-            rest += p->actions[i].wait.min;
+            rest += p->actions[i].is_other ? 0 : p->actions[i].wait.min;
         }
         c->late = MIN(c->late + ticks - c->wait.max, rest);
     }

@@ -306,8 +306,67 @@ static client_action request_action(const fault *f, int64_t before)
                            .given = r->argument};
 }
 
+static bool are_all_equal(const client_action *requests, guint count)
+{
+    bool are = true;
+    for (guint i = 1; i < count && are; i++) {
+        const client_action *a = &requests[0], *b = &requests[i];
+        are = a->component == b->component && a->op == b->op && a->size == b->size &&
+              memcmp(a->given, b->given, a->size) == 0;
+    }
+    return are;
+}
+
+#define TIED_MAX 10 /* different requests of a node at the same time */
+
+/* Lets the client make these requests in any order. For each subset that it has made, the list has
+ * a choice between the others. A subset is a number with a bit for each request, so each choice
+ * leads to a later one. */
+static void add_in_any_order(GArray *actions, const client_action *tied, guint count)
+{
+    guint begins[1 << TIED_MAX] = {0};
+    const guint all = (1u << count) - 1;
+    for (guint made = 0; made < all; made++) {
+        begins[made + 1] = begins[made] + count - (guint)__builtin_popcount(made);
+    }
+    for (guint made = 0; made < all; made++) {
+        const guint first = actions->len;
+        for (guint i = 0; i < count; i++) {
+            if (!(made >> i & 1)) {
+                client_action a = tied[i];
+                a.time = made == 0 ? tied[0].time : (time_bounds){0, 0};
+                a.is_other = actions->len > first;
+                a.skips = (uint16_t)(begins[made | 1u << i] - begins[made + 1]);
+                g_array_append_val(actions, a);
+            }
+        }
+    }
+}
+
+/* For `shuffle_ties`. Returns false if too many requests have the same time. */
+static bool shuffle_tied_requests(GArray *actions)
+{
+    gsize count;
+    client_action *listed = g_array_steal(actions, &count);
+    bool fits = true;
+    for (guint i = 0, end = 1; i < count && fits && actions->len <= ACTIONS_MAX; i = end++) {
+        while (end < count && listed[end].time.max == 0) {
+            end++;
+        }
+        if (are_all_equal(&listed[i], end - i)) {
+            g_array_append_vals(actions, &listed[i], end - i);
+        } else if (end - i <= TIED_MAX) {
+            add_in_any_order(actions, &listed[i], end - i);
+        } else {
+            fits = false;
+        }
+    }
+    g_free(listed);
+    return fits;
+}
+
 /* The requests that the scenario makes at given times, in this order. */
-static void read_requests(const scenario *s, client_program *programs)
+static const char *read_requests(const scenario *s, client_program *programs)
 {
     GPtrArray *requests = g_ptr_array_new();
     for (guint i = 0; i < s->faults->len; i++) {
@@ -317,6 +376,7 @@ static void read_requests(const scenario *s, client_program *programs)
         }
     }
     g_ptr_array_sort(requests, by_time);
+    bool fits = true;
     for (uint32_t node = 0; node < s->world.nodes; node++) {
         GArray *actions = new_actions();
         int64_t before = 0;
@@ -328,10 +388,15 @@ static void read_requests(const scenario *s, client_program *programs)
                 before = f->at;
             }
         }
+        fits &= !s->world.shuffle_ties || shuffle_tied_requests(actions);
         set_program(&programs[node], actions, 1);
         programs[node].returns = RETURN_APART;
     }
     g_ptr_array_free(requests, TRUE);
+    return fits ? NULL
+                : "a node has more than " G_STRINGIFY(
+                      TIED_MAX) " requests at the same time, and `shuffle_ties` allows each order; "
+                                "give them different times";
 }
 
 /* ------------------------------------------------------------------------------------- public */
@@ -360,8 +425,7 @@ static const char *read_any_clients(scenario *s, const world *w, uint32_t entrie
                                 : client_processes_read(s, w, programs);
     }
     if (s->workload.make == NULL) {
-        read_requests(s, programs);
-        return NULL;
+        return read_requests(s, programs);
     }
     for (size_t i = 0; i < G_N_ELEMENTS(workloads); i++) {
         if (workloads[i].make == s->workload.make) {

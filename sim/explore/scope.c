@@ -163,19 +163,6 @@ static void append_broken(const exploration *x, GString *text)
     }
 }
 
-/* With `shuffle_ties`, a run can make such requests in any order. */
-static bool has_tied_requests(const exploration *x)
-{
-    bool has = false;
-    for (uint32_t i = 0; x->scenario->world.shuffle_ties && i < x->config.nodes; i++) {
-        const client_program *p = &x->clients[i];
-        for (uint32_t k = 1; client_acts_apart(p) && k < p->count; k++) {
-            has |= p->actions[k].time.max == 0;
-        }
-    }
-    return has;
-}
-
 /* A search does not know the time since the start, so it does not know when `duration` is over. */
 static void append_duration(const exploration *x, GString *text)
 {
@@ -294,9 +281,6 @@ void explore_append_bounds(const exploration *x, GString *text)
     if (x->options.in_flight > 0) {
         g_string_append_printf(text, "; at most %" PRIu32 " message%s in flight on each link",
                                x->options.in_flight, plural_s(x->options.in_flight));
-    }
-    if (has_tied_requests(x)) {
-        g_string_append(text, "; requests of a node at the same time keep their order");
     }
     append_duration(x, text);
     append_late_faults(x->scenario, text);

@@ -1,5 +1,6 @@
 -- A client that holds for no time releases between two messages of its node to itself.
 -- explore | 1 | 3  the client of node 0 releases the lock
+-- explore --set random=true | 1 | 3  the client of node 0 releases the lock
 -- explore --set hold=1ms | 0 | in any order of messages and events$
 local tidy = algorithm {
   name = "tidy", provides = "mutex",
@@ -22,5 +23,8 @@ local tidy = algorithm {
 
 return scenario {
   nodes = 1, run = tidy {},
-  workload = lock_clients { think = 0, hold = param("hold", 0 * ms), entries = 1 },
+  workload = lock_clients {
+    think = 0, entries = 1,
+    hold = param("random", false) and normal("1ms", "1ms") or param("hold", 0 * ms), -- often 0
+  },
 }
