@@ -149,7 +149,9 @@ bool fault_end_is_of(uint64_t data, const outage *o)
 alarm_kind alarm_kind_of(uint64_t data)
 {
     uint64_t kind = data >> 2 * ID_BITS;
-    return kind == 0 ? ALARM_FAULT : kind == CLIENT_REQUEST ? ALARM_REQUEST : ALARM_END;
+    return kind == 0 || kind == DELAYED_ACTION ? ALARM_FAULT
+           : kind == CLIENT_REQUEST            ? ALARM_REQUEST
+                                               : ALARM_END;
 }
 
 void fault_crashed(faults *f, world *w, uint32_t node)
@@ -456,6 +458,18 @@ void faults_log(faults *f, GArray *log)
     f->log = log;
 }
 
+/* Replaces a random `lasts` in `a` by one value. */
+static void draw_lasts(world *w, action *a, fault_progress *p, uint64_t who)
+{
+    if (a->random_lasts.kind != DISTRIBUTION_FIXED) {
+        const uint64_t draw = world_choose(w, PURPOSE_LASTS, who, p->lasts_draws++, 0);
+        const int64_t lasts = distribution_sample(&a->random_lasts, draw);
+        a->lasts = MAX(lasts, 1);
+        a->random_lasts = (distribution){0};
+        p->last_drawn_end = MAX(p->last_drawn_end, duration_after(world_now(w), a->lasts));
+    }
+}
+
 void fault_act(faults *f, world *w, const action *planned, const occasion *event, fault_progress *p,
                uint64_t who)
 {
@@ -466,6 +480,7 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         return;
     }
     f->newest_end.at = 0;
+    draw_lasts(w, a, p, who);
     switch (a->kind) {
     case ACTION_PARTITION:
         if (a->chosen_count == 0 || choose_members(f, w, a, event, p, who)) {

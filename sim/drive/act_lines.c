@@ -51,7 +51,7 @@ void faults_act(faults *f, world *w, const action *a)
         return;
     }
     fault_progress *now = &state->progress[planned_count(f)];
-    *now = (fault_progress){.draws = now->draws};
+    *now = (fault_progress){.draws = now->draws, .lasts_draws = now->lasts_draws};
     fault_act(f, w, a, &no_occasion, now, UINT64_MAX);
     action_line *line = &g_array_index(f->action_lines, action_line, index);
     fault_progress *all = &line->progress;

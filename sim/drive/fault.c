@@ -53,7 +53,7 @@ int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, ui
     const fault *t = &f->config.faults[i];
     uint64_t draw = t->every.kind == DISTRIBUTION_FIXED
                         ? 0
-                        : world_choose(w, PURPOSE_EVERY, f->numbers[i], n, 0);
+                        : world_choose(w, PURPOSE_EVERY, f->trigger_numbers[i], n, 0);
     int64_t at = duration_after(from, period_of(t, draw));
     return n < t->times && at <= t->until ? at : -1;
 }
@@ -112,14 +112,13 @@ static void on_alarm(void *self, world *w, uint32_t node, uint64_t data)
         fault_end(f, w, data);
         return;
     }
-    uint32_t i = f->with_number[data];
+    uint32_t i = fault_of_alarm(f, data);
     const fault *t = &f->config.faults[i];
-    fault_progress *p = &s->progress[i];
-    p->count++;
-    if (t->trigger == TRIGGER_EVERY && p->count < t->times) {
-        plan_repetition(f, w, i, world_now(w), p->count);
+    const uint64_t next = s->progress[i].count + 1;
+    if (t->trigger == TRIGGER_EVERY && next < t->times) {
+        plan_repetition(f, w, i, world_now(w), next);
     }
-    fault_act(f, w, &t->action, &no_occasion, p, data);
+    fault_act_at_alarm(f, w, data);
 }
 
 /* ----------------------------------------------------------------------- faults at an event */
@@ -194,8 +193,12 @@ static void on_post(void *self, world *w, uint64_t data)
     posting p = g_array_index(f->posted, posting, data);
     fault_state *s = fault_state_of(f, w);
     s->progress[p.fault].is_left_out |= s->stopped; /* the stop itself has triggered it */
-    fault_act(f, w, &f->config.faults[p.fault].action, &p.event, &s->progress[p.fault],
-              f->numbers[p.fault]);
+    const fault *t = &f->config.faults[p.fault];
+    if (!fault_has_delay(t)) {
+        fault_act(f, w, &t->action, &p.event, &s->progress[p.fault], f->numbers[p.fault]);
+    } else if (!s->stopped) {
+        fault_delay(f, w, p.fault, &p.event);
+    }
 }
 
 /* NULL: the rule is a change() that does not fit the messages of this component. */
@@ -287,11 +290,15 @@ static bool sort_by_kind(faults *f)
     return count > 0;
 }
 
-/* Can its times or its nodes depend on its number? */
-static bool is_random(const fault *t)
+bool fault_has_random_times(const fault *t)
+{
+    return t->every.kind != DISTRIBUTION_FIXED || t->after.kind != DISTRIBUTION_FIXED;
+}
+
+bool fault_is_random(const fault *t)
 {
     const action *a = &t->action;
-    return (t->trigger == TRIGGER_EVERY && t->every.kind != DISTRIBUTION_FIXED) ||
+    return fault_has_random_times(t) || a->random_lasts.kind != DISTRIBUTION_FIXED ||
            a->who.kind == TARGET_RANDOM || a->whom.kind == TARGET_RANDOM ||
            (a->kind == ACTION_PARTITION && (a->groups == NULL || a->chosen_count > 0));
 }
@@ -314,7 +321,7 @@ static void number_faults(faults *f)
         const fault *t = &f->config.faults[i];
         omitted += t->omitted_before;
         fixed_from =
-            t->line > 0 && t->action.kind != ACTION_CALL && is_random(t) ? i + 1 : fixed_from;
+            t->line > 0 && t->action.kind != ACTION_CALL && fault_is_random(t) ? i + 1 : fixed_from;
     }
     f->numbers = g_new(uint32_t, count + 1u);
     f->with_number = g_new(uint32_t, count + omitted + 1u);
@@ -325,6 +332,22 @@ static void number_faults(faults *f)
                 f->numbers[i] = next;
                 f->with_number[next++] = i;
             }
+        }
+    }
+}
+
+/* The lowest number among the faults of a trigger, so that a call() does not change its times. */
+static void number_triggers(faults *f)
+{
+    const uint32_t count = f->config.fault_count;
+    f->trigger_numbers = g_new(uint32_t, count + 1u);
+    for (uint32_t i = 0; i < count;) {
+        uint32_t end = i + 1, lowest = f->numbers[i];
+        for (; end < count && f->config.faults[end].shares_trigger; end++) {
+            lowest = MIN(lowest, f->numbers[end]);
+        }
+        for (; i < end; i++) {
+            f->trigger_numbers[i] = lowest;
         }
     }
 }
@@ -367,6 +390,7 @@ faults *faults_new(world *w, const faults_config *config)
     f->posted = g_array_new(FALSE, FALSE, sizeof(posting));
     f->logged_groups = g_ptr_array_new_with_free_func(g_free);
     number_faults(f);
+    number_triggers(f);
     make_matchers(f);
     f->elections = can_name_role(config) ? stack_providers(world_config_of(w), DASIM_ELECTION) : 0;
     f->election = world_component(w, DASIM_ELECTION);
@@ -408,18 +432,29 @@ void faults_free(faults *f)
         g_free(f->matchers);
         g_free(f->numbers);
         g_free(f->with_number);
+        g_free(f->trigger_numbers);
         g_free(f);
     }
 }
 
 /* -------------------------------------------------------------------------------- questions */
 
+static rng_key key_of_periods(const faults *f, uint32_t i)
+{
+    return rng_key_of(world_config_of(f->world)->seed, PURPOSE_EVERY, f->trigger_numbers[i]);
+}
+
 /* The last time until `limit` for which a fault is planned; -1: there is none, or it is not
  * certain. Its random draws are known in advance, unless the world has a chooser. */
 static int64_t last_time(const faults *f, uint32_t i, int64_t limit)
 {
     const fault *t = &f->config.faults[i];
-    if (t->trigger == TRIGGER_WHEN || t->at > limit) {
+    if (t->trigger == TRIGGER_WHEN) {
+        const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
+        const bool is_planned = p->delays > 0 && t->event.times <= REPETITIONS_MAX;
+        return is_planned && p->first_due <= limit ? MIN(p->last_due, limit) : -1;
+    }
+    if (t->at > limit) {
         return -1;
     }
     if (t->trigger == TRIGGER_AT) {
@@ -429,7 +464,7 @@ static int64_t last_time(const faults *f, uint32_t i, int64_t limit)
     if (t->times > REPETITIONS_MAX) {
         return t->until < INT64_MAX ? until : -1;
     }
-    rng_key key = rng_key_of(world_config_of(f->world)->seed, PURPOSE_EVERY, f->numbers[i]);
+    rng_key key = key_of_periods(f, i);
     int64_t at = t->at, last = t->draw_first ? -1 : t->at;
     for (uint64_t n = t->draw_first ? 0 : 1; n < t->times; n++) {
         at = duration_after(at, period_of(t, rng_draw(key, n)));
@@ -455,27 +490,44 @@ static int64_t last_of(const faults *f, uint32_t kinds, int64_t over)
         if (stop > 0 && at >= stop && !fault_is_needed(f, &t->action)) {
             at = last_time(f, i, stop - 1);
         }
-        if (at >= 0 && action_has_end(&t->action) &&
-            (at >= world_now(f->world) || duration_after(at, t->action.lasts) <= over)) {
-            at = duration_after(at, t->action.lasts);
+        if (at >= 0 && action_has_end(&t->action)) {
+            const int64_t drawn_end = fault_state_of(f, f->world)->progress[i].last_drawn_end;
+            const int64_t end = MAX(duration_after(at, t->action.lasts), drawn_end);
+            at = at >= world_now(f->world) || end <= over ? end : at;
         }
         last = MAX(at, last);
     }
     return last;
 }
 
-static void note_end(void *last, int64_t at, uint32_t node, uint64_t data)
+typedef struct end_search {
+    const faults *faults;
+    int64_t last;
+} end_search;
+
+/* A delayed repair, such as a recovery after each crash, is the end of a fault, too. */
+static bool is_end(const faults *f, uint64_t data)
 {
+    if (alarm_kind_of(data) != ALARM_FAULT) {
+        return alarm_kind_of(data) == ALARM_END;
+    }
+    const fault *t = &f->config.faults[fault_of_alarm(f, data)];
+    return t->trigger == TRIGGER_WHEN && action_only_repairs(&t->action);
+}
+
+static void note_end(void *context, int64_t at, uint32_t node, uint64_t data)
+{
+    end_search *search = context;
     (void)node;
-    *(int64_t *)last = MAX(*(int64_t *)last, alarm_kind_of(data) == ALARM_END ? at : -1);
+    search->last = at > search->last && is_end(search->faults, data) ? at : search->last;
 }
 
 /* Time of the last end, past or pending, of a fault that has happened; -1: none. */
 static int64_t last_end(const faults *f)
 {
-    int64_t last = fault_state_of(f, f->world)->last_end;
-    world_each_alarm(f->world, f->driver, note_end, &last);
-    return last > 0 ? last : -1;
+    end_search search = {f, fault_state_of(f, f->world)->last_end};
+    world_each_alarm(f->world, f->driver, note_end, &search);
+    return search.last > 0 ? search.last : -1;
 }
 
 int64_t faults_last(const faults *f)
@@ -530,8 +582,7 @@ int64_t fault_first_time(const faults *f, uint32_t i)
     const fault *t = &f->config.faults[i];
     int64_t first = t->at;
     if (t->trigger == TRIGGER_EVERY && t->draw_first) {
-        rng_key key = rng_key_of(world_config_of(f->world)->seed, PURPOSE_EVERY, f->numbers[i]);
-        first = duration_after(first, period_of(t, rng_draw(key, 0)));
+        first = duration_after(first, period_of(t, rng_draw(key_of_periods(f, i), 0)));
     }
     return first;
 }
@@ -539,9 +590,12 @@ int64_t fault_first_time(const faults *f, uint32_t i)
 static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t recently)
 {
     const fault *t = &f->config.faults[i];
+    if (t->trigger == TRIGGER_WHEN) {
+        const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
+        return fault_comes_nearer(f, i, recently) || (p->delays > 0 && p->last_due > from);
+    }
     int64_t first = fault_first_time(f, i);
-    return t->trigger == TRIGGER_WHEN ? fault_comes_nearer(f, i, recently)
-                                      : t->times > 0 && first > from && first <= t->until;
+    return t->times > 0 && first > from && first <= t->until;
 }
 
 static bool ends_process(const action *a, uint32_t node, const char *name)

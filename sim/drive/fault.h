@@ -81,7 +81,9 @@ typedef struct action {
     bool keeps_larger; /* DRIFT: a clock that drifts more than `amount` does not change */
     bool tests_disk;   /* CRASH of one node: if it has a disk, it loses its unsynced writes */
     int64_t amount;
-    int64_t lasts;          /* ns until the fault ends; 0: it does not end */
+    int64_t lasts; /* ns until the fault ends; 0: it does not end */
+    /* Unless this is fixed, each occurrence draws its `lasts` from it. Until then, `lasts` is 1. */
+    distribution random_lasts;
     const uint16_t *groups; /* PARTITION: by node; NULL: two random groups */
     /* PARTITION: these nodes leave their group in `groups`. A random one is taken from the group
      * `others`, which has the nodes that the scenario does not name. */
@@ -103,7 +105,7 @@ bool action_sets_timing(const action *a);
 typedef enum trigger_kind {
     TRIGGER_AT,    /* once, at `at` */
     TRIGGER_EVERY, /* at `at`, then again after each `every`, until `until`, at most `times` */
-    TRIGGER_WHEN,  /* at the records that match `event` */
+    TRIGGER_WHEN,  /* at the records that match `event`, or `after` them */
 } trigger_kind;
 
 /* Values for some fields of a body: the bits of `mask` in `value`. Both have `size` bytes. */
@@ -139,6 +141,9 @@ typedef struct fault {
     bool draw_first; /* TRIGGER_EVERY: the first one also comes after `every`, not at `at` */
     uint64_t times;
     event_pattern event;
+    distribution after; /* TRIGGER_WHEN: ns from the record to the action; fixed 0: no delay */
+    /* It is a further action of the trigger of the fault before it, and has the same times. */
+    bool shares_trigger;
     action action;
     /* Only for the crashes of drive/chaos.h: until `until`, a node also tries to crash within a
      * handler, at one of so many instants at which it is active. 0: never. */
@@ -148,6 +153,15 @@ typedef struct fault {
     uint32_t omitted_before;
     int line; /* in the scenario, for messages */
 } fault;
+
+/* A fault can have a delay only if its index and the number of nodes are at most these. */
+enum { DELAYED_FAULTS_MAX = (1 << 18) - 1, DELAYED_NODES_MAX = (1 << 21) - 1 };
+
+bool fault_has_delay(const fault *t);
+/* Is its period or its delay drawn from the seed? */
+bool fault_has_random_times(const fault *t);
+/* Can its times, its length or its nodes be drawn from the seed? */
+bool fault_is_random(const fault *t);
 
 /* Delays, drops, duplicates or changes the messages that match. With such rules a scenario can
  * force a particular interleaving. event.kind is RECORD_SEND. */
@@ -199,7 +213,8 @@ void faults_free(faults *f);
 bool faults_stop(faults *f, world *w);
 
 /* Time of the last fault, or end of a fault, that will certainly happen; -1: there is none. This
- * includes faults at a given time, but not those that wait for an event or repeat without limit.
+ * includes faults at a given time or after a past event, but not those that wait for an event or
+ * repeat without limit.
  * The time can be in the past. From `stop_before` on, an action counts only if it can end a present
  * outage. */
 int64_t faults_last(const faults *f);

@@ -9,7 +9,14 @@
 #include <glib.h>
 
 /* For world_choose(); README.md says which numbers are in use. */
-enum { PURPOSE_EVERY = PURPOSE_DRIVER + 16, PURPOSE_TARGET, PURPOSE_GROUP, PURPOSE_HANDLER };
+enum {
+    PURPOSE_EVERY = PURPOSE_DRIVER + 16,
+    PURPOSE_TARGET,
+    PURPOSE_GROUP,
+    PURPOSE_HANDLER,
+    PURPOSE_AFTER,
+    PURPOSE_LASTS
+};
 
 /* The nodes of the event that triggered a fault; NOBODY: there is no such node. */
 typedef struct occasion {
@@ -48,9 +55,14 @@ typedef struct planned_end {
 
 /* The state of a fault or a message rule. */
 typedef struct fault_progress {
-    uint64_t count;          /* times that it happened; with a pattern: matching records */
-    int64_t matched_at;      /* see matcher_counts(); also after faults_stop() */
-    uint64_t draws;          /* n of its random draws of targets */
+    uint64_t count;              /* times that it happened; with a pattern: matching records */
+    int64_t matched_at;          /* see matcher_counts(); also after faults_stop() */
+    uint64_t draws;              /* n of its random draws of targets */
+    uint64_t lasts_draws;        /* n of its random draws of `lasts` */
+    int64_t last_drawn_end;      /* the latest end that they have given; 0: none */
+    uint64_t delays;             /* of a fault with a delay: the actions that it has planned */
+    int64_t first_due, last_due; /* the earliest and the latest of their times; 0: none */
+    uint64_t alarms;             /* that have led to its action */
     uint64_t requests, made; /* of ACTION_REQUEST: all, and those that their node has received */
     uint32_t effect;         /* fault_effect; not of a message rule */
     uint32_t member;         /* of a partition, for which it has found no node: index in `chosen` */
@@ -73,7 +85,8 @@ enum {
     END_PARTITION,
     CLIENT_REQUEST,
     END_DISK,
-    END_QUALITY
+    END_QUALITY,
+    DELAYED_ACTION
 };
 
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */
@@ -142,8 +155,9 @@ struct faults {
     /* The number of each fault for its random draws and alarms, and the fault of each number; see
      * number_faults(). */
     uint32_t *numbers, *with_number;
-    matcher *matchers;                /* of the faults, then of the rules */
-    uint32_t *by_kind;                /* faults with TRIGGER_WHEN, sorted by kind of record */
+    uint32_t *trigger_numbers; /* for the draws of times: equal for faults that share a trigger */
+    matcher *matchers;         /* of the faults, then of the rules */
+    uint32_t *by_kind;         /* faults with TRIGGER_WHEN, sorted by kind of record */
     uint32_t kinds[RECORD_KINDS + 1]; /* where those of each kind begin in `by_kind` */
     uint16_t *groups;                 /* buffer for random groups */
     GArray *posted;                   /* by the present event, see fault.c */
@@ -166,6 +180,8 @@ int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, ui
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently);
 /* The time in ns that the action adds to each step of a node or to each sync. */
 int64_t action_slowness(const action *a);
+/* Is it recover(), resume(), mend() or heal()? */
+bool action_only_repairs(const action *a);
 /* Can the action end an outage that exists now? */
 bool fault_is_needed(const faults *f, const action *a);
 /* For faults_late_repair(). */
@@ -193,7 +209,7 @@ bool fault_awaits_end(const faults *f, const action *a, planned_end end);
 
 /* What the data of an alarm stand for. */
 typedef enum alarm_kind { ALARM_FAULT, ALARM_END, ALARM_REQUEST } alarm_kind;
-alarm_kind alarm_kind_of(uint64_t data); /* for ALARM_FAULT, the data are the fault's number */
+alarm_kind alarm_kind_of(uint64_t data); /* for ALARM_FAULT, see fault_of_alarm() */
 
 /* Performs the action. `who`: whose random draws (number of the fault). */
 void fault_act(faults *f, world *w, const action *planned, const occasion *event, fault_progress *p,
@@ -210,6 +226,15 @@ void fault_crashed(faults *f, world *w, uint32_t node);
 bool action_has_end(const action *a);
 node_mark *fault_mark_of(const faults *f, world *w, uint32_t node);
 void fault_had_effect(fault_progress *p, fault_effect effect);
+
+/* --------------------------------------------------------------------------- fault_alarms.c */
+
+/* Sets the alarm for fault `i`, which has a delay, and whose event has just happened. */
+void fault_delay(faults *f, world *w, uint32_t i, const occasion *event);
+/* The index of the fault that an ALARM_FAULT starts. */
+uint32_t fault_of_alarm(const faults *f, uint64_t data);
+/* Counts an ALARM_FAULT in the progress of its fault, and performs the action. */
+void fault_act_at_alarm(faults *f, world *w, uint64_t data);
 
 /* ---------------------------------------------------------------------------- act_targets.c */
 

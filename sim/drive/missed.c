@@ -57,6 +57,11 @@ static bool fault_is_missed(const world *w, const fault *f, const fault_progress
     if (p->effect == EFFECT_DONE) { /* a single request to all nodes means those that are up */
         return p->has_missed_loss || (p->count > 1 && p->made < p->requests);
     }
+    if (p->delays > 0 && p->alarms == 0) {
+        out->event = NULL;
+        out->at = p->first_due;
+        return true;
+    }
     return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1);
 }
 

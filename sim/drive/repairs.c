@@ -219,13 +219,18 @@ static GArray *pending_alarms(const faults *f)
     return alarms;
 }
 
+bool action_only_repairs(const action *a)
+{
+    return a->kind == ACTION_RECOVER || a->kind == ACTION_RESUME || a->kind == ACTION_MEND ||
+           a->kind == ACTION_HEAL;
+}
+
 static bool is_repair(const faults *f, const action *a)
 {
     if (a->kind == ACTION_QUALITY || a->kind == ACTION_DISK) {
         return a->lasts == 0 && fault_is_needed(f, a);
     }
-    return a->kind == ACTION_RECOVER || a->kind == ACTION_RESUME || a->kind == ACTION_MEND ||
-           a->kind == ACTION_HEAL;
+    return action_only_repairs(a);
 }
 
 typedef struct stop_progress {
@@ -237,7 +242,7 @@ typedef struct stop_progress {
  * can end another outage. */
 static int64_t repair_now(faults *f, world *w, planned_end planned, stop_progress *stop)
 {
-    uint32_t i = f->with_number[planned.data];
+    uint32_t i = fault_of_alarm(f, planned.data);
     const fault *t = &f->config.faults[i];
     const action *a = &t->action;
     fault_progress *p = &fault_state_of(f, w)->progress[i];
@@ -249,10 +254,10 @@ static int64_t repair_now(faults *f, world *w, planned_end planned, stop_progres
         p->is_left_out = stop->has_left_out = true;
         return -1;
     }
-    if (p->count++ == 0) {
+    if (p->alarms == 0) {
         p->early_repair = planned.at;
     }
-    fault_act(f, w, a, &no_occasion, p, planned.data);
+    fault_act_at_alarm(f, w, planned.data);
     return repeats && fault_is_needed(f, a) ? fault_repeats_at(f, w, i, planned.at, p->count) : -1;
 }
 
@@ -323,7 +328,7 @@ bool faults_stop(faults *f, world *w)
 static bool ends_at_stop(const faults *f, planned_end alarm, const outage *o)
 {
     if (alarm_kind_of(alarm.data) == ALARM_FAULT) {
-        const action *a = &f->config.faults[f->with_number[alarm.data]].action;
+        const action *a = &f->config.faults[fault_of_alarm(f, alarm.data)].action;
         return is_repair(f, a) && can_end(f, a, o);
     }
     return fault_end_is_of(alarm.data, o) && fault_end_time(f, alarm.at, alarm.data) == alarm.at;
@@ -352,7 +357,7 @@ static bool has_end(const faults *f, const outage *o, const GArray *alarms, bool
     for (guint i = 0; i < alarms->len && !has; i++) {
         uint64_t data = g_array_index(alarms, planned_end, i).data;
         has = alarm_kind_of(data) == ALARM_FAULT
-                  ? can_end(f, &f->config.faults[f->with_number[data]].action, o)
+                  ? can_end(f, &f->config.faults[fault_of_alarm(f, data)].action, o)
                   : fault_end_is_of(data, o);
     }
     for (uint32_t i = 0; i < f->config.fault_count && !has; i++) {

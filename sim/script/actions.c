@@ -55,11 +55,27 @@ action_plan *action_new(lua_State *L, const char *name, action_kind kind)
     return &new_action(L, name, kind, 0)->plan;
 }
 
+void lasts_take(lua_State *L, int index, const location *p, action *a)
+{
+    if (handle_at(L, index, HANDLE_DISTRIBUTION) == NULL) {
+        a->lasts = take_quantity(L, index, p, DIMENSION_DURATION, 1, INT64_MAX);
+        return;
+    }
+    take_distribution(L, index, p, DIMENSION_DURATION, false, &a->random_lasts);
+    const int64_t longest = distribution_sample(&a->random_lasts, UINT64_MAX);
+    if (longest == 0) {
+        char words[160];
+        fail_at(L, location_line(L, p), "%s is always 0, but must be greater than 0",
+                location_words(p, words));
+    }
+    a->lasts = a->random_lasts.kind == DISTRIBUTION_FIXED ? longest : 1;
+}
+
 void lasts_read(const reader *r, action *a)
 {
     location p;
     if (reader_get(r, "lasts", &p)) {
-        a->lasts = take_quantity(r->L, -1, &p, DIMENSION_DURATION, 1, INT64_MAX);
+        lasts_take(r->L, -1, &p, a);
         lua_pop(r->L, 1);
     }
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 enum { FAULTS_MAX = 100000 };
+_Static_assert((int)FAULTS_MAX <= (int)DELAYED_FAULTS_MAX, "each fault can have a delay");
 
 static fault_handle *new_fault(lua_State *L, uint32_t fault_count, uint32_t rule_count)
 {
@@ -25,6 +26,7 @@ static void add_fault(lua_State *L, fault_handle *h, const fault_plan *model, in
     const action_plan *plan = action_take(L, index, p);
     fault_plan *to = &h->faults[h->fault_count++];
     *to = *model;
+    to->fault.shares_trigger = h->fault_count > 1;
     to->action = *plan;
     if (plan->member_count > 0) {
         size_t size = plan->member_count * sizeof *plan->members;
@@ -126,11 +128,10 @@ static void need_nth(lua_State *L, const char *name, pattern_plan *pattern)
     pattern->event.times = nth->times;
 }
 
-static const char *const narrowing_keys[] = {"from", "to", "type", "body", NULL};
-
-/* when("GRANT", [nth(3),] [{ from =, to = },] action, ...); without nth() the first */
+/* when("GRANT", [nth(3),] [{ from =, to =, after = },] action, ...); without nth() the first */
 static int make_when(lua_State *L)
 {
+    static const char *const keys[] = {"from", "to", "type", "body", "after", NULL};
     fault_plan plan = new_plan(L, TRIGGER_WHEN);
     location p = argument_of(L, "when", 1);
     int first = 2, last = lua_gettop(L);
@@ -140,9 +141,15 @@ static int make_when(lua_State *L)
         first++;
     }
     if (lua_type(L, first) == LUA_TTABLE) {
-        reader r = reader_of_argument(L, first, "when", narrowing_keys, false);
+        reader r = reader_of_argument(L, first, "when", keys, false);
         pattern_narrow(&r, &plan.pattern);
+        read_distribution(&r, "after", DIMENSION_DURATION, false, &plan.fault.after);
         first++;
+    }
+    if (last > first && lua_type(L, last) == LUA_TTABLE && lua_rawlen(L, last) == 0) {
+        fail_at(L, line_of_caller(L),
+                "when() needs its options before its actions, for example "
+                "when(\"GRANT\", { after = \"10ms\" }, crash(0))");
     }
     const fault_handle *inner = handle_at(L, last, HANDLE_FAULT);
     if (inner && inner->fault_count > 0 && inner->faults[0].fault.trigger == TRIGGER_AT) {
@@ -160,6 +167,7 @@ static int make_when(lua_State *L)
 
 static rule_plan *make_rule(lua_State *L, const char *name, int min)
 {
+    static const char *const keys[] = {"from", "to", "type", "body", NULL};
     int given = lua_gettop(L);
     fault_handle *h = new_fault(L, 0, 1);
     location p = argument_of(L, name, 1);
@@ -169,7 +177,7 @@ static rule_plan *make_rule(lua_State *L, const char *name, int min)
     }
     need_nth(L, name, &h->rules->pattern);
     if (given > min) {
-        reader r = reader_of_argument(L, given, name, narrowing_keys, false);
+        reader r = reader_of_argument(L, given, name, keys, false);
         pattern_narrow(&r, &h->rules->pattern);
     }
     return h->rules;
@@ -250,7 +258,7 @@ static void part_read(const reader *chaos, size_t i, const fault_plan *model, fa
     reader_need(&part, "every", example, &at);
     period_take(L, -1, &at, &plan->fault);
     reader_need(&part, parts[i].time, example, &at);
-    plan->action.action.lasts = take_quantity(L, -1, &at, DIMENSION_DURATION, 1, INT64_MAX);
+    lasts_take(L, -1, &at, &plan->action.action);
     if (reader_get(&part, "stable", &at)) {
         plan->action.action.lose_stable = (stable_loss)take_choice(L, -1, &at, stable_loss_names);
         lua_pop(L, 1);
@@ -332,6 +340,10 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
         fault f = h->faults[i].fault;
         if (f.trigger == TRIGGER_WHEN) {
             pattern_resolve(L, &h->faults[i].pattern, &f.event);
+        }
+        if (fault_has_delay(&f) && out->world.nodes > DELAYED_NODES_MAX) {
+            fail_at(L, f.line, "when() can have `after` only with at most %d nodes",
+                    DELAYED_NODES_MAX);
         }
         action_resolve(L, &h->faults[i].action, scope_of(&h->faults[i]), &f.action);
         g_array_append_val(out->faults, f);

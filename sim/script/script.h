@@ -336,8 +336,8 @@ const char *name_set_words(const name_set *all, char words[200]); /* "a, b, c" o
 void only_in_file(lua_State *L, const char *function);
 /* The advice for an at() that is meant to follow an event. */
 #define HOW_TO_ACT_LATER                                                                           \
-    "to act some time after an event, store the time in a function for on(), and wait for it "     \
-    "with every(\"1ms\", call(...))"
+    "to act some time after an event, write when(\"GRANT\", { after = \"10ms\" }, crash(0)) in "   \
+    "faults"
 
 /* A function of the language. */
 typedef struct language_function {
@@ -461,6 +461,7 @@ void check_ends(lua_State *L, int line, const char *name, const target_plan *fro
                 const target_plan *to);
 /* Pushes an action without arguments; messages call it `name`. */
 action_plan *action_new(lua_State *L, const char *name, action_kind kind);
+void lasts_take(lua_State *L, int index, const location *p, action *a); /* also a distribution */
 void lasts_read(const reader *r, action *a); /* the option `lasts`, if it is there */
 action_plan *action_take(lua_State *L, int index, const location *p);
 /* Is it a function whose result is an action? */

@@ -47,6 +47,19 @@ static void write_ends(options *o, const target *from, const target *to)
     }
 }
 
+/* `lasts` is the last option of an action. */
+static bool end_with_lasts(options *o, const action *a)
+{
+    bool fine = true;
+    if (a->random_lasts.kind != DISTRIBUTION_FIXED) {
+        fine = write_distribution(key(o, "lasts"), DIMENSION_DURATION, &a->random_lasts);
+    } else if (a->lasts > 0) {
+        write_quantity(key(o, "lasts"), DIMENSION_DURATION, a->lasts);
+    }
+    options_end(o);
+    return fine;
+}
+
 /* ------------------------------------------------------------------------------------ set_links */
 
 static void write_probability(GString *out, uint64_t probability)
@@ -120,11 +133,7 @@ static bool write_set_links(GString *out, const action *a)
     }
     g_string_append(out, " }");
     write_ends(&o, &a->who, &a->whom);
-    if (a->lasts > 0) {
-        write_quantity(key(&o, "lasts"), DIMENSION_DURATION, a->lasts);
-    }
-    options_end(&o);
-    return true;
+    return end_with_lasts(&o, a);
 }
 
 /* -------------------------------------------------------------------------------------- actions */
@@ -231,7 +240,7 @@ static void write_request(GString *out, const action *a, const world_config *con
     g_string_append_c(out, ')');
 }
 
-static void write_options(GString *out, const action *a)
+static bool write_options(GString *out, const action *a)
 {
     options o = {out, false};
     if (a->both) {
@@ -255,10 +264,7 @@ static void write_options(GString *out, const action *a)
     if (a->immediately) {
         g_string_append(key(&o, "immediately"), "true");
     }
-    if (a->lasts > 0) {
-        write_quantity(key(&o, "lasts"), DIMENSION_DURATION, a->lasts);
-    }
-    options_end(&o);
+    return end_with_lasts(&o, a);
 }
 
 static bool write_action(GString *out, const action *a, const world_config *config)
@@ -284,8 +290,7 @@ static bool write_action(GString *out, const action *a, const world_config *conf
         if (a->groups) {
             write_groups(out, a, config->nodes);
         }
-        write_options(out, a);
-        return a->groups != NULL; /* only chaos { } has random groups */
+        return write_options(out, a) && a->groups != NULL; /* only chaos { } has random groups */
     default:
         break;
     }
@@ -299,8 +304,7 @@ static bool write_action(GString *out, const action *a, const world_config *conf
         write_quantity(out, a->kind == ACTION_DRIFT ? DIMENSION_RATIO : DIMENSION_DURATION,
                        a->amount);
     }
-    write_options(out, a);
-    return true;
+    return write_options(out, a);
 }
 
 /* ------------------------------------------------------------------------------------- triggers */
@@ -358,19 +362,22 @@ static bool write_when(GString *out, const fault *f, const world_config *config)
         write_nth(out, event);
     }
     write_narrowing(&o, event);
+    bool fine =
+        !fault_has_delay(f) || write_distribution(key(&o, "after"), DIMENSION_DURATION, &f->after);
     g_string_append(out, o.is_open ? " }, " : ", ");
-    bool fine = write_action(out, &f->action, config);
+    fine &= write_action(out, &f->action, config);
     g_string_append_c(out, ')');
     return fine;
 }
 
 bool write_fault(GString *out, const fault *f, const world_config *config)
 {
+    const bool has_own_times = !f->shares_trigger || !fault_has_random_times(f);
     if (f->trigger == TRIGGER_EVERY) {
-        return write_every(out, f, config);
+        return write_every(out, f, config) && has_own_times;
     }
     if (f->trigger == TRIGGER_WHEN) {
-        return write_when(out, f, config);
+        return write_when(out, f, config) && has_own_times;
     }
     g_string_append(out, "at(");
     write_quantity(out, DIMENSION_DURATION, f->at);

@@ -31,8 +31,8 @@ void write_target(GString *out, const target *t); /* targets.c */
 void write_pattern(GString *out, const event_pattern *event, record_kind usual); /* patterns.c */
 
 /* at("12ms", crash(1, { lasts = "5ms" })). Returns false if the fault is more than data that the
- * language can express: it calls a function of the scenario, or
- * repeats as only chaos { from = } does. */
+ * language can express: it calls a function of the scenario, shares random times with another
+ * fault, or repeats as only chaos { from = } does. */
 bool write_fault(GString *out, const fault *f, const world_config *config);
 
 /* drop("GRANT", nth(2), { from = 1 }). Returns false if the rule changes a message. */

@@ -27,10 +27,8 @@ typedef struct first_run {
 static bool is_random(const fault *f)
 {
     const action *a = &f->action;
-    bool picks = a->who.kind == TARGET_RANDOM || a->whom.kind == TARGET_RANDOM;
     bool follows = a->who.kind == TARGET_LAST || a->whom.kind == TARGET_LAST;
-    return f->trigger == TRIGGER_EVERY || picks || follows ||
-           (a->kind == ACTION_PARTITION && (a->groups == NULL || a->chosen_count > 0));
+    return f->trigger == TRIGGER_EVERY || follows || fault_is_random(f);
 }
 
 static bool has_line(const draft_entry *e, int line)

@@ -1,0 +1,146 @@
+/* When faults begin and end: shared random periods, the delay of when(), a random `lasts`. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+static const int64_t ms = 1000000;
+
+/* Node 1 receives its GRANTs at 12, 29 and 46 ms, and has finished at 51 ms. */
+#define LOCK(keys)                                                                                 \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, workload = lock_clients { clients "  \
+    "= { 1 }, think = '10ms', hold = '5ms', entries = 3 }, " keys " }"
+#define IDLE(faults)                                                                               \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '100s', faults = "        \
+    "{ " faults " } }"
+
+typedef struct watch {
+    record_kind kind;
+    uint32_t node;
+    GArray *times;
+} watch;
+
+static void note_time(void *self, const world *w, const record *r)
+{
+    watch *wanted = self;
+    (void)w;
+    if (r->kind == wanted->kind && r->node == wanted->node) {
+        g_array_append_val(wanted->times, r->at);
+    }
+}
+
+static GArray *times_of(const char *text, record_kind kind, uint32_t node)
+{
+    watch wanted = {kind, node, g_array_new(FALSE, FALSE, sizeof(int64_t))};
+    const run_observer watches = {.self = &wanted, .on_record = note_time};
+    outcome o = perform(text, 1, &(run_options){.observers = &watches, .observer_count = 1});
+    outcome_clear(&o);
+    return wanted.times;
+}
+
+/* Frees both lists. */
+static void expect_same_times(GArray *first, GArray *second)
+{
+    cr_assert_gt(first->len, 0);
+    cr_assert_eq(first->len, second->len);
+    cr_expect_arr_eq(first->data, second->data, first->len * sizeof(int64_t));
+    g_array_unref(first);
+    g_array_unref(second);
+}
+
+#define BLINK(node) "pause(" #node ", { lasts = '1ns' })"
+
+Test (fault_times, the_actions_of_a_trigger_share_its_random_times) {
+    static const char *const texts[] = {
+        IDLE("every(exponential('1s'), " BLINK(1) ", " BLINK(2) ")"),
+        IDLE("every(exponential('1s'), call(function() act(" BLINK(1) ") end), " BLINK(2) ")"),
+        IDLE("when('boot', each(), { after = exponential('1s') }, " BLINK(1) ", " BLINK(2) ")"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        expect_same_times(times_of(texts[i], RECORD_PAUSE, 1), times_of(texts[i], RECORD_PAUSE, 2));
+    }
+}
+
+Test (fault_times, a_call_or_a_random_length_changes_no_other_draw) {
+    static const char plain[] = IDLE("every(exponential('1s'), " BLINK(random_node()) ")");
+    static const char *const texts[] = {
+        IDLE("every(exponential('1s'), call(function() end), " BLINK(random_node()) ")"),
+        IDLE("every(exponential('1s'), pause(random_node(), { lasts = uniform('1ns', '9ns') }))"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        expect_same_times(times_of(plain, RECORD_PAUSE, 1), times_of(texts[i], RECORD_PAUSE, 1));
+    }
+}
+
+Test (fault_times, a_delayed_action_is_like_one_that_was_planned_for_its_time) {
+    static const struct {
+        const char *delayed, *planned;
+        record_kind kind;
+        uint32_t node;
+    } pairs[] = {
+        {LOCK("faults = { when('GRANT', nth(2), { after = '3ms' }, crash(receiver())) }"),
+         LOCK("faults = { at('32ms', crash(1)) }"), RECORD_CRASH, 1},
+        {LOCK("faults = { when('GRANT', { after = '3ms' }, crash(sender())) }"),
+         LOCK("faults = { at('15ms', crash(0)) }"), RECORD_CRASH, 0},
+        {LOCK("faults = { when({ sent = 'GRANT' }, { after = '3ms' }, crash(self())) }"),
+         LOCK("faults = { at('14ms', crash(0)) }"), RECORD_CRASH, 0},
+        /* Two actions are pending at the same time. */
+        {LOCK("faults = { when('GRANT', each(), { after = '20ms' }, " BLINK(self()) ") }"),
+         LOCK("faults = { at('32ms', " BLINK(1) "), at('49ms', " BLINK(1) ") }"), RECORD_PAUSE, 1},
+        /* The run waits for a recovery. */
+        {LOCK("faults = { at('5ms', crash(1)), when('crash', each(), { after = '1h' }, "
+              "recover(self())) }"),
+         LOCK("faults = { at('5ms', crash(1, { lasts = '1h' })) }"), RECORD_BOOT, 1},
+        /* A repair comes early when faults stop. */
+        {LOCK("duration = '1s', faults = { at('5ms', pause(0)), when('pause', { after = '1h' }, "
+              "resume(self())) }"),
+         LOCK("duration = '1s', faults = { at('5ms', pause(0)), at('1h', resume(0)) }"),
+         RECORD_RESUME, 0},
+        /* A function that comes too late could have repaired the node. */
+        {LOCK("duration = '1s', faults = { at('5ms', pause(0)), when('pause', { after = '1h' }, "
+              "call(function() act(resume(0)) end)) }"),
+         LOCK("duration = '1s', faults = { at('5ms', pause(0)), at('3600005ms', call(function() "
+              "act(resume(0)) end)) }"),
+         RECORD_PAUSE, 0},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(pairs); i++) {
+        expect_same_times(times_of(pairs[i].delayed, pairs[i].kind, pairs[i].node),
+                          times_of(pairs[i].planned, pairs[i].kind, pairs[i].node));
+        outcome delayed = perform(pairs[i].delayed, 1, &(run_options){.restore_after = 8});
+        outcome planned = perform(pairs[i].planned, 1, NULL);
+        cr_expect_eq(delayed.result->exit_status, planned.result->exit_status, "pair %zu", i);
+        cr_expect_eq(delayed.result->records, planned.result->records, "pair %zu", i);
+        cr_expect_eq(delayed.result->ended_at, planned.result->ended_at, "pair %zu", i);
+        cr_expect_eq(g_strcmp0(delayed.result->missed_faults, planned.result->missed_faults), 0,
+                     "pair %zu", i);
+        outcome_clear(&delayed);
+        outcome_clear(&planned);
+    }
+}
+
+Test (fault_times, each_occurrence_draws_its_length) {
+    static const char *const texts[] = {
+        IDLE("every('70ms', pause(1, { lasts = uniform('10ms', '30ms') }))"),
+        IDLE("every('70ms', call(function() act(pause(1, { lasts = uniform('10ms', '30ms') })) "
+             "end))"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        GArray *ends = times_of(texts[i], RECORD_RESUME, 1);
+        guint short_count = 0;
+        cr_assert_eq(ends->len, 1428);
+        for (guint k = 0; k < ends->len; k++) {
+            const int64_t length = g_array_index(ends, int64_t, k) - (k + 1) * 70 * ms;
+            cr_assert(length >= 10 * ms && length <= 30 * ms);
+            short_count += length < 15 * ms;
+        }
+        cr_expect(short_count > 300 && short_count < 414, "%u, but a quarter is 357", short_count);
+        g_array_unref(ends);
+    }
+}
+
+Test (fault_times, a_run_waits_for_the_end_of_a_random_crash) {
+    outcome o =
+        perform(LOCK("faults = { at('5ms', crash(1, { lasts = uniform('1h', '2h') })) }"), 1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_gt(o.result->worked_until, 3600000 * ms);
+    outcome_clear(&o);
+}
