@@ -65,8 +65,10 @@ static const entry *next_entry(const lists *l, const entry *e)
 
 static void free_set(void *data)
 {
-    g_array_free(((blocker_set *)data)->indexes, TRUE);
-    g_free(data);
+    blocker_set *set = data;
+    g_array_free(set->indexes, TRUE);
+    g_clear_pointer(&set->shares, g_array_unref);
+    g_free(set);
 }
 
 static void need_lists(blocker_sets *sets)
@@ -173,11 +175,13 @@ static const blocker_set *users_of(blocker_sets *sets, const caller *c, const op
     return set;
 }
 
-/* The processes that have the other side of one of these pipes open. `ends`: open_end */
-static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GArray *ends)
+/* The processes that have the other side of one of these pipes open, or with `same_socket` the same
+ * side of a pair of sockets. `ends`: open_end */
+static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GArray *ends,
+                                   bool same_socket)
 {
     const blocker_set *set;
-    GString *key = g_string_new("peers");
+    GString *key = g_string_new(same_socket ? "sharers" : "peers");
     for (guint i = 0; i < ends->len; i++) {
         const open_end *end = &g_array_index(ends, open_end, i);
         g_string_append_printf(key, " %" PRIu64 " %" PRIu32, end->object, end->side);
@@ -187,7 +191,7 @@ static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GA
     for (guint i = 0; empty && i < ends->len; i++) {
         const open_end *end = &g_array_index(ends, open_end, i);
         for (const entry *e = first_entry(l, end->object); e; e = next_entry(l, e)) {
-            if (e->end.side != end->side) {
+            if (e->end.side == end->side ? same_socket && end->is_socket : !same_socket) {
                 add_process(sets, empty, e->caller);
             }
         }
@@ -241,6 +245,28 @@ static void set_owner(blocker_sets *sets, const held_lock *held, blocked_call *o
     }
 }
 
+static int by_lock(const void *a, const void *b)
+{
+    const lock_share *first = a, *second = b;
+    return (first->lock > second->lock) - (first->lock < second->lock);
+}
+
+static void add_file_owners(blocker_sets *sets, blocker_set *set, uint64_t file)
+{
+    const lists *l = &sets->of_object;
+    set->shares = g_array_new(FALSE, FALSE, sizeof(lock_share));
+    for (const entry *e = first_entry(l, file); e; e = next_entry(l, e)) {
+        const held_lock *held = lock_at(sets->d, &e->end);
+        if (held) {
+            const lock_share share = {e->end.opened, e->caller->index};
+            g_array_append_val(set->shares, share);
+            set->taken_at = MAX(set->taken_at, held->taken_at);
+            add_process(sets, set, e->caller);
+        }
+    }
+    g_array_sort(set->shares, by_lock);
+}
+
 /* A mutex has at most one lock. A file can have several, and each can have several owners. */
 static void set_owners(blocker_sets *sets, const caller *c, const open_end *end, blocked_call *out)
 {
@@ -251,13 +277,8 @@ static void set_owners(blocker_sets *sets, const caller *c, const open_end *end,
     }
     char *key = g_strdup_printf("owners %" PRIu32 " %" PRIu64, c->node, end->object);
     blocker_set *empty = find_set(sets, c->node, key, &out->processes);
-    const lists *l = &sets->of_object;
-    for (const entry *e = empty ? first_entry(l, end->object) : NULL; e; e = next_entry(l, e)) {
-        const held_lock *held = lock_at(sets->d, &e->end);
-        if (held) {
-            empty->taken_at = MAX(empty->taken_at, held->taken_at);
-            add_process(sets, empty, e->caller);
-        }
+    if (empty) {
+        add_file_owners(sets, empty, end->object);
     }
     out->taken_at = out->processes->taken_at;
 }
@@ -454,7 +475,10 @@ blocked_call blockers_of(blocker_sets *sets, uint32_t node, uint32_t component, 
     } else {
         add_blockers(sets, c, c->call.descriptor, pipes, &out);
     }
-    out.processes = pipes->len > 0 ? peers_of(sets, c, pipes) : out.processes;
+    if (pipes->len > 0) {
+        out.processes = peers_of(sets, c, pipes, false);
+        out.sharers = peers_of(sets, c, pipes, true);
+    }
     g_array_free(pipes, TRUE);
     out.reads_socket |= out.streams && out.streams->len > 0 && !out.needs_room;
     out.is_internal = out.scope == BLOCKED_BY_ENDS || out.pipe != NULL;

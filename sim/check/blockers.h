@@ -13,11 +13,17 @@
 #include "observe/descriptors.h"
 
 typedef enum blocker_scope {
-    BLOCKED_BY_OWNERS, /* all listed processes must release what they hold */
+    BLOCKED_BY_OWNERS, /* all locks that the listed processes hold must be released */
     BLOCKED_BY_ENDS,   /* one of the listed processes must use or close the other end */
     BLOCKED_BY_NODE,   /* any process of the node */
     BLOCKED_BY_ANY     /* any process */
 } blocker_scope;
+
+/* After a fork, several processes have the same lock of a file, and each can release it. */
+typedef struct lock_share {
+    uint64_t lock;  /* `opened` of the descriptor */
+    uint32_t index; /* of the process on the node */
+} lock_share;
 
 /* Processes of one node that can end a wait. All calls that wait for the same thing share one set,
  * so the work does not grow with the number of pairs of processes. */
@@ -25,6 +31,7 @@ typedef struct blocker_set {
     uint32_t node;
     guint id;         /* from 0, see blocker_sets_count() */
     GArray *indexes;  /* uint32_t: of the processes on the node, each only once */
+    GArray *shares;   /* owners of a file: lock_share, sorted by lock; otherwise NULL */
     int64_t taken_at; /* owners of a lock: all have held it since then */
     bool has_used;    /* users of a semaphore: one of them has taken or posted it, ... */
     bool has_posted;  /* ... or has posted it */
@@ -54,6 +61,7 @@ typedef struct blocked_call {
     bool is_undecided;    /* it takes time, and the module has not looked at its object yet */
     blocker_scope scope;
     const blocker_set *processes; /* NODE: those that have opened the object; NULL: unknown */
+    const blocker_set *sharers;   /* ENDS: they have the same socket, and can shut it down */
     bool is_abandoned;            /* OWNERS: an owner has ended without unlocking ... */
     uint32_t owner;               /* ... which had this index on the node; also an ended taker */
     int64_t ended_at;

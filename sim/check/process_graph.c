@@ -7,7 +7,8 @@ enum { TEXT_MAX = 128 };
 /* The state of the processes of a blocker_set. */
 typedef struct set_summary {
     uint64_t pass;
-    bool some_continue, some_wait, some_ended;
+    bool some_continue, some_ended;
+    bool some_wait;         /* among the owners of a file: all that have one of its locks */
     bool some_would_post;   /* and continue; only with `only_posters` */
     moment_of_run hopeless; /* the latest */
     uint64_t opener_pass;   /* in which the next field was computed */
@@ -587,6 +588,23 @@ static set_summary *summary_at(const process_graph *g, const blocker_set *set)
     return &g_array_index(g->summaries, set_summary, set->id);
 }
 
+/* Has the file a lock whose owners all wait? */
+static bool has_stuck_lock(const process_graph *g, const blocker_set *owners)
+{
+    const lock_share *shares = (const lock_share *)(const void *)owners->shares->data;
+    bool all_wait = false;
+    for (guint i = 0; i < owners->shares->len; i++) {
+        const bool begins = i == 0 || shares[i].lock != shares[i - 1].lock;
+        if (begins && all_wait) {
+            break;
+        }
+        const process *owner =
+            find(g->processes, &g->by_index, key_of(owners->node, shares[i].index));
+        all_wait = (begins || all_wait) && owner && !owner->continues;
+    }
+    return all_wait;
+}
+
 /* `call`: one of `p`. Each pass looks at a large set only once. If a process changes later in the
  * pass, there will be another pass. */
 static set_summary summarise(const process_graph *g, const process *p, const blocked_call *call)
@@ -614,7 +632,16 @@ static set_summary summarise(const process_graph *g, const process *p, const blo
             take_later(&s->hopeless, member->hopeless);
         }
     }
+    if (set->shares && !g->only_posters) {
+        s->some_wait = has_stuck_lock(g, set);
+    }
     return *s;
+}
+
+/* The processes that can shut down the socket at which `p` waits. */
+static set_summary summarise_sharers(const process_graph *g, const process *p)
+{
+    return summarise(g, p, &(blocked_call){.processes = p->blocked.sharers});
 }
 
 static bool some_continue(const process_graph *g, const process *p, const blocked_call *call)
@@ -776,7 +803,8 @@ static bool blockers_continue(const process_graph *g, const process *p)
     const bool ended_helps = is_before_death(&p->body);
     if (known_blockers(p)) {
         const set_summary s = summarise(g, p, &p->blocked);
-        bool some = s.some_continue || (s.some_ended && ended_helps);
+        bool some = s.some_continue || (s.some_ended && ended_helps) ||
+                    (!g->only_posters && summarise_sharers(g, p).some_continue);
         bool all = !p->blocked.is_abandoned && !s.some_wait && (!s.some_ended || ended_helps);
         /* Without an owner, the module forgot to wake it. */
         return some && (all || p->blocked.scope != BLOCKED_BY_OWNERS);
@@ -932,6 +960,7 @@ void process_graph_date(process_graph *g)
             since = p->continues || waits ? since : g->paused[p->node];
             if (waits && known_blockers(p)) {
                 take_later(&since, summarise(g, p, &p->blocked).hopeless);
+                take_later(&since, summarise_sharers(g, p).hopeless);
             }
             for (guint k = 0; waits && !known_blockers(p) && nth_blocker(g, p, k, &blocker); k++) {
                 take_later(&since, blocker ? blocker->hopeless : since);

@@ -428,11 +428,14 @@ static open_end new_end(descriptors *d, object_users users, uint32_t kind, uint3
 }
 
 /* Two descriptors that only the process has, and those that inherit them. */
-static void open_pair(descriptors *d, caller *c, const dasim_call *answer)
+static void open_pair(descriptors *d, caller *c, const dasim_call *answer, bool are_sockets)
 {
     uint64_t object = UNNAMED_BIT | ++d->unnamed;
-    add_end(d, c, answer->descriptor, new_end(d, USERS_HEIRS, KIND_PIPE, READS, object));
-    add_end(d, c, (int32_t)answer->value, new_end(d, USERS_HEIRS, KIND_PIPE, WRITES, object));
+    for (uint32_t side = READS; side <= WRITES; side++) {
+        open_end end = new_end(d, USERS_HEIRS, KIND_PIPE, side, object);
+        end.is_socket = are_sockets;
+        add_end(d, c, side == READS ? answer->descriptor : (int32_t)answer->value, end);
+    }
 }
 
 static void open_named_pipe(descriptors *d, caller *c, const dasim_call *answer)
@@ -523,7 +526,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
     case DASIM_PIPE:
     case DASIM_SOCKET:
         if (users == USERS_HEIRS) {
-            open_pair(d, c, answer);
+            open_pair(d, c, answer, r->type == DASIM_SOCKET);
         } else if (creates_stream(r->type, &c->call)) {
             add_end(d, c, answer->descriptor, new_end(d, users, KIND_STREAM, 0, 0));
         }

@@ -63,6 +63,7 @@ typedef struct open_end {
     int32_t descriptor;
     uint32_t kind, side;
     object_users users;
+    bool is_socket; /* of KIND_PIPE: one of a pair of sockets */
     uint64_t object, opened;
 } open_end;
 

@@ -67,12 +67,33 @@
     "'PING') end }, on_message = { PING = function(me) me:send(0, 'PONG') end, PONG = "            \
     "function(me) me:indicate('GOT') end } } {}"
 
+#define OPENS_FILE "p:attach('f', 'rw', { file = true })"
+#define LOCKS_AND_FORKS                                                                            \
+    "local f = " OPENS_FILE " p:flock(f, 'exclusive') p:fork(function(p) p:flock(" OPENS_FILE      \
+    ", 'exclusive') end) "
+#define CHILD_READS "p:fork(function(c) c:read(a) end) p:close(b) p:sleep('2s') "
+
 /* Process a is in line 2 and b in line 3. */
 static const struct ending {
     const char *claim, *keys, *processes;
     verdict expected;
     const char *reason; /* how it begins; NULL: there is none */
 } endings[] = {
+    {"a parent can release the lock of a file that its child has inherited",
+     MEMORY ", duration = '1s'", A(LOCKS_AND_FORKS "p:sleep('2s') p:flock(f, 'unlock')"),
+     VERDICT_INCONCLUSIVE, "not ended"},
+    {"... but not if it waits for the child", MEMORY ", duration = '1s'",
+     A(LOCKS_AND_FORKS "p:wait()") CLOCK, VERDICT_VIOLATED, ""},
+    {"... and it cannot release a second lock", MEMORY ", duration = '1s'",
+     A("p:flock(" OPENS_FILE ", 'shared') p:fork(function(p) p:flock(" OPENS_FILE
+       ", 'shared') p:flock(" OPENS_FILE ", 'exclusive') end) p:sleep('2s') p:wait()"),
+     VERDICT_VIOLATED, "a.1"},
+    {"a parent can shut down the socket at which its child waits",
+     "nodes = 1, run = channel.socket {}, duration = '1s'",
+     A("local a, b = p:socketpair('stream') " CHILD_READS "p:shutdown(a, 'read')"),
+     VERDICT_INCONCLUSIVE, "not ended"},
+    {"... but not a pipe", PIPES ", duration = '1s'",
+     A("local a, b = p:pipe() " CHILD_READS "p:close(a)"), VERDICT_VIOLATED, "a.1"},
     {"a cycle of two mutexes", MEMORY,
      A(MUTEXES "p:lock(x) p:sleep(\"1ms\") p:lock(y)")
          B(MUTEXES "p:lock(y) p:sleep(\"1ms\") p:lock(x)"),
