@@ -185,8 +185,10 @@ static int export_with(const arguments *a)
     native_trace *t = cli_window(a, &seen) ? reading_open(file, &w, &status) : NULL;
     if (t) {
         status = EXIT_USAGE;
-        if (cli_window_fits_trace(&seen, t, w) && open_outputs(a, &seen, &x, &status) &&
-            limit_fits(a, &x, &status)) {
+        if (reading_finds_nothing(t)) { /* existing outputs stay */
+            status = reading_status(t, file, NULL);
+        } else if (cli_window_fits_trace(&seen, t, w) && open_outputs(a, &seen, &x, &status) &&
+                   limit_fits(a, &x, &status)) {
             cli_confine(&(confinement){0});
             status = write_all(t, file, w, &x);
         }

@@ -193,7 +193,9 @@ static bool read_trace(const char *file, collection *c, int *status)
         return false;
     }
     *status = EXIT_USAGE;
-    if (cli_window_fits_trace(c->window, t, w)) {
+    if (reading_finds_nothing(t)) {
+        *status = reading_status(t, file, NULL);
+    } else if (cli_window_fits_trace(c->window, t, w)) {
         c->without_state |= !native_has_states(t);
         begin_page(c, w, *native_about(t));
         world_observe(w, &(observer){c, collect});

@@ -462,6 +462,11 @@ const char *reading_limit(const native_trace *t)
     return reason == page_is_full || reason == memory_is_full ? reason : NULL;
 }
 
+bool reading_finds_nothing(const native_trace *t)
+{
+    return native_fault(t) && native_records(t) == 0;
+}
+
 int reading_status(const native_trace *t, const char *file, GError *error)
 {
     if (error) {
@@ -469,7 +474,7 @@ int reading_status(const native_trace *t, const char *file, GError *error)
         g_error_free(error);
         return EXIT_FILE;
     }
-    if (native_fault(t) && native_records(t) == 0) {
+    if (reading_finds_nothing(t)) {
         complain("%s: %s; no record is valid", file, native_fault(t));
         return EXIT_FILE;
     }

@@ -107,6 +107,8 @@ const char *reading_limit(const native_trace *t);
 /* Reports the error of a replay, which it frees, or else the damage of the trace. Returns the exit
  * status. */
 int reading_status(const native_trace *t, const char *file, GError *error);
+/* Is the trace damaged before its first record? */
+bool reading_finds_nothing(const native_trace *t);
 
 /* Writes a live run. */
 run_observer writing_observer(writing *x);
