@@ -207,6 +207,9 @@ static void append_verdicts(const exploration *x, GString *text)
             explore_extent(x, p)) {
             append_verdict(x, p->name, p->liveness, explore_extent(x, p), text);
             append_untested(x, p, text);
+        } else if (!explore_extent(x, p) && explore_decides(x, p) && !explore_violated(x) &&
+                   expectation_find(named, x->scenario->expectations->len, p->name)) {
+            append_verdict(x, p->name, p->liveness, &x->first, text); /* it follows from another */
         }
     }
     const bool has_verdict = text->len > before;
@@ -218,38 +221,39 @@ static void append_verdicts(const exploration *x, GString *text)
     }
 }
 
+/* Lists properties that have no verdict, and then each reason once. `usual`: the reason for those
+ * that a search can check; can be NULL. Frees `all`. */
+static void append_undecided(const exploration *x, const char *label, GPtrArray *all,
+                             const char *usual, GString *text)
+{
+    GPtrArray *reasons = g_ptr_array_new();
+    for (guint i = 0; i < all->len; i++) {
+        const property *p = all->pdata[i];
+        const char *obstacle = properties_obstacle(x, p), *reason = obstacle ? obstacle : usual;
+        g_string_append_printf(text, "%s%s%s", i == 0 ? label : ", ", p->name,
+                               i + 1 == all->len ? "\n" : "");
+        if (reason && !g_ptr_array_find(reasons, reason, NULL)) {
+            g_ptr_array_add(reasons, (gpointer)(uintptr_t)reason);
+        }
+    }
+    for (guint i = 0; i < reasons->len; i++) {
+        g_string_append_printf(text, "      %s\n", (const char *)reasons->pdata[i]);
+    }
+    g_ptr_array_free(reasons, TRUE);
+    g_ptr_array_free(all, TRUE);
+}
+
 /* Names the properties that should hold, but have no verdict: all that the scenario expects, and
  * those that an algorithm promises. */
 static void append_unchecked(const exploration *x, GString *text)
 {
-    const char *separator = "  not checked             ";
-    bool is_below = false, has_no_client = false, has_too_many = false;
+    GPtrArray *undecided = g_ptr_array_new();
     for (guint i = 0; i < x->expected->len; i++) {
-        const property *p = x->expected->pdata[i];
-        if (!explore_decides(x, p)) {
-            g_string_append_printf(text, "%s%s", separator, p->name);
-            separator = ", ";
-            is_below |= !properties_concern_clients(x, p);
-            has_no_client |= properties_concern_clients(x, p) && x->client_kind == CLIENTS_NONE &&
-                             g_strcmp0(p->service, DASIM_MUTEX) == 0;
-            has_too_many |= (p == &single_token || p == &single_writer_or_readers) &&
-                            x->config.resources > CLIENT_RESOURCES_MAX;
+        if (!explore_decides(x, x->expected->pdata[i])) {
+            g_ptr_array_add(undecided, x->expected->pdata[i]);
         }
     }
-    g_string_append(text, *separator == ',' ? "\n" : "");
-    if (has_too_many) {
-        g_string_append_printf(
-            text, "      a search follows the tokens or pages of at most %d resources\n",
-            CLIENT_RESOURCES_MAX);
-    }
-    if (is_below) {
-        g_string_append(text, "      a search does not follow the calls of a component to the one "
-                              "below it\n");
-    }
-    if (has_no_client) {
-        g_string_append(text, "      a search checks a lock only for `lock_clients` or processes, "
-                              "not for request()\n");
-    }
+    append_undecided(x, "  not checked             ", undecided, NULL, text);
     for (guint i = 0; i < x->inapplicable->len; i++) {
         const property *p = x->inapplicable->pdata[i];
         char *reason = verdicts_missing_part(x->world, p);
@@ -292,20 +296,19 @@ static void append_lower_promises(const exploration *x, GString *text)
 static void append_without_expectation(const exploration *x, GString *text)
 {
     GPtrArray *others = without_expectation(x);
-    const char *separator = "  no expectation          ";
+    GPtrArray *undecided = g_ptr_array_new();
     for (guint i = 0; i < others->len; i++) {
         const property *p = others->pdata[i];
         const uint32_t judged = property_component(&x->config, p);
         const bool is_below = judged < STACK_MAX && !world_is_heard(x->world, judged);
         if (properties_concern_clients(x, p) && !is_below && !explore_decides(x, p)) {
-            g_string_append_printf(text, "%s%s", separator, p->name);
-            separator = ", ";
+            g_ptr_array_add(undecided, others->pdata[i]);
         }
     }
-    if (*separator == ',') {
-        g_string_append(text, "\n      not checked, because no algorithm promises them; to check "
-                              "one: expect = { NAME = \"holds\" }\n");
-    }
+    append_undecided(x, "  no expectation          ", undecided,
+                     "not checked, because no algorithm promises them; to check one: expect = { "
+                     "NAME = \"holds\" }",
+                     text);
     g_ptr_array_free(others, TRUE);
 }
 

@@ -192,7 +192,8 @@ client_load *processes_load(processes *p);
  * service. Its children continue. A parent that waits for the process learns that it was killed. */
 uint32_t processes_kill(const processes *p, world *w, const char *name);
 
-/* The remark about a kill of `name`, which is none of `names`. The caller frees it. */
+/* The remark about a kill that has found no process `name`. `names`: those of all nodes. The caller
+ * frees it. */
 char *process_unknown_name(const char *name, const char *const *names, uint32_t count);
 
 typedef struct process_status {

@@ -199,13 +199,21 @@ static bool has_name(const processes *self, uint32_t id, const char *name)
 
 char *process_unknown_name(const char *name, const char *const *names, uint32_t count)
 {
+    for (uint32_t i = 0; i < count; i++) {
+        if (strcmp(names[i], name) == 0) {
+            return g_strdup_printf("kill(\"%s\"): this process is on another node, but p:kill "
+                                   "works only within a node",
+                                   name);
+        }
+    }
     const char *near = nearest_name(name, names, count);
     return g_strdup_printf("kill(\"%.*s\"): no process has this name%s%s%s", PROCESS_NAME_SIZE,
                            name, near ? "; did you mean '" : "", near ? near : "",
                            near ? "'?" : "");
 }
 
-/* The name can be misspelt, or that of a child that comes later. */
+/* The name can be misspelt, or that of a child that comes later, or of a process of another
+ * node. */
 static void note_unknown_name(const processes *self, world *w, uint32_t node, const char *name)
 {
     const char **names = g_new(const char *, self->count);
@@ -243,8 +251,8 @@ uint64_t process_kill(const processes *self, world *w, uint32_t id, const operat
     bool is_known = o->text == NULL;
     for (uint32_t i = 0; i < self->count; i++) {
         bool is_meant = o->text ? has_name(self, i, o->text) : i == (uint32_t)o->value;
-        is_known |= is_meant;
         if (is_meant && process_node(self, s, i) == process_node(self, s, id)) {
+            is_known = true;
             killed += send_kill(self, w, i, FUTURE_KILL | FUTURE_OWN_KILL);
         }
     }

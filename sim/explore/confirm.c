@@ -303,7 +303,7 @@ static bool fails_alike(const exploration *x, trial *t, const char *text)
 
 /* Returns the scenario with a seed with which it fails as the search says, or NULL. If a function
  * of the scenario fails and `*error` is NULL, sets it. Sets the doubt if only the beginning of the
- * run fails. `events` counts those of all attempts. */
+ * run fails. `events` counts those of all attempts. If `error` is NULL, a function may fail. */
 static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, uint64_t *events,
                         char **error)
 {
@@ -322,6 +322,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
                .loss = LOSS_PERMANENT, /* any loss is allowed */
                .property = explore_violated(x),
                .any_text = true,
+               .has_error = error == NULL,
                .is_of_function = x->result.end == SEARCH_RAISES || explore_mistake(x)};
     const module_failure *failure = world_failure(x->world);
     t.module = failure ? *failure : t.module;
@@ -344,7 +345,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
         keep_reason(x, t.reason);
         keep_failure(x, &t, text);
         keep_details(x, &t, text, attempt);
-    } else if (text && t.error && *error == NULL) {
+    } else if (text && t.error && error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
     }
     *events = t.all_events;
@@ -916,14 +917,31 @@ static const char *why_not_repeated(const exploration *x)
                : "none of the runs that were tried repeats this violation";
 }
 
+/* The first attempt that succeeds; see that_fails(). */
+static char *first_that_fails(exploration *x, catalogue *modules, char **error)
+{
+    char *text = NULL;
+    uint64_t events = 0;
+    for (uint32_t i = 0; !text && !x->doubt[0] && i < COUNTEREXAMPLES; i++) {
+        text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &events, error) : NULL;
+    }
+    return text;
+}
+
 /* If the order of the steps cannot be repeated, another run may violate the same. */
 static char *repeat_violation(exploration *x, catalogue *modules)
 {
     const char *violated = explore_violated(x);
-    char *text = NULL, *error = NULL, *reason = NULL;
-    uint64_t events = 0;
-    for (uint32_t i = 0; !text && !x->doubt[0] && i < COUNTEREXAMPLES; i++) {
-        text = i == 0 || may_try_more(x) ? that_fails(x, modules, i, &events, &error) : NULL;
+    char *error = NULL, *reason = NULL, *text = first_that_fails(x, modules, &error);
+    /* A function can miss requests that the steps do not need. That changes no verdict of dasim. */
+    if (text == NULL && error && violated && !can_become_true(x)) {
+        text = first_that_fails(x, modules, NULL);
+        if (text) {
+            g_snprintf(x->warning, sizeof x->warning,
+                       "which has only the requests that the violation needs, a function of the "
+                       "scenario fails: %s",
+                       error);
+        }
     }
     if (text == NULL) {
         x->lacks_time = !may_try_more(x);

@@ -225,7 +225,7 @@ static void note_unknown_victim(process_steps *p, const char *name)
     for (uint32_t i = 0; i < p->count; i++) {
         names[i] = scenario_process_name(p->scenario, i);
     }
-    if (name && !p->warning && !g_strv_contains(names, name)) {
+    if (name && !p->warning) {
         char *words = process_unknown_name(name, names, p->count);
         p->warning = visible_text(words);
         g_free(words);
@@ -248,8 +248,11 @@ static uint32_t number_call(process_steps *p, uint32_t process, const operation 
 {
     if (o->kind == OPERATION_KILL) {
         p->killer = process + 1;
-        note_unknown_victim(p, o->text);
-        return number_kill(p, process, find_victim(p, process, o));
+        const uint32_t victim = find_victim(p, process, o);
+        if (victim == UINT32_MAX) {
+            note_unknown_victim(p, o->text);
+        }
+        return number_kill(p, process, victim);
     }
     bool ends = o->kind >= OPERATION_END, is_channel = o->kind == OPERATION_CALL;
     process_call call = {.node = p->nodes[process],

@@ -192,6 +192,32 @@ bool explore_decides(const exploration *x, const property *p)
             !(x->client_kind == CLIENTS_OF_LOCK && x->options.may_wait));
 }
 
+const char *properties_obstacle(const exploration *x, const property *p)
+{
+    _Static_assert(CLIENT_RESOURCES_MAX == 32, "a reason names this limit");
+    const bool is_of_lock = g_strcmp0(p->service, DASIM_MUTEX) == 0;
+    if (!properties_concern_clients(x, p)) {
+        return "a search does not follow the calls of a component to the one below it";
+    }
+    if (p == &single_token || p == &single_writer_or_readers) {
+        return x->config.resources > CLIENT_RESOURCES_MAX
+                   ? "a search follows the tokens or pages of at most 32 resources"
+                   : NULL;
+    }
+    if (is_of_lock && x->client_kind == CLIENTS_NONE) {
+        return "a search checks a lock only for `lock_clients` or processes, not for request()";
+    }
+    if (is_of_lock && x->client_kind == CLIENTS_OF_CHANNELS && p != &mutual_exclusion) {
+        return "a search checks this only with one process on each node, and without channels or a "
+               "memory";
+    }
+    if (p == &every_process_ends && has_endless_client(x)) {
+        return "a process locks and unlocks in an endless loop; if that is intended, write expect "
+               "= { every_process_ends = \"any\" }";
+    }
+    return NULL;
+}
+
 /* Does the property say what must happen in the end? */
 static bool is_final(const exploration *x, const property *p)
 {

@@ -16,6 +16,9 @@ void properties_find(exploration *x);
 /* Chooses the properties that need the entries of the clients again, before their search. With
  * `has_extra_grants`, even a client with few entries can violate bounded_bypass. */
 void properties_find_of_lock(exploration *x, bool has_extra_grants);
+/* Why no search of this scenario can decide the property, even if it is expected to hold. NULL:
+ * no reason is known. Equal reasons have the same address. */
+const char *properties_obstacle(const exploration *x, const property *p);
 /* Is there a property that should hold, but has no verdict? */
 bool properties_are_left_out(const exploration *x);
 

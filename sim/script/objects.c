@@ -73,6 +73,27 @@ static void note_namesake(named_objects *all, const char *object, const opening 
     }
 }
 
+/* A file and a segment with the same name are two objects. */
+static void note_other_kind(script *s, const call_asked *asked, const char *object,
+                            const opening *now)
+{
+    const bool is_file = (asked->flags & DASIM_ATTACH_KIND) == DASIM_ATTACH_FILE;
+    call_asked other = *asked;
+    other.flags = is_file ? DASIM_ATTACH_SEGMENT : DASIM_ATTACH_FILE;
+    char *key = key_of(now->node, &other);
+    const opening *first = g_hash_table_lookup(s->objects->first, key);
+    g_free(key);
+    if (first && first->family != now->family) {
+        process_failure f = {.line = now->line, .call = "p:attach", .is_mistake = true};
+        f.words =
+            g_strdup_printf("%s (line %d) opens %s, but %s (line %d) a %s with this name; these "
+                            "are two objects, so write { file = true } in both calls or in neither",
+                            now->process, now->line, object, first->process, first->line,
+                            is_file ? "segment" : "file");
+        process_add_failure(s->running, f);
+    }
+}
+
 void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle *d)
 {
     script *s = script_of(L);
@@ -92,7 +113,12 @@ void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle
                    .value = asked->value};
     g_strlcpy(now.process, h->name, sizeof now.process);
     descriptor_words(s, d, object);
+    const guint known = g_hash_table_size(s->objects->first);
     opening *first = first_opening(s->objects, key_of(h->node, asked), &now);
+    if (g_hash_table_size(s->objects->first) > known &&
+        (d->kind == DESCRIPTOR_FILE || d->kind == DESCRIPTOR_SEGMENT)) {
+        note_other_kind(s, asked, object, &now);
+    }
     s->objects->is_shared |= first->family != now.family;
     if (first->incarnation != now.incarnation) {
         *first = now; /* a crash has removed the object, unless it is a file */

@@ -23,5 +23,6 @@ for digit = 1, param("count", 7) do
   faults[#faults + 1] = at("1ms", request(0, "PUSH", { digit = digit }))
 end
 return scenario {
-  nodes = 1, run = digits {}, duration = "1s", shuffle_ties = param("shuffle", true), faults = faults,
+  nodes = 1, run = digits {}, duration = "1s", shuffle_ties = param("shuffle", true),
+  faults = faults,
 }
