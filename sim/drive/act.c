@@ -264,7 +264,9 @@ static void slow(faults *f, world *w, const action *a, uint32_t node)
 {
     uint64_t before = world_records(w);
     world_slow(w, node, a->amount);
-    fault_state_of(f, w)->done += a->lasts > 0 && world_records(w) == before; /* slow for longer */
+    bool moves_end =
+        a->lasts > 0 || (a->amount > 0 && fault_mark_of(f, w, node)->until[END_SLOW] > 0);
+    fault_state_of(f, w)->done += moves_end && world_records(w) == before;
     plan_end(f, w, END_SLOW, node, a->lasts);
 }
 
@@ -514,7 +516,10 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         fault_note_end(p, f->newest_end);
     }
     state->done += world_records(w) != before; /* every change writes a record */
-    fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
+    if (state->done > done) {
+        fault_had_effect(p, EFFECT_DONE);
+        p->changed_at = world_now(w);
+    }
     if (state->done > done || a->kind == ACTION_REQUEST) {
         fault_note_time(f, w);
     }

@@ -93,20 +93,21 @@ static bool is_candidate(const world *w, const action *a, uint32_t node, uint32_
     return world_is_up(w, node);
 }
 
-static uint32_t random_node(world *w, const action *a, uint32_t except, fault_progress *p,
-                            uint64_t who)
+static uint32_t random_node(world *w, const action *a, const target *t, uint32_t except,
+                            fault_progress *p, uint64_t who)
 {
-    uint32_t nodes = world_nodes(w), count = 0;
+    uint32_t nodes = t->among ? t->number : world_nodes(w), count = 0;
     for (uint32_t i = 0; i < nodes; i++) {
-        count += is_candidate(w, a, i, except);
+        count += is_candidate(w, a, t->among ? t->among[i] : i, except);
     }
     if (count == 0) {
         return NOBODY;
     }
     uint64_t left = world_choose(w, PURPOSE_TARGET, who, p->draws++, count);
     for (uint32_t i = 0; i < nodes; i++) {
-        if (is_candidate(w, a, i, except) && left-- == 0) {
-            return i;
+        const uint32_t node = t->among ? t->among[i] : i;
+        if (is_candidate(w, a, node, except) && left-- == 0) {
+            return node;
         }
     }
     return NOBODY;
@@ -127,7 +128,7 @@ bool fault_find_target(const faults *f, world *w, const action *a, const target 
         *node = node_with_role(f, w, t);
         break;
     case TARGET_RANDOM:
-        *node = random_node(w, a, except, p, who);
+        *node = random_node(w, a, t, except, p, who);
         break;
     case TARGET_SENDER:
         *node = event->sender;

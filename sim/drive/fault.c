@@ -512,7 +512,8 @@ static bool is_end(const faults *f, uint64_t data)
         return alarm_kind_of(data) == ALARM_END;
     }
     const fault *t = &f->config.faults[fault_of_alarm(f, data)];
-    return t->trigger == TRIGGER_WHEN && action_only_repairs(&t->action);
+    return t->trigger == TRIGGER_WHEN && action_only_repairs(&t->action) &&
+           fault_is_needed(f, &t->action);
 }
 
 static void note_end(void *context, int64_t at, uint32_t node, uint64_t data)

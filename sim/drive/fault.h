@@ -32,8 +32,9 @@ typedef struct target {
     target_kind kind;
     uint32_t number;
     const char *role;
-    const char *owner;  /* the name of the only component whose role counts; NULL: all count */
-    uint32_t component; /* the index of the owner */
+    const char *owner;     /* the name of the only component whose role counts; NULL: all count */
+    uint32_t component;    /* the index of the owner */
+    const uint32_t *among; /* TARGET_RANDOM: the `number` nodes that it can be; NULL: all nodes */
 } target;
 
 typedef enum action_kind {
@@ -209,8 +210,9 @@ void faults_free(faults *f);
 /* From now on there are no new faults. Present faults whose end is planned, by `lasts` or by a
  * later repair at a given time, end now. Those without an end are permanent, and stay, as do rules
  * for each() message. See also world_calm().
- * Returns true if this has ended a fault early, apart from the random losses of links and disks. */
-bool faults_stop(faults *f, world *w);
+ * Returns the last time at which a fault has acted that would have gone on or happened again, apart
+ * from the random losses of links and disks; -1: there is none. */
+int64_t faults_stop(faults *f, world *w);
 
 /* Time of the last fault, or end of a fault, that will certainly happen; -1: there is none. This
  * includes faults at a given time or after a past event, but not those that wait for an event or

@@ -162,15 +162,20 @@ late_action faults_late_repair(const faults *f)
     return is_timing && timing_can_matter(f) ? f->late_timing : f->late_repair;
 }
 
+/* Is it a when() for which a further record can count? */
+static bool awaits_record(const fault *t, const fault_progress *p)
+{
+    const uint64_t next = p->count + 1;
+    return t->trigger == TRIGGER_WHEN && next - MIN(next, t->event.nth) < t->event.times;
+}
+
 bool fault_can_react(const faults *f, const GArray *outages)
 {
     bool can =
         f->config.on_can_act && (outages == NULL || outages->len > 0 || timing_can_matter(f));
     for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
         const fault *t = &f->config.faults[i];
-        uint64_t next = fault_state_of(f, f->world)->progress[i].count + 1;
-        can = t->trigger == TRIGGER_WHEN && t->line > 0 &&
-              next - MIN(next, t->event.nth) < t->event.times &&
+        can = t->line > 0 && awaits_record(t, &fault_state_of(f, f->world)->progress[i]) &&
               (outages ? can_repair(f, i, outages) : can_act(f, &t->action));
     }
     return can;
@@ -283,7 +288,27 @@ static bool has_unfinished_rule(const faults *f, const fault_state *s)
     return has;
 }
 
-bool faults_stop(faults *f, world *w)
+/* The last change by a fault that would have happened again without the stop; -1: none. */
+static int64_t last_repetition(const faults *f, const fault_state *s)
+{
+    int64_t last = 0;
+    for (uint32_t i = 0; i < f->config.fault_count; i++) {
+        const fault *t = &f->config.faults[i];
+        const fault_progress *p = &s->progress[i];
+        if (!action_only_repairs(&t->action) && (p->is_left_out || awaits_record(t, p))) {
+            last = MAX(last, p->changed_at);
+        }
+    }
+    for (guint i = 0; i < f->action_lines->len; i++) {
+        const action_line *line = &g_array_index(f->action_lines, action_line, i);
+        if (!action_only_repairs(&line->fault.action) && line->progress.count > 1) {
+            last = MAX(last, line->progress.changed_at);
+        }
+    }
+    return last > 0 ? last : -1;
+}
+
+int64_t faults_stop(faults *f, world *w)
 {
     const uint64_t before = world_records(w);
     fault_state *s = fault_state_of(f, w);
@@ -321,7 +346,7 @@ bool faults_stop(faults *f, world *w)
         world_records(w) > before || shortened->len > 0 || has_unfinished_rule(f, s);
     g_array_free(shortened, TRUE);
     world_calm(w);
-    return has_ended;
+    return has_ended ? world_now(w) : last_repetition(f, s);
 }
 
 /* Does faults_stop() end the outage because of this alarm? */

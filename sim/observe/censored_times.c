@@ -15,7 +15,7 @@ const char *const censored_metrics[TIME_KINDS] = {
 
 struct censoring {
     int64_t stopped_at;
-    bool has_ended_fault;
+    int64_t last_fault;           /* see censored_times_note_fault() */
     int64_t ordinary[TIME_KINDS]; /* ns: a part before the stop is long if it is more than this */
     int64_t longest[TIME_KINDS];  /* ns: the longest of these parts */
 };
@@ -34,6 +34,7 @@ void censored_times_stop(metrics *m, int64_t now)
     }
     struct censoring *c = m->censoring = g_new0(struct censoring, 1);
     c->stopped_at = now;
+    c->last_fault = -1;
     for (time_kind kind = 0; kind < TIME_KINDS; kind++) {
         const histogram *times = times_of(m, kind);
         c->ordinary[kind] =
@@ -43,10 +44,10 @@ void censored_times_stop(metrics *m, int64_t now)
     c->longest[TIME_TO_RECOVER] = recovery_longest_pending(m->recovery, now);
 }
 
-void censored_times_note_fault(metrics *m)
+void censored_times_note_fault(metrics *m, int64_t at)
 {
     if (!m->has_ended) {
-        m->censoring->has_ended_fault = true;
+        m->censoring->last_fault = MAX(m->censoring->last_fault, at);
     }
 }
 
@@ -67,6 +68,6 @@ int64_t censored_times_longest(const metrics *m, time_kind kind)
     const int64_t part = c->longest[kind];
     const histogram *times = times_of(m, kind);
     bool is_counted = times && histogram_max(times) >= part; /* a recovery need not have ended */
-    bool is_disturbed = c->has_ended_fault || m->lost_by_chance_at >= c->stopped_at - part;
+    bool is_disturbed = MAX(c->last_fault, m->lost_by_chance_at) >= c->stopped_at - part;
     return is_counted && is_disturbed ? part : 0;
 }

@@ -4,7 +4,8 @@
  * and not how long the algorithm needs.
  *
  * Most times that are in progress at the stop are ordinary. So a time is censored only if
- *  - the stop has ended a fault, or a message was lost by chance after the time had begun, and
+ *  - after the time had begun, a message was lost by chance, or a fault has acted that would have
+ *    gone on or happened again, and
  *  - its part before the stop is long, as early_waits.h defines it, compared with the times of the
  *    same metric that have ended before.
  */
@@ -31,8 +32,8 @@ extern const char *const censored_metrics[TIME_KINDS]; /* their names */
 /* To be called immediately before losses and faults stop. Only the first stop counts, and only
  * before metrics_end(). */
 void censored_times_stop(metrics *m, int64_t now);
-/* This stop has ended a fault earlier than planned. */
-void censored_times_note_fault(metrics *m);
+/* This stop has ended a fault, or its repetitions, that last acted at the time `at`; -1: none. */
+void censored_times_note_fault(metrics *m, int64_t at);
 void censored_times_note_late(metrics *m, time_kind kind, int64_t since, int64_t until);
 
 /* For each time that a metric counts. */

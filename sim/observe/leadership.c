@@ -13,6 +13,7 @@ struct leadership {
     uint32_t campaign; /* the request CAMPAIGN; OPERATIONS_MAX: there is none */
     bool is_called;    /* an election, since the nodes last agreed; or a node has lost its leader */
     bool is_idle;
+    bool has_only_calls; /* ELECT is its only request */
     uint8_t component;
     bool *lives;      /* by node */
     uint32_t *leader; /* by node: the node that it names; NOBODY */
@@ -35,6 +36,8 @@ leadership *leadership_new_for(const world *w, uint32_t component)
     l->component = (uint8_t)component;
     l->agreed = NOBODY;
     l->is_idle = service_is(config->stack[component].algorithm->provides, DASIM_ELECTION);
+    l->has_only_calls =
+        l->is_idle && !operation_of(config->stack[component].algorithm, true, DASIM_OWN);
     l->campaign = operation_find(config->stack[component].algorithm, true, "CAMPAIGN");
     l->lives = g_new0(bool, l->nodes);
     l->leader = g_new(uint32_t, l->nodes);
@@ -122,7 +125,9 @@ bool leadership_is_call(const leadership *l, const record *r)
 
 bool leadership_begins(leadership *l, const record *r)
 {
-    bool is_start = r->kind == RECORD_SEND ? l->is_idle : leadership_is_call(l, r);
+    bool is_start = r->kind == RECORD_SEND   ? l->is_idle
+                    : r->kind == RECORD_NOTE ? r->reason == REASON_WAITS && l->has_only_calls
+                                             : leadership_is_call(l, r);
     if (l->naming > 0 || l->is_called || r->component != l->component) {
         return false;
     }

@@ -37,13 +37,14 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
 bool leadership_is_call(const leadership *l, const record *r);
 /* Is the record the first request for an election while no live node names a leader, or the first
  * message of an idle election? Then nobody has waited for a leader before. A node that has given up
- * its leader, and names nobody, already waits. */
+ * its leader, and names nobody, already waits. A request that waits at its node begins with a
+ * note. */
 bool leadership_begins(leadership *l, const record *r);
 /* The election has had no request, message, timeout or leader yet. A log is never idle: it needs a
  * leader from its start. */
 bool leadership_is_idle(const leadership *l);
 /* The kinds that leadership_record() and leadership_begins() need; all kinds while it is idle. */
-#define ELECTION_RECORDS (LEADER_RECORDS | RECORDS(RECORD_REQUEST))
+#define ELECTION_RECORDS (LEADER_RECORDS | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE))
 
 uint32_t leadership_of(const leadership *l, uint32_t node); /* its leader; NOBODY: none */
 bool leadership_lives(const leadership *l, uint32_t node);

@@ -394,6 +394,23 @@ static bool ends_apparent_agreement(const recovery *y, const record *r)
     return r->at == y->agreed.at || (y->origin != ORIGIN_LOCAL && y->origin < y->agreed.record);
 }
 
+static void note_outage(void *found, outage present)
+{
+    *(bool *)found |= present.kind != OUTAGE_DISK && present.kind != OUTAGE_QUALITY;
+}
+
+/* Before the first election, no client has needed a leader. So only the last fault counts, and not
+ * even that one if all faults have ended before a client calls the election. */
+static void forget_idle_faults(recovery *y, const world *w, const record *r)
+{
+    bool keeps_last = r->kind == RECORD_SEND;
+    world_each_outage(w, note_outage, &keeps_last);
+    y->is_unmeasured = true;
+    close_faults(y, &y->whole, r->at, keeps_last ? y->latent.record : r->number);
+    confirm_faults(y, &y->whole, 0);
+    y->is_unmeasured = false;
+}
+
 static void on_election(recovery *y, const world *w, const record *r, int64_t work_ends_at)
 {
     dasim_leader named;
@@ -403,7 +420,11 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
     if (is_fault(r)) {
         confirm_faults(y, &y->whole, 0);
     }
-    bool begins = leadership_begins(y->election, r);
+    const bool was_idle = leadership_is_idle(y->election);
+    const bool begins = leadership_begins(y->election, r);
+    if (begins && was_idle) {
+        forget_idle_faults(y, w, r);
+    }
     for (guint i = 0; begins && i < y->whole.open->len; i++) {
         g_array_index(y->whole.open, fault, i).since = r->at;
     }

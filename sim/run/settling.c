@@ -185,8 +185,9 @@ void execution_stop_faults(execution *x)
     if (m) {
         censored_times_stop(m, world_now(w));
     }
-    if (faults_stop(x->session->faults, w) && m) {
-        censored_times_note_fault(m);
+    const int64_t last_fault = faults_stop(x->session->faults, w);
+    if (m) {
+        censored_times_note_fault(m, last_fault);
     }
     if (x->result->stopped_at < 0) {
         x->result->stopped_at = world_now(w);

@@ -243,6 +243,7 @@ static const struct {
 static void part_read(const reader *chaos, size_t i, const fault_plan *model, fault_handle *h)
 {
     const char *const keys[] = {"every", parts[i].time,
+                                parts[i].kind != ACTION_PARTITION ? "nodes" : NULL,
                                 parts[i].kind == ACTION_CRASH ? "stable" : NULL, NULL};
     char example[80];
     location p, at;
@@ -261,6 +262,13 @@ static void part_read(const reader *chaos, size_t i, const fault_plan *model, fa
     lasts_take(L, -1, &at, &plan->action.action);
     if (reader_get(&part, "stable", &at)) {
         plan->action.action.lose_stable = (stable_loss)take_choice(L, -1, &at, stable_loss_names);
+        lua_pop(L, 1);
+    }
+    if (reader_get(&part, "nodes", &at)) {
+        target_take_among(L, -1, &at, &plan->action.who.target);
+        if (parts[i].kind == ACTION_CUT) {
+            plan->action.whom = plan->action.who;
+        }
         lua_pop(L, 1);
     }
     lua_pop(L, 3);

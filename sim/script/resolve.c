@@ -173,7 +173,11 @@ static void resolve_target(lua_State *L, const action_plan *plan, const target_p
         g_snprintf(function, sizeof function, "%s()", plan->name);
         check_node(L, plan->line, function, to->number);
         break;
-    case TARGET_ANY:
+    case TARGET_RANDOM:
+        if (to->among) { /* it is sorted */
+            g_snprintf(function, sizeof function, "%s()", plan->name);
+            check_node(L, plan->line, function, to->among[to->number - 1]);
+        }
         break;
     case TARGET_ROLE:
         resolve_role(L, plan, from, to);

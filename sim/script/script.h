@@ -454,6 +454,8 @@ uint32_t *nodes_take(lua_State *L, int index, const location *p, uint32_t *count
 /* "leader" if a node can be named by leader(); NULL: there is no such function. */
 const char *target_role(const char *name);
 void target_take(lua_State *L, int index, const location *p, target_plan *plan);
+/* Reads the list of nodes from which a random one is chosen. */
+void target_take_among(lua_State *L, int index, const location *p, target *random);
 /* Only a number or any(): no role, and nothing else that is chosen during the run. */
 void target_take_fixed(lua_State *L, int index, const location *p, target_plan *plan);
 /* Refuses a link from a node to itself, which no node has; `name` is the function that has it. */

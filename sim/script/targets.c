@@ -49,6 +49,32 @@ static void take_number(lua_State *L, int index, const char *name, target_plan *
     }
 }
 
+void target_take_among(lua_State *L, int index, const location *p, target *random)
+{
+    random->among = nodes_take(L, index, p, &random->number);
+    if (random->number == 0) {
+        char words[160];
+        fail_at(L, location_line(L, p), "%s is empty, but needs at least one node",
+                location_words(p, words));
+    }
+}
+
+/* random_node(), random_node { 1, 2, 3 } */
+static int make_random(lua_State *L)
+{
+    const int given = lua_gettop(L);
+    if (given > 1) {
+        fail_count(L, "random_node() or random_node { 1, 2, 3 }");
+    }
+    target_handle *h = handle_new(L, HANDLE_TARGET, sizeof *h);
+    h->plan.target.kind = TARGET_RANDOM;
+    if (given == 1) {
+        location p = argument_of(L, "random_node", 1);
+        target_take_among(L, 1, &p, &h->plan.target);
+    }
+    return 1;
+}
+
 static int make_plain(lua_State *L)
 {
     size_t i = (size_t)lua_tointeger(L, lua_upvalueindex(1));
@@ -145,14 +171,17 @@ void write_target(GString *out, const target *t)
     if (t->kind == TARGET_ROLE && t->number > 0) {
         g_string_append_printf(out, "%s%u", has_name ? "" : ", ", t->number);
     }
-    g_string_append_c(out, ')');
+    for (uint32_t k = 0; t->among && k < t->number; k++) {
+        g_string_append_printf(out, "%s%u", k == 0 ? "{ " : ", ", t->among[k]);
+    }
+    g_string_append(out, t->among ? " })" : ")");
 }
 
 void targets_open(lua_State *L)
 {
     for (size_t i = 0; i < G_N_ELEMENTS(plain); i++) {
         lua_pushinteger(L, (lua_Integer)i);
-        lua_pushcclosure(L, make_plain, 1);
+        lua_pushcclosure(L, plain[i].kind == TARGET_RANDOM ? make_random : make_plain, 1);
         lua_setfield(L, -2, plain[i].name);
     }
     lua_pushcfunction(L, make_role);

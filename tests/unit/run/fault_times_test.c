@@ -1,5 +1,7 @@
-/* When faults begin and end: shared random periods, the delay of when(), a random `lasts`. */
+/* When faults begin and end: random periods and lengths, the delay of when(), times to recover. */
 #include "test_run.h"
+
+#include "observe/metric_table.h"
 
 #include <criterion/criterion.h>
 
@@ -142,5 +144,46 @@ Test (fault_times, a_run_waits_for_the_end_of_a_random_crash) {
         perform(LOCK("faults = { at('5ms', crash(1, { lasts = uniform('1h', '2h') })) }"), 1, NULL);
     cr_expect_eq(o.result->exit_status, 0);
     cr_expect_gt(o.result->worked_until, 3600000 * ms);
+    outcome_clear(&o);
+}
+
+Test (fault_times, a_random_node_is_one_of_its_list) {
+    static const char *const texts[] = {
+        IDLE("every('99ms', pause(random_node { 2, 0 }, { lasts = '1ms' }))"),
+        IDLE("chaos { pause = { every = '99ms', down = '1ms', nodes = { 2, 0 } } }"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        for (uint32_t node = 0; node < 3; node++) {
+            GArray *pauses = times_of(texts[i], RECORD_PAUSE, node);
+            cr_expect(node == 1 ? pauses->len == 0 : pauses->len > 450, "%u", pauses->len);
+            g_array_unref(pauses);
+        }
+    }
+}
+
+Test (fault_times, a_slowness_counts_if_it_only_removes_the_end_of_another) {
+    outcome o =
+        perform(IDLE("at('1s', slow(1, '3ms', { lasts = '5s' })), at('2s', slow(1, '3ms'))"), 1,
+                NULL);
+    cr_expect_eq(o.result->faults, 2);
+    outcome_clear(&o);
+}
+
+#define RING(faults)                                                                               \
+    "return scenario { nodes = 4, run = election.chang_roberts {}, duration = '5s', faults = "     \
+    "{ " faults " } }"
+
+Test (fault_times, a_fault_that_ends_before_the_first_election_has_no_time_to_recover) {
+    outcome o = perform(RING("at('1ms', " BLINK(1) "), at('3s', elect(1))"), 1, NULL);
+    cr_expect_eq(metric_find("time_to_recover_ns")->read(o.result->metrics).denominator, 0);
+    outcome_clear(&o);
+}
+
+Test (fault_times, an_election_begins_with_its_call_even_at_a_paused_node) {
+    outcome o = perform(RING("at('1ms', " BLINK(
+                            1) "), at('100ms', pause(0, { lasts = '2s' })), at('1s', elect(0))"),
+                        1, NULL);
+    cr_expect_eq(metric_find("time_to_recover_ns")->read(o.result->metrics).numerator, 1110 * ms);
+    cr_expect_eq(metric_find("time_to_agree_ns")->read(o.result->metrics).numerator, 1110 * ms);
     outcome_clear(&o);
 }

@@ -44,6 +44,7 @@ static const char *const texts[] = {
     "when(\"GRANT\", nth(3), { from = 0, to = 2 }, crash(sender()))",
     "when({ request = \"ACQUIRE\" }, each(), { from = 4 }, slow(self(), \"1ms\"))",
     "when(\"crash\", nth(2, 5), heal())",
+    "at(\"1s\", crash(random_node({ 1, 3 })))",
     "when(\"crash\", each(), { after = \"1s\" }, recover(self()))",
     "when(\"GRANT\", { to = 2, after = exponential(\"1s\") }, heal())",
     "at(\"1s\", crash(1, { lasts = uniform(\"1ms\", \"2ms\") }))",
