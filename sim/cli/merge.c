@@ -122,6 +122,8 @@ const command command_merge = {
     .summary = "merge results databases into OUT",
     .options = options,
     .more = "Adds the results of each IN to OUT, which is created if it does not exist.\n"
+            "A database has no dates. If a module or the scenario has changed, name the newest\n"
+            "results last: reports take the last version that is added for the current one.\n"
             "After SIGINT, it completes the current IN, and names the first one that is missing.\n"
             "\n"
             "Exit status: 0 done; 2 a file is not a results database; 4 a file cannot be read or\n"

@@ -359,8 +359,8 @@ const command command_sweep = {
         "Exit status: 0 all verdicts as expected; 1 a verdict is unexpected; 2 wrong usage or\n"
         "invalid scenario; 3 a verdict is inconclusive; 4 a file cannot be read or written; 5 "
         "runs\n"
-        "failed because a module crashed or exceeded its time or memory. After SIGINT, the\n"
-        "database contains all finished runs.",
+        "failed because a module crashed or exceeded its time or memory, or because a function of\n"
+        "the scenario had an error. After SIGINT, the database contains all finished runs.",
     .access = HAS_WORKERS,
     .run = run,
 };

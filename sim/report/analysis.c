@@ -65,6 +65,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->together = (uint32_t)sqlite3_column_int64(row, 8);
     c->has_defaults = sqlite3_column_int(row, 9) != 0;
     c->parameters = g_ptr_array_new_with_free_func(g_free);
+    c->defaults = g_ptr_array_new_with_free_func(g_free);
     c->seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->violated = g_ptr_array_new_with_free_func(g_free);
@@ -89,9 +90,26 @@ static void take_parameter(void *into, guint cell, sqlite3_stmt *row)
 {
     const parameter_reader *r = into;
     analysis_cell *c = r->analysis->cells->pdata[cell];
-    if (g_hash_table_contains(r->set, sqlite3_column_text(row, 0))) {
-        g_ptr_array_add(c->parameters, text_of(row, 0));
-        g_ptr_array_add(c->parameters, text_of(row, 1));
+    GPtrArray *list =
+        g_hash_table_contains(r->set, sqlite3_column_text(row, 0)) ? c->parameters : c->defaults;
+    g_ptr_array_add(list, text_of(row, 0));
+    g_ptr_array_add(list, text_of(row, 1));
+}
+
+static int by_id(const void *id, const void *cell)
+{
+    const int64_t wanted = *(const int64_t *)id, found = (*(analysis_cell *const *)cell)->id;
+    return (wanted > found) - (wanted < found);
+}
+
+static void take_newer_builds(void *into, guint cell, sqlite3_stmt *row)
+{
+    const GPtrArray *cells = into;
+    const int64_t id = sqlite3_column_int64(row, 0);
+    analysis_cell **found = bsearch(&id, cells->pdata, cells->len, sizeof *found, by_id);
+    (void)cell;
+    if (found) {
+        (*found)->newer_builds = (guint)sqlite3_column_int(row, 1);
     }
 }
 
@@ -293,6 +311,13 @@ static const char select_cells[] =
     "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1), c.together, "
     "(SELECT has_defaults FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1) "
     "FROM cells c JOIN summary s ON s.cell = c.id WHERE c.sweep = ?1 ORDER BY c.id";
+/* For all cells of the sweep of one cell. A build is as new as the last cell that has it. */
+static const char select_newer_builds[] =
+    "SELECT cell, max(newer) FROM (SELECT cell, "
+    "dense_rank() OVER (PARTITION BY service, algorithm ORDER BY latest DESC) - 1 AS newer "
+    "FROM (SELECT m.*, max(cell) OVER (PARTITION BY service, algorithm, digest) AS latest "
+    "FROM modules m JOIN cells c ON c.id = cell "
+    "WHERE sweep = (SELECT sweep FROM cells WHERE id = ?1))) GROUP BY cell";
 static const char select_set_names[] = "SELECT name FROM parameters WHERE cell = ?1 AND is_set";
 static const char select_parameters[] =
     "SELECT name, value FROM parameters WHERE cell = ?1 ORDER BY position";
@@ -330,6 +355,7 @@ static void cell_free(void *data)
 {
     analysis_cell *c = data;
     g_ptr_array_free(c->parameters, TRUE);
+    g_ptr_array_free(c->defaults, TRUE);
     g_array_free(c->seeds, TRUE);
     g_array_free(c->failed_seeds, TRUE);
     g_free(c->algorithm);
@@ -362,14 +388,33 @@ static void choose(analysis *a, const GArray *wanted)
     g_hash_table_destroy(others);
 }
 
-const char *analysis_parameter(const analysis_cell *c, const char *name)
+static const char *value_in(const GPtrArray *parameters, const char *name)
 {
-    for (guint i = 0; i + 1 < c->parameters->len; i += 2) {
-        if (strcmp(c->parameters->pdata[i], name) == 0) {
-            return c->parameters->pdata[i + 1];
+    for (guint i = 0; i + 1 < parameters->len; i += 2) {
+        if (strcmp(parameters->pdata[i], name) == 0) {
+            return parameters->pdata[i + 1];
         }
     }
     return NULL;
+}
+
+const char *analysis_parameter(const analysis_cell *c, const char *name)
+{
+    return value_in(c->parameters, name);
+}
+
+const char *analysis_default(const analysis_cell *c, const char *name)
+{
+    return value_in(c->defaults, name);
+}
+
+const char *analysis_value(const analysis_cell *c, const char *name)
+{
+    const char *value = analysis_parameter(c, name);
+    return value                                 ? value
+           : g_str_equal(name, ANALYSIS_CHAOS)   ? "none"
+           : g_str_equal(name, ANALYSIS_MODULES) ? "new"
+                                                 : NULL;
 }
 
 bool analysis_has_name(GPtrArray *names, const char *name)
@@ -412,6 +457,11 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, c->checked, i, select_checked, c->id, take_name, error) &&
                each_row(s, c->reported, i, select_reported, c->id, take_name, error);
         g_array_sort(c->seeds, ascending);
+    }
+    /* In sweeps of earlier versions, the digest of an algorithm in Lua covers data files, too. */
+    if (fine && a->cells->len > 0 && g_strcmp0(a->version, cell_version) == 0) {
+        const analysis_cell *first = a->cells->pdata[0];
+        fine = each_row(s, a->cells, 0, select_newer_builds, first->id, take_newer_builds, error);
     }
     g_hash_table_destroy(r.set);
     return fine;

@@ -31,8 +31,10 @@ typedef struct analysis_cell {
      * ANALYSIS_CHAOS has the value of this option, ANALYSIS_MODULES is "old" if a later cell has
      * the results of newer modules. */
     GPtrArray *parameters;
-    char *algorithm;   /* that the clients use: the top of the stack */
-    bool has_defaults; /* of its parameters, so its published costs apply */
+    GPtrArray *defaults; /* the same for the parameters that no cell sets */
+    guint newer_builds;  /* that other cells have of one of its modules */
+    char *algorithm;     /* that the clients use: the top of the stack */
+    bool has_defaults;   /* of its parameters, so its published costs apply */
     uint32_t nodes;
     uint32_t together;    /* resources that a client acquires for one entry */
     GArray *seeds;        /* uint64_t, ascending: the runs that have a result */
@@ -100,6 +102,10 @@ void analysis_free(analysis *a); /* NULL is allowed */
 
 /* The value of a parameter in a cell; NULL if the cell does not have it, or no cell sets it. */
 const char *analysis_parameter(const analysis_cell *c, const char *name);
+/* The same, but "none" for a cell without ANALYSIS_CHAOS, and "new" without ANALYSIS_MODULES. */
+const char *analysis_value(const analysis_cell *c, const char *name);
+/* The value of a parameter that no cell sets; NULL if the cell has no such parameter. */
+const char *analysis_default(const analysis_cell *c, const char *name);
 
 /* uint64_t, ascending: the seeds of all runs, also of those that failed. To be freed. */
 GArray *analysis_all_seeds(const analysis_cell *c);

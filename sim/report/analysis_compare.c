@@ -15,14 +15,48 @@ static guint index_of(GPtrArray *list, GHashTable *indexes, const char *text)
     return GPOINTER_TO_UINT(g_hash_table_lookup(indexes, text));
 }
 
-/* Cells without random faults, or with the newest modules, are compared, too. */
-static const char *compared_value(const analysis_cell *c, const char *parameter)
+/* Do the cells differ only in `compared`, and in parameters of the scenario that `fewer` lacks? */
+static bool also_stands_for(const analysis *a, const analysis_cell *fewer,
+                            const analysis_cell *more, const char *compared)
 {
-    const char *value = analysis_parameter(c, parameter);
-    return value                                      ? value
-           : g_str_equal(parameter, ANALYSIS_CHAOS)   ? "none"
-           : g_str_equal(parameter, ANALYSIS_MODULES) ? "new"
-                                                      : NULL;
+    bool does = fewer->parameters->len < more->parameters->len;
+    for (guint i = 0; does && i < a->varied->len; i++) {
+        const char *name = a->varied->pdata[i], *value = analysis_value(fewer, name);
+        does = !value || g_str_equal(name, compared) ||
+               g_strcmp0(value, analysis_value(more, name)) == 0;
+    }
+    return does;
+}
+
+/* A scenario can have a parameter only for some algorithms. The cells of the others then fill the
+ * gaps in the group of each of its values, and need no group of their own. `first`: a cell of each
+ * group. */
+static void share_cells(const analysis *a, analysis_comparison *c, const GPtrArray *first)
+{
+    const guint width = c->values->len;
+    bool *is_shared = g_new0(bool, first->len);
+    for (guint from = 0; from < first->len; from++) {
+        for (guint to = 0; to < first->len; to++) {
+            if (!also_stands_for(a, first->pdata[from], first->pdata[to], c->parameter)) {
+                continue;
+            }
+            bool has_all = true;
+            for (guint k = 0; k < width; k++) {
+                const guint cell = g_array_index(c->cells, guint, from * width + k);
+                guint *slot = &g_array_index(c->cells, guint, to * width + k);
+                *slot = *slot == G_MAXUINT ? cell : *slot;
+                has_all &= cell == G_MAXUINT || *slot == cell;
+            }
+            is_shared[from] |= has_all;
+        }
+    }
+    for (guint group = first->len; group-- > 0;) {
+        if (is_shared[group]) {
+            g_ptr_array_remove_index(c->labels, group);
+            g_array_remove_range(c->cells, group * width, width);
+        }
+    }
+    g_free(is_shared);
 }
 
 analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
@@ -31,25 +65,27 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
     /* the other parameters -> index of the group */
     GHashTable *groups = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     GHashTable *indexes = g_hash_table_new(g_str_hash, g_str_equal);
+    GPtrArray *first = g_ptr_array_new();
     c->parameter = parameter;
     c->values = g_ptr_array_new();
     c->labels = g_ptr_array_new_with_free_func(g_free);
     c->cells = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < a->cells->len; i++) {
-        const char *value = compared_value(a->cells->pdata[i], parameter);
+        const char *value = analysis_value(a->cells->pdata[i], parameter);
         if (value) {
             index_of(c->values, indexes, value);
         }
     }
     for (guint i = 0; i < a->cells->len; i++) {
         const analysis_cell *cell = a->cells->pdata[i];
-        const char *value = compared_value(cell, parameter);
+        const char *value = analysis_value(cell, parameter);
         char *group = analysis_other_parameters(cell, parameter);
         void *found;
         bool is_new = !g_hash_table_lookup_extended(groups, group, NULL, &found);
         guint none = G_MAXUINT, index = is_new ? c->labels->len : GPOINTER_TO_UINT(found);
         if (is_new) {
             g_hash_table_insert(groups, group, GUINT_TO_POINTER(index));
+            g_ptr_array_add(first, a->cells->pdata[i]);
             g_ptr_array_add(c->labels, analysis_label(a, cell, parameter));
             for (guint k = 0; k < c->values->len; k++) {
                 g_array_append_val(c->cells, none);
@@ -62,6 +98,10 @@ analysis_comparison *analysis_compare(const analysis *a, const char *parameter)
                           index * c->values->len + index_of(c->values, indexes, value)) = i;
         }
     }
+    if (c->cells->len > a->cells->len) { /* there are gaps */
+        share_cells(a, c, first);
+    }
+    g_ptr_array_free(first, TRUE);
     g_hash_table_destroy(groups);
     g_hash_table_destroy(indexes);
     if (c->values->len < 2) {

@@ -60,24 +60,26 @@ static void add_chaos(analysis *a)
     }
 }
 
-/* If a module was built again between two sweeps, the database has cells that differ in nothing
- * else. The last one has the results of the newest module; those before it become "modules=old",
- * "modules=old2", ... */
+/* Cells with an earlier build of a module become "modules=old", "modules=old2", ... So do those
+ * that differ in nothing else from a later cell: a data file or a program has changed. */
 static void add_old_modules(analysis *a)
 {
-    GHashTable *newer = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    GHashTable *taken = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (guint i = a->cells->len; i-- > 0;) {
         analysis_cell *c = a->cells->pdata[i];
         char *parameters = analysis_other_parameters(c, NULL);
-        guint count = GPOINTER_TO_UINT(g_hash_table_lookup(newer, parameters));
+        guint count = c->newer_builds;
+        while (!g_hash_table_add(taken, g_strdup_printf("%u %s", count, parameters))) {
+            count++;
+        }
         if (count > 0) {
             char *age = count == 1 ? g_strdup("old") : g_strdup_printf("old%u", count);
             add_parameter(c, ANALYSIS_MODULES, age);
             g_free(age);
         }
-        g_hash_table_insert(newer, parameters, GUINT_TO_POINTER(count + 1));
+        g_free(parameters);
     }
-    g_hash_table_destroy(newer);
+    g_hash_table_destroy(taken);
 }
 
 /* Index of the first cell whose value differs from that of cell 0; G_MAXUINT: none. */

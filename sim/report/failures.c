@@ -210,12 +210,20 @@ static void find_small_scenario(failure_group *g, const analysis *a, const analy
     g->small = g_string_free(command, FALSE);
 }
 
+/* The record that the reason of a failure names; 0: none. */
+static int64_t failed_after(const char *reason)
+{
+    static const char words[] = ", after record ";
+    const char *found = g_strrstr(reason, words);
+    return found ? g_ascii_strtoll(found + strlen(words), NULL, 10) : 0;
+}
+
 /* A crash of a module has a record. If a whole worker has crashed, the reason is only a signal. */
 static bool is_module_failure(const failure_group *g)
 {
     return g_str_equal(g->what, MODULE_FAILED) || g_str_equal(g->what, PROCESS_FAILED) ||
            g_str_equal(g->what, "stopped") ||
-           (g_str_equal(g->what, "crashed") && strstr(g->reason, ", after record "));
+           (g_str_equal(g->what, "crashed") && failed_after(g->reason) > 0);
 }
 
 static void find_small(failure_group *g, const analysis *a, const analysis_cell *c, uint64_t seed)
@@ -242,6 +250,7 @@ static void add_row(failures *f, const analysis *a, const analysis_cell *c, sqli
                              .length = sqlite3_column_int64(row, 4),
                              .cell = c,
                              .seed = seed};
+    example.length = example.length > 0 ? example.length : failed_after(example.reason);
     char *key = signature(example.what, example.reason, age_of(c));
     failure_group *group = g_hash_table_lookup(f->by_signature, key);
     if (group == NULL) {

@@ -132,6 +132,12 @@ static bool is_same_value(const char *a, const char *b)
                                  x == y && fabs(x) < exact_max && (of_a == of_b || x == 0));
 }
 
+static const char *value_or_default(const analysis_cell *c, const char *name)
+{
+    const char *value = analysis_default(c, name);
+    return value ? value : analysis_value(c, name);
+}
+
 /* The name in a NAME=VALUE of --where that no cell has, for g_free(); NULL: there is none. */
 static char *unknown_name(const analysis *a, const char *const *where)
 {
@@ -139,7 +145,7 @@ static char *unknown_name(const analysis *a, const char *const *where)
         char *name = g_strndup(where[i], strcspn(where[i], "="));
         bool is_known = false;
         for (guint k = 0; k < a->cells->len; k++) {
-            is_known |= analysis_parameter(a->cells->pdata[k], name) != NULL;
+            is_known |= value_or_default(a->cells->pdata[k], name) != NULL;
         }
         if (!is_known) {
             return name;
@@ -155,7 +161,8 @@ bool plot_is_chosen(const analysis_cell *c, const char *const *where)
     for (size_t i = 0; where && where[i]; i++) {
         const char *equals = strchr(where[i], '=');
         char *name = g_strndup(where[i], (gsize)(equals - where[i]));
-        fits &= is_same_value(parameter(c, name), equals + 1);
+        const char *value = equals[1] ? value_or_default(c, name) : parameter(c, name);
+        fits &= value && is_same_value(value, equals + 1);
         g_free(name);
     }
     return fits;
@@ -298,8 +305,7 @@ bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice
     char *unknown = f->cells->len == 0 ? unknown_name(a, choice->where) : NULL;
     if (unknown) {
         g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
-                    "--where: '%s' is not a parameter that the sweep has set with --grid or --set",
-                    unknown);
+                    "--where: '%s' is not a parameter of the scenario", unknown);
         g_free(unknown);
         return false;
     }

@@ -283,6 +283,9 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     const run_verdict *v =
         unexpected ? unexpected : first_violation(result->verdicts, wanted, true);
     bool has_failed = is_failure(result->status) && wanted == NULL;
+    if (result->status == RUN_CALLBACK && !result->has_late_error && !unexpected && !wanted) {
+        return false; /* the error matters more than a violation that the scenario allows */
+    }
     if (!has_failed && (v == NULL || (depends_on_end(v) && is_cut(t, result)))) {
         return false;
     }

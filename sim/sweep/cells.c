@@ -301,7 +301,7 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
         if (s->stack[i].file[0]) {
             fine = module_digest(l, s->stack[i].file, &m.digest, error);
         } else { /* an algorithm of the scenario */
-            m.digest = s->digest;
+            m.digest = facts->text;
         }
         g_array_append_val(facts->modules, m);
     }

@@ -8,14 +8,18 @@
 #include "base/map.h"
 
 /* Adds to `older` the IDs of the cells of this sweep for which a later cell has the same parameters
- * and the same --chaos. */
+ * and the same --chaos, or another build of one of their modules. */
 static bool find_older(store *s, int64_t cell, GHashTable *older, GError **error)
 {
     static const char sql[] =
         "SELECT id FROM (SELECT id, max(id) OVER (PARTITION BY "
         "  (SELECT group_concat(name || '=' || quote(value)) FROM parameters WHERE cell = c.id), "
         "  substr(settings, instr(settings || ' --chaos ', ' --chaos '))) AS latest "
-        "FROM cells c WHERE sweep = (SELECT sweep FROM cells WHERE id = ?1)) WHERE id < latest";
+        "FROM cells c WHERE sweep = (SELECT sweep FROM cells WHERE id = ?1)) WHERE id < latest "
+        "UNION SELECT cell FROM (SELECT cell, digest, first_value(digest) OVER "
+        "  (PARTITION BY service, algorithm ORDER BY cell DESC) AS latest "
+        "FROM modules JOIN cells c ON c.id = cell "
+        "WHERE sweep = (SELECT sweep FROM cells WHERE id = ?1)) WHERE digest <> latest";
     sqlite3_stmt *list = store_statement(s, sql);
     int code;
     sqlite3_bind_int64(list, 1, cell);

@@ -93,6 +93,22 @@ static bool load(worker *w, uint32_t cell, uint64_t seed, GError **error)
     return w->scenario != NULL && fits_key(w, error);
 }
 
+/* A failed run has no verdicts in the database. But an earlier violation can be the cause of the
+ * failure, so the reason names it. */
+static void fail_run(worker *w, uint32_t cell, failure_kind kind, const run_result *r)
+{
+    GString *reason = g_string_new(NULL);
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (v->finding.verdict == VERDICT_VIOLATED && !v->as_expected) {
+            g_string_append_printf(reason, "%s is violated; ", v->property->name);
+        }
+    }
+    g_string_append_printf(reason, "%s%s", reason->len > 0 ? "then: " : "", r->explanation);
+    fail(w, cell, r->seed, kind, reason->str);
+    g_string_free(reason, TRUE);
+}
+
 static void run_seed(worker *w, uint32_t cell, uint64_t seed)
 {
     GError *error = NULL;
@@ -105,10 +121,10 @@ static void run_seed(worker *w, uint32_t cell, uint64_t seed)
         fail(w, cell, seed, FAILURE_SCENARIO, error->message);
         g_error_free(error);
     } else if (r->status == RUN_CALLBACK) {
-        fail(w, cell, seed, FAILURE_SCENARIO, r->explanation);
+        fail_run(w, cell, FAILURE_SCENARIO, r);
     } else if (r->status == RUN_CRASH) {
         bool has_left = world_failure(r->world)->error == MODULE_LEAVE;
-        fail(w, cell, seed, has_left ? FAILURE_STOPPED : FAILURE_CRASHED, r->explanation);
+        fail_run(w, cell, has_left ? FAILURE_STOPPED : FAILURE_CRASHED, r);
     } else {
         guint begin = frame_begin(w->out, FRAME_RESULT);
         frame_put_number(w->out, cell);

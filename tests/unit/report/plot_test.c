@@ -87,6 +87,7 @@ static analysis_cell *cell(const char *algorithm, const char *think)
 {
     analysis_cell *c = g_new0(analysis_cell, 1);
     c->parameters = g_ptr_array_new();
+    c->defaults = g_ptr_array_new();
     c->algorithm = (char *)(uintptr_t)algorithm;
     const char *const all[] = {"algorithm", algorithm, "think", think};
     for (size_t i = 0; i < G_N_ELEMENTS(all); i++) {
@@ -116,6 +117,7 @@ static void free_analysis(analysis *a)
 {
     for (guint i = 0; i < a->cells->len; i++) {
         g_ptr_array_free(((analysis_cell *)a->cells->pdata[i])->parameters, TRUE);
+        g_ptr_array_free(((analysis_cell *)a->cells->pdata[i])->defaults, TRUE);
         g_free(a->cells->pdata[i]);
     }
     g_ptr_array_free(a->cells, TRUE);
