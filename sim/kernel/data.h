@@ -300,6 +300,7 @@ typedef struct quality_history {
     quality_rule *rules;
     quality_change *changes;
     uint32_t rule_count, change_count;
+    uint32_t removed; /* the memory of `changes` begins so many entries before it */
 } quality_history;
 
 /* What a link remembers about a pair (from, to), if one of its features needs it. */

@@ -77,11 +77,16 @@ void rules_init(world *w)
     update_index(w);
 }
 
+static quality_change *memory_of_changes(const quality_history *h)
+{
+    return h->removed > 0 ? h->changes - h->removed : h->changes;
+}
+
 void rules_free(world *w)
 {
     free(w->qualities);
     free(w->quality_history.rules);
-    free(w->quality_history.changes);
+    free(memory_of_changes(&w->quality_history));
     map_clear(&w->quality_index);
 }
 
@@ -174,9 +179,15 @@ static void apply(world *w, const quality_change *c)
 
 void history_resize(quality_history *h, uint32_t rule_count, uint32_t change_count)
 {
+    quality_change *memory = memory_of_changes(h);
+    if (h->removed > h->change_count) {
+        memmove(memory, h->changes, h->change_count * sizeof *memory);
+        h->removed = 0;
+    }
     h->rules = realloc(h->rules, (rule_count + (size_t)1) * sizeof *h->rules);
-    h->changes = realloc(h->changes, (change_count + (size_t)1) * sizeof *h->changes);
-    NEED_MEMORY(h->rules != NULL && h->changes != NULL);
+    memory = realloc(memory, ((size_t)h->removed + change_count + 1) * sizeof *memory);
+    NEED_MEMORY(h->rules != NULL && memory != NULL);
+    h->changes = memory + h->removed;
     h->rule_count = rule_count;
     h->change_count = change_count;
 }
@@ -318,24 +329,33 @@ static void apply_history(world *w)
     free(needed);
 }
 
+/* The oldest changes usually end first, so this moves the earlier ones. */
 static void remove_changes(quality_history *h, uint32_t first, uint32_t count)
 {
+    memmove(&h->changes[count], h->changes, first * sizeof *h->changes);
+    h->changes += count;
+    h->removed += count;
     h->change_count -= count;
-    memmove(&h->changes[first], &h->changes[first + count],
-            (h->change_count - first) * sizeof *h->changes);
 }
 
-void world_end_quality(world *w, uint32_t id)
+/* Does a later change with an end set all its keys again, for the same links? */
+static bool is_hidden(const quality_history *h, uint32_t index)
+{
+    const quality_change *c = &h->changes[index];
+    bool is = false;
+    for (uint32_t i = index + 1; i < h->change_count && !is; i++) {
+        const quality_change *later = &h->changes[i];
+        is = later->id != 0 && later->from == c->from && later->to == c->to &&
+             !(c->mask & ~later->mask);
+    }
+    return is;
+}
+
+/* Computes the rules anew from the history. */
+static void rebuild_rules(world *w)
 {
     quality_history *h = &w->quality_history;
-    uint32_t ended = 0, permanent = 0;
-    while (ended < h->change_count && h->changes[ended].id != id) {
-        ended++;
-    }
-    ALWAYS(id != 0 && ended < h->change_count);
-    const quality_change c = h->changes[ended];
-    bad_links bad = find_bad_links(w, &c, true);
-    remove_changes(h, ended, 1);
+    uint32_t permanent = 0;
     rules_reserve(w, h->rule_count);
     w->quality_count = h->rule_count;
     memcpy(w->qualities, h->rules, h->rule_count * sizeof *h->rules);
@@ -349,6 +369,23 @@ void world_end_quality(world *w, uint32_t id)
         apply_history(w);
     } else {
         h->rule_count = 0;
+    }
+}
+
+void world_end_quality(world *w, uint32_t id)
+{
+    quality_history *h = &w->quality_history;
+    uint32_t ended = 0;
+    while (ended < h->change_count && h->changes[ended].id != id) {
+        ended++;
+    }
+    ALWAYS(id != 0 && ended < h->change_count);
+    const quality_change c = h->changes[ended];
+    const bool has_effect = !is_hidden(h, ended);
+    bad_links bad = find_bad_links(w, &c, true);
+    remove_changes(h, ended, 1);
+    if (has_effect) {
+        rebuild_rules(w);
     }
     leave_bursts(&bad);
     if (c.mask & LINK_BIT(LINK_FIFO)) {

@@ -218,7 +218,9 @@ static void members_take(lua_State *L, int index, uint32_t group, action_handle 
         int64_t max = script_of(L)->out->world.nodes;
         max = max > 0 ? max - 1 : (1 << 30) - 1;
         if (later) {
-            chosen[h->plan.action.chosen_count++] = (member_plan){later->plan, (uint16_t)group};
+            member_plan *member = &chosen[h->plan.action.chosen_count++];
+            memcpy(&member->who, &later->plan, sizeof member->who); /* with its zero padding */
+            member->group = (uint16_t)group;
         } else {
             uint32_t node = (uint32_t)take_integer(L, -1, &p, 0, max);
             h->members[h->plan.member_count][0] = node;
@@ -257,12 +259,13 @@ static int make_partition(lua_State *L)
     for (int i = 1; i <= groups; i++) {
         chosen_count += count_chosen(L, i);
     }
-    member_plan *chosen = chosen_count ? script_allocate(L, chosen_count * sizeof *chosen) : NULL;
+    member_plan *chosen = lua_newuserdatauv(L, chosen_count * sizeof *chosen, 0);
+    memset(chosen, 0, chosen_count * sizeof *chosen);
     for (int i = 1; i <= groups; i++) {
         members_take(L, i, (uint32_t)i - 1, h, chosen);
     }
     h->plan.members = h->members;
-    h->plan.chosen = chosen;
+    h->plan.chosen = script_share(L);
     h->plan.action.others = (uint16_t)groups;
     if (groups < given) {
         reader r = reader_of_argument(L, given, "partition", lasting, false);

@@ -198,8 +198,7 @@ static void resolve_target(lua_State *L, const action_plan *plan, const target_p
     }
 }
 
-/* Returns the group of each node. Equal partitions share memory, so that functions can use
- * partition() any number of times. */
+/* Returns the group of each node. */
 static const uint16_t *resolve_groups(lua_State *L, const action_plan *plan)
 {
     script *s = script_of(L);
@@ -218,23 +217,14 @@ static const uint16_t *resolve_groups(lua_State *L, const action_plan *plan)
     for (uint32_t i = 0; i < nodes; i++) {
         groups[i] = groups[i] == UINT16_MAX ? plan->action.others : groups[i];
     }
-    for (guint i = 0; i < s->partitions->len; i++) {
-        if (memcmp(s->partitions->pdata[i], groups, size) == 0) {
-            lua_pop(L, 1);
-            return s->partitions->pdata[i];
-        }
-    }
-    uint16_t *kept = script_allocate(L, size);
-    memcpy(kept, groups, size);
-    g_ptr_array_add(s->partitions, kept);
-    lua_pop(L, 1);
-    return kept;
+    return script_share(L);
 }
 
 static void resolve_partition(lua_State *L, const action_plan *plan, event_scope scope, action *out)
 {
     uint32_t count = out->chosen_count;
-    partition_member *chosen = count > 0 ? script_allocate(L, count * sizeof *chosen) : NULL;
+    partition_member *chosen = lua_newuserdatauv(L, count * sizeof *chosen, 0);
+    memset(chosen, 0, count * sizeof *chosen);
     for (uint32_t i = 0; i < count; i++) {
         if (plan->chosen[i].who.target.kind == TARGET_ANY) {
             fail_at(L, plan->line,
@@ -244,7 +234,7 @@ static void resolve_partition(lua_State *L, const action_plan *plan, event_scope
         resolve_target(L, plan, &plan->chosen[i].who, scope, &chosen[i].who);
         chosen[i].group = plan->chosen[i].group;
     }
-    out->chosen = chosen;
+    out->chosen = script_share(L);
     out->groups = plan->member_count + count > 0 ? resolve_groups(L, plan) : NULL;
 }
 

@@ -85,6 +85,23 @@ void *script_allocate(lua_State *L, size_t size)
     return block;
 }
 
+typedef struct shared_block {
+    uint64_t size;
+    const void *bytes;
+} shared_block;
+
+const void *script_share(lua_State *L)
+{
+    const void *bytes = lua_touserdata(L, -1);
+    const size_t size = lua_rawlen(L, -1);
+    shared_block *known = map_at(&script_of(L)->shared, digest_of(bytes, size).low >> 1);
+    if (known->bytes == NULL || known->size != size || memcmp(known->bytes, bytes, size) != 0) {
+        *known = (shared_block){size, memcpy(script_allocate(L, size), bytes, size)};
+    }
+    lua_pop(L, 1);
+    return known->bytes;
+}
+
 char *script_keep(lua_State *L, const char *text)
 {
     enum { TEXTS_MAX = 4 << 20 }; /* the head of a page contains them, whatever --trace-limit is */
@@ -291,7 +308,7 @@ static script *script_new(scenario *out)
     s->pool = g_ptr_array_new_with_free_func(g_free);
     s->names = g_ptr_array_new_with_free_func(g_free);
     s->sets = g_ptr_array_new_with_free_func(free_set);
-    s->partitions = g_ptr_array_new();
+    map_init(&s->shared, sizeof(shared_block));
     s->settings = g_array_new(FALSE, FALSE, sizeof(scenario_setting));
     s->record_callbacks = g_array_new(FALSE, FALSE, sizeof(record_callback));
     s->functions = g_array_new(FALSE, FALSE, sizeof(planned_call));
@@ -315,7 +332,7 @@ static void script_free(script *s)
     g_free(s->folder);
     g_ptr_array_free(s->names, TRUE);
     g_ptr_array_free(s->sets, TRUE);
-    g_ptr_array_free(s->partitions, TRUE);
+    map_clear(&s->shared);
     g_array_free(s->settings, TRUE);
     g_array_free(s->record_callbacks, TRUE);
     g_array_free(s->functions, TRUE);

@@ -9,6 +9,7 @@
 #ifndef DASIM_SCRIPT_SCRIPT_H
 #define DASIM_SCRIPT_SCRIPT_H
 
+#include "base/map.h"
 #include "sandbox/sandbox.h"
 #include "script/scenario.h"
 #include "script/source.h"
@@ -38,6 +39,9 @@ bool time_compare_stored(lua_State *L, time_relation relation, const time_field 
 /* Allocates zeroed bytes that live as long as the scenario. Raises an error if the scenario needs
  * more than 512 MiB in total. */
 void *script_allocate(lua_State *L, size_t size);
+/* The same for a copy of the userdata on top of the stack, which it pops. Equal bytes share one
+ * copy, so that the functions of a scenario can make the same action any number of times. */
+const void *script_share(lua_State *L);
 /* A copy of the text that lives as long as the scenario. */
 char *script_keep(lua_State *L, const char *text);
 /* Does the same with a block from g_malloc(), which must be counted, too. */
@@ -251,7 +255,7 @@ struct script {
     bool unreadable;          /* the current error is about a file that cannot be read */
     int open_data_line;       /* of a data_open() without its data_close(); 0: there is none */
     bool loaded;              /* the file has run; now only its functions run */
-    GPtrArray *partitions;    /* uint16_t[nodes], all different, in the pool */
+    map shared;               /* of script_share(): digest -> shared_block */
     GArray *record_callbacks; /* record_callback */
     bool on_steers_processes; /* one of them can reach act(), or data that a process depends on */
     GArray *functions;        /* planned_call */
@@ -449,8 +453,8 @@ void matrix_take(lua_State *L, int index, const location *p, scenario *out);
 
 /* Reads a list of different nodes; nodes_take() also sorts it. They do not check whether the nodes
  * exist. */
-uint32_t *nodes_take_in_order(lua_State *L, int index, const location *p, uint32_t *count);
-uint32_t *nodes_take(lua_State *L, int index, const location *p, uint32_t *count);
+const uint32_t *nodes_take_in_order(lua_State *L, int index, const location *p, uint32_t *count);
+const uint32_t *nodes_take(lua_State *L, int index, const location *p, uint32_t *count);
 /* "leader" if a node can be named by leader(); NULL: there is no such function. */
 const char *target_role(const char *name);
 void target_take(lua_State *L, int index, const location *p, target_plan *plan);

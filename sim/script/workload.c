@@ -16,18 +16,19 @@ static int ascending(const void *a, const void *b)
 }
 
 /* Reads a list of different nodes, and returns it sorted. It lives as long as the scenario. */
-uint32_t *nodes_take_in_order(lua_State *L, int index, const location *p, uint32_t *count)
+static const uint32_t *take_nodes(lua_State *L, int index, const location *p, bool sorts,
+                                  uint32_t *count)
 {
     reader r = reader_of_value(L, index, p, NULL, true);
-    size_t length = lua_rawlen(L, index);
-    uint32_t *nodes = script_allocate(L, (length + 1) * sizeof *nodes);
+    const size_t length = lua_rawlen(L, index), size = length * sizeof(uint32_t);
+    uint32_t *nodes = memset(lua_newuserdatauv(L, size, 0), 0, size);
     location entry;
+    sandbox_charge(L, length);
     for (size_t i = 0; i < length && reader_entry(&r, i + 1, &entry); i++) {
         nodes[i] = (uint32_t)take_integer(L, -1, &entry, 0, (1 << 30) - 1);
         lua_pop(L, 1);
     }
-    uint32_t *sorted = script_allocate(L, (length + 1) * sizeof *sorted);
-    memcpy(sorted, nodes, length * sizeof *sorted);
+    uint32_t *sorted = memcpy(lua_newuserdatauv(L, size, 0), nodes, size);
     qsort(sorted, length, sizeof *sorted, ascending);
     for (size_t i = 1; i < length; i++) {
         if (sorted[i] == sorted[i - 1]) {
@@ -35,14 +36,18 @@ uint32_t *nodes_take_in_order(lua_State *L, int index, const location *p, uint32
         }
     }
     *count = (uint32_t)length;
-    return nodes;
+    lua_remove(L, sorts ? -2 : -1);
+    return script_share(L);
 }
 
-uint32_t *nodes_take(lua_State *L, int index, const location *p, uint32_t *count)
+const uint32_t *nodes_take_in_order(lua_State *L, int index, const location *p, uint32_t *count)
 {
-    uint32_t *nodes = nodes_take_in_order(L, index, p, count);
-    qsort(nodes, *count, sizeof *nodes, ascending);
-    return nodes;
+    return take_nodes(L, index, p, false, count);
+}
+
+const uint32_t *nodes_take(lua_State *L, int index, const location *p, uint32_t *count)
+{
+    return take_nodes(L, index, p, true, count);
 }
 
 /* -------------------------------------------------------------------- for all kinds of clients */

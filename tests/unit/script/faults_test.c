@@ -353,3 +353,13 @@ Test (faults, impossible_faults_are_errors) {
         refuses_parts(parts, message);
     }
 }
+
+/* Otherwise a function that calls act() again and again would fill the memory. */
+Test (faults, equal_lists_of_nodes_share_their_memory) {
+    scenario *s = with_faults("at(0, partition { 0, random_node { 1, 2 } }, partition { 0, "
+                              "random_node { 2, 1 } }, partition { 0, random_node { 1, 3 } })");
+    cr_expect_eq(fault_of(s, 0)->action.groups, fault_of(s, 1)->action.groups);
+    cr_expect_eq(fault_of(s, 0)->action.chosen, fault_of(s, 1)->action.chosen);
+    cr_expect_eq(fault_of(s, 2)->action.chosen->who.among[1], 3);
+    scenario_free(s);
+}
