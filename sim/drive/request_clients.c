@@ -21,7 +21,8 @@ typedef struct client {
     uint32_t phase, op;
     bool is_last;     /* it waits for the last read, or for its answer */
     bool is_repeated; /* the request is a last read that has timed out */
-    unsigned char unused[6];
+    bool is_outdated; /* it is a last read that began before the answer to another request */
+    unsigned char unused[5];
 } client;
 
 /* The state of the driver contains no pointers. */
@@ -30,6 +31,7 @@ typedef struct clients_state {
     uint64_t last_record;  /* last reads wait for the messages up to it; 0: all are delivered */
     int64_t ended_at;      /* the time of this record */
     int64_t reads_at;      /* last reads are postponed until then */
+    int64_t restarted_at;  /* the time of the last restart_last_reads(); 0: none */
     int64_t deadline;      /* see request_clients_set_deadline(); 0: none */
     int64_t keys;          /* TXN: the lists to which clients have appended have lower keys */
     int64_t last_read_at;  /* see request_clients_last_read_at() */
@@ -296,10 +298,31 @@ static void prepare_last_read(request_clients *self, world *w, uint32_t node)
     c->turns++;
     c->phase = PHASE_THINKING;
     c->is_last = true;
+    c->is_outdated = false;
     request_rewind(&c->memory);
     s->last_record = world_records(w);
     s->ended_at = world_now(w);
     load_wake(&self->load, w, node, time_to_last_read(self), c->turns);
+}
+
+/* A request that was pending at the end of the work has its answer, so `final_read` counts again
+ * for all clients. They could not wait for this answer, which might never have come: those that
+ * have begun their last read make another one. */
+static void restart_last_reads(request_clients *self, world *w)
+{
+    clients_state *s = state_of(self, w);
+    s->reads_at = MAX(s->reads_at, duration_after(world_now(w), time_to_last_read(self)));
+    const bool has_begun = s->last_read_at > s->restarted_at;
+    s->restarted_at = world_now(w);
+    for (uint32_t node = 0; has_begun && node < world_nodes(w); node++) {
+        client *c = &s->clients[node];
+        if (c->is_last && c->phase == PHASE_WAITING) {
+            c->is_outdated = true;
+        } else if (c->is_last) {
+            s->counts.busy += c->phase == PHASE_RESTING;
+            prepare_last_read(self, w, node);
+        }
+    }
 }
 
 static void send(request_clients *self, world *w, uint32_t node)
@@ -371,7 +394,9 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     c->done++;
     s->failed_reads += c->is_last && !g_str_has_suffix(a->indications[op - DASIM_OWN].name, "_OK");
     s->counts.unfinished -= !had_finished && has_finished(self, c);
-    if (c->is_last && c->memory.has_lists_left) {
+    if (c->is_last && c->is_outdated) {
+        prepare_last_read(self, w, node);
+    } else if (c->is_last && c->memory.has_lists_left) {
         c->phase = PHASE_THINKING;
         load_wake(&self->load, w, node, 0, ++c->turns);
     } else if (c->is_last && c->memory.has_news) { /* there can be more messages */
@@ -379,6 +404,7 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     } else if (c->is_last) {
         rest(self, w, node);
     } else if (s->counts.draining) {
+        restart_last_reads(self, w);
         prepare_last_read(self, w, node);
     } else if (has_finished(self, c)) {
         c->phase = PHASE_RESTING;

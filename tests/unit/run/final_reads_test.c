@@ -362,3 +362,35 @@ Test (final_reads, that_are_aborted_get_a_remark) {
     cr_expect(o.result->remarks && strstr(o.result->remarks, "missing_reads"));
     outcome_clear(&o);
 }
+
+/* Node 0 acknowledges its change after the `duration`, and sends it 20 ms later, if at all. */
+Test (final_reads, follow_an_answer_that_comes_after_the_duration) {
+    static const int answers_ms[] = {1090, 1102,
+                                     1500}; /* before, during and after the first read */
+    for (size_t i = 0; i < 2 * G_N_ELEMENTS(answers_ms); i++) {
+        const bool sends = i % 2 == 0;
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', promises = { 'every_value_read' },\n"
+            "  requests = { INSERT = { value = 0 }, READ = {} }, messages = { M = { value = 0 } "
+            "},\n"
+            "  indications = { INSERT_OK = {}, READ_OK = { value = list(2, 0) } },\n"
+            "  answers = { INSERT = 'INSERT_OK', READ = 'READ_OK' },\n"
+            "  state = { own = 0, all = list(2, 0) },\n"
+            "  on_request = { READ = function(me) me:arm('read', '5ms') end,\n"
+            "    INSERT = function(me, m) me.own = m.value\n"
+            "      me:arm('work', (me.id == 0 and %d or 1) * ms) end },\n"
+            "  on_timer = { read = function(me) me:indicate('READ_OK', { value = me.all }) end,\n"
+            "    work = function(me) me.all:add(me.own) me:indicate('INSERT_OK')\n"
+            "      if %s then me:arm('send', '20ms') end end,\n"
+            "    send = function(me) me:broadcast('M', { value = me.own }) end },\n"
+            "  on_message = { M = function(me, m) me.all:add(m.value) end } }\n"
+            "return scenario { nodes = 2, run = a {}, duration = '1s',\n"
+            "  workload = request_clients { requests = 1, final_read = '100ms' } }",
+            answers_ms[i / 2], sends ? "true" : "me.id == 1");
+        outcome o = perform(text, 1, NULL);
+        const finding *f = &verdict_of(&o, "every_value_read")->finding;
+        cr_expect_eq(f->verdict, sends ? VERDICT_HOLDS : VERDICT_VIOLATED, "%zu: %s", i, f->reason);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
