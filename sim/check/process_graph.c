@@ -7,8 +7,8 @@ enum { TEXT_MAX = 128 };
 /* The state of the processes of a blocker_set. */
 typedef struct set_summary {
     uint64_t pass;
-    bool some_continue, some_ended;
-    bool some_wait;         /* among the owners of a file: all that have one of its locks */
+    bool some_continue, some_intervene, some_ended;
+    bool some_wait;         /* among the owners of a file: see has_stuck_lock() */
     bool some_would_post;   /* and continue; only with `only_posters` */
     moment_of_run hopeless; /* the latest */
     uint64_t opener_pass;   /* in which the next field was computed */
@@ -588,21 +588,35 @@ static set_summary *summary_at(const process_graph *g, const blocker_set *set)
     return &g_array_index(g->summaries, set_summary, set->id);
 }
 
-/* Has the file a lock whose owners all wait? */
+/* Can the process unlock or shut down a descriptor that it shares with one that waits? Not if it
+ * only repeats its steps, and nothing new happens. For the doubts about servers, it does not count:
+ * otherwise any child that goes on would hide their deadlock. */
+static bool can_intervene(const process_graph *g, const process *p)
+{
+    const bool has_news = is_before_death(&p->body)
+                              ? g->loops_can_end
+                              : p->body.future & (FUTURE_FAULT | FUTURE_EVENT);
+    const bool can_change = !p->body.cycles || g->opening > 0 || has_news;
+    return p->continues && can_change && !g->only_posters && !g->keeps_trying;
+}
+
+/* Has the file a lock of which one owner waits, and no other one can intervene? */
 static bool has_stuck_lock(const process_graph *g, const blocker_set *owners)
 {
     const lock_share *shares = (const lock_share *)(const void *)owners->shares->data;
-    bool all_wait = false;
-    for (guint i = 0; i < owners->shares->len; i++) {
-        const bool begins = i == 0 || shares[i].lock != shares[i - 1].lock;
-        if (begins && all_wait) {
-            break;
+    bool has = false;
+    for (guint i = 0; i < owners->shares->len && !has;) {
+        bool waits = false, has_help = false;
+        for (uint64_t lock = shares[i].lock; i < owners->shares->len && shares[i].lock == lock;
+             i++) {
+            const process *owner =
+                find(g->processes, &g->by_index, key_of(owners->node, shares[i].index));
+            waits |= owner && !owner->continues;
+            has_help |= owner && can_intervene(g, owner);
         }
-        const process *owner =
-            find(g->processes, &g->by_index, key_of(owners->node, shares[i].index));
-        all_wait = (begins || all_wait) && owner && !owner->continues;
+        has = waits && !has_help;
     }
-    return all_wait;
+    return has;
 }
 
 /* `call`: one of `p`. Each pass looks at a large set only once. If a process changes later in the
@@ -626,13 +640,14 @@ static set_summary summarise(const process_graph *g, const process *p, const blo
         s->some_ended |= member == NULL;
         if (member) {
             s->some_continue |= member->continues;
+            s->some_intervene |= can_intervene(g, member);
             s->some_wait |= !member->continues;
             s->some_would_post |= member->continues && g->only_posters && call->semaphore != 0 &&
                                   would_post(g, member, p);
             take_later(&s->hopeless, member->hopeless);
         }
     }
-    if (set->shares && !g->only_posters) {
+    if (set->shares) {
         s->some_wait = has_stuck_lock(g, set);
     }
     return *s;
@@ -804,7 +819,7 @@ static bool blockers_continue(const process_graph *g, const process *p)
     if (known_blockers(p)) {
         const set_summary s = summarise(g, p, &p->blocked);
         bool some = s.some_continue || (s.some_ended && ended_helps) ||
-                    (!g->only_posters && summarise_sharers(g, p).some_continue);
+                    summarise_sharers(g, p).some_intervene;
         bool all = !p->blocked.is_abandoned && !s.some_wait && (!s.some_ended || ended_helps);
         /* Without an owner, the module forgot to wake it. */
         return some && (all || p->blocked.scope != BLOCKED_BY_OWNERS);

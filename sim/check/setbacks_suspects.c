@@ -25,8 +25,7 @@ static closeness closeness_of_loss(const setbacks *s, const endless_wait *wait, 
     }
     bool hits_node =
         r->number > wait->since.record && (r->node == wait->node || r->peer == wait->node);
-    bool hides_leader = wait->is_election && r->node == wait->leader && r->reason != REASON_DOWN;
-    return hits_node || hides_leader || r->number > wait->served ? FAULT_NEAR : FAULT_REMOTE;
+    return hits_node || r->number > wait->served ? FAULT_NEAR : FAULT_REMOTE;
 }
 
 /* Such a fault has not begun the disagreement. Messages that it has lost have their own rank. */

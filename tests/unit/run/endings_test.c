@@ -71,6 +71,9 @@
 #define LOCKS_AND_FORKS                                                                            \
     "local f = " OPENS_FILE " p:flock(f, 'exclusive') p:fork(function(p) p:flock(" OPENS_FILE      \
     ", 'exclusive') end) "
+#define BESIDE_SLEEPER                                                                             \
+    "p:flock(" OPENS_FILE ", 'exclusive') p:fork(function(p) p:serve() while true " PAUSES         \
+    " end) local g = " OPENS_FILE " "
 #define CHILD_READS "p:fork(function(c) c:read(a) end) p:close(b) p:sleep('2s') "
 
 /* Process a is in line 2 and b in line 3. */
@@ -88,6 +91,13 @@ static const struct ending {
      A("p:flock(" OPENS_FILE ", 'shared') p:fork(function(p) p:flock(" OPENS_FILE
        ", 'shared') p:flock(" OPENS_FILE ", 'exclusive') end) p:sleep('2s') p:wait()"),
      VERDICT_VIOLATED, "a.1"},
+    {"a child that only sleeps releases no lock", MEMORY ", duration = '1s'",
+     A("p:serve() " BESIDE_SLEEPER "p:flock(g, 'exclusive')"), VERDICT_VIOLATED, "a (line 2)"},
+    {"... nor for a server that tries again", MEMORY ", duration = '1s'",
+     A("p:serve() " BESIDE_SLEEPER "while not p:flock(g, 'exclusive', { timeout = '9ms' }) do end"),
+     VERDICT_INCONCLUSIVE, "a (line 2)"},
+    {"... nor before a crash", MEMORY ", duration = '5s', faults = { at('4s', crash(0)) }",
+     A(BESIDE_SLEEPER "p:flock(g, 'exclusive')"), VERDICT_INCONCLUSIVE, "a (line 2)"},
     {"a parent can shut down the socket at which its child waits",
      "nodes = 1, run = channel.socket {}, duration = '1s'",
      A("local a, b = p:socketpair('stream') " CHILD_READS "p:shutdown(a, 'read')"),
