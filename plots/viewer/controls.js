@@ -18,7 +18,8 @@ const UNIT_OF_KEY = new Map([
     ...['bandwidth', 'uplink', 'downlink'].map((key) => [key, 'kbit/s']),
 ]);
 /* The same by the function around a key, and by the position of an argument. Elsewhere, `from` is a node. */
-const UNIT_IN_CALL = new Map([['at 0', 'ms'], ['every 0', 'ms'], ['every from', 'ms'], ['chaos from', 'ms'], ['delay 2', 'ms'], ['duplicate 2', 'ms'],
+const UNIT_IN_CALL = new Map([['at 0', 'ms'], ['every 0', 'ms'], ['every from', 'ms'], ['chaos from', 'ms'], ['when after', 'ms'],
+    ['delay 2', 'ms'], ['duplicate 2', 'ms'],
     ['slow 1', 'ms'], ['step_clock 1', 'ms'], ['set_drift 1', '%'], ['sleep 0', 'ms'], ['reorder by', 'ms'], ['wander by', '%']]);
 const UNIT_OF_PARAMETER = { duration: 'ms', ratio: '%', bytes: 'B' };
 

@@ -218,7 +218,7 @@ function verdictsInWords(run) {
         const partial = missed.filter(happenedInPart).length;
         const words = partial === 0 ? 'did not happen' : partial === missed.length ? 'happened only in part' : 'did not happen, or only in part';
         parts.push(h('span.open', { title: missed.map(missedInWords).join('\n') },
-            `! ${missed.length === 1 ? `the fault in line ${missed[0].line}` : countOf(missed.length + run.about.missedFaultsLeftOut, 'fault')} ${words}`));
+            `! ${missed.length === 1 ? `a fault in line ${missed[0].line}` : countOf(missed.length + run.about.missedFaultsLeftOut, 'fault')} ${words}`));
     }
     if (run.about.remarks.length > 0) {
         parts.push(remarksLink(run));

@@ -273,7 +273,7 @@ const cutInWords = ({ about }) => `shown only until ${formatDuration(about.ended
 
 /* A verdict says nothing about such a fault. */
 const happenedInPart = ({ text }) => text.startsWith('did not happen '); /* "each time", "completely" */
-const missedInWords = ({ line, text }) => `The fault in line ${line} ${text}.`;
+const missedInWords = ({ line, text }) => `A fault in line ${line} ${text}.`;
 
 /* A case of `reach` that was not seen is no mistake. */
 function caseLine(run, c) {

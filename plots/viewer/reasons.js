@@ -540,12 +540,14 @@ function withLossFirst(run, scene, reasons) {
     return loss ? [loss, { ...reasons[0], isAlternative: true }, ...reasons.slice(1).filter((reason) => reason !== loss)] : reasons;
 }
 
-/* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message, unless the property
- * names it, or it was lost after the recovery. Correct algorithms survive slow messages, so the recovery comes
+/* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message or a pause, unless the property
+ * names it, the message was lost after the recovery, or a timeout has expired during the pause of a holder.
+ * Correct algorithms survive slow messages, so the recovery comes
  * before one that had arrived before the crash. The second of the two gets `isAlternative`. */
 function withRecovery(run, scene, reasons) {
     const [best] = reasons, recovery = reasons.find(({ kind, fault }) => kind === 'crash' && !fault.isLate && !fault.lasts && fault.to <= scene.index);
-    if (!recovery || best.m === undefined || best.weight >= WEIGHTS.named || (best.kind === 'dropped' && best.index > recovery.fault.to)) {
+    const isDoubtful = ({ kind, m }) => m !== undefined || (kind === 'pause' && !isHolderTimedOut(run, scene, best));
+    if (!recovery || !isDoubtful(best) || best.weight >= WEIGHTS.named || (best.kind === 'dropped' && best.index > recovery.fault.to)) {
         return reasons;
     }
     const end = isSlowMessage(best) ? run.messageEnd[best.m] : -1;

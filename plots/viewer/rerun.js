@@ -147,7 +147,8 @@ function writeSetting({ text, tokens }, value) {
         return null;
     }
     if (tokens.length === 1 && tokens[0].kind !== 'name') {
-        const literal = tokens[0].kind === 'string' ? `"${value}"` : value;
+        const unit = value === '0' ? quantityOf(tokens)?.unit ?? '' : ''; /* its slider needs one */
+        const literal = tokens[0].kind === 'string' ? `"${value}${unit}"` : value;
         return readTokens(literal).length === 1 ? literal : null;
     }
     const own = quantityOf(tokens), set = quantityOf([{ kind: 'string', text: `"${value}"` }]);
@@ -204,6 +205,7 @@ async function startEditor() {
     startVersions(versionOf(about));
     rerun.known = [{ version: versions.now, run, reply: null }];
     byId('edit').hidden = false;
+    byId('text').readOnly = true; /* an edit before the simulator is ready would not run */
     renderFiles();
     listenToEditor();
     showText();

@@ -35,15 +35,15 @@ async function missedFaultIsNamed(browser, name) {
     dasim(['export', writePage(file, `${file}.dtrace`), '-o', `${file}.html`]);
     const page = await open(browser, `${file}.html`);
     const head = await page.text('#verdict'), details = await page.evaluate(`document.querySelector('#run .missed').textContent`);
-    claim(head.includes('the fault in line 1 did not happen'), `${name}: the head names a fault that did not happen`, head);
-    claim(/^The fault in line 1 did not happen: .*10\.0 s/.test(details), `${name}: ... and the tab of the run says why`, details);
+    claim(head.includes('a fault in line 1 did not happen'), `${name}: the head names a fault that did not happen`, head);
+    claim(/^A fault in line 1 did not happen: .*10\.0 s/.test(details), `${name}: ... and the tab of the run says why`, details);
     await page.close();
 
     const partial = writeScenario(`partial-fault-${browser.name}`,
         'duration = "1s", faults = { every("10ms", request(0, "ACQUIRE"), { times = 2 }), at("15ms", crash(0)) }');
     const other = await open(browser, writePage(partial, `${partial}.html`));
     const words = await other.text('#verdict');
-    claim(words.includes('the fault in line 1 happened only in part'), `${name}: ... but not of one that happened in part`, words);
+    claim(words.includes('a fault in line 1 happened only in part'), `${name}: ... but not of one that happened in part`, words);
     await other.close();
 }
 

@@ -183,8 +183,9 @@ function zeroGetsItsUnit() {
     equal(second('links = { loss = p }', 'local p = param("p", 0)'), ['"0.1%"'], 'also through a variable');
     const through = (keys) => second(keys, 'local p = param("p", 0)')[0];
     equal(['faults = { at(p, crash(1)) }', 'faults = { delay("M", each(), p) }', 'faults = { at(0, pause(1, { lasts = p })) }', 'links = { latency = uniform(0, p) }',
-        'faults = { every("1s", heal(), { from = p }) }', 'faults = { chaos { from = p } }', 'links = { reorder = { by = p } }'].map(through),
-    Array(7).fill('"800us"'), 'the times of faults and the arguments of distributions get a unit');
+        'faults = { every("1s", heal(), { from = p }) }', 'faults = { chaos { from = p } }', 'links = { reorder = { by = p } }',
+        'faults = { when("M", { after = p }, heal()) }'].map(through),
+    Array(8).fill('"800us"'), 'the times of faults and the arguments of distributions get a unit');
     equal(['links = { header = p }', 'links = { uplink = p }', 'faults = { at(0, set_drift(1, p)) }'].map(through), ['"1B"', '"800kbit/s"', '"0.1%"'], 'so do sizes, rates and drifts');
     equal(['faults = { at(0, crash(p)) }', 'faults = { drop("M", each(), { from = p }) }', 'links = { latency = pareto("1ms", p) }'].map(through), ['1', '1', '1'],
         'a node and a shape get none');

@@ -114,6 +114,11 @@ function recoveryExplainsItsViolation() {
         workload = lock_clients { think = exponential("20ms"), hold = "3ms", entries = 6 } }`, '--seed', '3', '--chaos', 'all');
     const text = viewer.explanationInWords(viewer.explain(run, run.violations.find(({ property }) => property === 'single_token')));
     claim(/Before that, node 0 crashed at 176 ms and recovered at 176 ms without its state\.$/.test(text), 'a recovery that is the violation is its only reason', text);
+    const paused = runOfText('paused', `return scenario { nodes = 4, run = mutex.suzuki_kasami {}, links = { latency = "2ms" },
+        workload = lock_clients { think = "10ms", hold = "30ms", entries = 2 },
+        faults = { at("45ms", crash(0, { lasts = "1ms" })), at("55ms", pause(1, { lasts = "30ms" })) } }`);
+    const words = viewer.explanationInWords(viewer.explain(paused, paused.violations.find(({ property }) => property === 'mutual_exclusion')));
+    claim(words.includes('node 0 crashed at 45.0 ms'), 'the pause of a holder does not hide a recovery', words);
 }
 
 /* The copy causes the first violation, and the recovery the second one. */
