@@ -519,6 +519,15 @@ static bool find_plan(first_run *run, trial *t, GPtrArray *pool, candidate *out)
     return false;
 }
 
+/* While clients wait for ever, thousands of random faults can follow: too many for a file. */
+static bool find_plan_until_violation(first_run *run, trial *t, GPtrArray *pool, candidate *out)
+{
+    t->decided_at = t->at;
+    const bool is_found = find_plan(run, t, pool, out);
+    t->decided_at = INT64_MAX;
+    return is_found;
+}
+
 static bool find_candidate(const shrink_options *o, trial *t, const char *text, first_run *run,
                            GPtrArray *pool, candidate *out, GError **error)
 {
@@ -533,6 +542,13 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
     if (find_plan(run, t, pool, out) || (trial_take_whole_run(t) && find_plan(run, t, pool, out))) {
         return true;
     }
+    candidate shorter = candidate_copy(out);
+    if (t->property && !t->is_safety && find_plan_until_violation(run, t, pool, &shorter)) {
+        candidate_clear(out);
+        *out = shorter;
+        return true;
+    }
+    candidate_clear(&shorter);
     explain_refusal(o, t, out, error);
     candidate_clear(out);
     return false;
