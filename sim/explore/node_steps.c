@@ -60,7 +60,9 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
         op < DASIM_OWN && size == sizeof(dasim_access)) {
         access_tags_answer(&s->client.tags, 0, op, arg);
     }
-    if (component == s->component && size >= sizeof *lock) {
+    /* A search does not follow what request() acquires and releases. */
+    if (component == s->component && size >= sizeof *lock &&
+        !client_acts_apart(node_steps_program(s))) {
         uint32_t held = s->client.held;
         client_hear_lock(&s->client, node_steps_program(s), op, lock->resource);
         client_note_stray_grant(&s->client, op, lock->resource, held);

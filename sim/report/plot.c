@@ -156,7 +156,7 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
 static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool has_intervals)
 {
     analysis_cell sum = {0};
-    uint64_t runs = 0, missing = 0, single = 0, censored = 0;
+    uint64_t runs = 0, missing = 0, single = 0, censored = 0, old = 0;
     GString *text = g_string_new(NULL), *violate = g_string_new(NULL);
     GPtrArray *violated = g_ptr_array_new();
     for (guint i = 0; i < f->cells->len; i++) {
@@ -184,7 +184,9 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
         sum.not_agreed += c->not_agreed;
         sum.not_recovered += c->not_recovered;
         runs += c->seeds->len + c->failed;
+        old += analysis_parameter(c, ANALYSIS_MODULES) ? c->seeds->len + c->failed : 0;
     }
+    append_share(text, old, runs, "used old modules");
     append_share(text, sum.stalled, runs,
                  "stalled: what never happened, such as a grant, is not in the values");
     append_share(text, sum.undecided, runs,

@@ -181,7 +181,10 @@ static bool choose_x(plot_frame *f, GError **error)
     }
     if (wanted && (f->x == NULL || !f->x->is_number)) {
         g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
-                    "--x is '%s', but must be a parameter with several numeric values", wanted);
+                    "--x is '%s', but must be a parameter with several numeric values%s", wanted,
+                    f->x && analysis_has_name(f->x->values, "")
+                        ? " in all cells; choose those that have it with --where"
+                        : "");
         return false;
     }
     return true;
@@ -210,7 +213,9 @@ char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_c
             g_string_append(name, value);
         }
     }
-    if (name->len == 0 && absent) {
+    if (name->len == 0 && g_strcmp0(absent, ANALYSIS_MODULES) == 0) {
+        g_string_append(name, analysis_value(c, absent));
+    } else if (name->len == 0 && absent) {
         g_string_append_printf(name, "without %s", absent);
     }
     return g_string_free(name, FALSE);
