@@ -516,10 +516,8 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
         fault_note_end(p, f->newest_end);
     }
     state->done += world_records(w) != before; /* every change writes a record */
-    if (state->done > done) {
-        fault_had_effect(p, EFFECT_DONE);
-        p->changed_at = world_now(w);
-    }
+    fault_had_effect(p, state->done > done ? EFFECT_DONE : EFFECT_NONE);
+    p->changed_at = state->done > done ? world_now(w) : 0;
     if (state->done > done || a->kind == ACTION_REQUEST) {
         fault_note_time(f, w);
     }

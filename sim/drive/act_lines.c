@@ -56,7 +56,7 @@ void faults_act(faults *f, world *w, const action *a)
     action_line *line = &g_array_index(f->action_lines, action_line, index);
     fault_progress *all = &line->progress;
     all->count++;
-    all->changed_at = MAX(all->changed_at, now->changed_at);
+    all->changed_at = now->changed_at;
     all->requests += now->requests;
     all->has_missed_loss |= now->has_missed_loss;
     line->slowness_max = MAX(line->slowness_max, action_slowness(a));

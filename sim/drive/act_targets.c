@@ -73,8 +73,28 @@ static uint32_t node_with_role(const faults *f, world *w, const target *t)
     return NOBODY;
 }
 
-/* Returns true if the node can be a random target of the action. */
-static bool is_candidate(const world *w, const action *a, uint32_t node, uint32_t except)
+bool target_can_be(target t, uint32_t node)
+{
+    bool can = node == NOBODY || (t.kind == TARGET_NODE ? t.number == node : t.among == NULL);
+    for (uint32_t i = 0; t.among && i < t.number && !can; i++) {
+        can = t.among[i] == node;
+    }
+    return can;
+}
+
+/* Has the node a link to one of the listed nodes that is up? True if there is no list. */
+static bool has_listed_peer(const world *w, uint32_t node, const target *peers)
+{
+    bool has = peers->among == NULL;
+    for (uint32_t i = 0; !has && i < peers->number; i++) {
+        has = world_is_up(w, peers->among[i]) && fault_has_link(w, node, peers->among[i]);
+    }
+    return has;
+}
+
+/* Returns true if the node can be this random target of the action. */
+static bool is_candidate(const world *w, const action *a, const target *t, uint32_t node,
+                         uint32_t except)
 {
     if (a->kind == ACTION_RECOVER) {
         return !world_is_up(w, node);
@@ -88,7 +108,8 @@ static bool is_candidate(const world *w, const action *a, uint32_t node, uint32_
     if (action_is_on_links(a)) { /* `except` is the first end, if that is known */
         uint32_t named = a->whom.kind == TARGET_NODE ? a->whom.number : NOBODY;
         return world_is_up(w, node) && fault_has_link(w, except, node) &&
-               fault_has_link(w, node, named);
+               fault_has_link(w, node, named) &&
+               (t == &a->whom || has_listed_peer(w, node, &a->whom));
     }
     return world_is_up(w, node);
 }
@@ -98,7 +119,7 @@ static uint32_t random_node(world *w, const action *a, const target *t, uint32_t
 {
     uint32_t nodes = t->among ? t->number : world_nodes(w), count = 0;
     for (uint32_t i = 0; i < nodes; i++) {
-        count += is_candidate(w, a, t->among ? t->among[i] : i, except);
+        count += is_candidate(w, a, t, t->among ? t->among[i] : i, except);
     }
     if (count == 0) {
         return NOBODY;
@@ -106,7 +127,7 @@ static uint32_t random_node(world *w, const action *a, const target *t, uint32_t
     uint64_t left = world_choose(w, PURPOSE_TARGET, who, p->draws++, count);
     for (uint32_t i = 0; i < nodes; i++) {
         const uint32_t node = t->among ? t->among[i] : i;
-        if (is_candidate(w, a, node, except) && left-- == 0) {
+        if (is_candidate(w, a, t, node, except) && left-- == 0) {
             return node;
         }
     }

@@ -547,11 +547,17 @@ int64_t faults_last_planned(const faults *f)
     return last_of(f, UINT32_MAX, last_end(f));
 }
 
+static bool is_endless(const fault *t)
+{
+    return t->trigger == TRIGGER_WHEN ? t->event.times > REPETITIONS_MAX && fault_has_delay(t) &&
+                                            !action_only_repairs(&t->action)
+                                      : t->times > REPETITIONS_MAX && t->until == INT64_MAX;
+}
+
 int64_t faults_last_beside_endless(const faults *f)
 {
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
-        const fault *t = &f->config.faults[i];
-        if (t->trigger == TRIGGER_EVERY && t->times > REPETITIONS_MAX && t->until == INT64_MAX) {
+        if (is_endless(&f->config.faults[i])) {
             return faults_last_planned(f);
         }
     }
@@ -601,9 +607,8 @@ static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t rece
 
 static bool ends_process(const action *a, uint32_t node, const char *name)
 {
-    return a->kind == ACTION_KILL
-               ? strcmp(a->process, name) == 0
-               : a->kind == ACTION_CRASH && (a->who.kind != TARGET_NODE || a->who.number == node);
+    return a->kind == ACTION_KILL ? strcmp(a->process, name) == 0
+                                  : a->kind == ACTION_CRASH && target_can_be(a->who, node);
 }
 
 bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_t node,

@@ -55,13 +55,13 @@ typedef struct planned_end {
 
 /* The state of a fault or a message rule. */
 typedef struct fault_progress {
-    uint64_t count;         /* times that it happened; with a pattern: matching records */
-    int64_t matched_at;     /* see matcher_counts(); also after faults_stop() */
-    uint64_t draws;         /* n of its random draws of targets */
-    int64_t changed_at;     /* the last time at which it has changed something; 0: also never */
-    uint64_t lasts_draws;   /* n of its random draws of `lasts` */
-    int64_t last_drawn_end; /* the latest end that they have given; 0: none */
-    uint64_t delays;        /* of a fault with a delay: the actions that it has planned */
+    uint64_t count;              /* times that it happened; with a pattern: matching records */
+    int64_t matched_at;          /* see matcher_counts(); also after faults_stop() */
+    uint64_t draws;              /* n of its random draws of targets */
+    int64_t changed_at;          /* of its last occurrence; 0 if that has changed nothing */
+    uint64_t lasts_draws;        /* n of its random draws of `lasts` */
+    int64_t last_drawn_end;      /* the latest end that they have given; 0: none */
+    uint64_t delays;             /* of a fault with a delay: the actions that it has planned */
     int64_t first_due, last_due; /* the earliest and the latest of their times; 0: none */
     uint64_t alarms;             /* that have led to its action */
     uint64_t requests, made; /* of ACTION_REQUEST: all, and those that their node has received */
@@ -244,6 +244,8 @@ void fault_act_at_alarm(faults *f, world *w, uint64_t data);
 bool fault_find_target(const faults *f, world *w, const action *a, const target *t,
                        const occasion *event, uint32_t except, fault_progress *p, uint64_t who,
                        uint32_t *node);
+/* Can the target ever stand for this node? NOBODY is any node. */
+bool target_can_be(target t, uint32_t node);
 /* The record is an indication of one of the `elections`. */
 void fault_elected(faults *f, world *w, const record *r);
 

@@ -25,11 +25,6 @@ static GArray *outages_now(const faults *f)
     return outages;
 }
 
-static bool can_be(target t, uint32_t node)
-{
-    return t.kind != TARGET_NODE || node == NOBODY || t.number == node;
-}
-
 static bool can_act(const faults *f, const action *a)
 {
     return a->kind != ACTION_CALL ||
@@ -38,7 +33,8 @@ static bool can_act(const faults *f, const action *a)
 
 static bool can_end(const faults *f, const action *a, const outage *o)
 {
-    bool is_node = can_be(a->who, o->node), is_link = is_node && can_be(a->whom, o->peer);
+    bool is_node = target_can_be(a->who, o->node),
+         is_link = is_node && target_can_be(a->whom, o->peer);
     switch (a->kind) {
     case ACTION_RECOVER:
         return o->kind == OUTAGE_DOWN && is_node;
@@ -49,8 +45,8 @@ static bool can_end(const faults *f, const action *a, const outage *o)
     case ACTION_DISK:
         return o->kind == OUTAGE_DISK && is_node && (a->lasts > 0 || !disk_always_fails(&a->disk));
     case ACTION_MEND:
-        return o->kind == OUTAGE_CUT &&
-               (is_link || (a->both && can_be(a->who, o->peer) && can_be(a->whom, o->node)));
+        return o->kind == OUTAGE_CUT && (is_link || (a->both && target_can_be(a->who, o->peer) &&
+                                                     target_can_be(a->whom, o->node)));
     case ACTION_HEAL:
         return o->kind == OUTAGE_CUT || o->kind == OUTAGE_SPLIT;
     case ACTION_PARTITION:

@@ -187,3 +187,28 @@ Test (fault_times, an_election_begins_with_its_call_even_at_a_paused_node) {
     cr_expect_eq(metric_find("time_to_agree_ns")->read(o.result->metrics).numerator, 1110 * ms);
     outcome_clear(&o);
 }
+
+Test (fault_times, delayed_crashes_that_trigger_each_other_end_with_the_clients) {
+    outcome o = perform(LOCK("faults = { at('1ms', crash(2, { lasts = '15ms' })), when('crash', "
+                             "each(), { after = '15ms' }, crash(2, { lasts = '15ms' })) }"),
+                        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_lt(o.result->ended_at, 100 * ms);
+    outcome_clear(&o);
+}
+
+Test (fault_times, a_random_end_of_a_link_leaves_a_node_for_the_other_end) {
+    outcome o = perform(IDLE("every('1s', cut(random_node { 1, 2 }, random_node { 2 }, { lasts = "
+                             "'1ms' }), { times = 20 })"),
+                        1, NULL);
+    cr_expect_eq(o.result->faults, 20);
+    outcome_clear(&o);
+}
+
+Test (fault_times, a_repair_of_other_nodes_leaves_a_violation_certain) {
+    outcome o = perform(LOCK("duration = '1s', faults = { at('1ms', pause(0)), every('5ms', "
+                             "resume(random_node { 1, 2 })) }"),
+                        1, NULL);
+    cr_expect_eq(o.result->exit_status, 1);
+    outcome_clear(&o);
+}
