@@ -546,7 +546,7 @@ function withLossFirst(run, scene, reasons) {
  * before one that had arrived before the crash. The second of the two gets `isAlternative`. */
 function withRecovery(run, scene, reasons) {
     const [best] = reasons, recovery = reasons.find(({ kind, fault }) => kind === 'crash' && !fault.isLate && !fault.lasts && fault.to <= scene.index);
-    const isDoubtful = ({ kind, m }) => m !== undefined || (kind === 'pause' && !isHolderTimedOut(run, scene, best));
+    const isDoubtful = (reason) => reason.m !== undefined || (reason.kind === 'pause' && !isHolderTimedOut(run, scene, reason));
     if (!recovery || !isDoubtful(best) || best.weight >= WEIGHTS.named || (best.kind === 'dropped' && best.index > recovery.fault.to)) {
         return reasons;
     }

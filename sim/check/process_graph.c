@@ -597,7 +597,10 @@ static bool can_intervene(const process_graph *g, const process *p)
                               ? g->loops_can_end
                               : p->body.future & (FUTURE_FAULT | FUTURE_EVENT);
     const bool can_change = !p->body.cycles || g->opening > 0 || has_news;
-    return p->continues && can_change && !g->only_posters && !g->keeps_trying;
+    /* Before a crash or a kill, it is not known whether a message for a waiting process can
+     * come. */
+    const bool is_unknown = is_before_death(&p->body) && !has_news && p->step == PROCESS_WAITS;
+    return p->continues && can_change && !is_unknown && !g->only_posters && !g->keeps_trying;
 }
 
 /* Has the file a lock of which one owner waits, and no other one can intervene? */

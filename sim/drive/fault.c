@@ -500,35 +500,28 @@ static int64_t last_of(const faults *f, uint32_t kinds, int64_t over)
     return last;
 }
 
-typedef struct end_search {
-    const faults *faults;
-    int64_t last;
-} end_search;
-
-/* A delayed repair, such as a recovery after each crash, is the end of a fault, too. */
-static bool is_end(const faults *f, uint64_t data)
+static void note_end(void *last, int64_t at, uint32_t node, uint64_t data)
 {
-    if (alarm_kind_of(data) != ALARM_FAULT) {
-        return alarm_kind_of(data) == ALARM_END;
-    }
-    const fault *t = &f->config.faults[fault_of_alarm(f, data)];
-    return t->trigger == TRIGGER_WHEN && action_only_repairs(&t->action) &&
-           fault_is_needed(f, &t->action);
-}
-
-static void note_end(void *context, int64_t at, uint32_t node, uint64_t data)
-{
-    end_search *search = context;
     (void)node;
-    search->last = at > search->last && is_end(search->faults, data) ? at : search->last;
+    *(int64_t *)last = MAX(*(int64_t *)last, alarm_kind_of(data) == ALARM_END ? at : -1);
 }
 
-/* Time of the last end, past or pending, of a fault that has happened; -1: none. */
+/* Time of the last end, past or pending, of a fault that has happened; -1: none. A delayed repair,
+ * such as a recovery after each crash, is an end, too. */
 static int64_t last_end(const faults *f)
 {
-    end_search search = {f, fault_state_of(f, f->world)->last_end};
-    world_each_alarm(f->world, f->driver, note_end, &search);
-    return search.last > 0 ? search.last : -1;
+    const fault_state *s = fault_state_of(f, f->world);
+    int64_t last = s->last_end;
+    world_each_alarm(f->world, f->driver, note_end, &last);
+    for (uint32_t i = 0; i < f->config.fault_count && !s->stopped; i++) {
+        const fault_progress *p = &s->progress[i];
+        const action *a = &f->config.faults[i].action;
+        if (p->delays > p->alarms && p->last_due > last && action_only_repairs(a) &&
+            fault_is_needed(f, a)) {
+            last = p->last_due;
+        }
+    }
+    return last > 0 ? last : -1;
 }
 
 int64_t faults_last(const faults *f)
@@ -599,7 +592,7 @@ static bool begins_after(const faults *f, uint32_t i, int64_t from, int64_t rece
     const fault *t = &f->config.faults[i];
     if (t->trigger == TRIGGER_WHEN) {
         const fault_progress *p = &fault_state_of(f, f->world)->progress[i];
-        return fault_comes_nearer(f, i, recently) || (p->delays > 0 && p->last_due > from);
+        return fault_comes_nearer(f, i, recently) || (p->delays > p->alarms && p->last_due > from);
     }
     int64_t first = fault_first_time(f, i);
     return t->times > 0 && first > from && first <= t->until;

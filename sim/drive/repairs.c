@@ -350,7 +350,7 @@ static bool ends_at_stop(const faults *f, planned_end alarm, const outage *o)
 {
     if (alarm_kind_of(alarm.data) == ALARM_FAULT) {
         const action *a = &f->config.faults[fault_of_alarm(f, alarm.data)].action;
-        return is_repair(f, a) && can_end(f, a, o);
+        return can_end(f, a, o) && is_repair(f, a);
     }
     return fault_end_is_of(alarm.data, o) && fault_end_time(f, alarm.at, alarm.data) == alarm.at;
 }

@@ -31,7 +31,6 @@ typedef struct clients_state {
     uint64_t last_record;  /* last reads wait for the messages up to it; 0: all are delivered */
     int64_t ended_at;      /* the time of this record */
     int64_t reads_at;      /* last reads are postponed until then */
-    int64_t restarted_at;  /* the time of the last restart_last_reads(); 0: none */
     int64_t deadline;      /* see request_clients_set_deadline(); 0: none */
     int64_t keys;          /* TXN: the lists to which clients have appended have lower keys */
     int64_t last_read_at;  /* see request_clients_last_read_at() */
@@ -307,14 +306,17 @@ static void prepare_last_read(request_clients *self, world *w, uint32_t node)
 
 /* A request that was pending at the end of the work has its answer, so `final_read` counts again
  * for all clients. They could not wait for this answer, which might never have come: those that
- * have begun their last read make another one. */
-static void restart_last_reads(request_clients *self, world *w)
+ * have begun their last read make another one after the last such answer. */
+static void restart_last_reads(request_clients *self, world *w, uint32_t answered)
 {
     clients_state *s = state_of(self, w);
     s->reads_at = MAX(s->reads_at, duration_after(world_now(w), time_to_last_read(self)));
-    const bool has_begun = s->last_read_at > s->restarted_at;
-    s->restarted_at = world_now(w);
-    for (uint32_t node = 0; has_begun && node < world_nodes(w); node++) {
+    bool repeats = s->last_read_at > 0;
+    for (uint32_t node = 0; repeats && node < world_nodes(w); node++) {
+        const client *c = &s->clients[node];
+        repeats = node == answered || c->is_last || c->phase != PHASE_WAITING;
+    }
+    for (uint32_t node = 0; repeats && node < world_nodes(w); node++) {
         client *c = &s->clients[node];
         if (c->is_last && c->phase == PHASE_WAITING) {
             c->is_outdated = true;
@@ -404,7 +406,7 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     } else if (c->is_last) {
         rest(self, w, node);
     } else if (s->counts.draining) {
-        restart_last_reads(self, w);
+        restart_last_reads(self, w, node);
         prepare_last_read(self, w, node);
     } else if (has_finished(self, c)) {
         c->phase = PHASE_RESTING;

@@ -933,8 +933,8 @@ static char *repeat_violation(exploration *x, catalogue *modules)
 {
     const char *violated = explore_violated(x);
     char *error = NULL, *reason = NULL, *text = first_that_fails(x, modules, &error);
-    /* A function can miss requests that the steps do not need. That changes no other verdict. */
-    if (text == NULL && error && violated) {
+    /* A function can miss requests that the steps do not need. That changes no verdict of dasim. */
+    if (text == NULL && error && violated && !can_become_true(x)) {
         text = first_that_fails(x, modules, NULL);
         if (text) {
             g_snprintf(x->warning, sizeof x->warning,

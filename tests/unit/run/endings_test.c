@@ -98,6 +98,10 @@ static const struct ending {
      VERDICT_INCONCLUSIVE, "a (line 2)"},
     {"... nor before a crash", MEMORY ", duration = '5s', faults = { at('4s', crash(0)) }",
      A(BESIDE_SLEEPER "p:flock(g, 'exclusive')"), VERDICT_INCONCLUSIVE, "a (line 2)"},
+    {"nor does a parent that waits for a message until a crash",
+     "nodes = 1, run = { channel.mailbox {}, channel.shared_memory {} }, duration = '5s', faults = "
+     "{ at('4s', crash(0)) }",
+     A(LOCKS_AND_FORKS "p:receive()"), VERDICT_INCONCLUSIVE, "a.1"},
     {"a parent can shut down the socket at which its child waits",
      "nodes = 1, run = channel.socket {}, duration = '1s'",
      A("local a, b = p:socketpair('stream') " CHILD_READS "p:shutdown(a, 'read')"),
