@@ -52,18 +52,24 @@ typedef struct change {
     bool is_named;                /* an acknowledgement has its value */
 } change;
 
+typedef struct read_answer {
+    moment_of_run moment; /* of the READ_OK */
+    guint first, count;   /* its part of `values` of the node */
+} read_answer;
+
+/* Reads of a node can overlap, too. Then each later answer can be the one to the last read. */
 typedef struct node_state {
     bool up;
     uint32_t change, last_change;      /* index + 1 of the ends of the open batch; change 0: none */
     uint32_t changes_open, reads_open; /* number of missing answers */
-    uint64_t read_since, last_read;    /* records: of READ without an answer, of the last READ_OK */
-    int64_t read_since_at, last_read_at;
-    /* `read_since` of the open reads and of the last READ_OK, but 0 if one of these reads was not
-     * after all earlier acknowledgements. `last_began` is 0 after a further request, too: the
-     * client had not finished. */
-    uint64_t began, last_began;
-    int64_t last_began_at;
-    GArray *values; /* int64_t: of the last READ_OK */
+    moment_of_run first_read;          /* of the reads that overlap with the last one */
+    moment_of_run last_read;
+    /* Was the read after all earlier acknowledgements: the last one; each from `first_read` on? */
+    bool is_last_late, are_all_late;
+    bool has_failure; /* since the last read, an answer to a read was no READ_OK */
+    GArray
+        *answers; /* read_answer: since the last request; before it, the client had not finished */
+    GArray *values; /* int64_t: of these answers, or else of the last ones */
 } node_state;
 
 typedef struct final_reads {
@@ -77,7 +83,7 @@ typedef struct final_reads {
     GArray *last_answers; /* the last acknowledgements, see instant_add_last() */
     uint64_t last_done;   /* record of the very last one */
     int64_t last_done_at;
-    uint64_t any_began;  /* the highest `last_began` that a node has ever had */
+    uint64_t any_began;  /* the last read that was late, and has had an answer */
     node_state *of_node; /* [node] */
     finding unjudged;    /* see operations_check_answer() */
     unknown_request unknown;
@@ -90,10 +96,11 @@ typedef struct final_reads {
     const world *world; /* while the run is judged */
 
     /* While a set is judged. */
-    GHashTable *known;  /* the values of all changes */
+    GHashTable *known;  /* each value -> the first change that adds it */
     GPtrArray *batches; /* the first change of each batch with an acknowledgement */
 
     /* While a counter is judged. */
+    guint counted;        /* the sums are made of the first so many additions */
     uint64_t sure;        /* the sum of the batches with an acknowledgement */
     guint unsure;         /* the number of additions without an acknowledgement */
     map sums;             /* the possible differences to `sure` */
@@ -116,6 +123,7 @@ static void *make(const property *p, const world *w)
     map_init(&self->latest, sizeof(uint64_t));
     self->of_node = g_new0(node_state, self->reader.nodes);
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
+        self->of_node[node].answers = g_array_new(FALSE, FALSE, sizeof(read_answer));
         self->of_node[node].values = g_array_new(FALSE, FALSE, sizeof(int64_t));
     }
     return self;
@@ -125,6 +133,7 @@ static void destroy(void *state)
 {
     final_reads *self = state;
     for (uint32_t node = 0; node < self->reader.nodes; node++) {
+        g_array_free(self->of_node[node].answers, TRUE);
         g_array_free(self->of_node[node].values, TRUE);
     }
     value_texts_clear(&self->texts);
@@ -154,25 +163,40 @@ static uint64_t *latest_of(final_reads *self, const operation_reader *reader, co
     return map_at(&self->latest, operation_key((int64_t)digest_of(pair, sizeof pair).low));
 }
 
-/* An answer can belong to any read of its node that overlaps with others, so all of them must begin
- * after the last acknowledgement. */
 static void begin_read(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
     const instant_view call = instant_call(self->instant, r);
+    n->last_read = (moment_of_run){r->number, r->at};
     if (n->reads_open++ == 0) {
-        n->began = n->read_since = r->number;
-        n->read_since_at = r->at;
+        n->first_read = n->last_read;
+        n->are_all_late = true;
     }
-    n->began = instant_are_before(self->last_answers, &call) ? n->began : 0;
+    n->is_last_late = instant_are_before(self->last_answers, &call);
+    n->are_all_late &= n->is_last_late;
+    n->has_failure = false;
     instant_past_drop(call.past);
+}
+
+static void end_read(final_reads *self, const record *r)
+{
+    node_state *n = &self->of_node[r->node];
+    if (n->answers->len == 0) {
+        g_array_set_size(n->values, 0);
+    }
+    read_answer answer = {{r->number, r->at}, .first = n->values->len};
+    operations_values(&self->reader, r, &self->texts, n->values);
+    answer.count = n->values->len - answer.first;
+    g_array_append_val(n->answers, answer);
+    self->any_began = MAX(self->any_began, n->is_last_late ? n->last_read.record : 0);
+    n->reads_open--;
 }
 
 static void on_request(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
     if (r->type == self->read || r->type == self->reader.request_op) {
-        n->last_began = 0;
+        g_array_set_size(n->answers, 0);
     }
     if (r->type == self->read) {
         begin_read(self, r);
@@ -240,18 +264,12 @@ static void on_indication(final_reads *self, const world *w, const record *r)
 {
     static const char *const known[] = {"READ_OK", "BROADCAST_OK", "INSERT_OK", "ADD_OK", NULL};
     node_state *n = &self->of_node[r->node];
-    if (r->type == self->reader.indication_op && n->read_since > 0) {
-        n->last_began = n->began;
-        self->any_began = MAX(self->any_began, n->began);
-        n->last_began_at = n->read_since_at;
-        n->read_since = --n->reads_open > 0 ? n->read_since : 0;
-        n->last_read = r->number;
-        n->last_read_at = r->at;
-        g_array_set_size(n->values, 0);
-        operations_values(&self->reader, r, &self->texts, n->values);
-    } else if (n->read_since > 0 && operation_completes(self->algorithm, r->type, self->read)) {
+    if (r->type == self->reader.indication_op && n->reads_open > 0) {
+        end_read(self, r);
+    } else if (n->reads_open > 0 && operation_completes(self->algorithm, r->type, self->read)) {
         operations_check_answer(w, r, known, &self->unjudged);
-        n->read_since = --n->reads_open > 0 ? n->read_since : 0;
+        n->has_failure = true;
+        n->reads_open--;
     } else if (n->change > 0 && acknowledges(self->algorithm, r->type, self->reader.request_op)) {
         end_change(self, r, true);
     } else if (n->change > 0 &&
@@ -270,7 +288,8 @@ static void on_record(void *state, const world *w, const record *r)
         instant_record(self->instant, r);
     } else if (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH) {
         node_state *n = &self->of_node[r->node];
-        *n = (node_state){.up = r->kind == RECORD_BOOT, .values = n->values};
+        *n = (node_state){r->kind == RECORD_BOOT, .answers = g_array_set_size(n->answers, 0),
+                          .values = n->values};
     } else if (operations_is_unknown(w, &self->reader, r, (const char *const[]){"READ", NULL})) {
         operations_keep_unknown(w, r, &self->unknown);
     } else if (r->component == self->reader.component && r->kind == RECORD_REQUEST) {
@@ -282,9 +301,10 @@ static void on_record(void *state, const world *w, const record *r)
 
 /* ---------------------------------------------------------------------------------- judging */
 
-/* Returns the sentence about the last read of a node; NULL: it is right. Sets `can_lag` if a
+/* Returns the sentence about the answer to a final read; NULL: it is right. Sets `can_lag` if a
  * node that has not learned of all changes could give this answer. */
-typedef GString *(*judge_of_read)(const final_reads *self, uint32_t node, bool *can_lag);
+typedef GString *(*judge_of_read)(final_reads *self, uint32_t node, const read_answer *answer,
+                                  bool *can_lag);
 
 static GString *begin(uint32_t node)
 {
@@ -294,12 +314,11 @@ static GString *begin(uint32_t node)
 }
 
 /* A node of a correct algorithm can need more time to learn of a change. */
-static void append_waiting_time(const final_reads *self, uint32_t node, GString *text)
+static void append_waiting_time(const final_reads *self, const read_answer *answer, GString *text)
 {
     if (self->last_done > 0) {
-        g_string_append_printf(
-            text, "; this final read is %s after the last acknowledgement",
-            duration_format(self->of_node[node].last_read_at - self->last_done_at).text);
+        g_string_append_printf(text, "; this final read is %s after the last acknowledgement",
+                               duration_format(answer->moment.at - self->last_done_at).text);
     }
 }
 
@@ -318,7 +337,79 @@ static bool has_only_uncertain_changes(const final_reads *self)
     return has_failure;
 }
 
-static void judge_reads(const final_reads *self, run_end end, judge_of_read judge, finding *result)
+/* A missing answer is no wrong one. But in a longer run, it could still come. */
+static finding judge_missing_answer(const final_reads *self, uint32_t node, run_end end)
+{
+    const node_state *n = &self->of_node[node];
+    const change *c = change_at(self, n->change);
+    const bool reads = n->reads_open > 0;
+    const moment_of_run since = reads ? n->first_read : (moment_of_run){c->record, c->at};
+    GString *text = begin(node);
+    g_string_append_printf(text, "has not answered %s since %s",
+                           operation_name(self->algorithm, true,
+                                          reads ? self->read : self->reader.request_op),
+                           duration_format(since.at).text);
+    return finding_at_end(end, since.record, since.at, text);
+}
+
+static finding judge_answer(final_reads *self, run_end end, judge_of_read judge, uint32_t node,
+                            const read_answer *answer)
+{
+    const node_state *n = &self->of_node[node];
+    const moment_of_run at = answer->moment;
+    bool can_lag = false;
+    GString *text = judge(self, node, answer, &can_lag);
+    if (text == NULL) {
+        return (finding){.verdict = VERDICT_HOLDS};
+    }
+    if (self->lacks_sums) {
+        g_string_free(text, TRUE);
+        finding unknown = {VERDICT_INCONCLUSIVE, at.record, at.at,
+                           g_strdup("there are too many possible sums")};
+        if (world_is_interrupted(self->world)) { /* then the search has a low limit */
+            finding_interrupt(&unknown);
+        }
+        return unknown;
+    }
+    const bool has_answer = n->reads_open == 0 && !n->has_failure; /* the last read, certainly */
+    if (!has_answer && !(n->are_all_late && n->first_read.record > self->last_done)) {
+        g_string_append_printf(text,
+                               "; but this can be the answer to an earlier READ: those of the node "
+                               "have overlapped since %s",
+                               duration_format(n->first_read.at).text);
+        return (finding){VERDICT_INCONCLUSIVE, at.record, at.at, g_string_free(text, FALSE)};
+    }
+    const moment_of_run read = has_answer ? n->last_read : n->first_read;
+    finding found = can_lag
+                        ? stragglers_judge(self->stragglers, self->world, end, node, read, at, text)
+                        : finding_at_end(end, at.record, at.at, text);
+    operations_apply_unknown(&self->unknown, &found);
+    return found;
+}
+
+/* The best of the answers counts; of equal ones, the last. */
+static finding judge_final_read(final_reads *self, run_end end, judge_of_read judge, uint32_t node)
+{
+    const GArray *answers = self->of_node[node].answers;
+    finding best = {0};
+    for (guint i = answers->len; i-- > 0;) {
+        finding found =
+            judge_answer(self, end, judge, node, &g_array_index(answers, read_answer, i));
+        if (i + 1 == answers->len || found.verdict == VERDICT_HOLDS ||
+            (found.verdict == VERDICT_INCONCLUSIVE && best.verdict == VERDICT_VIOLATED)) {
+            finding_clear(&best);
+            best = found;
+        } else {
+            finding_clear(&found);
+        }
+        if (best.verdict == VERDICT_HOLDS) {
+            break;
+        }
+    }
+    return best;
+}
+
+static void judge_reads(final_reads *self, run_end end, judge_of_read judge, finding *result)
 {
     bool has_read = false;
     *result = (finding){.verdict = VERDICT_HOLDS};
@@ -327,42 +418,16 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
         if (!n->up) {
             continue;
         }
-        /* A missing answer is no wrong one. But in a longer run, it could still come. */
-        if ((n->read_since > 0 || n->change > 0) && (!end.settled || end.is_short)) {
-            const change *c = change_at(self, n->change);
-            bool reads = n->read_since > 0;
-            GString *text = begin(node);
-            g_string_append_printf(text, "has not answered %s since %s",
-                                   operation_name(self->algorithm, true,
-                                                  reads ? self->read : self->reader.request_op),
-                                   duration_format(reads ? n->read_since_at : c->at).text);
+        if ((n->reads_open > 0 || n->change > 0) && (!end.settled || end.is_short)) {
             finding_clear(result);
-            *result = finding_at_end(end, reads ? n->read_since : c->record,
-                                     reads ? n->read_since_at : c->at, text);
+            *result = judge_missing_answer(self, node, end);
             return;
         }
-        bool is_final = n->last_began > self->last_done;
-        bool can_lag = false;
-        GString *text = is_final ? judge(self, node, &can_lag) : NULL;
-        has_read |= is_final;
-        if (text && self->lacks_sums) {
-            g_string_free(text, TRUE);
-            finding_clear(result);
-            *result = (finding){VERDICT_INCONCLUSIVE, n->last_read, n->last_read_at,
-                                g_strdup("there are too many possible sums")};
-            if (world_is_interrupted(self->world)) { /* then the search has a low limit */
-                finding_interrupt(result);
-            }
-            return;
-        }
-        if (text) {
-            const moment_of_run read = {n->last_began, n->last_began_at};
-            const moment_of_run answer = {n->last_read, n->last_read_at};
-            finding found = can_lag ? stragglers_judge(self->stragglers, self->world, end, node,
-                                                       read, answer, text)
-                                    : finding_at_end(end, answer.record, answer.at, text);
-            operations_apply_unknown(&self->unknown, &found);
-            if (finding_keep_worse(result, found)) {
+        if (n->answers->len > 0 && n->is_last_late && n->last_read.record > self->last_done) {
+            has_read = true;
+            finding found = judge_final_read(self, end, judge, node);
+            if (found.verdict != VERDICT_HOLDS &&
+                (finding_keep_worse(result, found) || self->lacks_sums)) {
                 return;
             }
         }
@@ -383,16 +448,19 @@ static void judge_reads(const final_reads *self, run_end end, judge_of_read judg
 }
 
 /* The first value that the node has read but should not have; NULL: there is none. */
-static GString *find_surplus(const final_reads *self, uint32_t node, GHashTable *seen)
+static GString *find_surplus(const final_reads *self, uint32_t node, const read_answer *answer,
+                             GHashTable *seen)
 {
-    const node_state *n = &self->of_node[node];
-    for (guint i = 0; i < n->values->len; i++) {
-        int64_t *value = &g_array_index(n->values, int64_t, i);
-        bool is_known = g_hash_table_contains(self->known, value);
+    for (guint i = 0; i < answer->count; i++) {
+        int64_t *value = &g_array_index(self->of_node[node].values, int64_t, answer->first + i);
+        const change *first = g_hash_table_lookup(self->known, value);
+        bool is_known = first && first->at <= answer->moment.at;
         if (!is_known || !g_hash_table_add(seen, value)) {
             GString *text = begin(node);
             g_string_append_printf(text, "reads %s%s", value_text_of(&self->texts, *value).text,
-                                   is_known ? " twice" : ", which no client has added");
+                                   is_known ? " twice"
+                                   : first  ? ", which a client adds only later"
+                                            : ", which no client has added");
             return text;
         }
     }
@@ -448,14 +516,14 @@ static GString *find_missing(const final_reads *self, uint32_t node, const chang
             g_string_append(text, "another one, as the order of its answers shows");
         }
     }
-    append_waiting_time(self, node, text);
     return text;
 }
 
-static GString *judge_set(const final_reads *self, uint32_t node, bool *can_lag)
+static GString *judge_set(final_reads *self, uint32_t node, const read_answer *answer,
+                          bool *can_lag)
 {
     GHashTable *seen = g_hash_table_new(int64_hash, g_int64_equal);
-    GString *text = find_surplus(self, node, seen);
+    GString *text = find_surplus(self, node, answer, seen);
     *can_lag = text == NULL;
     for (guint i = 0; i < self->batches->len && text == NULL; i++) {
         const change *first = self->batches->pdata[i];
@@ -464,8 +532,17 @@ static GString *judge_set(const final_reads *self, uint32_t node, bool *can_lag)
         }
         text = find_missing(self, node, first, seen);
     }
+    if (text && *can_lag) {
+        append_waiting_time(self, answer, text);
+    }
     g_hash_table_destroy(seen);
     return text;
+}
+
+/* What the addition can contribute to the sums. */
+static int64_t counted_value(const final_reads *self, const change *c)
+{
+    return c - change_at(self, 1) < self->counted ? c->value : 0;
 }
 
 /* Subtracts from the sums as many additions of the batch as can be without effect. */
@@ -475,7 +552,7 @@ static void omit_additions(final_reads *self, const world *w, const change *firs
     for (const change *c = first; c; c = change_at(self, c->next)) {
         open += 1 - (int64_t)c->successes - c->failures;
         int64_t unanswered = c->next == 0 ? open : 0; /* they count as failures */
-        open_addition a = {c->value, c->failures + unanswered, open - unanswered,
+        open_addition a = {counted_value(self, c), c->failures + unanswered, open - unanswered,
                            self->names_values && c->is_named};
         self->lacks_sums |= !subset_sums_subtract(w, a, &self->sums, effort);
     }
@@ -491,13 +568,16 @@ static void find_sums(final_reads *self, const world *w)
         const change *first = change_at(self, i);
         self->unsure += first->count - first->acknowledged;
         for (const change *c = first; c && first->count > 0; c = change_at(self, c->next)) {
+            const int64_t value = counted_value(self, c);
             if (first->acknowledged > 0) {
-                self->sure += (uint64_t)c->value;
+                self->sure += (uint64_t)value;
             } else {
-                g_array_append_vals(unsure, &c->value, 1);
+                g_array_append_val(unsure, value);
             }
         }
     }
+    self->unsure -= self->changes->len - self->counted;
+    map_clear(&self->sums);
     map_init(&self->sums, sizeof(possible_sum));
     self->lacks_sums = !subset_sums(w, unsure, &self->sums);
     g_array_free(unsure, TRUE);
@@ -520,10 +600,26 @@ static bool is_between_sums(const final_reads *self, int64_t value)
     return lowest <= value && value <= highest;
 }
 
-static GString *judge_sum(const final_reads *self, uint32_t node, bool *can_lag)
+/* An addition that is requested after the answer cannot explain it. Such an addition has no
+ * acknowledgement, because the read is final. */
+static void find_sums_until(final_reads *self, int64_t at)
 {
-    const node_state *n = &self->of_node[node];
-    int64_t value = n->values->len > 0 ? g_array_index(n->values, int64_t, 0) : 0;
+    guint count = self->changes->len;
+    while (count > 0 && change_at(self, count)->at > at) {
+        count--;
+    }
+    if (count != self->counted && world_allows_check(self->world, self->changes->len)) {
+        self->counted = count;
+        find_sums(self, self->world);
+    }
+}
+
+static GString *judge_sum(final_reads *self, uint32_t node, const read_answer *answer,
+                          bool *can_lag)
+{
+    const GArray *values = self->of_node[node].values;
+    int64_t value = answer->count > 0 ? g_array_index(values, int64_t, answer->first) : 0;
+    find_sums_until(self, answer->moment.at);
     const possible_sum *sum =
         map_find(&self->sums, operation_key((int64_t)((uint64_t)value - self->sure)));
     if (sum && sum->open == 0) {
@@ -540,7 +636,7 @@ static GString *judge_sum(const final_reads *self, uint32_t node, bool *can_lag)
     if (self->unsure > 0) {
         g_string_append_printf(text, ", and %u without an answer do not explain it", self->unsure);
     }
-    append_waiting_time(self, node, text);
+    append_waiting_time(self, answer, text);
     return text;
 }
 
@@ -552,7 +648,9 @@ static void judge_sets(void *state, const world *w, run_end end, finding *result
     self->batches = g_ptr_array_new();
     for (guint i = 1; i <= self->changes->len; i++) {
         change *c = change_at(self, i);
-        g_hash_table_add(self->known, &c->value);
+        if (!g_hash_table_contains(self->known, &c->value)) {
+            g_hash_table_insert(self->known, &c->value, c);
+        }
         if (c->acknowledged > 0) {
             g_ptr_array_add(self->batches, c);
         }
@@ -567,6 +665,8 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
 {
     final_reads *self = state;
     self->world = w;
+    map_init(&self->sums, sizeof(possible_sum));
+    self->counted = self->changes->len;
     find_sums(self, w);
     judge_reads(self, end, judge_sum, result);
     operations_apply_old(&self->old, VERDICT_HOLDS, result);
@@ -635,7 +735,8 @@ static const char *missing_of_counters(const world_config *config)
 
 #define FINAL_READ                                                                                 \
     FINAL_WORDS("read")                                                                            \
-    "Other reads are not checked. A change without an acknowledgement may count or not.\n"         \
+    "Other reads are not checked. A change without an acknowledgement may count or not,\n"         \
+    "unless it is requested after the answer.\n"                                                   \
     "Missing answers are the subject of every_request_answered.\n" STRAGGLER_WORDS
 #define MAELSTROM "Maelstrom, doc/workloads.md, "
 #define RECORDS_OF_READS                                                                           \

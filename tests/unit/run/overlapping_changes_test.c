@@ -77,3 +77,34 @@ Test (overlapping_changes, a_sum_without_the_named_addition_does_not_hold) {
     judge("exact_sum", NAMING_COUNTER, ADDS(ADDED_TWO, 1), VERDICT_INCONCLUSIVE, "repeats");
     judge("exact_sum", NAMING_COUNTER, ADDS(ADDED_TWO, 0), VERDICT_VIOLATED, NULL);
 }
+
+#define READS "step(1, 'READ', {}) "
+#define RETURNS(value) "step(1, 'READ_OK', v(" #value ")) "
+#define BEGINS(value) "step(0, 'ADD', v(" #value ")) "
+#define COMPLETES(value) BEGINS(value) "step(0, 'ADD_OK', {}) "
+
+Test (overlapping_changes, a_final_read_is_judged_although_an_earlier_one_overlaps_it) {
+    judge("exact_sum", COUNTER, READS COMPLETES(3) READS RETURNS(3) RETURNS(0), VERDICT_HOLDS,
+          NULL);
+    judge("exact_sum", COUNTER, READS COMPLETES(3) READS RETURNS(0) RETURNS(3), VERDICT_HOLDS,
+          NULL);
+    judge("exact_sum", COUNTER, READS COMPLETES(3) READS RETURNS(0) RETURNS(9), VERDICT_VIOLATED,
+          "reads 9");
+    judge("exact_sum", COUNTER, READS COMPLETES(3) READS RETURNS(3), VERDICT_HOLDS, NULL);
+    judge("exact_sum", COUNTER, READS COMPLETES(3) READS RETURNS(0), VERDICT_INCONCLUSIVE,
+          "can be the answer to an earlier READ");
+    judge("exact_sum", COUNTER, COMPLETES(3) READS READS RETURNS(0), VERDICT_VIOLATED, "reads 0");
+}
+
+Test (overlapping_changes, a_change_explains_only_answers_after_its_request) {
+    judge("exact_sum", COUNTER, COMPLETES(3) READS BEGINS(4) RETURNS(7), VERDICT_HOLDS, NULL);
+    judge("exact_sum", COUNTER, COMPLETES(3) READS RETURNS(7) BEGINS(4), VERDICT_VIOLATED,
+          "reads 7");
+    judge("exact_sum", COUNTER, BEGINS(1) COMPLETES(2) READS RETURNS(6) BEGINS(4), VERDICT_VIOLATED,
+          "reads 6");
+    judge("exact_sum", COUNTER, BEGINS(1) COMPLETES(2) READS RETURNS(2) BEGINS(4), VERDICT_HOLDS,
+          NULL);
+    judge("every_value_read", SET, READS THIRD "step(1, 'READ_OK', v { 3 })", VERDICT_HOLDS, NULL);
+    judge("every_value_read", SET, READS "step(1, 'READ_OK', v { 3 }) " THIRD, VERDICT_VIOLATED,
+          "adds only later");
+}
