@@ -521,7 +521,8 @@ void fault_act(faults *f, world *w, const action *planned, const occasion *event
     if (state->done > done || a->kind == ACTION_REQUEST) {
         fault_note_time(f, w);
     }
-    if (state->done > done || a->in_broadcast || a->kind == ACTION_REQUEST) {
+    const bool has_node = a->who.kind == TARGET_NODE || a->who.kind == TARGET_ANY;
+    if (state->done > done || (has_node && (a->in_broadcast || a->kind == ACTION_REQUEST))) {
         fault_log(f, world_now(w), a, who);
     }
 }

@@ -671,8 +671,8 @@ static bool is_known_to_work(search *s)
 static const char *doubt_of(const search *s)
 {
     return s->has_doubt ? "the small scenario may fail only because nodes, clients or requests "
-                          "were removed: the property() or assertion was false in all runs that "
-                          "were compared. "
+                          "were removed: the property() or assertion was also false without "
+                          "faults, and with other seeds. "
                           "If it expects a fixed number, compute that number from `run`, and "
                           "shrink the original scenario again"
                         : NULL;
