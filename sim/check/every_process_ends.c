@@ -306,7 +306,7 @@ static finding judge_before_death(process_graph *g, const process *victim)
             g_string_append(text,
                             certain
                                 ? "; dasim cannot know whether this fault is meant as a recovery"
-                                : "; a run without this fault shows whether the loop ends");
+                                : "; a run without this fault shows whether they go on");
         }
         result.record = first->hopeless.record;
         result.at = first->hopeless.at;

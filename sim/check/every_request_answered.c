@@ -3,8 +3,8 @@
  *
  * Records do not show who makes a request, so those of request() to the same component count, too,
  * if they have an answer. A node needs as many answers as it has requests of each kind. If it has
- * only a part of them, its last request counts as the one that waits. A crash ends the requests of
- * its node. The violation begins as in every_request_granted.c.
+ * only a part of them, the reason counts them, and the last request dates the violation. A crash
+ * ends the requests of its node. The violation begins as in every_request_granted.c.
  */
 #include "check/setbacks.h"
 
@@ -18,6 +18,8 @@ typedef struct pending_request {
     uint32_t count;       /* of this kind without an answer */
     uint64_t last_record; /* of the last of them */
     int64_t last_since;
+    int64_t first_since; /* the node has had a pending request of this kind since then */
+    uint64_t answered;   /* in this time */
 } pending_request;
 
 typedef struct answers {
@@ -67,7 +69,9 @@ static void on_record(void *state, const world *w, const record *r)
         if (r->kind == RECORD_CRASH) {
             request->record = 0;
         } else if (r->kind == RECORD_REQUEST && r->type == op) {
-            *request = request->record > 0 ? *request : (pending_request){r->number, r->at};
+            *request = request->record > 0
+                           ? *request
+                           : (pending_request){r->number, r->at, .first_since = r->at};
             request->count++;
             request->last_record = r->number;
             request->last_since = r->at;
@@ -77,10 +81,30 @@ static void on_record(void *state, const world *w, const record *r)
             self->served = MAX(self->served, request->record);
             request->record = --request->count > 0 ? request->last_record : 0;
             request->since = request->last_since;
+            request->answered++;
         } else if (r->kind == RECORD_INDICATION && r->type >= DASIM_OWN &&
                    self->algorithm->indications[r->type - DASIM_OWN].answers) {
             request->other = r->type;
         }
+    }
+}
+
+static void append_wait(const answers *self, uint32_t node, const char *name,
+                        const pending_request *request, GString *reason)
+{
+    if (request->answered > 0) { /* the records do not show which request waits */
+        g_string_append_printf(reason,
+                               "node %" PRIu32 " has had an answer to only %" PRIu64
+                               " of its %" PRIu64 " requests %s since %s",
+                               node, request->answered, request->answered + request->count, name,
+                               duration_format(request->first_since).text);
+        return;
+    }
+    g_string_append_printf(reason, "node %" PRIu32 " has been waiting for an answer to %s since %s",
+                           node, name, duration_format(request->since).text);
+    if (request->other > 0) {
+        g_string_append_printf(reason, ", but received %s",
+                               self->algorithm->indications[request->other - DASIM_OWN].name);
     }
 }
 
@@ -103,13 +127,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     pending_request oldest = self->pending[first];
     uint32_t node = (uint32_t)(first / self->kinds);
     GString *reason = g_string_new(NULL);
-    g_string_printf(reason, "node %" PRIu32 " has been waiting for an answer to %s since %s", node,
-                    self->algorithm->requests[first % self->kinds].name,
-                    duration_format(oldest.since).text);
-    if (oldest.other > 0) {
-        g_string_append_printf(reason, ", but received %s",
-                               self->algorithm->indications[oldest.other - DASIM_OWN].name);
-    }
+    append_wait(self, node, self->algorithm->requests[first % self->kinds].name, &oldest, reason);
     if (count > 1) {
         g_string_append_printf(reason, "; %" PRIu32 " more %s no answer", count - 1,
                                plural_of(count - 1, "request has", "requests have"));
@@ -133,7 +151,8 @@ const property every_request_answered = {
     .name = "every_request_answered",
     .subject = "request of a live client",
     .statement = "after faults stop, every live client of request_clients gets its answer",
-    .detail = "An answer NAME_UNCERTAIN, with which the service gives a request up, counts, too.\n"
+    .detail = "Each request() and p:ask to the same service needs its answer, too.\n"
+              "An answer NAME_UNCERTAIN, with which the service gives a request up, counts, too.\n"
               "So does a `timeout` of the client, except that of a final read, which it repeats.\n"
               "The line \"given up\" of `dasim run` shows that.",
     .reference = CACHIN "section 4.2, termination",

@@ -312,10 +312,11 @@ typedef struct missed_fault {
                                  * is a crash that could not lose the storage of a node */
     uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
     int64_t at;
-    bool has_no_time;     /* its first period ends after `until` */
-    bool is_change;       /* it has seen only the messages that it fits, see body_values */
-    bool has_seen_short;  /* ... and has left out one that was too short for its fields */
-    const action *action; /* NULL: a message rule */
+    bool has_no_time;          /* its first period ends after `until` */
+    bool is_triggered_by_stop; /* its event was the end of a fault that faults_stop() has ended */
+    bool is_change;            /* it has seen only the messages that it fits, see body_values */
+    bool has_seen_short;       /* ... and has left out one that was too short for its fields */
+    const action *action;      /* NULL: a message rule */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */
 } missed_fault;
 

@@ -62,7 +62,10 @@ static bool fault_is_missed(const world *w, const fault *f, const fault_progress
         out->at = p->first_due;
         return true;
     }
-    return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1);
+    out->is_triggered_by_stop =
+        waits && p->count >= f->event.nth && p->effect == EFFECT_NONE && p->is_left_out;
+    return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1) ||
+           out->is_triggered_by_stop;
 }
 
 /* `i` counts the faults, then the rules, and then the lines with actions of functions. */

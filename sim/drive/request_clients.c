@@ -386,8 +386,15 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     clients_state *s = state_of(self, w);
     client *c = &s->clients[node];
     const dasim_algorithm *a = world_config_of(w)->stack[self->service.component].algorithm;
-    if (component != self->service.component || c->phase != PHASE_WAITING ||
-        !operation_completes(a, op, c->op)) {
+    if (component != self->service.component) {
+        return;
+    }
+    if (c->phase != PHASE_WAITING || !operation_completes(a, op, c->op)) {
+        /* A change of request() or p:ask has its answer. An algorithm can repeat answers for ever. */
+        if (s->counts.draining && world_now(w) <= s->deadline && self->service.read > 0 &&
+            operation_completes(a, op, self->service.change)) {
+            restart_last_reads(self, w, NOBODY);
+        }
         return;
     }
     load_progress(&self->load, w);

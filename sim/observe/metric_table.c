@@ -49,10 +49,11 @@ static metric_value rate_of(const metrics *m, const costs *c)
     return per_second(rate.completed, rate.time);
 }
 
-/* With those for requests from the warm-up, because their messages and their time count, too. */
+/* With those for requests from the warm-up, and for final reads while other requests are pending,
+ * because their messages and their time count, too. */
 static uint64_t results_of(const metrics *m)
 {
-    return m->answers.of[RESPONSE_RESULT] + m->answers.early_results;
+    return m->answers.of[RESPONSE_RESULT] + m->answers.early_results + m->answers.final_results;
 }
 
 static metric_value result_rate_of(const metrics *m)

@@ -336,6 +336,8 @@ static void on_response(metrics *m, const record *r)
     if (since < m->warm_up) {
         responses_note_early_answer(m->responses, r);
         m->answers.early_results += kind == RESPONSE_RESULT && r->at > m->warm_up;
+    } else if (since > m->final_reads_after) {
+        m->answers.final_results += kind == RESPONSE_RESULT;
     } else {
         measured_work_completed(m, since, r->at);
         histogram_add(m->response, r->at - since);
@@ -405,6 +407,11 @@ static NOINLINE void pass_part(metrics *m, int64_t now)
 void metrics_note_fault(metrics *m, int64_t at)
 {
     m->first_fault_at = MIN(m->first_fault_at, at);
+}
+
+void metrics_begin_final_reads(metrics *m, int64_t at)
+{
+    m->final_reads_after = MIN(m->final_reads_after, at);
 }
 
 static bool is_fault(const record *r)
@@ -512,7 +519,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->warm_up = warm_up > 0 ? warm_up : 0;
     m->end = m->duration = duration;
     m->completed_at = m->lost_by_chance_at = -1;
-    m->first_fault_at = INT64_MAX;
+    m->first_fault_at = m->final_reads_after = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);
     m->warm_up_delays.min = INT64_MAX;

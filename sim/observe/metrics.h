@@ -42,6 +42,7 @@ typedef struct delay_range {
 typedef struct answer_counts {
     uint64_t of[RESPONSE_KINDS]; /* the answers in `response` */
     uint64_t early_results;      /* results after the warm-up for requests from it */
+    uint64_t final_results;      /* of final reads, see metrics_begin_final_reads() */
     int64_t last_at;             /* ns */
 } answer_counts;
 
@@ -90,12 +91,13 @@ typedef struct metrics {
 
     /* Private to these files. */
     int64_t warm_up, last;
-    int64_t end;            /* of the measured part, see costs.h; -1: nothing is completed */
-    int64_t part_ends_at;   /* costs_next() */
-    int64_t first_fault_at; /* INT64_MAX: there was none */
-    int64_t completed_at;   /* the last entry or access; -1: none */
-    int64_t worked_until;   /* of metrics_end() */
-    bool has_ended;         /* metrics_end() was called */
+    int64_t end;               /* of the measured part, see costs.h; -1: nothing is completed */
+    int64_t part_ends_at;      /* costs_next() */
+    int64_t first_fault_at;    /* INT64_MAX: there was none */
+    int64_t completed_at;      /* the last entry or access; -1: none */
+    int64_t worked_until;      /* of metrics_end() */
+    bool has_ended;            /* metrics_end() was called */
+    int64_t final_reads_after; /* INT64_MAX: there are none yet */
     int64_t work_ends_at, clients_end_at; /* these four: of measured_work.c */
     bool has_own_request;
     struct work_counts *at_end_of_work;
@@ -154,6 +156,9 @@ observer metrics_observer(metrics *m);
 /* A fault has happened at this time. Records do not show all faults, for example not a delay(). To
  * be called before metrics_end(), at least for the first fault. */
 void metrics_note_fault(metrics *m, int64_t at);
+/* Requests after this time are the final reads of request_clients. They have no response time, and
+ * do not prolong the measured work. Only the first call counts. */
+void metrics_begin_final_reads(metrics *m, int64_t at);
 /* The clients have worked until this time (measured_work.h); -1: it is not known. To be called
  * before results are read. */
 void metrics_end(metrics *m, int64_t worked_until);

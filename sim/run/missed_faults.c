@@ -87,7 +87,12 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, con
     const int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
     const int64_t stopped_at = r->stopped_at < r->ended_at ? r->stopped_at : -1;
     const int64_t duration = r->session->scenario->duration;
-    if (missed->event) {
+    if (missed->is_triggered_by_stop) {
+        g_string_append(text, ": it waited for ");
+        append_pattern(text, missed->event);
+        g_string_append(text, ", but this came only when faults stopped at ");
+        append_duration(text, r->stopped_at);
+    } else if (missed->event) {
         g_string_append(text, ": it waited for ");
         append_pattern(text, missed->event);
         g_string_append(text, missed->seen > 0 ? ", but saw only " : ", but saw none");

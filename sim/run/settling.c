@@ -261,6 +261,20 @@ static char *why_short(const execution *x)
     return why;
 }
 
+/* Rounds are short while only fast timers are pending. So the quiet ones say nothing about a slow
+ * message that was sent after them, unless the run had been quiet before the stop, and for many
+ * rounds of the present length. If a queue grows, no `settle` includes all messages. */
+static bool misses_slow_message(const execution *x, bool was_quiet)
+{
+    const bool is_slow = x->scenario->has_settle &&
+                         !(was_quiet && settling_has_been_quiet(x->session)) &&
+                         marks_show_slow_message(&x->marks, x->session->world, x->scenario->settle);
+    char *growth = is_slow ? growth_in_settle(x) : NULL;
+    const bool misses = is_slow && growth == NULL;
+    g_free(growth);
+    return misses;
+}
+
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers.
  * `since`: the end of the first phase. Returns the words about a slow message or a timer that can
  * violate a property, to be freed. */
@@ -280,14 +294,17 @@ static char *run_settling(execution *x, int64_t since)
         x->settles_until = end_of_settling(x);
     }
     int64_t end = x->settles_until, last_change = settling_last_change(x->session);
+    const bool was_quiet = takes_place && settling_has_been_quiet(x->session);
     if (takes_place) {
-        bool was_quiet = settling_has_been_quiet(x->session);
         execution_stop_faults(x);
         if (follows_duration) {
             note_unfinished_work(x);
         }
         if (has_final_reads(x->scenario)) {
             request_clients_set_deadline(x->session->load, x->session->world, end);
+            if (x->result->metrics) {
+                metrics_begin_final_reads(x->result->metrics, world_now(x->session->world));
+            }
         }
         session_drain(x->session);
         /* A node that has just recovered or resumed handles the events that are due, even if no
@@ -320,7 +337,8 @@ static char *run_settling(execution *x, int64_t since)
     /* A watch that has given up has not counted its rounds. */
     bool has_had_rounds =
         x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(x->session));
-    bool is_short = (quiet < quiet_rounds_needed(x) || settling_awaits_client(x->session)) &&
+    bool is_short = (quiet < quiet_rounds_needed(x) || settling_awaits_client(x->session) ||
+                     misses_slow_message(x, was_quiet)) &&
                     !has_had_rounds && !is_idle(x, rounds);
     /* While clients wait, the default `settle` covers all timeouts, but no steps of clocks. */
     bool needs_timeouts = session_is_idle(x->session)

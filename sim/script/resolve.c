@@ -385,14 +385,21 @@ void request_resolve(lua_State *L, const action_plan *plan, int table, client_re
         fail_at(L, plan->line, "request(): %s is a system call; only processes can make one",
                 o->name);
     }
-    unsigned char *argument = script_allocate(L, o->size);
+    /* The address of an argument identifies the request, so only equal requests may share one. */
+    struct request_block {
+        uint32_t line, component, op, unused;
+        unsigned char argument[];
+    } *block = lua_newuserdatauv(L, sizeof *block + o->size, 0);
+    *block = (struct request_block){(uint32_t)plan->line, component, op};
+    unsigned char *argument = memset(block->argument, 0, o->size);
     const shape *s = argument_shape(L, component, true, op);
     if (table == 0 || lua_isnil(L, table)) {
         shape_fill(s, argument, 0);
     } else {
         value_store(L, table, o->name, s, argument, 0, of->world.nodes);
     }
-    *out = (client_request){component, op, o->size, argument, s};
+    const struct request_block *shared = script_share(L);
+    *out = (client_request){component, op, o->size, shared->argument, s};
     if (is_frame) {
         check_receiver(L, plan->line, out);
     } else if (op < DASIM_OWN) {

@@ -212,3 +212,28 @@ Test (fault_times, a_repair_of_other_nodes_leaves_a_violation_certain) {
     cr_expect_eq(o.result->exit_status, 1);
     outcome_clear(&o);
 }
+
+Test (fault_times, a_when_that_only_the_stop_of_faults_triggers_is_named) {
+    static const char *const texts[] =
+        {IDLE("at('1s', pause(1, { lasts = '1h' })), when('resume', crash(0))"),
+         IDLE("at('1s', pause(1, { lasts = '1h' })), when('resume', { after = '1ms' }, crash(0))"),
+         IDLE("at('1s', pause(1)), at('1h', resume(1)), when('resume', each(), crash(0))")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        cr_expect(strstr(o.result->missed_faults, "came only when faults stopped at 100 s"),
+                  "%zu: %s", i, o.result->missed_faults);
+        outcome_clear(&o);
+    }
+}
+
+/* With one copy for each request, they would be more than a scenario may have. */
+Test (fault_times, equal_requests_of_a_function_share_their_argument) {
+    outcome o =
+        perform("local a = algorithm { name = 'a', requests = { GO = { values = list(500, 0) } },\n"
+                "  on_request = { GO = function() end } }\n"
+                "return scenario { nodes = 1, run = a {}, duration = '140s', faults = {\n"
+                "  every('1ms', call(function() act(request(0, 'GO')) end)) } }",
+                1, NULL);
+    cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
+    outcome_clear(&o);
+}

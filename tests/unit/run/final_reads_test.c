@@ -394,3 +394,53 @@ Test (final_reads, follow_an_answer_that_comes_after_the_duration) {
         g_free(text);
     }
 }
+
+/* Node 0 needs 1.2 s for an addition, and sends it 20 ms after the acknowledgement. A read takes
+ * 1 ms. */
+static outcome perform_slow_addition(const char *clients, const char *requests)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', promises = { 'exact_sum' },\n"
+        "  requests = { ADD = { value = 0 }, READ = {} }, messages = { M = { value = 0 } },\n"
+        "  indications = { ADD_OK = {}, READ_OK = { value = 0 } },\n"
+        "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, state = { own = 0, sum = 0 },\n"
+        "  on_request = { READ = function(me) me:arm('read', '1ms') end,\n"
+        "    ADD = function(me, m) me.own = m.value\n"
+        "      me:arm('work', me.id == 0 and '1200ms' or '100ms') end },\n"
+        "  on_timer = { read = function(me) me:indicate('READ_OK', { value = me.sum }) end,\n"
+        "    work = function(me) me.sum = me.sum + me.own me:indicate('ADD_OK')\n"
+        "      me:arm('send', '20ms') end,\n"
+        "    send = function(me) me:broadcast('M', { value = me.own }) end },\n"
+        "  on_message = { M = function(me, m) me.sum = me.sum + m.value end } }\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s', faults = { %s },\n"
+        "  workload = request_clients { %s } }",
+        requests, clients);
+    outcome o = perform(text, 1, NULL);
+    g_free(text);
+    return o;
+}
+
+Test (final_reads, follow_the_answer_to_a_request_of_a_fault) {
+    outcome o = perform_slow_addition("clients = { 1 }, think = '600ms', final_read = '210ms'",
+                                      "at(0, request(0, 'ADD', { value = 7 }))");
+    const finding *f = &verdict_of(&o, "exact_sum")->finding;
+    cr_expect_eq(f->verdict, VERDICT_HOLDS, "%s", f->reason);
+    outcome_clear(&o);
+}
+
+Test (final_reads, have_no_response_time_even_before_the_last_answer) {
+    outcome o = perform_slow_addition("requests = 1, final_read = '100ms'", "");
+    const histogram *times = o.result->metrics->response;
+    cr_expect_eq(histogram_count(times), 2);
+    cr_expect_eq(histogram_mean(times), 650000000);
+    outcome_clear(&o);
+}
+
+Test (final_reads, are_not_blamed_for_an_earlier_read_without_an_answer) {
+    outcome o = perform_slow_addition("clients = { 1 }, requests = 1",
+                                      "at(0, request(1, 'READ'), request(1, 'READ'))");
+    const finding *f = &verdict_of(&o, "every_request_answered")->finding;
+    cr_expect_eq(f->verdict, VERDICT_VIOLATED);
+    cr_expect(strstr(f->reason, "only 2 of its 3 requests READ since 0"), "%s", f->reason);
+    outcome_clear(&o);
+}

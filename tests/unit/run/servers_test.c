@@ -511,7 +511,7 @@ Test (servers, a_crash_does_not_hide_a_wait_without_a_cycle) {
     expect_verdict(CRASH, LOCKS("x", "x", ""), VERDICT_VIOLATED, "which it holds itself");
     expect_verdict(CRASH, WAITS, VERDICT_VIOLATED, "this lasted until the crash");
     expect_verdict(CRASH, ON(0, WORDS TAKES(0) TAKES(0)), VERDICT_INCONCLUSIVE,
-                   "whether the loop ends");
+                   "whether they go on");
     expect_verdict(CRASH, ON(0, "p:receive()"), VERDICT_HOLDS, "does not show whether it would");
     expect_verdict(CRASH, WAITS ON(0, "p:sleep('2s')" POSTS), VERDICT_HOLDS, "does not show");
     expect_verdict(CRASH, FLAGS(0, 1) FLAGS(1, 0), VERDICT_HOLDS, "waited in a loop");

@@ -1137,3 +1137,32 @@ Test (settle, a_link_that_stays_slow_does_not_excuse_a_change_of_the_leader) {
     expect_agreement(keys, "2s", VERDICT_INCONCLUSIVE);
     expect_agreement(keys, "10s", VERDICT_VIOLATED);
 }
+
+/* Each node has a timer of 10 ms. At 150 ms it sends a message that needs 2 s. */
+Test (settle, a_slow_message_that_is_sent_during_a_short_one_is_not_missing_for_ever) {
+    static const struct {
+        const char *settle, *faults;
+        verdict expected;
+    } cases[] = {{"1s", "", VERDICT_INCONCLUSIVE},
+                 {"3s", "", VERDICT_HOLDS},
+                 {"1s", "drop('M', each())", VERDICT_VIOLATED}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', messages = { M = {} }, state = { ticks = 0 },\n"
+            "  requests = { GENERATE = {} }, indications = { GENERATE_OK = { value = 0 } },\n"
+            "  answers = { GENERATE = 'GENERATE_OK' },\n"
+            "  on_request = { GENERATE = function(me) me:arm('t', '10ms') end },\n"
+            "  on_timer = { t = function(me) me.ticks = me.ticks + 1 me:arm('t', '10ms')\n"
+            "    if me.ticks == 15 then me:send(1 - me.id, 'M') end end },\n"
+            "  on_message = { M = function(me) me:indicate('GENERATE_OK') end } }\n"
+            "return scenario { nodes = 2, run = a {}, duration = '100ms', settle = '%s',\n"
+            "  links = { latency = '2s' }, faults = { %s },\n"
+            "  workload = request_clients { requests = 1 } }",
+            cases[i].settle, cases[i].faults);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "every_request_answered")->finding.verdict, cases[i].expected,
+                     "case %zu", i);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
