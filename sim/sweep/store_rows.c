@@ -43,29 +43,6 @@ int64_t store_find_id(store *s, sqlite3_stmt *statement, GError **error)
     return id;
 }
 
-/* The latest sweep has the highest ID, also if the database had it before. No checksum covers these
- * IDs. Returns the new ID, or -1. */
-static int64_t make_latest(store *s, int64_t sweep, GError **error)
-{
-    static const char last_sql[] = "SELECT max(id) FROM sweeps";
-    static const char *const move_sql[] = {"UPDATE sweeps SET id = ?2 WHERE id = ?1",
-                                           "UPDATE cells SET sweep = ?2 WHERE sweep = ?1"};
-    int64_t last = store_find_id(s, store_statement(s, last_sql), error);
-    if (last < 0 || last == sweep) {
-        return last;
-    }
-    int64_t next = last + (last < INT64_MAX); /* otherwise SQLite reports the conflict */
-    for (size_t i = 0; i < G_N_ELEMENTS(move_sql); i++) {
-        sqlite3_stmt *move = store_statement(s, move_sql[i]);
-        sqlite3_bind_int64(move, 1, sweep);
-        sqlite3_bind_int64(move, 2, next);
-        if (!store_execute(s, move, error)) {
-            return -1;
-        }
-    }
-    return next;
-}
-
 static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GError **error)
 {
     static const char add_sql[] = "INSERT INTO sweeps (digest, version, scenario, question, hash) "
@@ -84,7 +61,7 @@ static int64_t add_sweep(store *s, const char *file, const cell_facts *facts, GE
     bind_digest(find, 1, facts->scenario);
     bind_text(find, 2, cell_version);
     int64_t sweep = store_find_id(s, find, error);
-    sweep = sweep >= 0 ? make_latest(s, sweep, error) : -1;
+    sweep = sweep >= 0 ? store_move_sweep_to_end(s, sweep, error) : -1;
     return sweep >= 0 && set_hash(s, HASHED_SWEEPS, sweep, 0, error) ? sweep : -1;
 }
 

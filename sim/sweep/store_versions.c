@@ -1,7 +1,8 @@
 /*
  * If a module or a data file changes, the same parameters get a new cell. Reports take the one with
  * the highest ID for the current version. So a cell gets a new ID if a sweep returns to its
- * version. No checksum covers these IDs.
+ * version. The same is true of the versions of a scenario and their sweeps. No checksum covers these
+ * IDs.
  */
 #include "sweep/store_internal.h"
 
@@ -34,8 +35,33 @@ static bool find_older(store *s, int64_t cell, GHashTable *older, GError **error
     return code == SQLITE_DONE;
 }
 
-/* Gives the cell the highest ID. Returns it, or -1. */
-static int64_t move_to_end(store *s, int64_t cell, GError **error)
+/* Gives a row the highest ID of its table. `move_sql` ends with NULL. Returns the ID, or -1. */
+static int64_t move_to_end(store *s, const char *last_sql, const char *const *move_sql, int64_t id,
+                           GError **error)
+{
+    int64_t last = store_find_id(s, store_statement(s, last_sql), error);
+    if (last < 0 || last == id) {
+        return last;
+    }
+    int64_t next = last + (last < INT64_MAX); /* otherwise SQLite reports a conflict */
+    for (; next >= 0 && *move_sql; move_sql++) {
+        sqlite3_stmt *move = store_statement(s, *move_sql);
+        sqlite3_bind_int64(move, 1, id);
+        sqlite3_bind_int64(move, 2, next);
+        next = store_execute(s, move, error) ? next : -1;
+    }
+    return next;
+}
+
+int64_t store_move_sweep_to_end(store *s, int64_t sweep, GError **error)
+{
+    static const char last_sql[] = "SELECT max(id) FROM sweeps";
+    static const char *const move_sql[] = {"UPDATE sweeps SET id = ?2 WHERE id = ?1",
+                                           "UPDATE cells SET sweep = ?2 WHERE sweep = ?1", NULL};
+    return move_to_end(s, last_sql, move_sql, sweep, error);
+}
+
+int64_t store_move_cell_to_end(store *s, int64_t cell, GError **error)
 {
     static const char last_sql[] = "SELECT max(id) FROM cells";
     static const char *const move_sql[] = {
@@ -47,16 +73,9 @@ static int64_t move_to_end(store *s, int64_t cell, GError **error)
         "UPDATE measurements SET cell = ?2 WHERE cell = ?1",
         "UPDATE histograms SET cell = ?2 WHERE cell = ?1",
         "UPDATE failures SET cell = ?2 WHERE cell = ?1",
+        NULL,
     };
-    int64_t last = store_find_id(s, store_statement(s, last_sql), error);
-    int64_t next = last + (last >= 0 && last < INT64_MAX); /* otherwise SQLite reports a conflict */
-    for (size_t i = 0; next >= 0 && i < G_N_ELEMENTS(move_sql); i++) {
-        sqlite3_stmt *move = store_statement(s, move_sql[i]);
-        sqlite3_bind_int64(move, 1, cell);
-        sqlite3_bind_int64(move, 2, next);
-        next = store_execute(s, move, error) ? next : -1;
-    }
-    return next;
+    return move_to_end(s, last_sql, move_sql, cell, error);
 }
 
 bool store_make_current(store *s, GArray *cells, GError **error)
@@ -69,9 +88,9 @@ bool store_make_current(store *s, GArray *cells, GError **error)
         if (!g_hash_table_contains(older, &old)) {
             continue;
         }
-        int64_t id = move_to_end(s, old, error);
+        int64_t id = store_move_cell_to_end(s, old, error);
         fine = id >= 0;
-        if (fine) {
+        if (fine && id != old) {
             g_hash_table_insert(s->keys, g_memdup2(&id, sizeof id),
                                 g_memdup2(g_hash_table_lookup(s->keys, &old),
                                           sizeof(digest_value)));
