@@ -266,7 +266,8 @@ bool world_refuses(const world *w, record *message)
 bool event_is_accepted(world *w, uint32_t slot)
 {
     const event *e = event_at(w, slot);
-    return !is_message(e) || message_is_accepted(w, e, event_body(w, slot));
+    return !w->g.failed &&
+           (!is_message(e) || (message_is_accepted(w, e, event_body(w, slot)) && !w->g.failed));
 }
 
 bool world_has_waiting_events(const world *w, uint32_t node)

@@ -251,7 +251,8 @@ void node_boot(world *w, uint32_t node, bool recovering)
     uint32_t incarnation = ++c->incarnation;
     w->cause = emit(w, RECORD_BOOT, 0, node, NOBODY, recovering, cause, NULL, 0, REASON_NONE);
     c->flags &= (uint8_t) ~(CORE_BOOTING | CORE_LOST);
-    for (uint32_t i = 0; i < w->config.stack_size && is_running(c, incarnation); i++) {
+    for (uint32_t i = 0; i < w->config.stack_size && is_running(c, incarnation) && !w->g.failed;
+         i++) {
         if (w->stack[i].stable_size > 0) { /* so that a full check does not change world_hash() */
             guard_set(stable_end_of(w, node, &w->stack[i]));
         }
@@ -277,7 +278,7 @@ static void start_nodes(world *w, void *context)
 {
     enum { USUAL_NODES_MAX = 200 }; /* a signal does not wait for the start of more nodes */
     (void)context;
-    for (uint32_t i = 0; i < w->node_count && !w->halted; i++) {
+    for (uint32_t i = 0; i < w->node_count && !w->halted && !w->g.failed; i++) {
         if (!is_late(&w->config, i)) {
             node_boot(w, i, false);
         }
