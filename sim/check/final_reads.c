@@ -195,7 +195,7 @@ static void end_read(final_reads *self, const record *r)
 static void on_request(final_reads *self, const record *r)
 {
     node_state *n = &self->of_node[r->node];
-    if (r->type == self->read || r->type == self->reader.request_op) {
+    if (r->type == self->read || (r->type == self->reader.request_op && n->reads_open == 0)) {
         g_array_set_size(n->answers, 0);
     }
     if (r->type == self->read) {

@@ -96,6 +96,12 @@ Test (overlapping_changes, a_final_read_is_judged_although_an_earlier_one_overla
     judge("exact_sum", COUNTER, COMPLETES(3) READS READS RETURNS(0), VERDICT_VIOLATED, "reads 0");
 }
 
+Test (overlapping_changes, a_change_between_two_answers_does_not_make_the_later_one_final) {
+    judge("exact_sum", COUNTER,
+          READS COMPLETES(3) READS RETURNS(3) "step(1, 'ADD', v(4)) " RETURNS(0), VERDICT_HOLDS,
+          NULL);
+}
+
 Test (overlapping_changes, a_change_explains_only_answers_after_its_request) {
     judge("exact_sum", COUNTER, COMPLETES(3) READS BEGINS(4) RETURNS(7), VERDICT_HOLDS, NULL);
     judge("exact_sum", COUNTER, COMPLETES(3) READS RETURNS(7) BEGINS(4), VERDICT_VIOLATED,
