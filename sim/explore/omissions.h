@@ -47,6 +47,8 @@ typedef enum omission {
     OMITS_TIES = 1 << 24,
     /* Another node handles a message before its sender handles one to itself of the same step. */
     OMITS_OWN_REACTION = 1 << 25,
+    /* A handler in Lua makes a text of a time, which can be another one in a run. */
+    OMITS_TIME_TEXT = 1 << 26,
 } omission;
 
 #endif

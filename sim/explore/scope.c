@@ -222,6 +222,7 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_LOST_GRANT, "a grant to a killed process does not count"},
         {OMITS_OFF_TICK, "clocks are read only at whole ticks"},
         {OMITS_START, "no time that is compared with 0 is the very start of the run"},
+        {OMITS_TIME_TEXT, "no handler decides by a text that it has made of a time"},
         {OMITS_OVERLAP, "system calls do not overlap"},
         {OMITS_WEAK_SIGNAL,
          "unlike in POSIX, a process wakes only after a signal (unless `spurious` is set), and a "

@@ -428,7 +428,9 @@ static step_problem start_problem(node_steps *s, const time_watch *seen)
 
 bool node_steps_check_start(node_steps *s, const time_watch *seen)
 {
-    s->omissions |= (seen->meets_start ? OMITS_START : 0) | (seen->backdates ? OMITS_BACKDATED : 0);
+    s->omissions |= (seen->meets_start ? OMITS_START : 0) |
+                    (seen->backdates ? OMITS_BACKDATED : 0) |
+                    (seen->makes_text ? OMITS_TIME_TEXT : 0);
     if (seen->divides_time) { /* the caller refuses that, which is the better reason */
         return true;
     }

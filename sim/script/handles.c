@@ -144,6 +144,17 @@ bool time_compare_stored(lua_State *L, time_relation relation, const time_field 
                             time_terms_add(first, -1, second));
 }
 
+bool time_equals_stored(lua_State *L, int index, int64_t value, const time_field *field)
+{
+    time_watch *w = &script_of(L)->time_watch;
+    if (!w->is_on) {
+        return value == stored_value(field);
+    }
+    const time_terms given = terms_of(L, index, (quantity){DIMENSION_DURATION, value});
+    return watch_comparison(L, TIME_EQUAL, value, stored_value(field),
+                            time_terms_add(given, -1, stored_terms(w, field)));
+}
+
 void time_note_write(lua_State *L, int index, time_field to)
 {
     time_watch *w = &script_of(L)->time_watch;
@@ -385,7 +396,9 @@ static dimension division_operands(lua_State *L, quantity *a, quantity *b)
         fail_at(L, line_of_caller(L), "division by 0");
     }
     for (int i = 1; i <= 2; i++) {
-        if (is_watched(L, i) && !result_becomes_text(L)) {
+        if (is_watched(L, i) && result_becomes_text(L)) {
+            script_of(L)->time_watch.makes_text = true;
+        } else if (is_watched(L, i)) {
             time_watch_divide(&script_of(L)->time_watch, terms_of(L, i, i == 1 ? *a : *b),
                               b->value);
         }
@@ -545,6 +558,9 @@ static int is_never_equal(lua_State *L)
 static int as_text(lua_State *L)
 {
     char words[128];
+    if (handle_at(L, 1, HANDLE_QUANTITY) && is_watched(L, 1)) {
+        script_of(L)->time_watch.makes_text = true;
+    }
     lua_pushstring(L, describe(L, 1, words));
     return 1;
 }

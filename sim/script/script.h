@@ -35,6 +35,8 @@ void time_note_copy(lua_State *L, time_field from, time_field to);
  * Returns the result of the comparison. */
 bool time_compare_stored(lua_State *L, time_relation relation, const time_field *a,
                          const time_field *b);
+/* The same for a field and the duration at `index`, which is `value` ns. */
+bool time_equals_stored(lua_State *L, int index, int64_t value, const time_field *field);
 
 /* Allocates zeroed bytes that live as long as the scenario. Raises an error if the scenario needs
  * more than 512 MiB in total. */

@@ -115,8 +115,8 @@ void shape_assign(lua_State *L, const shape *to, unsigned char *to_block, uint32
                   const shape *from, const unsigned char *from_block, uint32_t from_at);
 /* Returns true if a scenario sees the same values in both. The member `from`, which a message gets
  * in a list, counts only if both have it. */
-bool shape_equal(const shape *a, const unsigned char *a_block, uint32_t a_at, const shape *b,
-                 const unsigned char *b_block, uint32_t b_at);
+bool shape_equal(lua_State *L, const shape *a, const unsigned char *a_block, uint32_t a_at,
+                 const shape *b, const unsigned char *b_block, uint32_t b_at);
 
 /* Adds per_node, list, one_of and nobody to the table on top of the stack. */
 void shapes_open(lua_State *L);

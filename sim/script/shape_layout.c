@@ -346,22 +346,26 @@ static bool leaves_equal(const shape *a, int64_t a_value, const shape *b, int64_
     return a_value == b_value && kind_in_lua(a, a_value) == kind_in_lua(b, b_value);
 }
 
-static bool records_equal(const shape *a, const unsigned char *a_block, uint32_t a_at,
+static bool records_equal(lua_State *L, const shape *a, const unsigned char *a_block, uint32_t a_at,
                           const shape *b, const unsigned char *b_block, uint32_t b_at)
 {
     bool equal = a->count - (shape_member(a, "from") != NULL) ==
                  b->count - (shape_member(b, "from") != NULL);
     for (uint32_t i = 0; i < a->count && equal; i++) {
         const shape *same = shape_member(b, a->parts[i].name);
-        equal = same ? shape_equal(&a->parts[i], a_block, a_at, same, b_block, b_at)
+        equal = same ? shape_equal(L, &a->parts[i], a_block, a_at, same, b_block, b_at)
                      : strcmp(a->parts[i].name, "from") == 0;
     }
     return equal;
 }
 
-bool shape_equal(const shape *a, const unsigned char *a_block, uint32_t a_at, const shape *b,
-                 const unsigned char *b_block, uint32_t b_at)
+bool shape_equal(lua_State *L, const shape *a, const unsigned char *a_block, uint32_t a_at,
+                 const shape *b, const unsigned char *b_block, uint32_t b_at)
 {
+    if (a->kind == SHAPE_TIME && b->kind == SHAPE_TIME) {
+        return time_compare_stored(L, TIME_EQUAL, &(time_field){a, a_block, a_at},
+                                   &(time_field){b, b_block, b_at});
+    }
     if (shape_is_leaf(a) && shape_is_leaf(b)) {
         return leaves_equal(a, leaf_get(a, a_block, a_at), b, leaf_get(b, b_block, b_at));
     }
@@ -369,12 +373,12 @@ bool shape_equal(const shape *a, const unsigned char *a_block, uint32_t a_at, co
         return false;
     }
     if (a->kind == SHAPE_RECORD) {
-        return records_equal(a, a_block, a_at, b, b_block, b_at);
+        return records_equal(L, a, a_block, a_at, b, b_block, b_at);
     }
     uint32_t length = shape_length(a, a_block, a_at);
     bool equal = length == shape_length(b, b_block, b_at);
     for (uint32_t i = 0; i < length && equal; i++) {
-        equal = shape_equal(a->parts, a_block, a_at * a->count + i, b->parts, b_block,
+        equal = shape_equal(L, a->parts, a_block, a_at * a->count + i, b->parts, b_block,
                             b_at * b->count + i);
     }
     return equal;

@@ -384,7 +384,7 @@ static int is_equal(lua_State *L)
     bool is = a && b && a->shape->kind == b->shape->kind;
     if (is) {
         sandbox_charge(L, MAX(a->shape->count / 4, shape_cost(a->shape)));
-        is = shape_equal(a->shape, view_bytes(L, a), a->at, b->shape, view_bytes(L, b), b->at);
+        is = shape_equal(L, a->shape, view_bytes(L, a), a->at, b->shape, view_bytes(L, b), b->at);
     }
     lua_pushboolean(L, is);
     return 1;

@@ -3,6 +3,7 @@
 
 #include "base/plural.h"
 #include "sandbox/sandbox.h"
+#include "script/script.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -181,7 +182,7 @@ static bool entry_matches(lua_State *L, const shape *list, const unsigned char *
 {
     const shape *entry = list->parts;
     if (entry->kind != SHAPE_RECORD) {
-        return shape_equal(entry, bytes, at, list->alone, wanted, 0);
+        return shape_equal(L, entry, bytes, at, list->alone, wanted, 0);
     }
     const view *given = view_at(L, 2);
     bool matches = true;
@@ -191,10 +192,19 @@ static bool entry_matches(lua_State *L, const shape *list, const unsigned char *
         }
         const char *name = lua_pushstring(L, entry->parts[i].name);
         matches = (given ? !shape_member(given->shape, name) : lua_rawget(L, 2) == LUA_TNIL) ||
-                  shape_equal(&entry->parts[i], bytes, at, &list->alone->parts[i], wanted, 0);
+                  shape_equal(L, &entry->parts[i], bytes, at, &list->alone->parts[i], wanted, 0);
         lua_pop(L, 1);
     }
     return matches;
+}
+
+/* `wanted`: the value of argument 2. */
+static bool leaf_matches(lua_State *L, const shape *entry, const unsigned char *bytes, uint32_t at,
+                         int64_t wanted)
+{
+    return entry->kind == SHAPE_TIME
+               ? time_equals_stored(L, 2, wanted, &(time_field){entry, bytes, at})
+               : leaf_get(entry, bytes, at) == wanted;
 }
 
 /* list:find(m): a flooded message is the same from any sender, but a vote is not. */
@@ -238,7 +248,8 @@ int list_find(lua_State *L)
     for (uint32_t i = 0; i < used; i++) {
         uint32_t at = v->at * s->count + i;
         sandbox_charge(L, cost);
-        if (wanted ? entry_matches(L, s, bytes, at, wanted) : leaf_get(entry, bytes, at) == value) {
+        if (wanted ? entry_matches(L, s, bytes, at, wanted)
+                   : leaf_matches(L, entry, bytes, at, value)) {
             view_push_part(L, v, bytes, entry, at);
             lua_pushinteger(L, (lua_Integer)i + 1);
             return 2;
