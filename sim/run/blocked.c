@@ -73,7 +73,13 @@ static uint64_t rounds_needed(const progress_watch *p, const session *s)
 
 bool progress_watch_sees_work(const progress_watch *p, const session *s)
 {
-    return !session_is_complete(s) || p->fresh_starts == ROUNDS_WITH_CHANGES_MAX;
+    bool sees = !session_is_complete(s);
+    for (uint32_t node = 0;
+         !sees && p->fresh_starts == ROUNDS_WITH_CHANGES_MAX && node < world_nodes(s->world);
+         node++) {
+        sees = session_awaits_recovery(s, node);
+    }
+    return sees;
 }
 
 bool progress_watch_sees_loop(const session *s)

@@ -128,10 +128,8 @@ static bool client_can_return(const execution *x)
     GArray *permanent = faults_permanent(s->faults, true);
     bool can = false;
     for (uint32_t node = 0; node < world_nodes(s->world) && !can; node++) {
-        for (uint32_t i = 0; i < s->load_count && !can && !world_is_up(s->world, node); i++) {
-            can = s->loads[i]->awaits_recovery(s->loads[i], s->world, node) &&
-                  (on_can_act || !is_permanently_down(permanent, node));
-        }
+        can = session_awaits_recovery(s, node) &&
+              (on_can_act || !is_permanently_down(permanent, node));
     }
     g_array_free(permanent, TRUE);
     return can;

@@ -406,11 +406,20 @@ static void cut_measures(execution *x)
     execution_end_early(x, RUN_DONE, NULL);
 }
 
+/* The world cannot return to the moment at which measure() alone would have stopped the faults. */
+static bool prolongs_measures(const execution *x)
+{
+    return x->horizon == HORIZON_ENDLESS_FAULTS && *measures_of(x->scenario) &&
+           x->scenario->duration < 0 && x->result->epilogue_faults > 0 &&
+           faults_last_beside_endless(x->session->faults) < INT64_MAX;
+}
+
 static void run_epilogue(execution *x)
 {
     bool was_settled = x->result->settled;
     uint64_t faults_before = faults_done(x->session->faults, x->session->world);
     GArray *lines_before = faults_lines_done(x->session->faults, x->session->world, NULL);
+    const horizon before = x->horizon;
     begin_epilogue(x);
     bool can_settle = continue_experiment(x);
     x->result->epilogue_faults = faults_done(x->session->faults, x->session->world) - faults_before;
@@ -423,6 +432,10 @@ static void run_epilogue(execution *x)
     if (x->result->status == RUN_LIMIT && !has_own_property(x->scenario)) {
         x->result->settled = was_settled;
         cut_measures(x);
+    } else if (before < x->horizon && prolongs_measures(x)) {
+        x->result->measure_remark =
+            g_strdup("can have another value without property(), for which endless faults have "
+                     "gone on; set `duration` to choose the length of the run");
     }
 }
 
@@ -464,6 +477,7 @@ static void forget_short_end(execution *x, bool cuts_servers)
     r->status = RUN_DONE;
     if (!cuts_servers) {
         if (*measures_of(x->scenario)) {
+            g_free(r->measure_remark);
             r->measure_remark =
                 g_strconcat("can have another value in a longer run; ", r->explanation, NULL);
         }

@@ -294,6 +294,15 @@ uint32_t session_process_count(const session *s)
     return s->processes ? s->scenario->process_count + s->scenario->child_count : 0;
 }
 
+bool session_awaits_recovery(const session *s, uint32_t node)
+{
+    bool awaits = false;
+    for (uint32_t i = 0; i < s->load_count && !awaits && !world_is_up(s->world, node); i++) {
+        awaits = s->loads[i]->awaits_recovery(s->loads[i], s->world, node);
+    }
+    return awaits;
+}
+
 bool session_is_idle(const session *s)
 {
     bool idle = true;

@@ -40,6 +40,8 @@ uint32_t session_process_count(const session *s);
 bool session_is_complete(const session *s);
 /* Returns true if no client waits for anything or holds anything. */
 bool session_is_idle(const session *s);
+/* Is the node down, and would a client have work there after its recovery? */
+bool session_awaits_recovery(const session *s, uint32_t node);
 /* Returns true if it is not idle, or if a process is in an endless loop. */
 bool session_clients_wait(const session *s);
 /* The last time at which a client completed a part of its work. */

@@ -330,3 +330,34 @@ Test (horizon, a_run_waits_for_recoveries_but_not_for_endless_crashes) {
         outcome_clear(&o);
     }
 }
+
+#define THREE_ENTRIES(faults)                                                                      \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, faults = { " faults " }, "           \
+    "workload = lock_clients { clients = { 1 }, think = '10ms', hold = '5ms', entries = 3 } }"
+#define CRASHES_AT_EACH_BOOT(node)                                                                 \
+    THREE_ENTRIES("at('5ms', crash(" node ", { lasts = '3ms' })), "                                \
+                  "when('boot', each(), { from = " node " }, crash(self(), { lasts = '3ms' }))")
+
+Test (horizon, endless_crashes_block_only_a_client_that_has_work_left) {
+    outcome o = perform(CRASHES_AT_EACH_BOOT("2"), 1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+    o = perform(CRASHES_AT_EACH_BOOT("1"), 1, NULL);
+    cr_expect_eq(o.result->exit_status, 3);
+    outcome_clear(&o);
+}
+
+#define MEASURES "measure('end_time', 'the end', function() return 1 end) "
+#define CLAIMS "property('claim', 'holds', function(run) return run == nil and 'no' or nil end) "
+
+Test (horizon, a_remark_says_that_a_property_has_prolonged_the_run_of_a_measure) {
+    static const char *const texts[] = {
+        MEASURES CLAIMS THREE_ENTRIES("every('20ms', pause(2, { lasts = '1ms' }))"),
+        MEASURES THREE_ENTRIES("every('20ms', pause(2, { lasts = '1ms' }))"),
+        MEASURES CLAIMS THREE_ENTRIES("every('20ms', pause(2, { lasts = '1ms' }), { times = 9 })")};
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        outcome o = perform(texts[i], 1, NULL);
+        cr_expect_eq(o.result->measure_remark != NULL, i == 0, "%s", texts[i]);
+        outcome_clear(&o);
+    }
+}
