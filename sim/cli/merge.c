@@ -123,7 +123,7 @@ const command command_merge = {
     .options = options,
     .more = "Adds the results of each IN to OUT, which is created if it does not exist.\n"
             "A database has no dates. If a module or the scenario has changed, name the newest\n"
-            "results last: reports take the last version that is added for the current one.\n"
+            "results last: the current version of the last IN becomes that of OUT.\n"
             "After SIGINT, it completes the current IN, and names the first one that is missing.\n"
             "\n"
             "Exit status: 0 done; 2 a file is not a results database; 4 a file cannot be read or\n"

@@ -135,32 +135,6 @@ static bool has_same_metrics(store *s, const char *from, GError **error)
     return code == SQLITE_DONE;
 }
 
-/* The order of IDs says which version is the current one (store_versions.c). It must stay that of
- * the other file, even if this database has had only the newer version. `sql` lists our IDs in that
- * order. */
-static bool keep_order(store *s, const char *sql,
-                       int64_t (*move_to_end)(store *, int64_t, GError **), GError **error)
-{
-    GArray *ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
-    sqlite3_stmt *row = NULL;
-    int code = sqlite3_prepare_v2(store_handle(s), sql, -1, &row, NULL);
-    while ((code == SQLITE_OK || code == SQLITE_ROW) && (code = sqlite3_step(row)) == SQLITE_ROW) {
-        const int64_t id = sqlite3_column_int64(row, 0);
-        g_array_append_val(ids, id);
-    }
-    if (code != SQLITE_DONE) {
-        store_set_error(s, error);
-    }
-    sqlite3_finalize(row);
-    int64_t highest = code == SQLITE_DONE ? 0 : -1;
-    for (guint i = 0; highest >= 0 && i < ids->len; i++) {
-        const int64_t id = g_array_index(ids, int64_t, i);
-        highest = id < highest ? move_to_end(s, id, error) : id;
-    }
-    g_array_free(ids, TRUE);
-    return highest >= 0;
-}
-
 static bool copy(store *s, const char *from, merge_counts *counts, GError **error)
 {
     if (!agrees(s, from, error) || !store_has_free_names(s, "other", from, error) ||
@@ -179,12 +153,7 @@ static bool copy(store *s, const char *from, merge_counts *counts, GError **erro
     counts->runs += added;
     counts->known += theirs - added;
     counts->failures += (uint64_t)sqlite3_changes(store_handle(s));
-    return keep_order(s,
-                      "SELECT i.id FROM other.sweeps f JOIN main.sweeps i USING (digest, version) "
-                      "ORDER BY f.id",
-                      store_move_sweep_to_end, error) &&
-           keep_order(s, "SELECT ours FROM cell_map ORDER BY theirs", store_move_cell_to_end,
-                      error);
+    return store_take_versions(s, error);
 }
 
 static bool attach(store *s, const char *from, GError **error)

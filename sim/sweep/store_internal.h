@@ -42,9 +42,11 @@ bool store_add_metric(store *s, const metric_kind *kind, GError **error);
 bool store_has_free_names(store *s, const char *database, const char *file, GError **error);
 /* The ID that a query of one row returns; -1 and an error if there is no row. */
 int64_t store_find_id(store *s, sqlite3_stmt *statement, GError **error);
-/* Both make a version the current one: see store_versions.c. They return its ID, or -1. */
+/* Makes this version of a scenario the current one. Returns the ID of the sweep, or -1. */
 int64_t store_move_sweep_to_end(store *s, int64_t sweep, GError **error);
-int64_t store_move_cell_to_end(store *s, int64_t cell, GError **error);
+/* The database has all sweeps and cells of the attached one, `other`. They become the latest
+ * versions, in the order that they have there. */
+bool store_take_versions(store *s, GError **error);
 /* Returns false and an error if another process has given one of the cells a new ID. */
 bool store_has_its_cells(store *s, GError **error);
 

@@ -8,6 +8,21 @@
 
 #include "base/map.h"
 
+/* Appends the first column of each row. */
+static bool read_ids(store *s, sqlite3_stmt *list, GArray *ids, GError **error)
+{
+    int code;
+    while ((code = sqlite3_step(list)) == SQLITE_ROW) {
+        const int64_t id = sqlite3_column_int64(list, 0);
+        g_array_append_val(ids, id);
+    }
+    if (code != SQLITE_DONE) {
+        store_set_error(s, error);
+    }
+    sqlite3_reset(list);
+    return code == SQLITE_DONE;
+}
+
 /* Adds to `older` the IDs of the cells of this sweep for which a later cell has the same parameters
  * and the same --chaos, or another build of one of their modules. */
 static bool find_older(store *s, int64_t cell, GHashTable *older, GError **error)
@@ -22,17 +37,14 @@ static bool find_older(store *s, int64_t cell, GHashTable *older, GError **error
         "FROM modules JOIN cells c ON c.id = cell "
         "WHERE sweep = (SELECT sweep FROM cells WHERE id = ?1)) WHERE digest <> latest";
     sqlite3_stmt *list = store_statement(s, sql);
-    int code;
+    GArray *ids = g_array_new(FALSE, FALSE, sizeof(int64_t));
     sqlite3_bind_int64(list, 1, cell);
-    while ((code = sqlite3_step(list)) == SQLITE_ROW) {
-        int64_t id = sqlite3_column_int64(list, 0);
-        g_hash_table_add(older, g_memdup2(&id, sizeof id));
+    bool fine = read_ids(s, list, ids, error);
+    for (guint i = 0; i < ids->len; i++) {
+        g_hash_table_add(older, g_memdup2(&g_array_index(ids, int64_t, i), sizeof(int64_t)));
     }
-    if (code != SQLITE_DONE) {
-        store_set_error(s, error);
-    }
-    sqlite3_reset(list);
-    return code == SQLITE_DONE;
+    g_array_free(ids, TRUE);
+    return fine;
 }
 
 /* Gives a row the highest ID of its table. `move_sql` ends with NULL. Returns the ID, or -1. */
@@ -61,7 +73,7 @@ int64_t store_move_sweep_to_end(store *s, int64_t sweep, GError **error)
     return move_to_end(s, last_sql, move_sql, sweep, error);
 }
 
-int64_t store_move_cell_to_end(store *s, int64_t cell, GError **error)
+static int64_t move_cell_to_end(store *s, int64_t cell, GError **error)
 {
     static const char last_sql[] = "SELECT max(id) FROM cells";
     static const char *const move_sql[] = {
@@ -88,7 +100,7 @@ bool store_make_current(store *s, GArray *cells, GError **error)
         if (!g_hash_table_contains(older, &old)) {
             continue;
         }
-        int64_t id = store_move_cell_to_end(s, old, error);
+        int64_t id = move_cell_to_end(s, old, error);
         fine = id >= 0;
         if (fine && id != old) {
             g_hash_table_insert(s->keys, g_memdup2(&id, sizeof id),
@@ -101,6 +113,43 @@ bool store_make_current(store *s, GArray *cells, GError **error)
         }
     }
     g_hash_table_destroy(older);
+    return fine;
+}
+
+/* To move a cell rewrites all its runs, so one that is already in a right place stays. */
+static bool take_cell_versions(store *s, int64_t sweep, GError **error)
+{
+    static const char sql[] = "SELECT i.id FROM other.cells f JOIN main.cells i USING (key) "
+                              "WHERE i.sweep = ?1 ORDER BY f.id";
+    GArray *cells = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    GHashTable *older = g_hash_table_new_full(int64_hash, g_int64_equal, g_free, NULL);
+    sqlite3_stmt *list = store_statement(s, sql);
+    sqlite3_bind_int64(list, 1, sweep);
+    bool fine = read_ids(s, list, cells, error) &&
+                (cells->len == 0 || find_older(s, g_array_index(cells, int64_t, 0), older, error));
+    int64_t highest = 0;
+    for (guint i = 0; fine && i < cells->len; i++) {
+        const int64_t id = g_array_index(cells, int64_t, i);
+        highest =
+            id < highest || g_hash_table_contains(older, &id) ? move_cell_to_end(s, id, error) : id;
+        fine = highest >= 0;
+    }
+    g_hash_table_destroy(older);
+    g_array_free(cells, TRUE);
+    return fine;
+}
+
+bool store_take_versions(store *s, GError **error)
+{
+    static const char sql[] = "SELECT i.id FROM other.sweeps f JOIN main.sweeps i "
+                              "USING (digest, version) ORDER BY f.id";
+    GArray *sweeps = g_array_new(FALSE, FALSE, sizeof(int64_t));
+    bool fine = read_ids(s, store_statement(s, sql), sweeps, error);
+    for (guint i = 0; fine && i < sweeps->len; i++) {
+        const int64_t sweep = store_move_sweep_to_end(s, g_array_index(sweeps, int64_t, i), error);
+        fine = sweep >= 0 && take_cell_versions(s, sweep, error);
+    }
+    g_array_free(sweeps, TRUE);
     return fine;
 }
 
