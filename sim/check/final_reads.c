@@ -49,6 +49,7 @@ typedef struct change {
     uint32_t next;                /* index + 1 of the next change of the batch; 0: none */
     uint32_t count, acknowledged; /* of the batch if this is its first change, else 0 */
     uint32_t successes, failures; /* answers between this request and the next one of the batch */
+    uint32_t same_before;         /* index + 1 of its node's `latest` with this value before it */
     bool is_named;                /* an acknowledgement has its value */
 } change;
 
@@ -214,7 +215,9 @@ static void on_request(final_reads *self, const record *r)
         n->last_change = self->changes->len;
         change_at(self, n->change)->count++;
         if (self->names_values) {
-            *latest_of(self, &self->reader, r) = n->last_change;
+            uint64_t *latest = latest_of(self, &self->reader, r);
+            change_at(self, n->last_change)->same_before = (uint32_t)*latest;
+            *latest = n->last_change;
         }
         g_array_free(value, TRUE);
     }
@@ -235,12 +238,16 @@ static bool mark_named(final_reads *self, const record *r)
 {
     operation_reader reader = self->reader;
     reader.indication = operation_of(self->algorithm, false, r->type);
-    uint32_t number = (uint32_t)*latest_of(self, &reader, r);
-    if (!operations_has_field(reader.indication, "value") ||
-        number < self->of_node[r->node].change) {
+    uint64_t *latest = latest_of(self, &reader, r);
+    const uint32_t first = self->of_node[r->node].change;
+    if (!operations_has_field(reader.indication, "value") || *latest < first) {
         return false;
     }
-    change_at(self, number)->is_named = true;
+    change *named = change_at(self, (uint32_t)*latest);
+    named->is_named = true;
+    if (named->same_before >= first) { /* the next such acknowledgement is for that one */
+        *latest = named->same_before;
+    }
     return true;
 }
 

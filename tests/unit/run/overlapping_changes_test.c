@@ -114,3 +114,13 @@ Test (overlapping_changes, a_change_explains_only_answers_after_its_request) {
     judge("every_value_read", SET, READS "step(1, 'READ_OK', v { 3 }) " THIRD, VERDICT_VIOLATED,
           "adds only later");
 }
+
+Test (overlapping_changes, equal_acknowledgements_name_different_additions) {
+#define TWO_ONES(sum)                                                                              \
+    "READ = {}, ADD = v(0)", "READ_OK = v(0), ADD_OK = v(0)",                                      \
+        BEGINS(1) BEGINS(1) BEGINS(5) "for _ = 1, 2 do step(0, 'ADD_OK', v(1)) end " READS         \
+        RETURNS(sum)
+    judge("exact_sum", TWO_ONES(2), VERDICT_HOLDS, NULL);
+    judge("exact_sum", TWO_ONES(7), VERDICT_HOLDS, NULL);
+    judge("exact_sum", TWO_ONES(6), VERDICT_INCONCLUSIVE, "if each acknowledgement repeats");
+}
