@@ -384,8 +384,9 @@ static void read_echo(const open_request *r, const char *value, program_reply *a
     snprintf(exact, sizeof exact, "Please echo %" PRId64, a->argument.value);
     if (strcmp(text, exact) != 0) {
         a->argument.value = (int64_t)r->value == -1 ? -2 : -1;
+        const char *other = value && *value == '"' ? "with another text" : "without a text";
         snprintf(a->remark, sizeof a->remark, "answers %s%s%s to \"Please echo %" PRId64 "\"",
-                 is_text ? "\"" : "", is_text ? text : "without a text", is_text ? "\"" : "",
+                 is_text ? "\"" : "", is_text ? text : other, is_text ? "\"" : "",
                  (int64_t)r->value);
     }
 }
@@ -398,7 +399,9 @@ static bool read_any(const char *value, program_reply *a)
     if (value == NULL || json_integer(value, &a->argument.value)) {
         return value != NULL;
     }
-    char *text = json_normal(value);
+    uint64_t large;
+    char *text =
+        json_number(value, &large) ? g_strdup_printf("%" PRIu64, large) : json_normal(value);
     digest *d = digest_new();
     digest_add(d, text, strlen(text));
     a->argument.value = (int64_t)(digest_now(d).low >> 2 | UINT64_C(1) << 62);
