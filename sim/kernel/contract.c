@@ -300,6 +300,10 @@ static void crash_within(handler *h)
     if (!h->crashes && w->stable_stride > 0) {
         memcpy(w->stable_copy, w->stable + (size_t)h->node * w->stable_stride, w->stable_stride);
     }
+    if (!h->crashes) {
+        memcpy(w->state_copy, (unsigned char *)h->core + h->info->state_offset,
+               undone_state_size(h->info));
+    }
     h->crashes = true;
 }
 

@@ -469,6 +469,7 @@ struct world {
 
     unsigned char *changed_body; /* of a message that a driver can change */
     unsigned char *stable_copy;  /* of the node that crashes in the running handler */
+    unsigned char *state_copy;   /* the same of the state of this component */
     uint8_t *still_running;      /* for a node with CORE_CRASHING: a bit for each component */
     world_config config;
 };
@@ -484,6 +485,13 @@ static inline core *core_of(const world *w, uint32_t node)
 static inline bool is_running(const core *c, uint32_t incarnation)
 {
     return (c->flags & CORE_UP) && c->incarnation == incarnation;
+}
+
+/* The bytes of its state that return to their values at a crash within its handler. The state of a
+ * foreign module contains its whole heap, which is too large to copy. */
+static inline size_t undone_state_size(const component_info *c)
+{
+    return c->algorithm->foreign ? 0 : c->state_size;
 }
 
 static inline size_t nodes_bytes(const world *w)

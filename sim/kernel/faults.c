@@ -117,6 +117,9 @@ void handler_crash(world *w)
 {
     handler *h = &w->handler;
     h->crashes = false;
+    /* Observers can still read the state until the record of the crash. */
+    memcpy((unsigned char *)h->core + h->info->state_offset, w->state_copy,
+           undone_state_size(h->info));
     if (w->stable_stride > 0) {
         memcpy(w->stable + (size_t)h->node * w->stable_stride, w->stable_copy, w->stable_stride);
     }

@@ -381,6 +381,12 @@ static void allocate_blocks(world *w)
     w->is_large = nodes_bytes(w) > CACHED_BYTES;
     w->stable = block_new(stable_bytes(w));
     w->stable_copy = kernel_allocate(w->stable_stride);
+    size_t state_max = 1;
+    for (uint32_t i = 0; i < w->config.stack_size; i++) {
+        const size_t size = undone_state_size(&w->stack[i]);
+        state_max = size > state_max ? size : state_max;
+    }
+    w->state_copy = kernel_allocate(state_max);
     w->still_running = kernel_allocate(w->node_count);
     for (uint32_t i = 0; i < w->node_count; i++) {
         core_of(w, i)->wait_head = core_of(w, i)->wait_tail = SLAB_NONE;

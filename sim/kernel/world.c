@@ -143,6 +143,7 @@ void world_free(world *w)
     block_free(w->nodes, nodes_bytes(w));
     block_free(w->stable, stable_bytes(w));
     free(w->stable_copy);
+    free(w->state_copy);
     free(w->still_running);
     free(w->clocks);
     free(w->disks);

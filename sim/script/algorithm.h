@@ -54,7 +54,6 @@ typedef struct effect {
     uint32_t type;        /* of the message, operation or timer */
     uint32_t size, first; /* the body: bytes from `first` on in `bytes` */
     int64_t after;        /* of a timer; EFFECT_AGREE: the value */
-    int64_t stable;       /* where in `bytes` the stable storage is kept as it was; -1: nowhere */
 } effect;
 
 /* An algorithm in the stack of a scenario. */
@@ -71,14 +70,15 @@ typedef struct lua_component {
     lua_handler request[OPERATIONS_MAX], indication[USES_MAX][OPERATIONS_MAX];
     int me;                             /* reference */
     int message_numbers, timer_numbers; /* references of tables: number by name */
-    size_t stable_size;
+    size_t state_size, stable_size;
     /* While a handler runs: */
     dasim_node *self;
     blocks current;
     int neighbours_line;    /* where it has first read me.neighbours; 0: nowhere */
-    bool keeps_stable;      /* the node can crash between two sends */
-    int64_t sends_to_crash; /* with `keeps_stable`; 0 or less: the function is past the crash */
-    GArray *effects;        /* effect */
+    int64_t sends_to_crash; /* the node crashes at this send, counted from 1; 0 or less: at none */
+    /* If the function is past this crash: the state at that moment, then the stable storage. */
+    unsigned char *at_crash;
+    GArray *effects; /* effect */
     GByteArray *bytes;
 } lua_component;
 

@@ -135,25 +135,27 @@ static void carry_out_one(lua_component *c, dasim_node *self, const effect *e, b
     }
 }
 
-/* If the node can crash between two sends, its stable storage is at each of them as it was when the
- * function sent the message. */
+/* Undoes what the function has written after the send at which its node crashes. */
+static void return_to_crash(lua_component *c, dasim_node *self)
+{
+    if (c->state_size > 0) {
+        memcpy(self->state, c->at_crash, c->state_size);
+    }
+    if (c->stable_size > 0) {
+        memcpy(self->stable, c->at_crash + c->state_size, c->stable_size);
+    }
+    g_clear_pointer(&c->at_crash, g_free);
+}
+
 static void carry_out(const call *what, dasim_node *self)
 {
     lua_component *c = what->component;
-    unsigned char *end = NULL;
-    if (c->keeps_stable) {
-        end = g_memdup2(self->stable, c->stable_size);
+    if (c->at_crash) {
+        return_to_crash(c, self);
     }
     for (guint i = 0; i < c->effects->len; i++) {
-        const effect *e = &g_array_index(c->effects, effect, i);
-        if (e->stable >= 0) {
-            memcpy(self->stable, c->bytes->data + e->stable, c->stable_size);
-        }
-        carry_out_one(c, self, e, what->is_in_any && i >= what->first_of_any);
-    }
-    if (end) {
-        memcpy(self->stable, end, c->stable_size);
-        g_free(end);
+        carry_out_one(c, self, &g_array_index(c->effects, effect, i),
+                      what->is_in_any && i >= what->first_of_any);
     }
 }
 
@@ -219,7 +221,6 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     time_watch_forget(&c->script->time_watch, input);
     c->current.sender = sender;
     c->current.only_reads = what.accepts != NULL;
-    c->keeps_stable = context.crashing_send > 0 && c->stable_size > 0;
     c->sends_to_crash = context.crashing_send;
     if (what.is_boot) {
         shape_fill(&c->state, self->state, 0);

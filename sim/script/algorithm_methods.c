@@ -39,20 +39,26 @@ static lua_component *component_at(lua_State *L, int max, const char *example)
 
 /* ----------------------------------------------------------------------------------- effects */
 
-static void charge_stable_copy(lua_State *L, const lua_component *c)
+/* The function goes on after the crash of its node, but what it then writes must not count. */
+static void count_sends(lua_component *c, int64_t sends)
 {
-    sandbox_charge(L, c->stable_size / 256);
+    if (c->sends_to_crash > 0 && (c->sends_to_crash -= sends) <= 0) {
+        c->at_crash = g_malloc(c->state_size + c->stable_size + 1);
+        if (c->state_size > 0) {
+            memcpy(c->at_crash, c->self->state, c->state_size);
+        }
+        if (c->stable_size > 0) {
+            memcpy(c->at_crash + c->state_size, c->self->stable, c->stable_size);
+        }
+    }
 }
 
 static effect *add(lua_State *L, lua_component *c, effect_kind kind)
 {
-    effect e = {.kind = kind, .stable = -1};
+    effect e = {.kind = kind};
     sandbox_charge(L, 10);
-    if (c->keeps_stable && (kind == EFFECT_SEND || kind == EFFECT_BROADCAST)) {
-        charge_stable_copy(L, c); /* which limits the memory of the copies */
-        e.stable = c->bytes->len;
-        g_byte_array_append(c->bytes, c->self->stable, (guint)c->stable_size);
-        c->sends_to_crash -= kind == EFFECT_SEND ? 1 : c->self->nodes - 1;
+    if (kind == EFFECT_SEND || kind == EFFECT_BROADCAST) {
+        count_sends(c, kind == EFFECT_SEND ? 1 : c->self->nodes - 1);
     }
     g_array_append_val(c->effects, e);
     return &g_array_index(c->effects, effect, c->effects->len - 1);
@@ -364,9 +370,9 @@ static int me_agree(lua_State *L)
 static int me_sync(lua_State *L)
 {
     const lua_component *c = component_at(L, 0, "me:sync()");
-    charge_stable_copy(L, c); /* also if no fault needs the copy: faults must not move the limit */
-    bool has_crashed = c->keeps_stable && c->sends_to_crash <= 0;
-    lua_pushboolean(L, has_crashed || dasim_sync(c->self));
+    /* For a copy of the storage, also if no fault needs it: faults must not move the limit. */
+    sandbox_charge(L, c->stable_size / 256);
+    lua_pushboolean(L, c->at_crash || dasim_sync(c->self));
     return 1;
 }
 

@@ -404,7 +404,7 @@ const dasim_algorithm *component_new(lua_State *L, const algorithm_declaration *
     }
     a->requests = requests;
     a->indications = indications;
-    finish_shape(&b, &d->state, &c->state);
+    c->state_size = finish_shape(&b, &d->state, &c->state);
     c->stable_size = finish_shape(&b, &d->stable, &c->stable);
     a->state = shape_fields(L, &c->state);
     a->stable = shape_fields(L, &c->stable);

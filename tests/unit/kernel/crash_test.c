@@ -5,6 +5,7 @@
 #include <string.h>
 
 static char heard[128];
+static uint64_t state_when_heard;
 
 static void note(const char *label, uint32_t op)
 {
@@ -12,16 +13,17 @@ static void note(const char *label, uint32_t op)
     snprintf(heard + length, sizeof heard - length, "%s%u ", label, op);
 }
 
-/* Its stable storage is the number of the last thing that it has done. */
+/* Its state and its stable storage are the number of the last thing that it has done. */
 static void act(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
     (void)op, (void)arg, (void)size;
-    uint64_t *done = &stable_of(self)->value[0];
+    uint64_t *done = &stable_of(self)->value[0],
+             *volatile_done = &((memory *)self->state)->value[0];
     for (uint64_t i = 1; i <= 3; i++) {
-        *done = 10 * i;
+        *done = *volatile_done = 10 * i;
         dasim_indicate(self, (uint32_t)i, NULL, 0);
         send_number(self, 1, i);
-        *done = 10 * i + 1;
+        *done = *volatile_done = 10 * i + 1;
     }
     dasim_indicate(self, 4, NULL, 0);
 }
@@ -45,6 +47,7 @@ static void hear(void *self, world *w, uint32_t node, uint32_t component, uint32
     (void)self, (void)arg, (void)size;
     cr_expect(world_is_up(w, node) && component == 1);
     note("client", op);
+    state_when_heard = ((const memory *)world_state(w, node, 0))->value[0];
 }
 
 static void ask(world *w)
@@ -76,6 +79,7 @@ static void expect_crash(uint32_t sends, bool immediately, const char *indicatio
     cr_expect_eq(seen_count(RECORD_CRASH, 0), 1);
     cr_expect_eq(seen_count(RECORD_SEND, 0), sends);
     cr_expect_eq(((const memory *)world_stable(w, 0, 0))->value[0], stored, "%u", sends);
+    cr_expect_eq(state_when_heard, stored, "%u", sends);
     world_free(w);
     forget();
 }

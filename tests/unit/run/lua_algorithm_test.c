@@ -380,6 +380,23 @@ Test (lua_algorithm, a_crash_between_sends_keeps_what_was_written_before) {
     outcome_clear(&o);
 }
 
+Test (lua_algorithm, no_watcher_sees_what_is_written_after_a_crash_between_sends) {
+    outcome o = perform(
+        "local a = algorithm { name = 'x', messages = { HI = 'hi' }, requests = { GO = {} },\n"
+        "  on_message = { HI = function() end }, state = { sent = 0 }, stable = { kept = 0 },\n"
+        "  on_request = { GO = function(me) me:note('begins') for node = 1, 3 do\n"
+        "    me:send(node, 'HI') me.sent, me.kept = node, node end end } }\n"
+        "for _, at in ipairs { 'note', 'crash' } do\n"
+        "  property('one_at_' .. at, 'one is sent', function(run) local n = run.nodes[0]\n"
+        "    if (n.sent or 1) ~= 1 or n.kept ~= 1 then return 'wrong' end end, { at = at }) end\n"
+        "return scenario { nodes = 4, run = a {}, duration = '1s',\n"
+        "  faults = { at(0, crash(0, { after_sends = 1 })), at('1ms', request(0, 'GO')) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "one_at_note")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_eq(verdict_of(&o, "one_at_crash")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
+
 /* The field `line` of STORE is after the end of the argument. */
 Test (lua_algorithm, a_field_outside_of_an_argument_cannot_be_written) {
     outcome o = perform(
