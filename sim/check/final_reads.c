@@ -49,7 +49,7 @@ typedef struct change {
     uint32_t next;                /* index + 1 of the next change of the batch; 0: none */
     uint32_t count, acknowledged; /* of the batch if this is its first change, else 0 */
     uint32_t successes, failures; /* answers between this request and the next one of the batch */
-    uint32_t same_before;         /* index + 1 of its node's `latest` with this value before it */
+    uint32_t same_before;         /* index + 1 of an equal change of the node before it; 0: none */
     bool is_named;                /* an acknowledgement has its value */
 } change;
 
@@ -68,8 +68,9 @@ typedef struct node_state {
     /* Was the read after all earlier acknowledgements: the last one; each from `first_read` on? */
     bool is_last_late, are_all_late;
     bool has_failure; /* since the last read, an answer to a read was no READ_OK */
-    GArray
-        *answers; /* read_answer: since the last request; before it, the client had not finished */
+    /* read_answer: those after the last read. A change after all of them removes them, because the
+     * client had not finished. */
+    GArray *answers;
     GArray *values; /* int64_t: of these answers, or else of the last ones */
 } node_state;
 
@@ -92,7 +93,7 @@ typedef struct final_reads {
 
     /* Unless an acknowledgement has shown that it does not repeat the added value. */
     bool names_values;
-    map latest; /* a node and a value -> index + 1 of its last change */
+    map latest; /* a node and a value -> index + 1 of the change that the next answer names */
 
     const world *world; /* while the run is judged */
 

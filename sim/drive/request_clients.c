@@ -390,7 +390,8 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
         return;
     }
     if (c->phase != PHASE_WAITING || !operation_completes(a, op, c->op)) {
-        /* A change of request() or p:ask has its answer. An algorithm can repeat answers for ever. */
+        /* The answer to a change of request() or p:ask. The deadline is needed because an
+         * algorithm can repeat such answers for ever. */
         if (s->counts.draining && world_now(w) <= s->deadline && self->service.read > 0 &&
             operation_completes(a, op, self->service.change)) {
             restart_last_reads(self, w, NOBODY);

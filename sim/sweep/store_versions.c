@@ -1,8 +1,8 @@
 /*
  * If a module or a data file changes, the same parameters get a new cell. Reports take the one with
  * the highest ID for the current version. So a cell gets a new ID if a sweep returns to its
- * version. The same is true of the versions of a scenario and their sweeps. No checksum covers these
- * IDs.
+ * version. The same is true of the versions of a scenario and their sweeps. No checksum
+ * covers these IDs.
  */
 #include "sweep/store_internal.h"
 

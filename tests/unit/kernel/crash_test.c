@@ -17,8 +17,7 @@ static void note(const char *label, uint32_t op)
 static void act(dasim_node *self, uint32_t op, const void *arg, size_t size)
 {
     (void)op, (void)arg, (void)size;
-    uint64_t *done = &stable_of(self)->value[0],
-             *volatile_done = &((memory *)self->state)->value[0];
+    uint64_t *done = &stable_of(self)->value[0], *volatile_done = &state_of(self)->value[0];
     for (uint64_t i = 1; i <= 3; i++) {
         *done = *volatile_done = 10 * i;
         dasim_indicate(self, (uint32_t)i, NULL, 0);
