@@ -397,6 +397,21 @@ Test (lua_algorithm, no_watcher_sees_what_is_written_after_a_crash_between_sends
     outcome_clear(&o);
 }
 
+/* A copy of the storage for each message would need 280 MB, and more instructions than allowed. */
+Test (lua_algorithm, a_crash_between_many_sends_needs_one_copy_of_a_large_storage) {
+    outcome o =
+        perform("local a = algorithm { name = 'a', stable = { l = list(500000, 0) },\n"
+                "  messages = { M = {} }, on_message = { M = function() end },\n"
+                "  on_boot = function(me) me:arm('t', '5ms') end,\n"
+                "  on_timer = { t = function(me) for i = 1, 70 do me:send(1, 'M') end end } }\n"
+                "return scenario { nodes = 2, duration = '1s', run = a {},\n"
+                "  faults = { at('1ms', crash(0, { after_sends = 2 })) } }",
+                1, NULL);
+    cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
+    cr_expect_eq(o.result->faults, 1);
+    outcome_clear(&o);
+}
+
 /* The field `line` of STORE is after the end of the argument. */
 Test (lua_algorithm, a_field_outside_of_an_argument_cannot_be_written) {
     outcome o = perform(
