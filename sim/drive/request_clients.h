@@ -5,7 +5,7 @@
  * READ and CAS. The values are different, except those of ADD, WRITE and CAS.
  *
  * At the end, when no client sends such requests and all faults have stopped, each client waits and
- * then reads once more: properties judge what it reads (check/final_reads.c). With TXN, it reads
+ * then reads once more: properties judge what it reads (check/final_reads.h). With TXN, it reads
  * all lists, each in a transaction of its own.
  */
 #ifndef DASIM_DRIVE_REQUEST_CLIENTS_H
