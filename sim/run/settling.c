@@ -275,87 +275,109 @@ static bool misses_slow_message(const execution *x, bool was_quiet)
     return misses;
 }
 
+/* What the second phase has seen. See settle() for the two counts. */
+typedef struct settling {
+    uint32_t rounds, quiet;
+    int64_t last_change; /* before the stop of faults, see settling_last_change() */
+    bool was_quiet;      /* the same for settling_has_been_quiet() */
+} settling;
+
+/* Stops the faults, and runs the second phase. Returns false if the run must end now. */
+static bool stop_and_settle(execution *x, bool follows_duration, bool wakes_node, settling *seen)
+{
+    session *s = x->session;
+    execution_stop_faults(x);
+    if (follows_duration) {
+        note_unfinished_work(x);
+    }
+    if (has_final_reads(x->scenario)) {
+        request_clients_set_deadline(s->load, s->world, x->settles_until);
+        if (x->result->metrics) {
+            metrics_begin_final_reads(x->result->metrics, world_now(s->world));
+        }
+    }
+    session_drain(s);
+    /* A node that has just recovered or resumed handles the events that are due, even if no
+     * client waits for it. */
+    if (wakes_node && is_idle(x, 0) && !execution_finish_time(x, world_now(s->world))) {
+        return false;
+    }
+    int64_t end;
+    do {
+        end = x->settles_until;
+        if (!settle(x, end, &seen->rounds, &seen->quiet)) {
+            return false;
+        }
+        x->settles_until = seen->rounds < UINT32_MAX ? end_after_final_reads(x, end) : end;
+    } while (x->settles_until > end);
+    /* A round is also short just before the end of a long delay, for which a client can wait.
+     * So one round must have passed if clients wait. */
+    if (seen->was_quiet &&
+        (session_is_idle(s) || (seen->rounds > 0 && settling_has_been_quiet(s)))) {
+        seen->quiet = ROUNDS_AFTER_CLIENTS;
+    }
+    return true;
+}
+
+/* Has the second phase been too short for the messages and the timeouts that are pending? */
+static bool is_too_short(const execution *x, const settling *seen)
+{
+    const session *s = x->session;
+    /* A watch that has given up has not counted its rounds. */
+    bool has_had_rounds = x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(s));
+    bool lacks_rounds = (seen->quiet < quiet_rounds_needed(x) || settling_awaits_client(s) ||
+                         misses_slow_message(x, seen->was_quiet)) &&
+                        !has_had_rounds && !is_idle(x, seen->rounds);
+    /* While clients wait, the default `settle` covers all timeouts, but no steps of clocks. */
+    bool needs_timeouts = session_is_idle(s)
+                              ? x->needs_whole_settle
+                              : x->scenario->has_settle || load_set_back(s->world) > 0;
+    return lacks_rounds || (needs_timeouts && settling_misses_timeout(s, seen->last_change));
+}
+
 /* The second phase. Whether it takes place depends on the scenario alone, not on the observers.
  * `since`: the end of the first phase. Returns the words about a slow message or a timer that can
  * violate a property, to be freed. */
 static char *run_settling(execution *x, int64_t since)
 {
-    uint32_t rounds = 0, quiet = 0;
+    const session *s = x->session;
     if (execution_has_unawaited_request(x)) {
         x->horizon = MAX(x->horizon, HORIZON_QUIET);
     }
     bool follows_duration = x->scenario->duration >= 0 && since >= x->scenario->duration;
-    bool wakes_node = follows_duration && faults_stop_wakes_node(x->session->faults);
+    bool wakes_node = follows_duration && faults_stop_wakes_node(s->faults);
     /* Processes on paused nodes count as idle, and so do clients that are down before their final
      * read. But some of these faults end now. */
-    bool takes_place = !is_idle(x, rounds) || wakes_node || x->unseen.paused->len > 0 ||
-                       has_final_reads(x->scenario);
+    bool takes_place =
+        !is_idle(x, 0) || wakes_node || x->unseen.paused->len > 0 || has_final_reads(x->scenario);
     if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
         x->settles_until = end_of_settling(x);
     }
-    int64_t end = x->settles_until, last_change = settling_last_change(x->session);
-    const bool was_quiet = takes_place && settling_has_been_quiet(x->session);
-    if (takes_place) {
-        execution_stop_faults(x);
-        if (follows_duration) {
-            note_unfinished_work(x);
-        }
-        if (has_final_reads(x->scenario)) {
-            request_clients_set_deadline(x->session->load, x->session->world, end);
-            if (x->result->metrics) {
-                metrics_begin_final_reads(x->result->metrics, world_now(x->session->world));
-            }
-        }
-        session_drain(x->session);
-        /* A node that has just recovered or resumed handles the events that are due, even if no
-         * client waits for it. */
-        if (wakes_node && is_idle(x, rounds) &&
-            !execution_finish_time(x, world_now(x->session->world))) {
-            return NULL;
-        }
-        do {
-            end = x->settles_until;
-            if (!settle(x, end, &rounds, &quiet)) {
-                return NULL;
-            }
-            x->settles_until = rounds < UINT32_MAX ? end_after_final_reads(x, end) : end;
-        } while (x->settles_until > end);
-        /* A round is also short just before the end of a long delay, for which a client can wait.
-         * So one round must have passed if clients wait. */
-        bool is_quiet =
-            session_is_idle(x->session) || (rounds > 0 && settling_has_been_quiet(x->session));
-        quiet = was_quiet && is_quiet ? ROUNDS_AFTER_CLIENTS : quiet;
+    settling seen = {.last_change = settling_last_change(s),
+                     .was_quiet = takes_place && settling_has_been_quiet(s)};
+    if (takes_place && !stop_and_settle(x, follows_duration, wakes_node, &seen)) {
+        return NULL;
     }
     char *slow = NULL;
-    int64_t progress = session_last_progress(x->session);
-    if (world_now(x->session->world) - since >= x->scenario->settle &&
+    int64_t progress = session_last_progress(s);
+    if (world_now(s->world) - since >= x->scenario->settle &&
         !execution_find_slow_message(x, &slow)) {
         return NULL;
     }
-    quiet = session_last_progress(x->session) > progress ? 0 : quiet;
+    seen.quiet = session_last_progress(s) > progress ? 0 : seen.quiet;
     x->is_at_rest = true;
-    /* A watch that has given up has not counted its rounds. */
-    bool has_had_rounds =
-        x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(x->session));
-    bool is_short = (quiet < quiet_rounds_needed(x) || settling_awaits_client(x->session) ||
-                     misses_slow_message(x, was_quiet)) &&
-                    !has_had_rounds && !is_idle(x, rounds);
-    /* While clients wait, the default `settle` covers all timeouts, but no steps of clocks. */
-    bool needs_timeouts = session_is_idle(x->session)
-                              ? x->needs_whole_settle
-                              : x->scenario->has_settle || load_set_back(x->session->world) > 0;
-    if ((is_short || (needs_timeouts && settling_misses_timeout(x->session, last_change))) &&
-        x->result->status == RUN_DONE) {
+    if (x->result->status == RUN_DONE && is_too_short(x, &seen)) {
         x->unseen.is_short = true;
         execution_end_early(x, RUN_SHORT, why_short(x));
-        slow = slow ? slow : why_election_can_change(x, last_change);
+        slow = slow ? slow : why_election_can_change(x, seen.last_change);
     }
     char *at_work = x->result->status == RUN_DONE ? execution_why_still_at_work(x) : NULL;
     if (at_work) {
         x->unseen.is_short = true;
         execution_end_early(x, RUN_SHORT, at_work);
     }
-    char *cut = takes_place && x->result->status == RUN_DONE ? why_cut_too_early(x, rounds) : NULL;
+    char *cut =
+        takes_place && x->result->status == RUN_DONE ? why_cut_too_early(x, seen.rounds) : NULL;
     if (cut) {
         execution_end_early(x, RUN_SHORT, cut);
     }

@@ -39,12 +39,30 @@ void mark_label(page *p, gsize line, bool is_of_scenario);
 void put_wrapped(page *p, const char *words, int indent);
 void put_wrapped_as(page *p, style how, const char *words, int indent);
 
+/* A violation that the scenario does not expect. */
+bool is_surprise(const run_verdict *v);
+
 /* What algorithms assume, and faults or links can have broken, if a promise is violated or a
  * module has failed. */
 void put_assumptions(page *p, const scenario *s, const run_result *r);
 /* If a module has failed: what the run has done that the module need not survive. NULL: nothing. To
  * be freed. */
 char *likely_cause(const scenario *s, const run_result *r);
+
+/* Does the component start elections after a timeout, although no property checks its leader? */
+bool elects_by_itself(const world *w, uint32_t component);
+/* The nodes whose syncs still fail. `first`: the lowest of them, or NOBODY. */
+uint32_t count_refusing_disks(const world *w, uint32_t *first);
+
+/* Remarks about parts of the scenario that are allowed, but probably not meant. */
+void put_doubts(page *p, const scenario *s, const run_result *r);
+/* The same about fields of the algorithm that share bytes. */
+void put_overlaps(page *p, const scenario *s, const dasim_algorithm *a);
+
+/* Remarks that the run has hardly tested a property that holds. */
+void put_weak_tests(page *p, const scenario *s, const run_result *r);
+/* The wrong suspicions of this component, if it is a failure detector that no other one uses. */
+void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t component);
 
 /* All metrics of the run. */
 void put_metrics(page *p, const scenario *s, const run_result *r);

@@ -444,3 +444,31 @@ Test (final_reads, are_not_blamed_for_an_earlier_read_without_an_answer) {
     cr_expect(strstr(f->reason, "only 2 of its 3 requests READ since 0"), "%s", f->reason);
     outcome_clear(&o);
 }
+
+/* Each node knows only its own additions. */
+static bool has_paused_client(const char *pause, verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'exact_sum' },\n"
+        "  requests = { ADD = { value = 0 }, READ = {} },\n"
+        "  indications = { ADD_OK = {}, READ_OK = { value = 0 } }, state = { sum = 0 },\n"
+        "  answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, on_request = {\n"
+        "    ADD = function(me, m) me.sum = me.sum + m.value me:indicate('ADD_OK') end,\n"
+        "    READ = function(me) me:indicate('READ_OK', { value = me.sum }) end } }\n"
+        "return scenario { nodes = 2, run = a {}, faults = { at(0, %s) }, duration = '1s',\n"
+        "  workload = request_clients { requests = 5, think = '1ms' } }",
+        pause);
+    outcome o = perform(text, 1, NULL);
+    const bool has = o.result->remarks && strstr(o.result->remarks, "paused_client");
+    cr_expect_eq(verdict_of(&o, "exact_sum")->finding.verdict, expected, "%s", pause);
+    outcome_clear(&o);
+    g_free(text);
+    return has;
+}
+
+Test (final_reads, that_a_lasting_pause_prevents_get_a_remark) {
+    cr_expect(has_paused_client("pause(1)", VERDICT_HOLDS));
+    cr_expect(has_paused_client("pause(0)", VERDICT_HOLDS));
+    cr_expect_not(has_paused_client("crash(1)", VERDICT_HOLDS));
+    cr_expect_not(has_paused_client("pause(1, { lasts = '2s' })", VERDICT_VIOLATED));
+}

@@ -1,0 +1,184 @@
+/* Remarks about parts of a scenario or a module that are allowed, but probably not meant. */
+#include "run/summary_internal.h"
+
+#include "base/duration.h"
+#include "kernel/backlogs.h"
+#include "plugin/plugin.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static void put_unused_variable(page *p, const scenario *s)
+{
+    if (s->unused_name) {
+        put_remark(p, "unused_variable", "unused variable",
+                   g_strdup_printf("`%s` in line %d has no effect, because nothing reads it; use "
+                                   "it in scenario { ... }, or delete it",
+                                   s->unused_name, s->unused_line));
+    }
+}
+
+static void put_counted_set(page *p, const scenario *s)
+{
+    if (s->counted_set) {
+        put_remark(
+            p, "not_a_list", "not a list",
+            g_strdup_printf(
+                "line %d uses `%s` as a list, but its keys are nodes or values; "
+                "# and ipairs() skip key 0 and can stop at any gap, so a "
+                "verdict can be wrong unless you mean that; to visit or count all entries, write a "
+                "loop with pairs(%s)",
+                s->counted_line, s->counted_set, s->counted_set));
+    }
+}
+
+/* "link(1, any()) in line 4" */
+static void append_link(GString *text, const link_rule *rule, int line)
+{
+    const uint32_t ends[] = {rule->from, rule->to};
+    for (size_t i = 0; i < G_N_ELEMENTS(ends); i++) {
+        g_string_append(text, i == 0 ? "link(" : "," GLUE);
+        if (ends[i] == NOBODY) {
+            g_string_append(text, "any()");
+        } else {
+            g_string_append_printf(text, "%" PRIu32, ends[i]);
+        }
+    }
+    g_string_append_printf(text, ") in line %d", line);
+}
+
+/* It is no error, because the entry can apply with other values of the parameters. */
+static void put_replaced_link(page *p, const scenario *s)
+{
+    const replaced_link *found = &s->replaced_link;
+    if (found->rule) {
+        GString *words = g_string_new(NULL);
+        append_link(words, found->rule, found->line);
+        g_string_append(words,
+                        " applies to no link: only the last entry for a link applies, here ");
+        append_link(words, found->later, found->later_line);
+        g_string_append(words, "; write all keys of a link into its last entry");
+        put_remark(p, "replaced_link", "link() without effect", g_string_free(words, FALSE));
+    }
+}
+
+/* A message without fields has no size, so the run would look like a test of a slow network. */
+static void put_no_bytes(page *p, const run_result *r)
+{
+    if (world_rates_had_no_bytes(r->world)) {
+        put_remark(p, "no_bytes", "rate without effect",
+                   g_strdup("all messages on links with `bandwidth`, `uplink` or `downlink` had 0 "
+                            "bytes; add `header` to `links`, for example \"40B\""));
+    }
+}
+
+/* A `settle` that the scenario gives is the time of the verdicts, even if the run is overloaded. */
+static void put_growing_queue(page *p, const run_result *r)
+{
+    if (r->growing_queue && !(r->explanation && strstr(r->explanation, r->growing_queue))) {
+        put_remark(p, "growing_queue", "growing queue",
+                   g_strdup_printf("%s; if its delay keeps growing, a longer run can have other "
+                                   "verdicts",
+                                   r->growing_queue));
+    }
+}
+
+/* While timers repeat, such a `settle` is a deadline, and one more message can be enough. */
+static void put_deadline(page *p, const scenario *s, const run_result *r)
+{
+    bool is_missed = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        is_missed |= v->property->liveness && is_surprise(v);
+    }
+    if (is_missed && s->has_settle && r->settled && r->ended_at - r->stopped_at >= s->settle &&
+        world_look_ahead(r->world).last_message >= r->ended_at) {
+        put_remark(p, "deadline", "deadline",
+                   g_strdup_printf("`settle` = %s has ended the run while messages were in flight; "
+                                   "if the algorithm may take longer, raise it",
+                                   duration_format(s->settle).text));
+    }
+}
+
+/* Traces and properties then read wrong values. It is no error, because a union is allowed. */
+static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, const char *owner,
+                        const dasim_field *fields)
+{
+    const dasim_field *first;
+    const dasim_field *second = fields_overlap(fields, s->world.nodes, s->world.resources, &first);
+    if (second) {
+        put_remark(p, "overlapping_fields", "overlapping fields",
+                   g_strdup_printf("%s and %s in %s of %s share bytes; unless they are in a union, "
+                                   "an offsetof() is missing or wrong, or a type is too large",
+                                   first->name, second->name, owner, a->name));
+    }
+}
+
+void put_overlaps(page *p, const scenario *s, const dasim_algorithm *a)
+{
+    const dasim_message *const lists[] = {a->messages, a->requests, a->indications};
+    put_overlap(p, s, a, ".state", a->state);
+    put_overlap(p, s, a, ".stable", a->stable);
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        for (const dasim_message *m = lists[i]; m && m->name; m++) {
+            put_overlap(p, s, a, m->name, m->fields);
+        }
+    }
+}
+
+/* Without this line, such a verdict would look like one of dasim. */
+static void put_replaced_properties(page *p, const run_result *r)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const property *checked = g_array_index(r->verdicts, run_verdict, i).property;
+        if (property_replaces(checked)) {
+            put_remark(p, "replaced_property", "replaced property",
+                       g_strdup_printf("%s is defined by the scenario, not by dasim",
+                                       checked->name));
+        }
+    }
+}
+
+/* Without these lines, the verdicts of such functions would seem to be about the algorithm. */
+static void put_doubtful_functions(page *p, const scenario *s, const run_result *r)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (scenario_is_useless(v->property)) {
+            put_remark(p, "missing_return", "no return",
+                       g_strdup_printf("%s can never be violated, because its function has no "
+                                       "`return` with a reason",
+                                       v->property->name));
+        }
+        if (v->finding.verdict == VERDICT_VIOLATED && scenario_has_remembered(v->property)) {
+            put_remark(
+                p, "remembering_property", "check the function",
+                g_strdup_printf(
+                    "%s has changed a variable outside of its function in an "
+                    "earlier call. If it collects operations there, the violation can be false, "
+                    "because each call sees all earlier operations again",
+                    v->property->name));
+        }
+    }
+    for (guint i = 0; s->measures->pdata[i]; i++) {
+        const property *measure = s->measures->pdata[i];
+        if (scenario_is_useless(measure)) {
+            put_remark(p, "missing_return", "no return",
+                       g_strdup_printf("the measure %s never has a value, because its function "
+                                       "has no `return` with one",
+                                       measure->name));
+        }
+    }
+}
+
+void put_doubts(page *p, const scenario *s, const run_result *r)
+{
+    put_replaced_properties(p, r);
+    put_doubtful_functions(p, s, r);
+    put_unused_variable(p, s);
+    put_counted_set(p, s);
+    put_replaced_link(p, s);
+    put_no_bytes(p, r);
+    put_growing_queue(p, r);
+    put_deadline(p, s, r);
+}

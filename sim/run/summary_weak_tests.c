@@ -1,0 +1,273 @@
+/* Most properties hold if little happens. These remarks say that a run has hardly tested them. */
+#include "run/summary_internal.h"
+
+#include "base/duration.h"
+#include "base/plural.h"
+#include "base/service.h"
+#include "drive/request_clients.h"
+#include "observe/breaches.h"
+#include "plugin/plugin.h"
+#include "run/execution.h"
+#include "run/session.h"
+
+#include <inttypes.h>
+
+static bool is_used_by_another(const world_config *config, uint32_t component)
+{
+    uint32_t used = 0;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        used |= stack_used_by(config, i);
+    }
+    return used >> component & 1;
+}
+
+/* No property checks a failure detector, and no component above it shows the effect of its
+ * mistakes. Without this line, the run would look like a test that was passed. */
+void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    const disturbances *d = r->breaches ? breaches_disturbances(r->breaches) : NULL;
+    if (d && d->mistakes > 0 && d->first_mistake.component == component &&
+        !is_used_by_another(&s->world, component)) {
+        put_remark(p, "lone_detector", "wrong suspicions",
+                   g_strdup_printf("%s has suspected a node that was up %" PRIu64
+                                   " time%s, first node %" PRIu32 " on node %" PRIu32
+                                   " at %s; no property of dasim checks a "
+                                   "failure detector",
+                                   s->world.stack[component].algorithm->name, d->mistakes,
+                                   plural_s(d->mistakes), d->first_mistaken, d->first_mistake.node,
+                                   duration_format(d->first_mistake.at).text));
+    }
+}
+
+/* A lock or a memory does nothing without requests. Other algorithms can act by themselves, so
+ * they count only if no node has sent a message, and no disk can be the reason. */
+static bool lacks_requests(const scenario *s, const run_result *r, uint32_t component)
+{
+    const dasim_algorithm *a = s->world.stack[component].algorithm;
+    bool takes_requests = false, holds = false;
+    for (uint32_t op = 0; op < OPERATIONS_MAX; op++) {
+        takes_requests |= operation_of(a, true, op) != NULL;
+    }
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        holds |= g_array_index(r->verdicts, run_verdict, i).finding.verdict == VERDICT_HOLDS;
+    }
+    uint32_t unused;
+    bool is_silent = r->metrics && r->metrics->sent == 0 && s->warm_up == 0 &&
+                     s->process_count == 0 && count_refusing_disks(r->world, &unused) == 0;
+    return takes_requests && holds && r->breaches &&
+           !breaches_has_request(r->breaches, component) &&
+           (algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY) ||
+            (algorithm_provides(a, DASIM_CHANNEL) && s->process_count > 0) ||
+            (is_silent && !is_used_by_another(&s->world, component)));
+}
+
+static bool plans_request(const scenario *s)
+{
+    bool plans = false;
+    for (guint i = 0; i < s->faults->len; i++) {
+        plans |= g_array_index(s->faults, fault, i).action.kind == ACTION_REQUEST;
+    }
+    return plans;
+}
+
+static void put_no_requests(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    const dasim_algorithm *a = s->world.stack[component].algorithm;
+    bool has_clients =
+        s->workload.make || s->process_count > 0 || is_used_by_another(&s->world, component);
+    /* A log that has a leader, or a timeout to elect one, lacks commands, not an election. */
+    bool lacks_election =
+        service_is(a->provides, DASIM_ELECTION) ||
+        (algorithm_provides(a, DASIM_ELECTION) && !elects_by_itself(r->world, component) &&
+         !breaches_has_indicated(r->breaches, component, DASIM_LEADER));
+    const char *advice =
+        has_clients ? ""
+        : algorithm_provides(a, DASIM_MUTEX)
+            ? "; add clients, for example workload = lock_clients { entries = 5, hold = \"1ms\" }"
+        : lacks_election ? "; it needs a fault such as at(\"1ms\", elect(0)) before the `duration`"
+        : plans_request(s) ? ""
+                           : "; add a workload, processes, or a request in `faults`";
+    put_remark(
+        p, "no_requests", "no requests",
+        g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",
+                        a->name, advice));
+}
+
+/* Does the property hold for an algorithm of the user? */
+static bool holds_for_user(const scenario *s, const run_result *r, const property *wanted)
+{
+    bool found = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        found |= v->property == wanted && v->finding.verdict == VERDICT_HOLDS &&
+                 s->stack[property_component(&s->world, wanted)].is_of_user;
+    }
+    return found;
+}
+
+/* A user's lock could grant every request. That shows only if clients hold a resource for some
+ * time (`hold` is 0 by default), and if they compete for it. */
+static void put_weak_lock_test(page *p, const scenario *s, const run_result *r)
+{
+    const metrics *m = r->metrics;
+    if (m == NULL || !m->has_lock || m->entries == 0 || !holds_for_user(s, r, &mutual_exclusion)) {
+        return;
+    }
+    const bool knows_all_entries = s->warm_up == 0 && m->entries == m->requests;
+    if (histogram_max(m->holding) == 0) {
+        put_remark(p, "no_hold", "weak test",
+                   g_strdup("no client has held a resource for any time, so two holders can "
+                            "hardly meet; set `hold`, or let processes sleep before p:unlock()"));
+    } else if (s->world.nodes > 1 && knows_all_entries &&
+               histogram_count(m->synchronisation) == 0) {
+        put_remark(p, "no_contention", "weak test",
+                   g_strdup("no client has waited for the release of another one, so the lock "
+                            "never had to exclude a client; let several clients request one "
+                            "resource at the same time, and not only to read"));
+    }
+}
+
+/* NULL: there are none, or processes or faults can make requests of their own. */
+static const requests_config *only_request_clients(const scenario *s)
+{
+    return s->workload.make == request_clients_make && s->process_count == 0 && !plans_request(s)
+               ? s->workload.config
+               : NULL;
+}
+
+/* `reads` is 0 by default. That is enough for the properties that check only the final reads. */
+static void put_no_reads(page *p, const scenario *s, const run_result *r)
+{
+    const requests_config *clients = only_request_clients(s);
+    if (clients && clients->reads == 0 &&
+        (holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &polls_in_order))) {
+        put_remark(p, "no_reads", "weak test",
+                   g_strdup("the clients read only at the end, so they can hardly see old data; "
+                            "set `reads` of request_clients, for example to \"50%\""));
+    }
+}
+
+/* Does a property hold that checks only the final reads? */
+static bool holds_by_final_reads(const scenario *s, const run_result *r)
+{
+    return holds_for_user(s, r, &every_value_read) || holds_for_user(s, r, &exact_sum) ||
+           holds_for_user(s, r, &polls_catch_up);
+}
+
+/* Only nodes with a client get requests, also the final reads. */
+static void put_one_client(page *p, const scenario *s, const run_result *r)
+{
+    static const property *const of_all_nodes[] = {&atomic_register, &serializable,
+                                                   &strictly_serializable, &unique_ids};
+    const requests_config *clients = only_request_clients(s);
+    bool holds = holds_by_final_reads(s, r);
+    for (size_t i = 0; i < G_N_ELEMENTS(of_all_nodes); i++) {
+        holds |= holds_for_user(s, r, of_all_nodes[i]);
+    }
+    if (holds && clients && clients->clients && clients->client_count == 1 && s->world.nodes > 1) {
+        put_remark(p, "one_client", "weak test",
+                   g_strdup_printf("only node %" PRIu32 " has a client, so nothing checks the "
+                                   "answers of other nodes; add nodes to `clients` of "
+                                   "request_clients",
+                                   clients->clients[0]));
+    }
+}
+
+/* A node that stays paused keeps its data, but its client cannot read them. */
+static void put_paused_client(page *p, const scenario *s, const run_result *r)
+{
+    if (!has_final_reads(s) || !holds_by_final_reads(s, r)) {
+        return;
+    }
+    for (uint32_t node = 0; node < s->world.nodes; node++) {
+        if (world_is_up(r->world, node) && world_is_paused(r->world, node) &&
+            request_clients_has_client(s->workload.config, node)) {
+            put_remark(p, "paused_client", "weak test",
+                       g_strdup_printf(
+                           "node %" PRIu32
+                           " stays paused and makes no final read, so nothing checks its data; "
+                           "give the pause an end with `lasts`",
+                           node));
+            return;
+        }
+    }
+}
+
+/* For these properties, a read without a result is no mistake, but it shows nothing. */
+static void put_failed_reads(page *p, const scenario *s, const run_result *r)
+{
+    bool holds = holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &serializable) ||
+                 holds_for_user(s, r, &strictly_serializable) ||
+                 holds_for_user(s, r, &read_committed);
+    uint64_t count = holds && s->workload.make == request_clients_make
+                         ? request_clients_failed_reads(r->session->load, r->world)
+                         : 0;
+    if (count > 0) {
+        put_remark(p, "missing_reads", "weak test",
+                   g_strdup_printf("%" PRIu64 " final read%s ended without a result, so a loss of "
+                                   "data can go unnoticed; clients do not repeat a read that is "
+                                   "aborted or uncertain",
+                                   count, plural_s(count)));
+    }
+}
+
+/* A litmus test holds easily without some of its reads. */
+static void put_missing_reads(page *p, const scenario *s, const run_result *r)
+{
+    const client_load *load = r->session->load;
+    if (s->duration < 0 || load == NULL || load->outcome == NULL) {
+        return;
+    }
+    reading value;
+    uint32_t missing = 0;
+    for (uint32_t i = 0; load->outcome(load, r->world, i, &value); i++) {
+        missing += !value.done;
+    }
+    if (missing > 0 && world_now(r->world) >= s->duration) {
+        put_remark(p, "missing_reads", "weak test",
+                   g_strdup_printf("%" PRIu32 " read%s of the programs returned no value; no step "
+                                   "begins after the `duration` of %s",
+                                   missing, plural_s(missing), duration_format(s->duration).text));
+    }
+}
+
+/* The line "chaos" of the summary is only the plan. */
+static void put_no_chaos(page *p, const run_result *r)
+{
+    if (r->chaos && !faults_any_drawn_done(r->session->faults, r->world)) {
+        put_remark(p, "no_chaos", "no random faults",
+                   g_strdup("no fault of --chaos happened, so the verdicts say nothing about "
+                            "such faults"));
+    }
+}
+
+/* Without these lines, such a run would look like a test that was passed. */
+static void put_missing_requests(page *p, const scenario *s, const run_result *r)
+{
+    uint32_t lacking = 0;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        lacking |= (uint32_t)lacks_requests(s, r, i) << i;
+    }
+    uint32_t highest = stack_highest(&s->world, lacking);
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        if (highest >> i & 1) {
+            put_no_requests(p, s, r, i);
+        }
+    }
+    char *unsent = s->world.answering > 0 ? request_service_unsent(&s->world) : NULL;
+    if (unsent) {
+        put_remark(p, "unsent_requests", "not sent", unsent);
+    }
+}
+
+void put_weak_tests(page *p, const scenario *s, const run_result *r)
+{
+    put_missing_requests(p, s, r);
+    put_weak_lock_test(p, s, r);
+    put_no_reads(p, s, r);
+    put_one_client(p, s, r);
+    put_paused_client(p, s, r);
+    put_failed_reads(p, s, r);
+    put_missing_reads(p, s, r);
+    put_no_chaos(p, r);
+}
