@@ -35,8 +35,8 @@ typedef struct execution {
     scenario *scenario;
     const run_options *options;
     run_result *result;
-    session *session;
-    checker *checker;        /* NULL if the options exclude results */
+    session *session; /* a restore replaces it while the world runs: keep no copy of this pointer */
+    checker *checker; /* NULL if the options exclude results */
     checker *measures;       /* the same for measure() in the scenario */
     const property **needed; /* NULL: all properties are judged */
     digest *digest;

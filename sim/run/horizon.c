@@ -311,9 +311,18 @@ static bool stop_faults_before(execution *x, int64_t limit)
     return true;
 }
 
+static bool has_duplicates(const world *w)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
+        has |= world_duplicate(w, i, 0) != NULL;
+    }
+    return has;
+}
+
 /* Runs until the messages that were sent up to this record have been handled. The queue of a node
- * can grow for ever, so this waits for a busy node only until the run has had `events_max` events.
- * Returns false if the run must end now. */
+ * can grow for ever, and duplicates of a token multiply. So with a busy node or duplicates, this
+ * ends when the run has had `events_max` events. Returns false if the run must end now. */
 static bool follow_hop(execution *x, uint64_t last_record, uint64_t events_max)
 {
     /* A long queue needs few steps if they grow. */
@@ -323,12 +332,16 @@ static bool follow_hop(execution *x, uint64_t last_record, uint64_t events_max)
     for (uint64_t steps = 0;; steps++) {
         const int64_t now = world_now(x->session->world);
         int64_t limit = world_deliveries(x->session->world, last_record).until;
+        const bool can_multiply = has_duplicates(x->session->world);
         if (limit < now || (world_events(x->session->world) > events_max &&
-                            world_look_ahead(x->session->world).has_busy_node)) {
+                            (can_multiply || world_look_ahead(x->session->world).has_busy_node))) {
             return true;
         }
-        if (steps >= EXACT_STEPS) {
-            limit = MAX(limit, duration_after(now, (now - began) / GROWTH));
+        const int64_t grown = duration_after(now, (now - began) / GROWTH);
+        if (can_multiply) { /* the events must be counted while one copy is slow */
+            limit = MIN(limit, MAX(grown, world_look_ahead(x->session->world).next));
+        } else if (steps >= EXACT_STEPS) {
+            limit = MAX(limit, grown);
         }
         if (!stop_faults_before(x, limit) || !execution_run_until(x, limit, &status)) {
             return false;

@@ -129,6 +129,12 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     int64_t progress = session_last_progress(x->session);
     /* Once clients are quiet, longer rounds save time. They must still show a late progress. */
     const int64_t long_round = (end - world_now(x->session->world)) / LONG_ROUNDS;
+    /* One slow message makes a round longer than the phase. If no client waits, rounds count from
+     * its arrival; later slow messages are noticed at the end of the phase. */
+    const int64_t arrival = world_look_ahead(x->session->world).last_step;
+    bool counts = round_end <= end || arrival >= end || !session_is_idle(x->session) ||
+                  arrival <= world_now(x->session->world);
+    round_end = counts ? round_end : arrival;
     while (!is_idle(x, *rounds) && !has_reached(x, end, status)) {
         if (!execution_run_round(x, MIN(end, round_end), &status)) {
             return false;
@@ -140,7 +146,8 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
         bool has_progress = session_last_progress(x->session) > progress;
         *quiet = has_progress ? 0 : *quiet;
         if (status == WORLD_LIMIT && world_now(x->session->world) >= round_end) {
-            *quiet += !has_progress && !has_busy_node(x);
+            *quiet += counts && !has_progress && !has_busy_node(x);
+            counts = true;
             progress = session_last_progress(x->session);
             round_end = settling_round_end(x->session);
             if (++*rounds >= ROUNDS_AFTER_CLIENTS && *quiet >= quiet_rounds_needed(x)) {
@@ -285,21 +292,20 @@ typedef struct settling {
 /* Stops the faults, and runs the second phase. Returns false if the run must end now. */
 static bool stop_and_settle(execution *x, bool follows_duration, bool wakes_node, settling *seen)
 {
-    session *s = x->session;
     execution_stop_faults(x);
     if (follows_duration) {
         note_unfinished_work(x);
     }
     if (has_final_reads(x->scenario)) {
-        request_clients_set_deadline(s->load, s->world, x->settles_until);
+        request_clients_set_deadline(x->session->load, x->session->world, x->settles_until);
         if (x->result->metrics) {
-            metrics_begin_final_reads(x->result->metrics, world_now(s->world));
+            metrics_begin_final_reads(x->result->metrics, world_now(x->session->world));
         }
     }
-    session_drain(s);
+    session_drain(x->session);
     /* A node that has just recovered or resumed handles the events that are due, even if no
      * client waits for it. */
-    if (wakes_node && is_idle(x, 0) && !execution_finish_time(x, world_now(s->world))) {
+    if (wakes_node && is_idle(x, 0) && !execution_finish_time(x, world_now(x->session->world))) {
         return false;
     }
     int64_t end;
@@ -312,8 +318,8 @@ static bool stop_and_settle(execution *x, bool follows_duration, bool wakes_node
     } while (x->settles_until > end);
     /* A round is also short just before the end of a long delay, for which a client can wait.
      * So one round must have passed if clients wait. */
-    if (seen->was_quiet &&
-        (session_is_idle(s) || (seen->rounds > 0 && settling_has_been_quiet(s)))) {
+    if (seen->was_quiet && (session_is_idle(x->session) ||
+                            (seen->rounds > 0 && settling_has_been_quiet(x->session)))) {
         seen->quiet = ROUNDS_AFTER_CLIENTS;
     }
     return true;
@@ -340,12 +346,11 @@ static bool is_too_short(const execution *x, const settling *seen)
  * violate a property, to be freed. */
 static char *run_settling(execution *x, int64_t since)
 {
-    const session *s = x->session;
     if (execution_has_unawaited_request(x)) {
         x->horizon = MAX(x->horizon, HORIZON_QUIET);
     }
     bool follows_duration = x->scenario->duration >= 0 && since >= x->scenario->duration;
-    bool wakes_node = follows_duration && faults_stop_wakes_node(s->faults);
+    bool wakes_node = follows_duration && faults_stop_wakes_node(x->session->faults);
     /* Processes on paused nodes count as idle, and so do clients that are down before their final
      * read. But some of these faults end now. */
     bool takes_place =
@@ -353,18 +358,18 @@ static char *run_settling(execution *x, int64_t since)
     if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
         x->settles_until = end_of_settling(x);
     }
-    settling seen = {.last_change = settling_last_change(s),
-                     .was_quiet = takes_place && settling_has_been_quiet(s)};
+    settling seen = {.last_change = settling_last_change(x->session),
+                     .was_quiet = takes_place && settling_has_been_quiet(x->session)};
     if (takes_place && !stop_and_settle(x, follows_duration, wakes_node, &seen)) {
         return NULL;
     }
     char *slow = NULL;
-    int64_t progress = session_last_progress(s);
-    if (world_now(s->world) - since >= x->scenario->settle &&
+    int64_t progress = session_last_progress(x->session);
+    if (world_now(x->session->world) - since >= x->scenario->settle &&
         !execution_find_slow_message(x, &slow)) {
         return NULL;
     }
-    seen.quiet = session_last_progress(s) > progress ? 0 : seen.quiet;
+    seen.quiet = session_last_progress(x->session) > progress ? 0 : seen.quiet;
     x->is_at_rest = true;
     if (x->result->status == RUN_DONE && is_too_short(x, &seen)) {
         x->unseen.is_short = true;

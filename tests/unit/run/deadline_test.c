@@ -35,3 +35,21 @@ Test (deadline, is_not_named_if_it_is_met_or_if_the_violation_is_expected) {
     expect_deadline("settle = '1002ms', expect = { termination = 'violated' }", VERDICT_VIOLATED,
                     false);
 }
+
+/* Node 2 is the leader, and the others watch its heartbeats. One of them needs 4 s. */
+Test (deadline, one_slow_message_that_has_long_arrived_does_not_make_settle_too_short) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 'election', messages = { BEAT = {} },\n"
+        "  promises = { 'agreement_on_leader' }, on_request = { ELECT = function() end },\n"
+        "  on_boot = function(me) me:indicate('LEADER', { leader = 2 })\n"
+        "    if me.id == 2 then me:arm('beat', '200ms') end end,\n"
+        "  on_timer = { beat = function(me) me:broadcast('BEAT') me:arm('beat', '200ms') end,\n"
+        "    watch = function(me) me:indicate('LEADER', { leader = me.id }) end },\n"
+        "  on_message = { BEAT = function(me) me:arm('watch', '600ms') end } }\n"
+        "return scenario { nodes = 3, run = a {}, duration = '3s',\n"
+        "  faults = { delay('BEAT', nth(14), '4s', { from = 2, to = 0 }) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "agreement_on_leader")->finding.verdict, VERDICT_HOLDS, "%s",
+                 o.result->explanation);
+    outcome_clear(&o);
+}

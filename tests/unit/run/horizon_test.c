@@ -361,3 +361,21 @@ Test (horizon, a_remark_says_that_a_property_has_prolonged_the_run_of_a_measure)
         outcome_clear(&o);
     }
 }
+
+Test (horizon, duplicates_that_multiply_after_the_clients_do_not_use_up_the_events) {
+    outcome o = perform(
+        "local function pass(me) me.has = false me:send((me.id + 1) % 3, 'TOKEN') end\n"
+        "local a = algorithm { name = 'a', provides = 'mutex', messages = { TOKEN = {} },\n"
+        "  state = { has = false, wants = false },\n"
+        "  on_boot = function(me) if me.id == 0 then pass(me) end end,\n"
+        "  on_request = { ACQUIRE = function(me) me.wants = true end, RELEASE = pass },\n"
+        "  on_message = { TOKEN = function(me) if me.has then return end me.has = true\n"
+        "    if me.wants then me.wants = false me:indicate('GRANTED') else pass(me) end end } }\n"
+        "return scenario { nodes = 3, run = a {}, events = 200000, links = { latency = '10ms',\n"
+        "    duplicate = '5%', reorder = { probability = '1%', by = exponential('1s') } },\n"
+        "  workload = lock_clients { think = exponential('20ms'), hold = '5ms', entries = 10 } }",
+        10, NULL);
+    cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
+    cr_expect_gt(o.result->events, 20000);
+    outcome_clear(&o);
+}
