@@ -46,16 +46,16 @@ unset key
 set style fill transparent solid 0.18 noborder
 array colours[11] = [0x0072B2, 0xD55E00, 0x009E73, 0xCC79A7, 0xE69F00, 0x56B4E9, 0x000000, \
     0x8C7A00, 0x882255, 0x777777, 0x5E3C99]
-array shapes[8] = [7, 5, 9, 13, 11, 6, 4, 8]
+array shapes[11] = [7, 5, 9, 13, 11, 6, 4, 8, 12, 10, 2]
 colour(i) = colours[1 + (i - 1) % 11]
-shape(i) = shapes[1 + (i - 1) % 8]
+shape(i) = shapes[1 + (i - 1) % 11]
 # A colour that is `steps` steps nearer to white. More than two steps are hard to see.
 towards_white(part, steps) = int(255 - (255 - part) * 0.6 ** steps)
 pale(rgb, steps) = towards_white(rgb / 65536, steps) * 65536 + \
     towards_white(rgb / 256 % 256, steps) * 256 + towards_white(rgb % 256, steps)
-# Of a series: dasim sets hue[] and paler[], so that an algorithm has the same colour in all figures.
+# Of a series: dasim sets hue[], paler[] and symbol[], so that an algorithm looks the same in all figures.
 series_colour(i) = pale(colour(hue[i]), paler[i] % 3)
-series_shape(i) = shape(hue[i] + 3 * paler[i])
+series_shape(i) = shape(symbol[i])
 # The size of symbols, which grow with the text, too; in SVG they do so by themselves.
 dot(size) = format eq 'svg' ? size * 1.2 : size * points / 8
 # The width of a text with so many characters, as a fraction of the figure. The terminals differ in what

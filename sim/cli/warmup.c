@@ -86,8 +86,8 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
     }
     if (r->inconclusive > 0) {
         g_string_append_printf(text,
-                               "  %zu run%s had an inconclusive verdict: a limit can have ended "
-                               "the clients too early\n",
+                               "  %zu run%s had an inconclusive verdict: if a limit has ended "
+                               "the clients, the result is only about the start\n",
                                r->inconclusive, plural_s(r->inconclusive));
     }
     if (r->requests < r->most / 2) {
@@ -160,9 +160,8 @@ static int find_warm_up(const arguments *a, const grid *g)
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
         append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
-        status = !cli_print(text)                                   ? EXIT_FILE
-                 : r.cut == r.requests || r.changes || r.hidden > 0 ? EXIT_INCONCLUSIVE
-                                                                    : EXIT_AS_EXPECTED;
+        bool is_found = r.cut < r.requests && !r.changes && r.hidden == 0 && r.inconclusive == 0;
+        status = !cli_print(text) ? EXIT_FILE : is_found ? EXIT_AS_EXPECTED : EXIT_INCONCLUSIVE;
         g_string_free(text, TRUE);
     }
     warm_up_free(w);
@@ -202,10 +201,12 @@ const command command_warmup = {
     .more =
         "dasim averages the waiting times of a lock, the times of accesses to a memory, or the\n"
         "response times of a service with `answers` over the runs, in the order of the requests.\n"
+        "Longer runs are scaled to the shortest one; the numbers of requests are those of this "
+        "run.\n"
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
         "`warm_up`. As in `waiting_ns`, an entry that needs several resources is one request.\n"
         "\n"
-        "Exit status: 0 found; 1 a module or an assertion failed; 3 the runs are too short, the\n"
-        "times do not become stable, or a warm-up would hide a long wait.",
+        "Exit status: 0 found; 1 a module or an assertion failed; 3 the runs are too short or\n"
+        "inconclusive, the times do not become stable, or a warm-up would hide a long wait.",
     .run = run,
 };

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum { COLOURS = 11 }; /* in plots/style.gp */
+enum { COLOURS = 11 }; /* and as many symbols, in plots/style.gp */
 
 /* Algorithms that are compared with each other, in the order of the colours. Other algorithms get
  * the colours that are free. */
@@ -82,6 +82,31 @@ static bool has_algorithms(const plot_frame *f)
     return f->series->len == 1 && known_hue(first->algorithm) > 0;
 }
 
+/* The first symbol from `wish` on that is not in the set `taken`, or else `wish`; from 0. */
+static guint free_symbol(guint taken, guint wish)
+{
+    for (guint i = 0; i < COLOURS; i++) {
+        if ((taken >> (wish + i) % COLOURS & 1) == 0) {
+            return (wish + i) % COLOURS;
+        }
+    }
+    return wish % COLOURS;
+}
+
+static void choose_symbols(plot_frame *f)
+{
+    guint taken = 0;
+    for (int is_pale = 0; is_pale <= 1; is_pale++) { /* full colours keep their symbols */
+        for (guint i = 0; i < f->series->len; i++) {
+            plot_series *series = f->series->pdata[i];
+            if ((series->paler > 0) == is_pale) {
+                series->symbol = free_symbol(taken, series->hue - 1 + 3 * series->paler) + 1;
+                taken |= 1u << (series->symbol - 1);
+            }
+        }
+    }
+}
+
 void plot_choose_colours(plot_frame *f)
 {
     bool by_algorithm = has_algorithms(f);
@@ -95,15 +120,17 @@ void plot_choose_colours(plot_frame *f)
             series->hue = free_hue(f, series->algorithm);
         }
     }
+    choose_symbols(f);
 }
 
 void plot_set_colours(plot *p, const GPtrArray *series)
 {
-    g_string_append_printf(p->settings, "array hue[%u]\narray paler[%u]\n", MAX(series->len, 1),
-                           MAX(series->len, 1));
+    const guint size = MAX(series->len, 1);
+    g_string_append_printf(p->settings, "array hue[%u]\narray paler[%u]\narray symbol[%u]\n", size,
+                           size, size);
     for (guint i = 0; i < series->len; i++) {
         const plot_series *next = series->pdata[i];
-        g_string_append_printf(p->settings, "hue[%u] = %u; paler[%u] = %u\n", i + 1, next->hue,
-                               i + 1, next->paler);
+        g_string_append_printf(p->settings, "hue[%u] = %u; paler[%u] = %u; symbol[%u] = %u\n",
+                               i + 1, next->hue, i + 1, next->paler, i + 1, next->symbol);
     }
 }

@@ -29,7 +29,8 @@ typedef struct plot_series {
     const char *algorithm; /* of all its cells, for colours and published costs; "": they differ */
     GArray *points;        /* plot_point, ascending by x */
     guint hue;             /* its colour and symbol in plots/style.gp, from 1 */
-    guint paler; /* 0: the full colour; 1, 2, ...: steps towards white, and other symbols */
+    guint paler;           /* 0: the full colour; 1, 2, ...: steps towards white */
+    guint symbol;          /* from 1 */
 } plot_series;
 
 /* What all figures of a sweep have in common. */
@@ -74,13 +75,13 @@ void plot_set_range(plot *p, const char *axis, double min, double max, bool is_l
 const char *plot_line_end(const char *text, size_t max);
 /* The names of plot_series *; "" is left out. Sets the variables series, label[] and longest
  * (characters of the longest label), legend (the height of the legend, as a fraction of the figure;
- * 0: the names stand beside the lines), hue[] and paler[]. */
+ * 0: the names stand beside the lines), hue[], paler[] and symbol[]. */
 void plot_set_names(plot *p, const plot_paper *paper, const char *const *names,
                     const GPtrArray *series);
 
-/* The variables hue[] and paler[]. */
+/* The variables hue[], paler[] and symbol[]. */
 void plot_set_colours(plot *p, const GPtrArray *series);
-/* Sets `hue` and `paler` of all series. */
+/* Sets `hue`, `paler` and `symbol` of all series. */
 void plot_choose_colours(plot_frame *f);
 
 plot *plot_new(const plot_frame *f, const analysis_metric *m, const char *name, const char *script);

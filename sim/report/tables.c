@@ -603,8 +603,8 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
     const char *excluded = analysis_excluded(c, m);
     if (excluded == NULL) {
         analysis_append_names(text, " violates ", c->violated);
-    } else if (!g_str_has_suffix(value, excluded)) { /* "7.6, 19 % unanswered" */
-        g_string_append_printf(text, "%s %s", is_partial(a, m, cell) ? "," : "", excluded);
+    } else if (!g_str_has_suffix(value, excluded)) {    /* "7.6, 19 % unanswered" */
+        g_string_append_printf(text, ", %s", excluded); /* "0 failed" would look like a count */
     }
     if (unchecked && unchecked->len > 0) {
         g_string_append(text, c->violating > 0 ? "; not checked" : " not checked");

@@ -205,6 +205,10 @@ static void expect_hue(const char *const *algorithms, guint index, guint hue, gu
     const plot_series *series = f.series->pdata[index];
     cr_expect_eq(series->hue, hue, "%s: %u", series->algorithm, series->hue);
     cr_expect_eq(series->paler, paler);
+    for (guint i = 0; i < f.series->len; i++) {
+        const plot_series *other = f.series->pdata[i];
+        cr_expect(i == index || other->symbol != series->symbol, "lines %u and %u", i, index);
+    }
     g_ptr_array_free(f.series, TRUE);
 }
 
