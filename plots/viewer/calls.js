@@ -743,7 +743,7 @@ function lockVerb({ name }, object) {
 const withS = (verb) => (verb.endsWith('s') ? `${verb}es` : `${verb}s`);
 
 const FAILED_CALLS = {
-    INPUT: 'read from {object}', OUTPUT: 'write to {object}', BIND: 'bind the port',
+    INPUT: 'read from {object}', OUTPUT: 'write to {object}', BIND: 'bind the socket',
     OPEN: 'open {object}', ATTACH: 'open {object}', CLOSE: 'close {object}', MKFIFO: 'create the named pipe {object}', FORK: 'start a process',
     ACCEPT: 'accept a connection', LISTEN: 'listen for connections', SHUTDOWN: 'shut down {object}',
     PIPE: 'create a pipe', SOCKET: 'create a socket', DUP: 'duplicate a descriptor', DETACH: 'detach {object}',
@@ -802,7 +802,7 @@ const CALL_WORDS = {
     POST: (run, request, answer, object) => (request.text ? `signals condition ${request.text} of ${object}${request.flags & POST_ALL ? ' to all waiting processes' : ''}`
         : `${withS(lockVerb(request, object))} ${object}`),
     SOCKET: (run, request) => (request.flags & CALL_PAIR ? 'creates two connected sockets' : 'creates a socket'),
-    BIND: (run, request) => `binds the socket to ${request.text ?? `port ${request.value}`}`,
+    BIND: (run, request) => `binds the socket to ${request.text ?? (request.value === 0 ? 'a free port' : `port ${request.value}`)}`,
     LISTEN: () => 'listens for connections',
     CONNECT: (run, request, answer) => (answer ? 'is connected' : `connects to ${request.text ?? `port ${request.value % 65536} of n${Math.floor(request.value / 65536)}`}`),
     ACCEPT: (run, request, answer) => (answer ? 'accepts a connection' : 'waits for a connection'),

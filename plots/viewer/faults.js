@@ -14,15 +14,22 @@ function exactTime(ns) {
     return words.reduce((best, text) => (text.length < best.length ? text : best));
 }
 
-/* The roundest time after one record and before the next, as near as possible to what the clock shows. */
-function roundTimeBetween(after, before, near) {
+/* The roundest time after one instant and before the next, as near as possible to what the clock shows. If the clock shows the
+ * first instant, the result is at most `soon` later: a fault comes before the events of its own time. */
+function roundTimeBetween(after, before, near, soon = 1) {
     for (let step = 1e12; step >= 1; step /= 10) {
         const time = Math.round(near / step) * step;
         if (time > after && time < before) {
             return time;
         }
     }
-    return after;
+    for (let step = 10 ** Math.floor(Math.log10(Math.max(soon, 1))); step >= 1; step /= 10) {
+        const time = (Math.floor(after / step) + 1) * step;
+        if (time < before) {
+            return time;
+        }
+    }
+    return after + 1;
 }
 
 function roundDuration(ns) {
@@ -97,7 +104,8 @@ function faultsOfLink(run, [a, b], at) {
  * `time`. `hit` is what hitAt() returns. */
 function faultsFor(hit) {
     const run = app.run, { index, at: near } = placeInRun(run, clock.moment);
-    const time = roundTimeBetween(run.at[index], run.at[index + 1] ?? Infinity, near);
+    const next = run.at.find((later) => later > run.at[index]) ?? Infinity;
+    const time = roundTimeBetween(run.at[index], next, near, run.usualLatency / 10);
     const at = exactTime(time);
     if (hit.message !== undefined) {
         const send = hit.message;
@@ -119,8 +127,9 @@ const faultMenu = {
 /* The reader expects that the run stays the same until the fault, and changes after it. */
 function effectInWords(before, run, time) {
     if (before.about.digest === run.about.digest) {
-        return 'This fault changes nothing. Faults can only happen until the clients have ' +
-            'finished, or the duration of the scenario ends.';
+        const known = new Set(before.about.missedFaults.map(({ text }) => text));
+        const missed = run.about.missedFaults.findLast(({ text }) => !known.has(text));
+        return `This fault changes nothing.${missed ? ` It ${missed.text}.` : ''}`;
     }
     const hasGaps = before.number[before.count - 1] !== before.count;
     const index = hasGaps ? undefined : findDifference(before, run)?.index;

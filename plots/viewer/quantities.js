@@ -54,13 +54,16 @@ function quantityOf(tokens, unitOfZero = '') {
     return { dimension, amount: numberOfLua(first.text) * (DIMENSIONS[dimension]?.units[unit.text] ?? 1), unit: unit.text, form: 'product' };
 }
 
-const threeDigits = (number) => String(Number(number.toPrecision(3)));
+/* All digits, without the errors of floating point. */
+const digitsOf = (number) => String(Number(number.toPrecision(15)));
 
-/* The amount in the largest unit that does not make it smaller than 1. */
+/* The amount in the largest unit that does not make it smaller than 1; in `unit` if that needs more than three digits, and `unit` fewer. */
 function writeAmount(dimension, amount, unit = '') {
     const { units, written } = DIMENSIONS[dimension], usual = dimension === 'ratio' ? (amount >= 1e6 || amount === 0 ? '%' : 'ppm') : '';
     const best = usual || written.findLast((name) => units[name] <= Math.abs(amount)) || (amount === 0 && unit) || written[0];
-    return threeDigits(amount / units[best]) + best;
+    const text = digitsOf(amount / units[best]), own = units[unit] ? digitsOf(amount / units[unit]) : text;
+    const count = (digits) => digits.replace(/\D/g, '').replace(/^0+|0+$/g, '').length;
+    return count(text) > 3 && count(own) < count(text) ? own + unit : text + best;
 }
 
 /* The text that writes this amount in the form of `quantity`. */
@@ -68,7 +71,7 @@ function writeQuantity(quantity, amount) {
     switch (quantity.form) {
     case 'switch': return amount ? 'true' : 'false';
     case 'string': return `"${writeAmount(quantity.dimension, amount, quantity.unit)}"`;
-    case 'product': return `${threeDigits(amount / (DIMENSIONS[quantity.dimension]?.units[quantity.unit] ?? 1))} * ${quantity.unit}`;
+    case 'product': return `${digitsOf(amount / (DIMENSIONS[quantity.dimension]?.units[quantity.unit] ?? 1))} * ${quantity.unit}`;
     default: return String(amount);
     }
 }

@@ -597,15 +597,15 @@ function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
     const pending = `${missing} was still in flight or waiting at ${to}`;
     switch (kind) {
     case 'late': {
-        const slow = slowReceiver(run, m);
+        const slow = slowReceiver(run, m), afterwards = sent <= violation.index && end > violation.index ? ', so it was still pending' : '';
         if (slow >= 0) {
             return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${missing}` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
         if (usual === 0 && canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {
-            return end < 0 ? pending : `${message} needed ${formatDuration(latency)} to reach ${receiver} and to be handled`;
+            return end < 0 ? pending : `${message} needed ${formatDuration(latency)} to reach ${receiver} and to be handled${afterwards}`;
         }
         return end < 0 ? `${missing} has not reached ${to}`
-            : isDelayed(run, m, latency) ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}`;
+            : isDelayed(run, m, latency) ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}${afterwards}`;
     }
     case 'dropped': return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}`;
     case 'changed': return `${message} to ${receiver} was changed on its way`;

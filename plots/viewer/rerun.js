@@ -3,12 +3,13 @@
  * only if no newer one has arrived. While the text has an error, the last run stays, but pale.
  */
 
-const RECORDS_MAX = 200000;
+const RECORDS_MAX = 200000; /* of a run in the page, unless the first run is long, too */
 
 const rerun = {
     isLive: false, /* the page contains the simulator */
     asked: 0, shown: 0, /* numbers of requests */
-    known: [], /* [{version, run, reply}]: the present run and the one before the last edit */
+    maxRecords: RECORDS_MAX,
+    known: [], /* [{version, run, reply, report}]: the present run and the one before the last edit; the first run has no reply */
     comparesBefore: false, /* shows both, side by side */
     whenShown: null, /* is called once, after the next run is shown */
 };
@@ -20,7 +21,7 @@ function settingsOf(version) {
 }
 
 function requestOf(version, others = {}) {
-    return { files: version.files, seed: version.seed, textSeed: version.textSeed, settings: settingsOf(version), maxRecords: RECORDS_MAX, onlyVerdicts: false, ...others };
+    return { files: version.files, seed: version.seed, textSeed: version.textSeed, settings: settingsOf(version), maxRecords: rerun.maxRecords, onlyVerdicts: false, ...others };
 }
 
 /* The version still makes the same run, but the next edit starts from these seeds. */
@@ -50,7 +51,7 @@ async function runVersion(version) {
         return;
     }
     if (reply.isCut) {
-        showNote(`The run is longer than this page can show: it was ended after ${groupThousands(RECORDS_MAX)} records.`);
+        showNote(`The run is longer than this page can show: it was ended after ${groupThousands(rerun.maxRecords)} records.`);
     }
     const run = indexRun(readRun(reply.about, reply.columns)), { explanation } = run.about;
     learnSeeds(version, run.about.seed, reply.textSeed);
@@ -105,11 +106,11 @@ function toggleComparison() {
 /* The text of `dasim run`. A page from disk does not contain it, so the simulator prints it. */
 async function showSummary() {
     const version = versions.now, known = knownRun(version);
-    if (known && !known.reply) {
-        known.reply = await simulate(requestOf(version));
+    if (known) {
+        known.report ??= (known.reply ?? await simulate(requestOf(version)))?.report;
     }
     if (version === versions.now) {
-        byId('summary').replaceChildren(...partsOfSummary(knownRun(version)?.reply?.report ?? '', version.files));
+        byId('summary').replaceChildren(...partsOfSummary(knownRun(version)?.report ?? '', version.files));
     }
 }
 
@@ -204,6 +205,7 @@ async function startEditor() {
     }
     startVersions(versionOf(about));
     rerun.known = [{ version: versions.now, run, reply: null }];
+    rerun.maxRecords = Math.max(RECORDS_MAX, 2 * run.count);
     byId('edit').hidden = false;
     byId('text').readOnly = true; /* an edit before the simulator is ready would not run */
     renderFiles();

@@ -221,14 +221,14 @@ const staleRead = (fields, keys, ...options) => explanationOf(runOfText('stale_r
 
 function delaysAreThoseOfTheLink() {
     const told = (...all) => staleRead(...all).reasons.slice(0, 1).flatMap(({ text, mark }) => [text, mark]);
-    const plain = 'state = { x = 0 }', delay = 'delay("M", nth(1), "79ms", { to = 1 })', handled = ['M from node 0 needed 80.0 ms to reach node 1 and to be handled', ''];
+    const plain = 'state = { x = 0 }', delay = 'delay("M", nth(1), "79ms", { to = 1 })', handled = ['M from node 0 needed 80.0 ms to reach node 1 and to be handled, so it was still pending', ''];
     equal(told(plain, `faults = with(${delay})`), ['M from node 0 was delayed by 79.0 ms on its way to node 1', 'late'], 'a delayed message is late on the stage');
-    equal(told(plain, 'faults = with(), links = { link(0, 1, { latency = "80ms" }) }'), ['M from node 0 needed 80.0 ms to reach node 1', ''], 'a message on a long link is not');
+    equal(told(plain, 'faults = with(), links = { link(0, 1, { latency = "80ms" }) }'), ['M from node 0 needed 80.0 ms to reach node 1, so it was still pending', ''], 'a message on a long link is not');
     equal(told(`state = { open = false }, accepts = { M = function(me) return me.id ~= 1 or me.open end },
         on_boot = function(me) me:arm("t", "81ms") end, on_timer = { t = function(me) me.open = true end }`, 'faults = with()'), handled,
         'a message that its receiver does not accept is not delayed');
     const changed = (link) => `faults = with(at(0, set_links({ latency = "80ms" }, { ${link} })))`;
-    equal(told(plain, changed('from = 0, to = 1')), ['M from node 0 needed 80.0 ms to reach node 1', ''], 'nor is one on a link that has become slow');
+    equal(told(plain, changed('from = 0, to = 1')), ['M from node 0 needed 80.0 ms to reach node 1, so it was still pending', ''], 'nor is one on a link that has become slow');
     equal(told(plain, changed('to = 1'), '--from', '1ms'), handled, '... before the part of the run');
     equal(told(plain, `faults = with(${delay}, at(0, set_links({ latency = "2ms" }, { from = 1 })))`)[1], 'late', 'the change of another link hides no delay');
 }
@@ -237,9 +237,9 @@ function slowLinksBlameNoNode() {
     const told = (fault) => reasonsOf(runOfText('slow_link', `return scenario { nodes = 3, run = election.bully { timeout = "10ms" }, duration = "100ms",
         faults = { at("5ms", elect(0)), ${fault} } }`)).flatMap((text) => /ELECTION .* from node 1 (.*)/.exec(text)?.[1] ?? []);
     const link = 'at(0, set_links({ latency = "30ms" }, { to = 2 }))';
-    equal(told(link), ['needed 30.0 ms to reach node 2, the leader'], 'a node that handles a message when it arrives is not blamed');
+    equal(told(link), ['needed 30.0 ms to reach node 2, the leader, so it was still pending'], 'a node that handles a message when it arrives is not blamed');
     for (const fault of ['slow(2, "1us")', 'disk(2, { slow = "1ms" })']) {
-        equal(told(`${link}, at(0, ${fault})`), ['needed 30.0 ms to reach node 2, the leader, and to be handled'], `after ${fault}, the link is not blamed alone`);
+        equal(told(`${link}, at(0, ${fault})`), ['needed 30.0 ms to reach node 2, the leader, and to be handled, so it was still pending'], `after ${fault}, the link is not blamed alone`);
     }
 }
 

@@ -340,8 +340,21 @@ async function tracesGetTheirTopology(browser, name) {
     await page.close();
 }
 
+async function longRunsStayWhole(browser, name) {
+    const file = path.join(work, `long-${browser.name}.lua`);
+    fs.writeFileSync(file, 'return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { entries = 18000 } }');
+    const page = await openLive(browser, writePage(file, `${file}.html`)), whole = await digest(page);
+    claim(await page.evaluate('viewer.app.run.count') > 200000, `${name}: the run is longer than the usual limit of a page`);
+    await page.click('#tab-summary');
+    await until(async () => /digest/.test(await page.text('#summary')));
+    claim((await page.text('#summary')).includes(whole), `${name}: its summary is that of the whole run`);
+    const saved = fs.readFileSync(await savedFile(page, `long-saved-${browser.name}.html`), 'utf8');
+    claim(saved.includes(whole), `${name}: so is the page that is saved after a look at the summary`);
+    await page.close();
+}
+
 module.exports = {
-    refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
+    longRunsStayWhole, refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
     changedPastIsNamed, tracesGetTheirTopology,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };

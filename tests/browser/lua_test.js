@@ -11,7 +11,7 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readTokens', 'outlineOf', 'findControls', 'replaceRange', 'addToScenario', 'readSettings', 'versionOf',
-    'readRun', 'indexRun', 'faultsOfMessage', 'exactTime', 'roundTimeBetween', 'KIND', 'copyOfScenario', 'startVersions', 'cellOf');
+    'readRun', 'indexRun', 'faultsOfMessage', 'exactTime', 'roundTimeBetween', 'KIND', 'copyOfScenario', 'startVersions', 'cellOf', 'writeQuantity', 'writeAmount');
 
 function scenariosIn(...folders) {
     return folders.flatMap((folder) => fs.readdirSync(path.join(SRC, 'scenarios', folder)).filter((name) => name.endsWith('.lua'))
@@ -149,8 +149,14 @@ function hiddenNamesAreAvoided() {
 
 function timesAreRound() {
     equal([31500000, 1000, 0, 1234567890, 60000000000].map(viewer.exactTime), ['31.5ms', '1us', '0s', '1.23456789s', '60s'], 'times are written exactly, in the shortest way');
-    equal([[31e6, 32e6, 31.4e6], [31e6, 40e6, 35.73e6], [5, 6, 5.5], [1e9, Infinity, 2.2e9]].map((args) => viewer.roundTimeBetween(...args)),
-        [31400000, 40e6 - 4e6, 5, 2e9], 'the time of a fault is round, and between two records');
+    equal([[31e6, 32e6, 31.4e6], [31e6, 40e6, 35.73e6], [5, 6, 5.5], [1e9, Infinity, 2.2e9], [2e6, 7e6, 2e6, 1e5], [2e6, 2.1e6, 2e6, 1e5]].map((args) => viewer.roundTimeBetween(...args)),
+        [31400000, 40e6 - 4e6, 6, 2e9, 2.1e6, 2.01e6], 'the time of a fault is round, and after the record that is shown');
+}
+
+function slidersDoNotRound() {
+    const size = { dimension: 'size', unit: 'MiB', form: 'product' };
+    equal([viewer.writeQuantity(size, 8192), viewer.writeAmount('ratio', 99.99e7, '%'), viewer.writeAmount('size', 1e9, 'GB'), viewer.writeAmount('duration', 1.2 * 1e6, 'us')],
+        ['0.0078125 * MiB', '99.99%', '1GB', '1.2ms'], 'a slider shows and writes exactly its value');
 }
 
 function settingsAreRead() {
@@ -223,6 +229,6 @@ function missedFaultsAreNotGreen() {
 }
 
 module.exports = {
-    commentsStayComments, zeroGetsItsUnit, copiesKeepTheSeed, missedFaultsAreNotGreen,
+    slidersDoNotRound, commentsStayComments, zeroGetsItsUnit, copiesKeepTheSeed, missedFaultsAreNotGreen,
     luaIsRead, slidersWriteExactly, faultsHitTheirMessage, faultsAreAdded, faultsKeepTheirPlaces, hiddenNamesAreAvoided, timesAreRound, settingsAreRead,
 };

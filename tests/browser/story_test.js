@@ -42,7 +42,7 @@ const EXPLANATIONS = {
     'faults/chang_roberts_loss': /^No node names a leader, but the highest live node is 4\. Before that, ELECTION .* from node 2 to node 3 was lost at 13\.0 ms\.$/,
     'textbook/blocked_commit': /uncertain for ever\. A possible cause: node 0 crashed at 1\.50 s\.$/,
     'textbook/causal_order': /^Node 2 delivers 2 before 1\. Before that, DATA .* from node 0 was delayed by 9\.00 s on its way to node 2\.$/,
-    'textbook/read_without_write_back': /^Node 2 reads 0 after 7\. Before that, UPDATE .* from node 0 needed 20\.0 s to reach node 2\.$/,
+    'textbook/read_without_write_back': /^Node 2 reads 0 after 7\. Before that, UPDATE .* from node 0 needed 20\.0 s to reach node 2, so it was still pending\.$/,
     'textbook/redlock': /^Clients 5 and 6 both hold the lock .* Before that, the clock of node 2 jumped forward by 90\.0 s at 5\.00 s\.$/,
     'textbook/repeat_after_a_timeout': /^The total is 2 instead of 1\. Before that, TOTAL .* from node 0 to node 1 was lost at 1\.00 s\.$/,
     'textbook/three_generals': /^Every loyal general does what the loyal commander orders, but general 1 does not\. Before that, TOLD .* from node 2 to node 1 was changed on its way\.$/,
@@ -185,7 +185,7 @@ function callsAreToldTruly() {
         'parent waits for the end of second', 'second ends', 'parent sees that second has ended',
         'parent creates two connected sockets', 'parent waits until it can read or write', 'parent cannot read or write before the timeout',
         'parent writes “” to the socket', 'parent reads “” from the socket', 'parent writes “line↵” to the socket', 'parent reads “line↵” from the socket',
-        'parent cannot bind the port: EAFNOSUPPORT', 'parent cannot remove x: ENOENT', 'parent ends',
+        'parent cannot bind the socket: EAFNOSUPPORT', 'parent cannot remove x: ENOENT', 'parent ends',
     ], 'the story of a process says what its calls did');
     equal(storyOf('../tests/browser/mailbox'), [
         'bob waits for a message', 'ann locks mutex m', 'ann unlocks mutex m', 'ann sends “hello” to bob', 'n0 → n1 a text for a process', 'ann ends',
