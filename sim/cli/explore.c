@@ -83,13 +83,12 @@ static void append_command(GString *text, const char *verb, const char *file, co
 }
 
 /* Writes the run that was found as a scenario. Returns the exit status. */
-static int write_counterexample(const arguments *a, const exploration *x, const char *scenario_text,
+static int write_counterexample(const arguments *a, const exploration *x, const char *written,
                                 GString *text)
 {
     const scenario *s = x->scenario;
     char *name;
-    int status =
-        late_output_write(scenario_text, strlen(scenario_text), s->data_files->len > 0, &name);
+    int status = late_output_write(written, strlen(written), s->data_files->len > 0, &name);
     if (status == EXIT_AS_EXPECTED && g_file_test(name, G_FILE_TEST_IS_REGULAR)) {
         g_string_append(text, "\nThe same as a scenario: ");
         append_command(text, "run", name, a);
@@ -99,6 +98,9 @@ static int write_counterexample(const arguments *a, const exploration *x, const 
             g_string_append(text,
                             "The scenario has the same violation, but it draws its own random "
                             "numbers, so its steps can differ.\n");
+        } else if (x->order_can_differ) {
+            g_string_append(text, "The scenario has the same violation, but the steps of one "
+                                  "instant can have another order in it.\n");
         }
     }
     g_free(name);

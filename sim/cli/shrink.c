@@ -183,8 +183,7 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
         status = cli_check_output(name, OUTPUT_SCENARIO); /* its folder can be read-only */
     }
     if (s && status == EXIT_AS_EXPECTED) {
-        const source_file *source = &g_array_index(s->sources, source_file, 0);
-        char *text = g_strndup(source->bytes ? source->bytes : "", source->size);
+        char *text = scenario_text(s);
         shrink_options o = {.file = file,
                             .text = text,
                             .digest = s->digest,

@@ -58,16 +58,10 @@ static bool repeats_draws(const exploration *x)
            (x->result.needs_draws || x->result.is_partial || repeats_samples(x));
 }
 
-static char *original_text(const scenario *s)
-{
-    const source_file *file = &g_array_index(s->sources, source_file, 0);
-    return g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
-}
-
 /* The error names lines of `draft`, which the user never sees. */
 static char *with_original_line(const scenario *s, const char *error, const char *draft)
 {
-    char *original = original_text(s);
+    char *original = scenario_text(s);
     char *words = draft_original_error(draft, error, s->file, original);
     g_free(original);
     return words;
@@ -227,6 +221,16 @@ static void keep_details(exploration *x, trial *t, const char *text, uint32_t at
     scenario_free(s);
 }
 
+/* At one instant, timers and messages come in the order of the run, unless nodes pause. */
+static bool fixes_order(const exploration *x, uint32_t attempt)
+{
+    schedule t = {0};
+    const bool fixes =
+        !schedule_has_ties(x) || (schedule_make(&t, x, attempt) && t.pauses && t.seed == 0);
+    g_free(t.at);
+    return fixes;
+}
+
 /* How many seeds this attempt tries. */
 static uint64_t seeds_of(const exploration *x, uint32_t attempt)
 {
@@ -245,7 +249,7 @@ static bool fails_at_same_place(const exploration *x, const trial *t, const char
     if (run->component != search->component || !have_same_words(run->text, search->text, "")) {
         return false;
     }
-    char *original = original_text(x->scenario);
+    char *original = scenario_text(x->scenario);
     const bool same = run->line == search->line || /* for example in another file */
                       draft_original_line(draft, (int)run->line, original) == (int)search->line;
     g_free(original);
@@ -345,6 +349,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
         keep_reason(x, t.reason);
         keep_failure(x, &t, text);
         keep_details(x, &t, text, attempt);
+        x->order_can_differ = !fixes_order(x, attempt);
     } else if (text && t.error && error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
     }

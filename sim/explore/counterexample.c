@@ -410,10 +410,12 @@ static void add_change(GArray *changes, const char *key, char *value)
     g_array_append_val(changes, c);
 }
 
-/* NULL: the file does not contain the table itself, or has several. */
-static char *edited(const char *text, const GArray *changes)
+/* `text`: that of `s`, with its parameters. NULL: the file does not show the keys of its table. */
+static char *edited(const scenario *s, const char *text, const GArray *changes)
 {
-    char *now = draft_has_several(text) ? NULL : g_strdup(text);
+    char *original = scenario_text(s);
+    char *now = draft_is_plain(original, s->line) ? g_strdup(text) : NULL;
+    g_free(original);
     for (guint i = 0; now && i < changes->len; i++) {
         const change *c = &g_array_index(changes, change, i);
         char *value = c->value ? draft_calls(text, c->value) : NULL;
@@ -578,8 +580,7 @@ static void free_changes(GArray *changes)
 
 static char *text_with_params(const scenario *s)
 {
-    const source_file *file = &g_array_index(s->sources, source_file, 0);
-    char *text = g_strndup(file->bytes, file->size);
+    char *text = scenario_text(s);
     char *changed = draft_with_settings(text, s->params);
     g_free(text);
     return changed;
@@ -595,7 +596,7 @@ char *counterexample_text(const exploration *x, const scenario *s, uint32_t atte
     if (text) {
         GArray *changes = x->options.processes ? changes_of_order(x, &t) : changes_of(x, &t);
         add_change(changes, "seed", seed == 1 ? NULL : g_strdup_printf("%" G_GUINT64_FORMAT, seed));
-        char *comment = comment_of(x, s, attempt), *changed = edited(text, changes);
+        char *comment = comment_of(x, s, attempt), *changed = edited(s, text, changes);
         changed = changed ? changed : wrapped(text, changes);
         g_free(text);
         text = draft_set_comment(changed, comment);

@@ -34,8 +34,7 @@ static bool refuse_at(const scenario *s, GError **error, int line, const char *r
 /* 0: `scenario { ... }` does not contain the key itself. */
 static int line_of(const scenario *s, const char *key)
 {
-    const source_file *file = &g_array_index(s->sources, source_file, 0);
-    char *text = g_strndup(file->bytes, file->size);
+    char *text = scenario_text(s);
     char *chosen = draft_has_several(text) ? draft_choose(text, s->line) : g_strdup(text);
     int line = chosen ? draft_line(chosen, key) : 0;
     g_free(chosen);
@@ -169,6 +168,9 @@ static const char *set_links(exploration *x)
     world_free(w);
     x->needs_order = needing_order(s);
     x->options.fifo = x->links.is_fifo || (x->links.keeps_order && x->needs_order);
+    if (s->world.nodes == 1 && (x->options.keeps || x->options.is_anonymous)) {
+        x->options.fifo = false; /* there is no link that could keep an order */
+    }
     x->config.network =
         (network_config){.usual.delay = {.kind = DISTRIBUTION_FIXED, .a = 1, .max = INT64_MAX},
                          .rules = (const link_rule *)(const void *)x->lost_links->data,
@@ -418,7 +420,11 @@ static bool adapt_times(exploration *x, GError **error)
         return refuse(x->scenario, error, "run", text);
     }
     if (x->times.tick == 0 || x->options.times.memory > STEPS_NOW / 4) {
-        return refuse(x->scenario, error, "run", depends_on_start);
+        return refuse(x->scenario, error, "run",
+                      x->times.tick == 0 || r->problem == STEP_NEEDS_MEMORY
+                          ? depends_on_start
+                          : "its times are longer than three days; make all of them shorter by the "
+                            "same factor");
     }
     return apply_times(x, error);
 }

@@ -71,6 +71,7 @@ typedef struct exploration {
     char witness[400]; /* another run that violates the same, if the shortest one cannot be
                         * repeated; "": none */
     bool lacks_time; /* --time or an interrupt has ended the attempts to repeat the shortest run */
+    bool order_can_differ;    /* in the repeated run, among the steps of one instant */
     char warning[400];        /* the first of a channel in the repeated run (notes.h); "": none */
     char property_error[400]; /* with which a function fails at the end of a random run; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;

@@ -11,6 +11,20 @@ static const dasim_field *fields_of(const world_config *config, const field_boun
     return b->is_stable ? a->stable : a->state;
 }
 
+/* Of several bounds for one field, the lowest counts. */
+static void add_bound(GArray *bounds, field_bound b)
+{
+    for (guint i = 0; i < bounds->len; i++) {
+        field_bound *other = &g_array_index(bounds, field_bound, i);
+        if (other->component == b.component && other->is_stable == b.is_stable &&
+            other->field == b.field) {
+            other->max = MIN(other->max, b.max);
+            return;
+        }
+    }
+    g_array_append_val(bounds, b);
+}
+
 static bool add_fields(GArray *bounds, const world_config *config, field_bound b, const char *name,
                        GPtrArray *names)
 {
@@ -22,7 +36,7 @@ static bool add_fields(GArray *bounds, const world_config *config, field_bound b
         }
         g_ptr_array_add(names, (gpointer)(uintptr_t)fields[b.field].name);
         if (g_str_equal(fields[b.field].name, name)) {
-            g_array_append_val(bounds, b);
+            add_bound(bounds, b);
             found = true;
         }
     }

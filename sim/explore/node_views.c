@@ -20,7 +20,7 @@ static void view_timers(node_steps *s, node_view *view)
     }
 }
 
-/* Does a value of the field exceed the bound? */
+/* Does a value of the field exceed the bound? `nobody` exceeds none. */
 static bool exceeds(const world *w, uint32_t id, const field_bound *b)
 {
     const dasim_algorithm *a = world_config_of(w)->stack[b->component].algorithm;
@@ -30,10 +30,14 @@ static bool exceeds(const world *w, uint32_t id, const field_bound *b)
     uint32_t nodes = world_nodes(w), resources = world_config_of(w)->resources;
     uint32_t offset = field_offset(fields, b->field, nodes, resources);
     uint32_t i = field_present(block, SIZE_MAX, fields, b->field, nodes, resources);
-    while (i > 0 && field_value(block, &fields[b->field], offset, i - 1) <= b->max) {
-        i--;
+    const dasim_field *field = &fields[b->field];
+    while (i-- > 0) {
+        const int64_t value = field_value(block, field, offset, i);
+        if (value > b->max && !(field->type == DASIM_NODE && value == NOBODY)) {
+            return true;
+        }
     }
-    return i > 0;
+    return false;
 }
 
 static void view_client(const node_steps *s, node_view *view)

@@ -280,8 +280,9 @@ void explore_append_bounds(const exploration *x, GString *text)
         field_bounds_append(x->bounds, &x->config, text);
     }
     if (x->options.in_flight > 0) {
-        g_string_append_printf(text, "; at most %" PRIu32 " message%s in flight on each link",
-                               x->options.in_flight, plural_s(x->options.in_flight));
+        g_string_append_printf(text, "; at most %" PRIu32 " message%s in flight %s",
+                               x->options.in_flight, plural_s(x->options.in_flight),
+                               x->options.is_anonymous ? "to each node" : "on each link");
     }
     append_duration(x, text);
     append_late_faults(x->scenario, text);

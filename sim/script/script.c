@@ -542,6 +542,12 @@ void scenario_free(scenario *s)
     g_free(s);
 }
 
+char *scenario_text(const scenario *s)
+{
+    const source_file *file = &g_array_index(s->sources, source_file, 0);
+    return g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
+}
+
 size_t scenario_size_max(void)
 {
     return SANDBOX_SOURCE_MAX;

@@ -33,11 +33,29 @@ typedef struct spot {
     size_t last, last_end, closing; /* the last entry, and its end; the end of the table */
 } spot;
 
+/* Offset after `key` or `["key"]`, if the entry begins with that. */
+static size_t after_key(const source *s, size_t begin, const char *key)
+{
+    const char *text = s->text;
+    if (text[begin] != '[') {
+        return g_str_has_prefix(text + begin, key) ? begin + strlen(key) : SOURCE_NOWHERE;
+    }
+    size_t at = begin + 1 + strspn(text + begin + 1, " \t");
+    const char quote = text[at];
+    if ((quote != '"' && quote != '\'') || !g_str_has_prefix(text + at + 1, key) ||
+        text[at + 1 + strlen(key)] != quote) {
+        return SOURCE_NOWHERE;
+    }
+    at += strlen(key) + 2;
+    at += strspn(text + at, " \t");
+    return text[at] == ']' ? at + 1 : SOURCE_NOWHERE;
+}
+
 /* Offset of the value if the entry is `key = value`. */
 static size_t value_of(const source *s, size_t begin, const char *key)
 {
-    size_t at = begin + strlen(key);
-    if (strncmp(s->text + begin, key, strlen(key)) != 0) {
+    size_t at = after_key(s, begin, key);
+    if (at == SOURCE_NOWHERE) {
         return SOURCE_NOWHERE;
     }
     at += strspn(s->text + at, " \t\r\n");
@@ -145,6 +163,19 @@ char *draft_choose(const char *text, int line)
         g_string_insert(out, name - s.text, CHOSEN);
     }
     return g_string_free(out, !is_there);
+}
+
+bool draft_is_plain(const char *text, int line)
+{
+    char *chosen = draft_has_several(text) ? NULL : draft_choose(text, line);
+    source s = source_of(text);
+    size_t at = scenario_table(&s), begin, end;
+    bool is = chosen != NULL;
+    while (is && source_next_entry(&s, &at, &begin, &end)) {
+        is = text[begin] != '[';
+    }
+    g_free(chosen);
+    return is;
 }
 
 char *draft_mark_alternative(const char *text, const char *key, draft_loads loads, void *context)

@@ -46,6 +46,9 @@ bool draft_has_several(const char *text);
 /* ... or the one in this line, which gets a comment before it. */
 char *draft_choose(const char *text, int line);
 
+/* Is the call in this line the only `scenario { ... }` of the text, and are all its keys names? */
+bool draft_is_plain(const char *text, int line);
+
 /* In `key = x and { ... } or { ... }`, other functions see no table, until this one has marked the
  * table that the scenario uses. It finds that table by loading variants of the text. Never NULL. */
 typedef bool (*draft_loads)(void *context, const char *text);

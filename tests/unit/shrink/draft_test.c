@@ -40,6 +40,7 @@ Test (draft, a_value_can_be_replaced_added_and_removed) {
     changes(draft_set(text, "links.loss", NULL), "  links    = { latency = \"2ms\" },\n");
     changes(draft_set(text, "clocks", NULL), "entries = 8 },\n  faults   = {");
     changes(draft_set(text, "settle", NULL), text);
+    changes(draft_set("scenario { ['ab'] = 1, [ \"a\" ] = 2 }", "a", "3"), "= 1, [ \"a\" ] = 3 }");
     changes(draft_set("scenario {\n  a = 1, b = 2,\n}", "b", NULL), "{\n  a = 1,\n}");
 }
 
