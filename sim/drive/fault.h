@@ -314,6 +314,7 @@ typedef struct missed_fault {
     int64_t at;
     bool has_no_time;          /* its first period ends after `until` */
     bool is_triggered_by_stop; /* its event was the end of a fault that faults_stop() has ended */
+    bool is_after_failure;     /* a module has failed between its event and its action */
     bool is_change;            /* it has seen only the messages that it fits, see body_values */
     bool has_seen_short;       /* ... and has left out one that was too short for its fields */
     const action *action;      /* NULL: a message rule */

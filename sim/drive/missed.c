@@ -62,10 +62,11 @@ static bool fault_is_missed(const world *w, const fault *f, const fault_progress
         out->at = p->first_due;
         return true;
     }
-    out->is_triggered_by_stop =
-        waits && p->count >= f->event.nth && p->effect == EFFECT_NONE && p->is_left_out;
+    const bool has_not_acted = waits && p->count >= f->event.nth && p->effect == EFFECT_NONE;
+    out->is_triggered_by_stop = has_not_acted && p->is_left_out;
+    out->is_after_failure = has_not_acted && p->delays == 0 && world_failure(w) != NULL;
     return p->effect != EFFECT_NONE || p->count < (waits ? f->event.nth : 1) ||
-           out->is_triggered_by_stop;
+           out->is_triggered_by_stop || out->is_after_failure;
 }
 
 /* `i` counts the faults, then the rules, and then the lines with actions of functions. */

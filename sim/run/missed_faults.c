@@ -92,6 +92,10 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, con
         append_pattern(text, missed->event);
         g_string_append(text, ", but this came only when faults stopped at ");
         append_duration(text, r->stopped_at);
+    } else if (missed->is_after_failure) {
+        g_string_append(text, ": it waited for ");
+        append_pattern(text, missed->event);
+        g_string_append(text, ", but the run failed in the same event");
     } else if (missed->event) {
         g_string_append(text, ": it waited for ");
         append_pattern(text, missed->event);

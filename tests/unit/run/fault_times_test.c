@@ -237,3 +237,15 @@ Test (fault_times, equal_requests_of_a_function_share_their_argument) {
     cr_expect_eq(o.result->status, RUN_DONE, "%s", o.result->explanation);
     outcome_clear(&o);
 }
+
+Test (fault_times, a_fault_is_missed_if_the_handler_that_triggers_it_fails) {
+    outcome o = perform("local a = algorithm { name = 'a', messages = { M = {} },\n"
+                        "  on_message = { M = function() end },\n"
+                        "  on_boot = function(me) me:send(1, 'M') me:check(false, 'fails') end }\n"
+                        "return scenario { nodes = 2, run = a {}, duration = '1s',\n"
+                        "  faults = { when({ sent = 'M' }, crash(1)) } }",
+                        1, NULL);
+    cr_expect(o.result->missed_faults &&
+              strstr(o.result->missed_faults, "failed in the same event"));
+    outcome_clear(&o);
+}
