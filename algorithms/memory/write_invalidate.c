@@ -608,6 +608,17 @@ static void drop_copies(dasim_node *self)
     }
 }
 
+/* The crash can have kept INVALIDATE messages or their answers away, so the manager counts again.
+ * It sends them when its timer expires for the first time. */
+static void forget_repetitions(dasim_node *self)
+{
+    for (uint32_t index = 0; self->params[GIVE_UP_AFTER] > 0 && index < self->resources; index++) {
+        page *p = page_at(self, index);
+        p->repeated = 0;
+        p->is_recent = p->requester != DASIM_NO_NODE;
+    }
+}
+
 static void on_boot(dasim_node *self, bool recovering)
 {
     state *my = self->state;
@@ -621,6 +632,7 @@ static void on_boot(dasim_node *self, bool recovering)
     if (recovering && self->params[DURABLE]) {
         copy_pages(self, page_at(self, 0), self->stable);
         drop_copies(self);
+        forget_repetitions(self);
     }
     retry_later(self);
     save(self);

@@ -140,46 +140,30 @@ static estimate mean_from(const warm_up *w, int64_t start)
     return moments_estimate(&m);
 }
 
-/* Runs differ in their number of requests. So each is divided into `groups` equal groups, as many
- * as the shortest run has requests. Returns the index of the first request of a group. */
-static size_t group_start(const GArray *requests, size_t groups, size_t group)
+/* The times of the first `count` requests, averaged over the runs; g_free(). */
+static int64_t *average(const warm_up *w, size_t count)
 {
-    return (size_t)((uint64_t)group * requests->len / groups);
-}
-
-/* The mean time of the requests in the groups from `first` up to before `end`. */
-static observation mean_of_groups(const GArray *requests, size_t groups, size_t first, size_t end)
-{
-    const size_t from = group_start(requests, groups, first),
-                 to = group_start(requests, groups, end);
-    __int128 sum = 0;
-    for (size_t k = from; k < to; k++) {
-        sum += g_array_index(requests, timed_request, k).took;
-    }
-    return mean_of(sum, (int64_t)(to - from));
-}
-
-/* The mean time of each group, averaged over the runs; g_free(). */
-static int64_t *average(const warm_up *w, size_t groups)
-{
-    int64_t *means = g_new0(int64_t, groups + 1);
-    for (size_t k = 0; k < groups; k++) {
+    int64_t *means = g_new0(int64_t, count + 1);
+    for (size_t k = 0; k < count; k++) {
         __int128 sum = 0;
         for (guint i = 0; i < w->runs->len; i++) {
-            const observation mean = mean_of_groups(w->runs->pdata[i], groups, k, k + 1);
-            sum += mean.numerator / mean.denominator;
+            sum += g_array_index((const GArray *)w->runs->pdata[i], timed_request, k).took;
         }
         means[k] = (int64_t)(sum / w->runs->len);
     }
     return means;
 }
 
-/* The same as mean_of_groups(), for all runs. */
-static estimate mean_between(const warm_up *w, size_t groups, size_t first, size_t end)
+/* The mean time of the requests of each run from index `first` up to before `end`. */
+static estimate mean_between(const warm_up *w, size_t first, size_t end)
 {
     moments m = {0};
     for (guint i = 0; i < w->runs->len; i++) {
-        moments_add(&m, mean_of_groups(w->runs->pdata[i], groups, first, end));
+        __int128 sum = 0;
+        for (size_t k = first; k < end; k++) {
+            sum += g_array_index((const GArray *)w->runs->pdata[i], timed_request, k).took;
+        }
+        moments_add(&m, mean_of(sum, (int64_t)(end - first)));
     }
     return moments_estimate(&m);
 }
@@ -191,45 +175,27 @@ static bool is_longer(estimate a, estimate b)
     return a.runs == 1 ? a.value > 1.5 * b.value : a.value > 1.1 * b.value && a.low > b.high;
 }
 
-/* If runs differ much from each other, their intervals hide a change that most of them have. The
- * groups `a` and `b` are ranges: first, end. */
-static bool is_longer_in_most(const warm_up *w, size_t groups, const size_t *a, const size_t *b)
-{
-    guint count = 0;
-    for (guint i = 0; i < w->runs->len; i++) {
-        const observation of_a = mean_of_groups(w->runs->pdata[i], groups, a[0], a[1]);
-        const observation of_b = mean_of_groups(w->runs->pdata[i], groups, b[0], b[1]);
-        const int64_t mean = of_b.numerator / of_b.denominator;
-        count += of_a.numerator / of_a.denominator - mean > mean / 2;
-    }
-    return count > w->runs->len / 2;
-}
-
 /* Compares the two halves of the requests after the cut. */
 static void find_change(const warm_up *w, warm_up_result *result)
 {
     size_t first = result->cut, count = result->requests - first;
-    const size_t groups = result->requests, halves[] = {first, first + count / 2, first + count};
-    estimate early = mean_between(w, groups, halves[0], halves[1]);
-    estimate late = mean_between(w, groups, halves[1], halves[2]);
-    result->changes = is_longer(early, late) || is_longer(late, early) ||
-                      is_longer_in_most(w, groups, halves, halves + 1) ||
-                      is_longer_in_most(w, groups, halves + 1, halves);
+    estimate early = mean_between(w, first, first + count / 2);
+    estimate late = mean_between(w, first + count / 2, first + count);
+    result->changes = is_longer(early, late) || is_longer(late, early);
     for (size_t i = 0; i < WARM_UP_PARTS; i++) {
-        result->parts[i] = mean_between(w, groups, first + count * i / WARM_UP_PARTS,
+        result->parts[i] = mean_between(w, first + count * i / WARM_UP_PARTS,
                                         first + count * (i + 1) / WARM_UP_PARTS);
     }
 }
 
-/* The time by which every run has made the requests of its first `cut` groups. Later requests can
- * be at the same time as these, but `warm_up` must be after them. */
-static int64_t time_after(const warm_up *w, size_t groups, size_t cut)
+/* The time by which every run has made its first `cut` requests. Later requests can be at the same
+ * time as these, but `warm_up` must be after them. */
+static int64_t time_after(const warm_up *w, size_t cut)
 {
     int64_t until = 0;
     for (guint i = 0; cut > 0 && i < w->runs->len; i++) {
-        const GArray *requests = w->runs->pdata[i];
         const timed_request *first_kept =
-            &g_array_index(requests, timed_request, group_start(requests, groups, cut));
+            &g_array_index((const GArray *)w->runs->pdata[i], timed_request, cut);
         until = MAX(until, MAX(first_kept[0].at, first_kept[-1].at + 1));
     }
     return rounded_up(until);
@@ -276,7 +242,7 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
     result->all = mean_from(w, INT64_MIN);
     if (result->cut < result->requests) {
         find_change(w, result);
-        result->until = time_after(w, result->requests, result->cut);
+        result->until = time_after(w, result->cut);
         result->rest = mean_from(w, result->until);
         for (guint i = 0; i < w->runs->len; i++) {
             int64_t hidden = hidden_wait(w->runs->pdata[i], result->until);

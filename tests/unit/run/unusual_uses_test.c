@@ -139,3 +139,22 @@ Test (unusual_uses, a_reader_that_restarts_while_it_waits_is_granted_as_a_reader
     cr_expect_eq(verdict_of(&o, "fencing_safe")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
+
+/* The manager stores the write fault, and crashes before it sends INVALIDATE. */
+Test (unusual_uses, a_manager_that_recovers_does_not_give_up_on_a_reader_that_it_never_asked) {
+    for (int crashes = 1; crashes <= 2; crashes++) {
+        char *text = g_strdup_printf(
+            "local function fail(time)\n"
+            "  return at(time, crash(0, { after_sends = 0, lasts = '10ms' })) end\n"
+            "return scenario { nodes = 4, faults = { fail('50ms'), %s },\n"
+            "  run = memory.write_invalidate { retransmit = '20ms', give_up_after = %d,\n"
+            "    durable = true },\n"
+            "  workload = programs { [1] = { read(0), wait('500ms'), read(0) },\n"
+            "    [2] = { wait('100ms'), write(0, 7) } } }",
+            crashes == 2 ? "fail('115ms')" : "", crashes);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(o.result->exit_status, 0, "%d crashes", crashes);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
