@@ -360,7 +360,7 @@ DASIM_ALGORITHM(
             "This is the form of the algorithm in the textbook of Coulouris et al., section 15.3.\n"
             "The costs with a live leader need equal delays and no `shuffle_ties`. Otherwise an\n"
             "ELECTION can be delivered after the COORDINATOR, and starts another election: 20\n"
-            "nodes can send a million messages. With `terms`, they send about a thousand.\n"
+            "nodes can send a million messages. With `terms`, they send one or two thousand.\n"
             "Without `terms`, messages leave out `term`, and have 0 bytes.",
         .provides = DASIM_ELECTION,
         .uses = (const dasim_use[]){[DETECTOR] = {DASIM_DETECTOR, .optional = true}, {0}},

@@ -271,9 +271,9 @@ DASIM_ALGORITHM(
         .description =
             "A page fault is broadcast. The owner answers with a copy, or transfers the page with\n"
             "the set of its copies, which the new owner invalidates. The page also carries the\n"
-            "number of the latest request of each node that was served, so that the new owner "
-            "finds\n"
-            "the requests that still wait.",
+            "number of the latest request of each node that was served, so that the new owner\n"
+            "finds the requests that still wait. So with 4096 nodes, a page must be smaller than\n"
+            "32KiB to fit into a message.",
         .provides = DASIM_MEMORY, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .nodes_max = NODES_MAX,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",
