@@ -24,6 +24,12 @@ static int print_counts(const char *name, const merge_counts *c)
                            " already known, %" G_GUINT64_FORMAT " failure%s added\n",
                            c->runs, plural_s(c->runs), c->known, c->failures,
                            plural_s(c->failures));
+    if (c->replaced > 0) {
+        g_string_append_printf(text,
+                               "  %" G_GUINT64_FORMAT
+                               " failure%s replaced by the result of the same run\n",
+                               c->replaced, plural_s(c->replaced));
+    }
     int status = cli_print(text) ? EXIT_AS_EXPECTED : EXIT_FILE;
     g_string_free(text, TRUE);
     return status;

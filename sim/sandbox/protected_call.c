@@ -267,15 +267,20 @@ static const char *next_part(lua_State *lua, void *data, size_t *size)
     return *size > 0 ? part : NULL;
 }
 
-/* Messages of Lua show at most 59 bytes of a name. */
+char *sandbox_short_name(const char *file)
+{
+    enum { BYTES_MAX = 55 }; /* messages of Lua show at most 59 bytes of a name */
+    char *name = strlen(file) <= BYTES_MAX ? g_strdup(file) : g_path_get_basename(file);
+    name[MIN(strlen(name), BYTES_MAX)] = '\0';
+    return name;
+}
+
 static void set_names(sandbox *s, const char *file)
 {
     g_free(s->file);
     g_free(s->chunk);
     s->file = g_strdup(file);
-    s->chunk = strlen(file) <= 55 ? g_strdup(file) : g_path_get_basename(file);
-    if (strlen(s->chunk) > 55)
-        s->chunk[55] = 0;
+    s->chunk = sandbox_short_name(file);
 }
 
 bool sandbox_load(sandbox *s, const char *file, const char *text, size_t size, GError **error)

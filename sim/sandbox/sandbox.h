@@ -203,4 +203,7 @@ void sandbox_thread_drop(sandbox *s, sandbox_thread *thread);
 sandbox_outcome sandbox_resume(sandbox *s, sandbox_thread *thread, uint64_t instructions,
                                GError **error);
 
+/* The name of the file in the messages of Lua itself, for g_free(). */
+char *sandbox_short_name(const char *file);
+
 #endif

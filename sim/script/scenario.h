@@ -226,6 +226,8 @@ bool scenario_selects_by_time(const struct property *p);
 /* Is `p` a property of a scenario whose option `at` selects this record? */
 bool scenario_selects(const struct property *p, const world *w, const record *r);
 
+/* The text with "line 3" in place of each "FILE:3", for g_free(). */
+char *scenario_error_without_file(const char *file, const char *text);
 /* The text of its file, for g_free(). */
 char *scenario_text(const scenario *s);
 /* Bytes of a scenario file. */

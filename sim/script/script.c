@@ -542,6 +542,26 @@ void scenario_free(scenario *s)
     g_free(s);
 }
 
+char *scenario_error_without_file(const char *file, const char *text)
+{
+    char *short_name = sandbox_short_name(file);
+    const char *const names[] = {file, short_name};
+    GString *out = g_string_new(text);
+    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+        const size_t size = strlen(names[i]);
+        for (size_t at = 0; at + size + 1 < out->len; at++) {
+            const char *next = out->str + at;
+            if (strncmp(next, names[i], size) == 0 && next[size] == ':' &&
+                g_ascii_isdigit(next[size + 1])) {
+                g_string_insert(g_string_erase(out, (gssize)at, (gssize)size + 1), (gssize)at,
+                                "line ");
+            }
+        }
+    }
+    g_free(short_name);
+    return g_string_free(out, FALSE);
+}
+
 char *scenario_text(const scenario *s)
 {
     const source_file *file = &g_array_index(s->sources, source_file, 0);

@@ -36,7 +36,7 @@ static const char names[] =
     "INSERT OR IGNORE INTO main.metrics (name, title, help, unit, less_is_better, hash) "
     "SELECT name, title, help, unit, less_is_better, hash FROM other.metrics ORDER BY id;";
 
-/* %s: the columns of a run. The last statement adds the failures, so that they can be counted. */
+/* %s: the columns of a run. */
 static const char rows[] =
     "INSERT OR IGNORE INTO main.parameters SELECT c.ours, name, value, is_set, position "
     "FROM other.parameters p JOIN cell_map c ON c.theirs = p.cell;"
@@ -53,12 +53,19 @@ static const char rows[] =
     "JOIN metric_map k ON k.theirs = m.metric;"
     "INSERT INTO main.histograms SELECT n.cell, h.seed, k.ours, packed "
     "FROM new_runs n JOIN other.histograms h ON h.cell = n.their_cell AND h.seed = n.seed "
-    "JOIN metric_map k ON k.theirs = h.metric;"
+    "JOIN metric_map k ON k.theirs = h.metric;";
+
+static const char replace_failures[] =
     "DELETE FROM main.failures WHERE EXISTS (SELECT 1 FROM main.runs r "
-    "WHERE r.cell = failures.cell AND r.seed = failures.seed);"
-    "INSERT OR IGNORE INTO main.failures SELECT c.ours, f.seed, kind, reason, f.hash "
+    "WHERE r.cell = failures.cell AND r.seed = failures.seed);";
+
+/* A run can fail in two ways, for example at two limits. The order of the files must not choose. */
+static const char add_failures[] =
+    "INSERT INTO main.failures SELECT c.ours, f.seed, kind, reason, f.hash "
     "FROM other.failures f JOIN cell_map c ON c.theirs = f.cell "
-    "LEFT JOIN main.runs r ON r.cell = c.ours AND r.seed = f.seed WHERE r.seed IS NULL;";
+    "LEFT JOIN main.runs r ON r.cell = c.ours AND r.seed = f.seed WHERE r.seed IS NULL "
+    "ON CONFLICT DO UPDATE SET kind = excluded.kind, reason = excluded.reason, "
+    "hash = excluded.hash WHERE excluded.hash < hash;";
 
 static const char forget[] = "DROP TABLE IF EXISTS temp.cell_map;"
                              "DROP TABLE IF EXISTS temp.metric_map;"
@@ -147,12 +154,17 @@ static bool copy(store *s, const char *from, merge_counts *counts, GError **erro
     char *sql = g_strdup_printf(rows, schema_run_columns());
     bool fine = execute(s, sql, error);
     g_free(sql);
-    if (!fine) {
+    static const char failures[] = "SELECT count(*) FROM main.failures";
+    const uint64_t before = count(s, failures);
+    fine = fine && execute(s, replace_failures, error);
+    const uint64_t kept = count(s, failures);
+    if (!fine || !execute(s, add_failures, error)) {
         return false;
     }
     counts->runs += added;
     counts->known += theirs - added;
-    counts->failures += (uint64_t)sqlite3_changes(store_handle(s));
+    counts->failures += count(s, failures) - kept;
+    counts->replaced += before - kept;
     return store_take_versions(s, error);
 }
 

@@ -49,13 +49,16 @@ static bool send_all(worker *w)
     return sent;
 }
 
+/* Here and in results, no text depends on the name under which this machine has read the file. */
 static void fail(worker *w, uint32_t cell, uint64_t seed, failure_kind kind, const char *reason)
 {
     guint begin = frame_begin(w->out, FRAME_FAILED);
     frame_put_number(w->out, cell);
     frame_put_number(w->out, seed);
     frame_put_number(w->out, kind);
-    frame_put_text(w->out, reason);
+    char *text = scenario_error_without_file(w->loader->file, reason);
+    frame_put_text(w->out, text);
+    g_free(text);
     frame_end(w->out, begin);
 }
 
@@ -126,6 +129,10 @@ static void run_seed(worker *w, uint32_t cell, uint64_t seed)
         bool has_left = world_failure(r->world)->error == MODULE_LEAVE;
         fail_run(w, cell, has_left ? FAILURE_STOPPED : FAILURE_CRASHED, r);
     } else {
+        char *explanation = r->explanation;
+        r->explanation =
+            explanation ? scenario_error_without_file(w->loader->file, explanation) : NULL;
+        g_free(explanation);
         guint begin = frame_begin(w->out, FRAME_RESULT);
         frame_put_number(w->out, cell);
         result_pack_run(w->out, r);
