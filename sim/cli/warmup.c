@@ -50,7 +50,7 @@ static void append_change(GString *text, const warm_up_result *r)
     g_string_append_printf(text,
                            "  the times do not become stable in these runs\n"
                            "  means of requests %zu to %zu, in %d equal parts: ",
-                           r->cut + 1, r->requests, WARM_UP_PARTS);
+                           r->cut + 1, r->length, WARM_UP_PARTS);
     for (size_t i = 0; i < WARM_UP_PARTS; i++) {
         append_duration(text, (int64_t)r->parts[i].value);
         g_string_append(text, i + 1 < WARM_UP_PARTS ? ", " : "\n");
@@ -96,7 +96,7 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
                                "%zu: its clients wait forever, or they request less often\n",
                                grid_seed(g, r->shortest), r->most);
     }
-    if (r->cut == r->requests) {
+    if (r->cut == r->length) {
         g_string_append(text, "  the runs are too short, or the times never become stable\n");
         return;
     }
@@ -160,7 +160,7 @@ static int find_warm_up(const arguments *a, const grid *g)
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
         append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
-        bool is_found = r.cut < r.requests && !r.changes && r.hidden == 0 && r.inconclusive == 0;
+        bool is_found = r.cut < r.length && !r.changes && r.hidden == 0 && r.inconclusive == 0;
         status = !cli_print(text) ? EXIT_FILE : is_found ? EXIT_AS_EXPECTED : EXIT_INCONCLUSIVE;
         g_string_free(text, TRUE);
     }
@@ -201,8 +201,7 @@ const command command_warmup = {
     .more =
         "dasim averages the waiting times of a lock, the times of accesses to a memory, or the\n"
         "response times of a service with `answers` over the runs, in the order of the requests.\n"
-        "Longer runs are scaled to the shortest one; the numbers of requests are those of this "
-        "run.\n"
+        "Runs that end at about the same time, as with a `duration`, are averaged in time order.\n"
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
         "`warm_up`. As in `waiting_ns`, an entry that needs several resources is one request.\n"
         "\n"

@@ -140,30 +140,95 @@ static estimate mean_from(const warm_up *w, int64_t start)
     return moments_estimate(&m);
 }
 
-/* The times of the first `count` requests, averaged over the runs; g_free(). */
-static int64_t *average(const warm_up *w, size_t count)
+/* The requests of all runs as one series. An element is a group with as many requests as there are
+ * runs: the next request of each run, or the next ones of any runs in the order of time. */
+typedef struct series {
+    const warm_up *w;
+    size_t length;
+    GArray *by_time; /* timed_request: of all runs; NULL: the groups are by index */
+} series;
+
+static const timed_request *request_at(const GArray *requests, size_t index)
 {
-    int64_t *means = g_new0(int64_t, count + 1);
-    for (size_t k = 0; k < count; k++) {
-        __int128 sum = 0;
+    return &g_array_index(requests, timed_request, index);
+}
+
+/* With a `duration`, runs end at the same time, but have different numbers of requests. With a
+ * number of entries, it is the other way round. Each run must have a request. */
+static bool agree_more_in_time(const warm_up *w, const warm_up_result *result)
+{
+    int64_t earliest = INT64_MAX, latest = 0;
+    for (guint i = 0; i < w->runs->len; i++) {
+        const GArray *requests = w->runs->pdata[i];
+        earliest = MIN(earliest, request_at(requests, requests->len - 1)->at);
+        latest = MAX(latest, request_at(requests, requests->len - 1)->at);
+    }
+    return (__int128)earliest * result->most > (__int128)latest * result->requests;
+}
+
+static series series_of(const warm_up *w, const warm_up_result *result)
+{
+    series s = {w, result->requests, NULL};
+    if (result->requests > 0 && agree_more_in_time(w, result)) {
+        s.by_time = g_array_new(FALSE, FALSE, sizeof(timed_request));
         for (guint i = 0; i < w->runs->len; i++) {
-            sum += g_array_index((const GArray *)w->runs->pdata[i], timed_request, k).took;
+            const GArray *requests = w->runs->pdata[i];
+            g_array_append_vals(s.by_time, requests->data, requests->len);
         }
-        means[k] = (int64_t)(sum / w->runs->len);
+        g_array_sort(s.by_time, by_time);
+        s.length = s.by_time->len / w->runs->len;
+    }
+    return s;
+}
+
+/* The mean time of each group; g_free(). */
+static int64_t *average(const series *s)
+{
+    const GPtrArray *runs = s->w->runs;
+    int64_t *means = g_new0(int64_t, s->length + 1);
+    for (size_t k = 0; k < s->length; k++) {
+        __int128 sum = 0;
+        for (guint i = 0; i < runs->len; i++) {
+            sum += (s->by_time ? request_at(s->by_time, k * runs->len + i)
+                               : request_at(runs->pdata[i], k))
+                       ->took;
+        }
+        means[k] = (int64_t)(sum / runs->len);
     }
     return means;
 }
 
-/* The mean time of the requests of each run from index `first` up to before `end`. */
-static estimate mean_between(const warm_up *w, size_t first, size_t end)
+/* The index of the first request of this run that is in the group, or in a later one. */
+static size_t start_of(const series *s, const GArray *requests, size_t group)
+{
+    if (s->by_time == NULL || group == s->length) {
+        return s->by_time ? requests->len : group;
+    }
+    const int64_t at = request_at(s->by_time, group * s->w->runs->len)->at;
+    size_t index = 0;
+    while (index < requests->len && request_at(requests, index)->at < at) {
+        index++;
+    }
+    return index;
+}
+
+/* The mean time of the requests of one run in the groups from range[0] up to before range[1]. */
+static observation mean_of_run(const series *s, const GArray *requests, const size_t *range)
+{
+    const size_t first = start_of(s, requests, range[0]), end = start_of(s, requests, range[1]);
+    __int128 sum = 0;
+    for (size_t k = first; k < end; k++) {
+        sum += request_at(requests, k)->took;
+    }
+    return mean_of(sum, (int64_t)(end - first));
+}
+
+/* The same for all runs. */
+static estimate mean_between(const series *s, const size_t *range)
 {
     moments m = {0};
-    for (guint i = 0; i < w->runs->len; i++) {
-        __int128 sum = 0;
-        for (size_t k = first; k < end; k++) {
-            sum += g_array_index((const GArray *)w->runs->pdata[i], timed_request, k).took;
-        }
-        moments_add(&m, mean_of(sum, (int64_t)(end - first)));
+    for (guint i = 0; i < s->w->runs->len; i++) {
+        moments_add(&m, mean_of_run(s, s->w->runs->pdata[i], range));
     }
     return moments_estimate(&m);
 }
@@ -175,28 +240,52 @@ static bool is_longer(estimate a, estimate b)
     return a.runs == 1 ? a.value > 1.5 * b.value : a.value > 1.1 * b.value && a.low > b.high;
 }
 
-/* Compares the two halves of the requests after the cut. */
-static void find_change(const warm_up *w, warm_up_result *result)
+/* If runs differ much from each other, their intervals hide a change that most of them have. */
+static bool is_longer_in_most(const series *s, const size_t *range, const size_t *other)
 {
-    size_t first = result->cut, count = result->requests - first;
-    estimate early = mean_between(w, first, first + count / 2);
-    estimate late = mean_between(w, first + count / 2, first + count);
-    result->changes = is_longer(early, late) || is_longer(late, early);
+    const GPtrArray *runs = s->w->runs;
+    guint count = 0;
+    for (guint i = 0; i < runs->len; i++) {
+        const observation a = mean_of_run(s, runs->pdata[i], range),
+                          b = mean_of_run(s, runs->pdata[i], other);
+        if (a.denominator > 0 && b.denominator > 0) {
+            const int64_t usual = b.numerator / b.denominator;
+            count += a.numerator / a.denominator - usual > usual / 2;
+        }
+    }
+    return count > runs->len / 2;
+}
+
+/* Compares the two halves of the groups after the cut. */
+static void find_change(const series *s, warm_up_result *result)
+{
+    const size_t first = result->cut, count = s->length - first;
+    const size_t halves[] = {first, first + count / 2, first + count};
+    const estimate early = mean_between(s, halves), late = mean_between(s, halves + 1);
+    result->changes = is_longer(early, late) || is_longer(late, early) ||
+                      is_longer_in_most(s, halves, halves + 1) ||
+                      is_longer_in_most(s, halves + 1, halves);
     for (size_t i = 0; i < WARM_UP_PARTS; i++) {
-        result->parts[i] = mean_between(w, first + count * i / WARM_UP_PARTS,
-                                        first + count * (i + 1) / WARM_UP_PARTS);
+        const size_t part[] = {first + count * i / WARM_UP_PARTS,
+                               first + count * (i + 1) / WARM_UP_PARTS};
+        result->parts[i] = mean_between(s, part);
     }
 }
 
-/* The time by which every run has made its first `cut` requests. Later requests can be at the same
- * time as these, but `warm_up` must be after them. */
-static int64_t time_after(const warm_up *w, size_t cut)
+/* A time after the first `count` requests, even if later ones have the same time as these. */
+static int64_t time_after_requests(const GArray *requests, size_t count)
 {
-    int64_t until = 0;
-    for (guint i = 0; cut > 0 && i < w->runs->len; i++) {
-        const timed_request *first_kept =
-            &g_array_index((const GArray *)w->runs->pdata[i], timed_request, cut);
-        until = MAX(until, MAX(first_kept[0].at, first_kept[-1].at + 1));
+    return count > 0 ? MAX(request_at(requests, count)->at, request_at(requests, count - 1)->at + 1)
+                     : 0;
+}
+
+/* The time by which all requests of the first `cut` groups have been made. */
+static int64_t time_after(const series *s, size_t cut)
+{
+    const GPtrArray *runs = s->w->runs;
+    int64_t until = s->by_time ? time_after_requests(s->by_time, cut * runs->len) : 0;
+    for (guint i = 0; s->by_time == NULL && i < runs->len; i++) {
+        until = MAX(until, time_after_requests(runs->pdata[i], cut));
     }
     return rounded_up(until);
 }
@@ -237,20 +326,25 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
             result->shortest = i;
         }
     }
-    int64_t *means = average(w, result->requests);
-    result->cut = warm_up_length(means, result->requests);
+    const series s = series_of(w, result);
+    int64_t *means = average(&s);
+    result->length = s.length;
+    result->cut = warm_up_length(means, s.length);
     result->all = mean_from(w, INT64_MIN);
-    if (result->cut < result->requests) {
-        find_change(w, result);
-        result->until = time_after(w, result->cut);
+    if (result->cut < s.length) {
+        find_change(&s, result);
+        result->until = time_after(&s, result->cut);
         result->rest = mean_from(w, result->until);
         for (guint i = 0; i < w->runs->len; i++) {
             int64_t hidden = hidden_wait(w->runs->pdata[i], result->until);
             result->hidden = MAX(result->hidden, hidden);
         }
         if (result->rest.runs < result->runs) {
-            result->cut = result->requests;
+            result->cut = s.length;
         }
     }
     g_free(means);
+    if (s.by_time) {
+        g_array_unref(s.by_time);
+    }
 }

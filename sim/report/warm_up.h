@@ -3,6 +3,8 @@
  * accesses to a memory, or the response times of another service are averaged over several runs in
  * the order of the requests (P. Welch's method: A. Law, "Simulation Modeling and Analysis", 5th
  * ed., 2015, 9.5.1). MSER-5 then decides how many requests at the start to exclude (statistics.h).
+ * If the runs agree more in their time than in their number of requests, the average is over
+ * requests that are made at about the same time.
  * The result is a value for `warm_up` in the scenario: all runs of a sweep use the same one.
  */
 #ifndef DASIM_REPORT_WARM_UP_H
@@ -30,11 +32,12 @@ enum { WARM_UP_PARTS = 4 };
 
 typedef struct warm_up_result {
     size_t runs;
-    size_t requests; /* in the run with the fewest */
-    size_t shortest; /* index of that run */
-    size_t most;     /* requests in the run with the most */
-    size_t cut;      /* number of requests to exclude; == requests: too short, or not stable */
-    int64_t until;   /* ns: every run has made these requests by then; rounded up to two digits */
+    size_t requests;    /* in the run with the fewest */
+    size_t shortest;    /* index of that run */
+    size_t most;        /* requests in the run with the most */
+    size_t length;      /* requests of the averaged run */
+    size_t cut;         /* number of these to exclude; == length: too short, or not stable */
+    int64_t until;      /* ns: these requests have been made by then; rounded up to two digits */
     estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
     int64_t hidden;     /* ns: the longest long wait (early_waits.h) that `until` hides; 0: none */
     bool changes;       /* the times still change after `cut`, which MSER-5 does not notice */
