@@ -129,11 +129,11 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     int64_t progress = session_last_progress(x->session);
     /* Once clients are quiet, longer rounds save time. They must still show a late progress. */
     const int64_t long_round = (end - world_now(x->session->world)) / LONG_ROUNDS;
-    /* One slow message makes a round longer than the phase. If no client waits, rounds count from
-     * its arrival; later slow messages are noticed at the end of the phase. */
+    /* One slow message makes a round longer than the phase. If the phase has a fixed length and no
+     * client waits, rounds count from its arrival; the end of the phase shows later slow ones. */
     const int64_t arrival = world_look_ahead(x->session->world).last_step;
-    bool counts = round_end <= end || arrival >= end || !session_is_idle(x->session) ||
-                  arrival <= world_now(x->session->world);
+    bool counts = round_end <= end || !x->needs_whole_settle || arrival >= end ||
+                  !session_is_idle(x->session) || arrival <= world_now(x->session->world);
     round_end = counts ? round_end : arrival;
     while (!is_idle(x, *rounds) && !has_reached(x, end, status)) {
         if (!execution_run_round(x, MIN(end, round_end), &status)) {

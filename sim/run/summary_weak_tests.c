@@ -179,17 +179,19 @@ static void put_paused_client(page *p, const scenario *s, const run_result *r)
     if (!has_final_reads(s) || !holds_by_final_reads(s, r)) {
         return;
     }
+    uint32_t count = 0, first = NOBODY;
     for (uint32_t node = 0; node < s->world.nodes; node++) {
         if (world_is_up(r->world, node) && world_is_paused(r->world, node) &&
-            request_clients_has_client(s->workload.config, node)) {
-            put_remark(p, "paused_client", "weak test",
-                       g_strdup_printf(
-                           "node %" PRIu32
-                           " stays paused and makes no final read, so nothing checks its data; "
-                           "give the pause an end with `lasts`",
-                           node));
-            return;
+            request_clients_has_client(s->workload.config, node) && count++ == 0) {
+            first = node;
         }
+    }
+    if (count > 0) {
+        put_remark(p, "paused_client", "weak test",
+                   g_strdup_printf("a node that stays paused makes no final read, so nothing "
+                                   "checks the data of %" PRIu32 " node%s (%snode %" PRIu32 "); "
+                                   "give the pause an end with `lasts`",
+                                   count, plural_s(count), count > 1 ? "first " : "", first));
     }
 }
 
