@@ -30,6 +30,23 @@ static bool is_name_start(char c)
     return g_ascii_isalpha(c) || c == '_';
 }
 
+static bool is_space(char c)
+{
+    return g_ascii_isspace(c) || c == '\v';
+}
+
+/* Returns the offset after the escape sequence that begins at `at`, or after its first letter. */
+static size_t skip_escape(const source *s, size_t at)
+{
+    size_t end = at + 2;
+    if (end < s->size && s->text[at + 1] == 'z') {
+        while (end < s->size && is_space(s->text[end])) {
+            end++;
+        }
+    }
+    return end + (end < s->size && s->text[at + 1] == '\r' && s->text[end] == '\n');
+}
+
 /* Returns the offset after the long bracket that begins at `at`, or `at` if there is none. */
 static size_t skip_long(const source *s, size_t at)
 {
@@ -53,7 +70,7 @@ static size_t skip_long(const source *s, size_t at)
 size_t source_skip_blank(const source *s, size_t at)
 {
     while (at < s->size) {
-        if (g_ascii_isspace(s->text[at])) {
+        if (is_space(s->text[at])) {
             at++;
         } else if (at + 1 < s->size && s->text[at] == '-' && s->text[at + 1] == '-') {
             size_t begin = at + 2, end = begin;
@@ -95,7 +112,7 @@ bool next_token(const source *s, size_t at, source_token *t)
     } else if (c == '"' || c == '\'') {
         t->is_string = true;
         while (end < s->size && s->text[end] != c && s->text[end] != '\n') {
-            end += s->text[end] == '\\' ? 2 : 1;
+            end = s->text[end] == '\\' ? skip_escape(s, end) : end + 1;
         }
         end = MIN(end + 1, s->size);
     } else if (c == '[') {

@@ -120,9 +120,18 @@ bool source_has_local(const source *s, size_t offset, const char *name)
     source_token t, last = {0};
     declaring d = {0};
     int depth = 0, visible = -1; /* the depth of the block that has the variable; -1: none has */
+    bool in_loop_names = false;
+    int loop = -1; /* the depth of a `for` with this variable, until its `do` */
     for (size_t at = 0; next_token(s, at, &t) && t.at < offset; at = t.at + t.size, last = t) {
         if (declares(s, &d, &t, &last) && visible < 0 && token_is(s, &t, name)) {
             visible = depth - d.in_head;
+        }
+        in_loop_names = token_is(s, &t, "for") ||
+                        (in_loop_names && !token_is(s, &t, "=") && !token_is(s, &t, "in"));
+        loop = in_loop_names && token_is(s, &t, name) ? depth : loop;
+        if (loop == depth && token_is(s, &t, "do")) {
+            visible = visible < 0 ? depth + 1 : visible;
+            loop = -1;
         }
         depth += token_depth_change(s, &t);
         visible = depth < visible ? -1 : visible;

@@ -520,6 +520,10 @@ static void add_entries(const source *s, size_t inside, bool of_faults, GArray *
             add_entries(s, begin + 1, true, entries);
             continue;
         }
+        if (of_faults && s->text[begin] == '[') { /* without `[1] =`, the entry can move */
+            const char *key_end = memchr(s->text + begin, '=', end - begin);
+            begin = key_end ? source_skip_blank(s, (size_t)(key_end + 1 - s->text)) : begin;
+        }
         draft_entry entry = {g_strndup(s->text + begin, end - begin), source_line(s, begin),
                              source_line(s, end - 1)};
         if (of_faults && can_have_several_values(entry.text)) {
@@ -627,6 +631,7 @@ char *draft_calls(const char *text, const char *code)
     source file = source_of(text), s = source_of(code);
     size_t table = scenario_table(&file), copied = 0, size;
     GString *out = g_string_new(NULL);
+    const char *globals = source_has_local(&file, table, "_G") ? "_ENV" : "_G";
     /* name -> whether a variable hides it; a long list of faults calls few functions */
     GHashTable *known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t at = 0; (size = source_next_call(&s, &at)) > 0; at += size) {
@@ -638,7 +643,7 @@ char *draft_calls(const char *text, const char *code)
         }
         g_hash_table_insert(known, name, is_hidden);
         if (is_hidden) {
-            g_string_append_printf(out, "%.*s_G.", (int)(at - copied), code + copied);
+            g_string_append_printf(out, "%.*s%s.", (int)(at - copied), code + copied, globals);
             copied = at;
         }
     }

@@ -137,3 +137,22 @@ Test (draft, an_error_names_the_lines_of_the_original) {
     changes(draft_original_error(draft, "x.lua:5: it differs, in line 5; so", "x.lua", original),
             "x.lua: it differs; so");
 }
+
+Test (draft, reads_all_white_space_and_all_strings_of_lua) {
+    changes(draft_set("scenario {\v a = \"5\\z\n  m, b = s\",\f\v b = 2 }", "b", "3"),
+            "s\",\f\v b = 3 }");
+    changes(draft_set("scenario { a = \"5\\\r\n, b = s\", b = 2 }", "b", "3"), "s\", b = 3 }");
+}
+
+Test (draft, avoids_the_variables_of_a_loop) {
+    changes(draft_calls("for i, drop in pairs(t) do return scenario {} end", "drop(1)"),
+            "_G.drop(1)");
+    changes(draft_calls("for drop = 1, 2 do end return scenario {}", " drop(1)"), " drop(1)");
+    changes(draft_calls("local _G, drop return scenario {}", "drop(1)"), "_ENV.drop(1)");
+}
+
+Test (draft, finds_faults_behind_their_indices) {
+    GArray *entries = draft_entries("scenario { faults = { [1] = drop('A') } }", "faults");
+    cr_expect_str_eq(g_array_index(entries, draft_entry, 0).text, "drop('A')");
+    g_array_unref(entries);
+}
