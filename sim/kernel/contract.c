@@ -344,9 +344,9 @@ static bool has_whole_values(dasim_node *self, body_form *form, size_t size)
                                                                   w->config.resources, &from);
     if (cut) {
         return misuse(self,
-                      "it sent %s with %zu bytes, but a value of the field %s begins at "
+                      "it sent %s with %zu byte%s, but a value of the field %s begins at "
                       "byte %" PRIu32 " and needs more",
-                      m->name, size, cut->name, from);
+                      m->name, size, plural_s(size), cut->name, from);
     }
     form->valid_size = size;
     return true;

@@ -104,8 +104,8 @@ static uint32_t read_assumptions(const reader *r)
             i++;
         }
         if (names[i] == NULL) {
-            fail_at(r->L, r->line, "unknown assumption '%.60s'%s; they are %s", *given,
-                    did_you_mean(*given, names, hint), list);
+            fail_at(r->L, reader_line(r, "assumes"), "unknown assumption '%.60s'%s; they are %s",
+                    *given, did_you_mean(*given, names, hint), list);
         }
         flags |= assumptions[i].flag;
     }
@@ -217,6 +217,7 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
     dasim_message *messages = script_allocate(L, (names + 1) * sizeof *messages);
     *shapes = script_allocate(L, (names + 1) * sizeof **shapes);
     *count = (uint32_t)names;
+    const reader all = reader_of_any_keys(L, table, &p, key);
     for (size_t i = 0; i < names; i++) {
         lua_rawgeti(L, table + 1, (lua_Integer)i + 1);
         const char *name = is_text(L, -1) ? string_at(L, -1) : "";
@@ -224,15 +225,12 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
             name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_")] != '\0' ||
             strlen(name) > 40) {
             char found[128];
-            fail_at(L, location_line(L, &p),
+            fail_at(L, reader_line(&all, name),
                     "%s is not a name for %s; use only A-Z, 0-9 and _, for example REQUEST",
                     describe(L, -1, found), key);
         }
         messages[i].name = script_keep(L, name);
-        reader all = {L, table, p.line, SOURCE_NOWHERE, key};
-        const location member = {.table = &all,
-                                 .name = messages[i].name,
-                                 .line = location_line(L, &p)};
+        const location member = {.table = &all, .name = messages[i].name, .line = all.line};
         lua_pushvalue(L, -1);
         lua_rawget(L, table);
         if (lua_type(L, -1) == LUA_TSTRING) {
@@ -248,7 +246,7 @@ static dasim_message *read_messages(const reader *r, const char *key, shape **sh
         (*shapes)[i].name = messages[i].name;
         check_words(L, location_line(L, &member), &messages[i], &(*shapes)[i]);
         if (shape_member(&(*shapes)[i], "from") && strcmp(key, "messages") == 0) {
-            fail_at(L, member.line,
+            fail_at(L, location_line(L, &member),
                     "%s.from is always the sender; choose another name for the field",
                     messages[i].name);
         }
@@ -295,7 +293,8 @@ static void read_answers(const reader *r, const algorithm_declaration *d,
     if (lua_type(r->L, -1) != LUA_TTABLE) {
         fail_value(r->L, -1, &p, "", "a table such as { READ = \"READ_DONE\" }");
     }
-    int table = lua_gettop(r->L), line = location_line(r->L, &p);
+    int table = lua_gettop(r->L);
+    const reader all = reader_of_any_keys(r->L, table, &p, "answers");
     size_t count = sandbox_keys(r->L, table);
     for (size_t i = 1; i <= count; i++) {
         char found[128];
@@ -303,6 +302,7 @@ static void read_answers(const reader *r, const algorithm_declaration *d,
         lua_pushvalue(r->L, -1);
         lua_rawget(r->L, table);
         const char *request = lua_type(r->L, -2) == LUA_TSTRING ? string_at(r->L, -2) : "";
+        const int line = reader_line(&all, request);
         if (operation_find(&d->algorithm, true, request) == OPERATIONS_MAX) {
             fail_at(r->L, line, "answers: %s is not one of the requests",
                     describe(r->L, -2, found));
@@ -326,7 +326,8 @@ static void read_tokens(const reader *r, dasim_message *messages)
     for (const char **name = read_texts(r, "tokens"); name && *name; name++) {
         dasim_message *m = find_message(messages, *name);
         if (m == NULL) {
-            fail_at(r->L, r->line, "tokens: '%.60s' is not one of the messages", *name);
+            fail_at(r->L, reader_line(r, "tokens"), "tokens: '%.60s' is not one of the messages",
+                    *name);
         }
         m->token = true;
     }
@@ -369,8 +370,10 @@ static int read_handlers(const reader *r, const char *key)
                     describe(r->L, -2, found));
         }
         if (lua_type(r->L, -1) != LUA_TFUNCTION) {
-            fail_at(r->L, location_line(r->L, &p), "%s.%.60s is %s, but must be a function", key,
-                    string_at(r->L, -2), describe(r->L, -1, found));
+            const reader all = reader_of_any_keys(r->L, table, &p, key);
+            fail_at(r->L, reader_line(&all, string_at(r->L, -2)),
+                    "%s.%.60s is %s, but must be a function", key, string_at(r->L, -2),
+                    describe(r->L, -1, found));
         }
         lua_pop(r->L, 2);
     }
@@ -379,18 +382,21 @@ static int read_handlers(const reader *r, const char *key)
     return copy;
 }
 
-static const char *const *read_timers(lua_State *L, const algorithm_declaration *d)
+static const char *const *read_timers(const reader *r, const algorithm_declaration *d)
 {
+    lua_State *L = r->L;
     if (d->on_timer == LUA_NOREF) {
         return NULL;
     }
     lua_rawgeti(L, LUA_REGISTRYINDEX, d->on_timer);
     size_t count = sandbox_keys(L, -1);
     const char **timers = script_allocate(L, (count + 1) * sizeof *timers);
+    const reader all =
+        reader_of_any_keys(L, -2, &(location){r, "on_timer", .line = r->line}, "on_timer");
     for (size_t i = 0; i < count; i++) {
         lua_rawgeti(L, -1, (lua_Integer)i + 1);
         timers[i] = script_keep(L, string_at(L, -1));
-        check_name(L, d->line, "timer", timers[i]);
+        check_name(L, reader_line(&all, timers[i]), "timer", timers[i]);
         lua_pop(L, 1);
     }
     lua_pop(L, 2);
@@ -420,12 +426,13 @@ static void read_services(const reader *r, dasim_algorithm *a)
     const char **provides = read_texts(r, "provides");
     a->provides = provides && provides[0] ? provides[0] : DASIM_APPLICATION;
     a->also_provides = provides && provides[0] ? provides + 1 : NULL;
-    check_name(r->L, r->line, "service", a->provides);
+    const int line = reader_line(r, "provides");
+    check_name(r->L, line, "service", a->provides);
     const char *known = NULL;
     for (const char **service = provides; service && *service; service++) {
-        check_name(r->L, r->line, "service", *service);
+        check_name(r->L, line, "service", *service);
         if (known && service_is_known(*service)) {
-            fail_at(r->L, r->line, "an algorithm cannot provide both %s and %s", known, *service);
+            fail_at(r->L, line, "an algorithm cannot provide both %s and %s", known, *service);
         }
         known = service_is_known(*service) ? *service : known;
     }
@@ -439,6 +446,7 @@ static int make_algorithm(lua_State *L)
     dasim_algorithm *a = &d->algorithm;
     location p;
     d->line = r.line;
+    d->line_of_promises = reader_line(&r, "promises");
     reader_need(&r, "name", "name = \"my_lock\"", &p);
     a->name = script_keep(L, take_text(L, -1, &p));
     lua_pop(L, 1);
@@ -470,7 +478,7 @@ static int make_algorithm(lua_State *L)
     d->on_message = read_handlers(&r, "on_message");
     d->on_timer = read_handlers(&r, "on_timer");
     d->accepts = read_handlers(&r, "accepts");
-    a->timers = read_timers(L, d);
+    a->timers = read_timers(&r, d);
     g_ptr_array_add(script_of(L)->algorithms, d);
     component_maker_push(L, a);
     return 1;

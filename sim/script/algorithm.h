@@ -23,7 +23,7 @@
 /* What algorithm { } has read. */
 typedef struct algorithm_declaration {
     dasim_algorithm algorithm; /* first member; without what depends on the number of nodes */
-    int line;
+    int line, line_of_promises;
     shape *messages, *requests, *indications; /* records, by the index of the message */
     uint32_t message_count, request_count, indication_count;
     shape state, stable;

@@ -209,6 +209,11 @@ int location_line(lua_State *L, const location *p)
     return at == SOURCE_NOWHERE ? p->line : source_line(text, at);
 }
 
+int reader_line(const reader *r, const char *key)
+{
+    return location_line(r->L, &(location){.table = r, .name = key, .line = r->line});
+}
+
 void fail_count(lua_State *L, const char *example)
 {
     fail_at(L, line_of_caller(L), "wrong number of arguments; write %s", example);

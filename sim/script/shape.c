@@ -112,6 +112,8 @@ static void take_record(lua_State *L, int index, const location *p, const char *
     luaL_checkstack(L, 8, "nested fields");
     size_t count = sandbox_keys(L, index);
     int keys = lua_gettop(L);
+    reader r = reader_of_any_keys(L, index, p, name ? name : "a record");
+    r.line = location_line(L, p);
     out->parts = script_allocate(L, (count + 1) * sizeof *out->parts);
     for (size_t i = 1; i <= count; i++) {
         lua_rawgeti(L, keys, (lua_Integer)i);
@@ -131,14 +133,13 @@ static void take_record(lua_State *L, int index, const location *p, const char *
         if (!g_ascii_islower(key[0]) ||
             key[strspn(key, "abcdefghijklmnopqrstuvwxyz0123456789_")] != '\0' || strlen(key) > 40) {
             char found[128];
-            fail_at(L, location_line(L, p),
+            fail_at(L, reader_line(&r, key),
                     "%s is not a name for a field; use a-z, 0-9 and _, at most 40 letters",
                     describe(L, -1, found));
         }
         lua_pushvalue(L, -1);
         lua_rawget(L, index);
-        reader r = {L, index, p->line, SOURCE_NOWHERE, name ? name : "a record"};
-        const location member = {.table = &r, .name = key, .line = location_line(L, p)};
+        const location member = {.table = &r, .name = key, .line = r.line};
         take_shape(L, -1, &member, script_keep(L, key), depth + 1, &out->parts[out->count++]);
         lua_pop(L, 2);
     }

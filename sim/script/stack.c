@@ -490,7 +490,7 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     }
     const algorithm_declaration *in_lua = declaration_of(script_of(L), c->algorithm);
     if (in_lua) {
-        check_promises(L, in_lua->line, &in_lua->algorithm);
+        check_promises(L, in_lua->line_of_promises, &in_lua->algorithm);
         c->algorithm = component_new(L, in_lua, lower, c->expected);
     }
     for (uint32_t use = 0; use < use_count(c->algorithm); use++) {

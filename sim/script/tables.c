@@ -245,14 +245,8 @@ reader reader_of_argument(lua_State *L, int index, const char *function, const c
     return r;
 }
 
-reader reader_of_value(lua_State *L, int index, const location *p, const char *const *keys,
-                       bool lists)
+reader reader_of_any_keys(lua_State *L, int index, const location *p, const char *name)
 {
-    const char *name = p->name ? p->name : p->table->name;
-    if (lua_type(L, index) != LUA_TTABLE) {
-        fail_value(L, index, p, "", "a table { ... }");
-    }
-    luaL_checkstack(L, 20, "too many values");
     reader r = {L, lua_absindex(L, index), p->line, SOURCE_NOWHERE, name};
     if (p->table && p->table->inside != SOURCE_NOWHERE) {
         const source *text = &script_of(L)->text;
@@ -261,6 +255,18 @@ reader reader_of_value(lua_State *L, int index, const location *p, const char *c
         r.line = at == SOURCE_NOWHERE ? p->line : source_line(text, at);
         r.inside = source_inside(text, at);
     }
+    return r;
+}
+
+reader reader_of_value(lua_State *L, int index, const location *p, const char *const *keys,
+                       bool lists)
+{
+    const char *name = p->name ? p->name : p->table->name;
+    if (lua_type(L, index) != LUA_TTABLE) {
+        fail_value(L, index, p, "", "a table { ... }");
+    }
+    luaL_checkstack(L, 20, "too many values");
+    reader r = reader_of_any_keys(L, index, p, name);
     check_keys(&r, keys, lists);
     return r;
 }

@@ -104,6 +104,11 @@ typedef struct location {
     int line;            /* of the call; 0 for an argument: the line that is executed now */
 } location;
 
+/* For a table whose keys the scenario chooses, such as `messages`. `name`: for errors. */
+reader reader_of_any_keys(lua_State *L, int index, const location *p, const char *name);
+/* The line of this key of the table. */
+int reader_line(const reader *r, const char *key);
+
 int location_line(lua_State *L, const location *p);
 location argument_of(lua_State *L, const char *function, int number);
 
