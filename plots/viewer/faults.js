@@ -104,7 +104,7 @@ function faultsOfLink(run, [a, b], at) {
  * `time`. `hit` is what hitAt() returns. */
 function faultsFor(hit) {
     const run = app.run, { index, at: near } = placeInRun(run, clock.moment);
-    const next = run.at.find((later) => later > run.at[index]) ?? Infinity;
+    const next = run.at.find((later) => later > run.at[index]) ?? Math.max(near, run.at[index]) + run.usualLatency + 2;
     const time = roundTimeBetween(run.at[index], next, near, run.usualLatency / 10);
     const at = exactTime(time);
     if (hit.message !== undefined) {

@@ -123,6 +123,8 @@ function valuesAround(quantity, { min = 0, max = Infinity } = {}) {
             values[0] = 0; /* "no delay" is worth trying, too */
         }
     }
+    const step = { duration: 1, ratio: 1, rate: 8 }[dimension]; /* dasim refuses a value between two steps */
+    values = values.filter((value) => !step || Number(digitsOf(value)) % step === 0);
     return withOwn(sign < 0 ? values.map((value) => -value) : values.filter((value) => value >= min && value <= max), amount);
 }
 

@@ -4,6 +4,7 @@
  */
 
 const RECORDS_MAX = 200000; /* of a run in the page, unless the first run is long, too */
+const RECORDS_OF_PART_MAX = 1000000; /* ... but the page has only a part of it */
 
 const rerun = {
     isLive: false, /* the page contains the simulator */
@@ -198,6 +199,12 @@ function learnTopology(run, { neighbours }) {
     }
 }
 
+/* A saved page can begin with a run that its limit has cut; the same text must then give the same run. */
+function recordLimitFor({ about, count }) {
+    const [, cutAt] = /after (\d+) records, the maximum in a page/.exec(about.explanation ?? '') ?? [];
+    return cutAt ? Math.min(Number(cutAt), count) : Math.max(RECORDS_MAX, 2 * count, Math.min(2 * about.records, RECORDS_OF_PART_MAX));
+}
+
 async function startEditor() {
     const [run] = app.runs, { about } = run;
     if (app.runs.length > 1 || !about.files?.length || about.files[0].text === null) {
@@ -205,7 +212,7 @@ async function startEditor() {
     }
     startVersions(versionOf(about));
     rerun.known = [{ version: versions.now, run, reply: null }];
-    rerun.maxRecords = Math.max(RECORDS_MAX, 2 * run.count);
+    rerun.maxRecords = recordLimitFor(run);
     byId('edit').hidden = false;
     byId('text').readOnly = true; /* an edit before the simulator is ready would not run */
     renderFiles();

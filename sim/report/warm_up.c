@@ -166,19 +166,15 @@ static bool agree_more_in_time(const warm_up *w, const warm_up_result *result)
     return (__int128)earliest * result->most > (__int128)latest * result->requests;
 }
 
-static series series_of(const warm_up *w, const warm_up_result *result)
+static series series_by_time(const warm_up *w)
 {
-    series s = {w, result->requests, NULL};
-    if (result->requests > 0 && agree_more_in_time(w, result)) {
-        s.by_time = g_array_new(FALSE, FALSE, sizeof(timed_request));
-        for (guint i = 0; i < w->runs->len; i++) {
-            const GArray *requests = w->runs->pdata[i];
-            g_array_append_vals(s.by_time, requests->data, requests->len);
-        }
-        g_array_sort(s.by_time, by_time);
-        s.length = s.by_time->len / w->runs->len;
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(timed_request));
+    for (guint i = 0; i < w->runs->len; i++) {
+        const GArray *requests = w->runs->pdata[i];
+        g_array_append_vals(all, requests->data, requests->len);
     }
-    return s;
+    g_array_sort(all, by_time);
+    return (series){w, all->len / w->runs->len, all};
 }
 
 /* The mean time of each group; g_free(). */
@@ -312,6 +308,33 @@ static int64_t hidden_wait(const GArray *requests, int64_t until)
     return hidden;
 }
 
+static void judge_series(const series *s, warm_up_result *result)
+{
+    const warm_up *w = s->w;
+    int64_t *means = average(s);
+    result->length = s->length;
+    result->cut = warm_up_length(means, s->length);
+    g_free(means);
+    if (result->cut == s->length) {
+        return;
+    }
+    find_change(s, result);
+    result->until = time_after(s, result->cut);
+    result->rest = mean_from(w, result->until);
+    for (guint i = 0; i < w->runs->len; i++) {
+        const int64_t hidden = hidden_wait(w->runs->pdata[i], result->until);
+        result->hidden = MAX(result->hidden, hidden);
+    }
+    if (result->rest.runs < result->runs) {
+        result->cut = s->length;
+    }
+}
+
+static bool is_stable(const warm_up_result *result)
+{
+    return result->cut < result->length && !result->changes;
+}
+
 void warm_up_find(const warm_up *w, warm_up_result *result)
 {
     *result = (warm_up_result){.runs = w->runs->len,
@@ -326,25 +349,16 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
             result->shortest = i;
         }
     }
-    const series s = series_of(w, result);
-    int64_t *means = average(&s);
-    result->length = s.length;
-    result->cut = warm_up_length(means, s.length);
     result->all = mean_from(w, INT64_MIN);
-    if (result->cut < s.length) {
-        find_change(&s, result);
-        result->until = time_after(&s, result->cut);
-        result->rest = mean_from(w, result->until);
-        for (guint i = 0; i < w->runs->len; i++) {
-            int64_t hidden = hidden_wait(w->runs->pdata[i], result->until);
-            result->hidden = MAX(result->hidden, hidden);
-        }
-        if (result->rest.runs < result->runs) {
-            result->cut = s.length;
-        }
-    }
-    g_free(means);
-    if (s.by_time) {
+    warm_up_result in_time = *result;
+    judge_series(&(series){w, result->requests, NULL}, result);
+    if (result->requests > 0 && agree_more_in_time(w, result)) {
+        /* The order of time shows all requests, but hardly a run that makes none for a while. */
+        const series s = series_by_time(w);
+        judge_series(&s, &in_time);
         g_array_unref(s.by_time);
+        if (!is_stable(&in_time) || !is_stable(result) || in_time.until > result->until) {
+            *result = in_time;
+        }
     }
 }

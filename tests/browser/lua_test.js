@@ -11,7 +11,7 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readTokens', 'outlineOf', 'findControls', 'replaceRange', 'addToScenario', 'readSettings', 'versionOf',
-    'readRun', 'indexRun', 'faultsOfMessage', 'exactTime', 'roundTimeBetween', 'KIND', 'copyOfScenario', 'startVersions', 'cellOf', 'writeQuantity', 'writeAmount');
+    'readRun', 'indexRun', 'faultsOfMessage', 'exactTime', 'roundTimeBetween', 'KIND', 'copyOfScenario', 'startVersions', 'cellOf', 'writeQuantity', 'writeAmount', 'valuesAround', 'recordLimitFor');
 
 function scenariosIn(...folders) {
     return folders.flatMap((folder) => fs.readdirSync(path.join(SRC, 'scenarios', folder)).filter((name) => name.endsWith('.lua'))
@@ -157,6 +157,11 @@ function slidersDoNotRound() {
     const size = { dimension: 'size', unit: 'MiB', form: 'product' };
     equal([viewer.writeQuantity(size, 8192), viewer.writeAmount('ratio', 99.99e7, '%'), viewer.writeAmount('size', 1e9, 'GB'), viewer.writeAmount('duration', 1.2 * 1e6, 'us')],
         ['0.0078125 * MiB', '99.99%', '1GB', '1.2ms'], 'a slider shows and writes exactly its value');
+    const around = (dimension, amount) => viewer.valuesAround({ dimension, amount, form: 'string' });
+    claim(around('duration', 7).every(Number.isInteger) && around('rate', 12000).every((bits) => bits % 8 === 0), 'it offers no value between two steps');
+    const limitFor = (count, records, explanation) => viewer.recordLimitFor({ count, about: { records, explanation } });
+    equal([limitFor(10, 10), limitFor(3e5, 3e5), limitFor(10, 3e5), limitFor(10, 1e9), limitFor(2e5, 2e5, 'stopped after 200000 records, the maximum in a page: ...')],
+        [2e5, 6e5, 6e5, 1e6, 2e5], 'a page can repeat its first run, also if it has only a part, or if its limit has cut the run');
 }
 
 function settingsAreRead() {
