@@ -24,7 +24,8 @@
  *    that joins late starts like one that recovers: the others may have replaced its first token.
  *  - recall: before a new token is created, all nodes give up the old one. RECALL is repeated until
  *    every node has answered with GIVEN_UP or is suspected. This also replaces leaving out a node
- *    that may have passed the token on before it crashed.
+ *    that may have passed the token on before it crashed. A node that recovers meanwhile can still
+ *    get the old token. So the last RECALL follows all answers, and an ALIVE starts the count again.
  *  - fencing: each grant has the fencing token epoch << 32 | count, so that a resource can reject
  *    an old holder.
  *
@@ -437,6 +438,8 @@ static void on_given_up(dasim_node *self, uint32_t from, const ring_message *m)
     } else if (p->recalling && m->epoch == s->epoch && m->count > 0) {
         p->tries = 0; /* the node is up, and its client still uses the token */
     } else if (p->recalling && m->epoch == s->epoch) {
+        /* The node can have passed the old token to one that has missed the last RECALL. */
+        p->tries -= !given_up_of(self, m->resource)[from] && p->tries == self->params[RETRIES];
         given_up_of(self, m->resource)[from] = true;
         uint32_t missing = 0;
         for (uint32_t node = 0; node < self->nodes; node++) {
@@ -475,6 +478,17 @@ static void on_sign_of_life(dasim_node *self, uint32_t node)
         const resource_state *p = state_of(self, r);
         if (p->token && !p->inside) { /* it stayed here because all others were suspected */
             pass_token(self, r);
+        }
+    }
+}
+
+/* The node can have missed each RECALL so far, and can have the old token now. */
+static void on_alive(dasim_node *self, uint32_t node)
+{
+    for (uint32_t r = 0; r < self->resources; r++) {
+        resource_state *p = state_of(self, r);
+        if (p->recalling && !given_up_of(self, r)[node]) {
+            p->tries = 0;
         }
     }
 }
@@ -571,8 +585,8 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     case GIVEN_UP:
         on_given_up(self, message->from, m);
         break;
-    default: /* ALIVE has no other effect */
-        break;
+    default:
+        on_alive(self, message->from);
     }
     arm(self);
 }

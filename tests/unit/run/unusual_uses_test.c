@@ -158,3 +158,26 @@ Test (unusual_uses, a_manager_that_recovers_does_not_give_up_on_a_reader_that_it
         g_free(text);
     }
 }
+
+/* Node 0 keeps the token while it suspects both others. Node 1 misses the RECALL of node 2,
+ * recovers and gets the old token. With the second links, its ALIVE is slow. */
+Test (unusual_uses, a_recall_waits_for_a_node_that_recovers_during_it) {
+    static const char *const links[] = {"", ", link(1, 2, { latency = '8800us' })"};
+    for (size_t i = 0; i < G_N_ELEMENTS(links); i++) {
+        char *text = g_strdup_printf(
+            "local function client(wait) return function(p)\n"
+            "  p:sleep(wait) p:lock(0) p:sleep('20ms') p:unlock(0) end end\n"
+            "return scenario { nodes = 3, run = mutex.token_ring { first = 2, retries = 1,\n"
+            "    acknowledge = '10ms', regenerate = '500ms', recall = true },\n"
+            "  links = { latency = '1ms', link(2, 0, { latency = '3ms' })%s },\n"
+            "  processes = { process(2, { on_recover = true }, client('100ms')),\n"
+            "    process(1, { on_recover = true }, client('1ms')) },\n"
+            "  faults = { at('500us', crash(1, { lasts = '537ms' })),\n"
+            "    at('10ms', crash(2, { lasts = '6ms' })) } }",
+            links[i]);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(o.result->exit_status, 0, "links %zu", i);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
