@@ -36,8 +36,9 @@
  * Promises: every request is granted. With fencing and epochs, two grants never have the same
  *           fencing token (fencing_safe), whatever happens. With epochs and a lease, and clocks
  *           that drift by at most `drift`: mutual exclusion, as long as no node is paused, and no
- *           partition separates an old and a new coordinator for a whole lease. With alive_timeout
- *           instead of a lease: mutual exclusion as long as only crashed nodes do not answer.
+ *           partition or loss keeps the queries of a new coordinator from the old one for a whole
+ *           lease. With alive_timeout instead of a lease: mutual exclusion as long as only crashed
+ *           nodes do not answer.
  */
 #include <dasim.h>
 
@@ -443,12 +444,24 @@ static bool is_new(dasim_node *self, uint32_t from, const lock_message *m)
     return known == 0;
 }
 
+/* Only a waiting client makes the coordinator repeat its QUERY. Until the first request, silence
+ * proves nothing: one QUERY can be lost, and the old coordinator can have granted another lease. */
+static void restart_wait(dasim_node *self, node_lock *lock)
+{
+    if (lock->waiting == 0 && lock->missing > 0 && lock->holder == DASIM_NO_NODE &&
+        self->params[LEASE] > 0 && dasim_has(self, ELECTION) &&
+        dasim_clock(self) - lock->since > self->params[REQUEST_TIMEOUT]) {
+        lock->since = dasim_clock(self);
+    }
+}
+
 static void on_request_message(dasim_node *self, uint32_t from, const lock_message *m)
 {
     resource_book b = book_of(self, m->resource);
     if (has_timeouts(self) && !is_new(self, from, m)) {
         return;
     }
+    restart_wait(self, b.lock);
     if (b.lock->waiting < self->nodes) { /* a longer queue would contain duplicates */
         b.queue[(b.lock->first + b.lock->waiting++) % self->nodes] = from;
     }

@@ -25,7 +25,7 @@
  *  - recall: before a new token is created, all nodes give up the old one. RECALL is repeated until
  *    every node has answered with GIVEN_UP or is suspected. This also replaces leaving out a node
  *    that may have passed the token on before it crashed. A node that recovers meanwhile can still
- *    get the old token. So the last RECALL follows all answers, and an ALIVE starts the count again.
+ *    get the old token. So the last RECALL follows all answers, and ALIVE restarts the count.
  *  - fencing: each grant has the fencing token epoch << 32 | count, so that a resource can reject
  *    an old holder.
  *
@@ -37,7 +37,7 @@
  *           can be lost, duplicated and reordered, and nodes can crash if they keep their stable
  *           storage. But `regenerate` must be longer than two rounds, with critical sections and
  *           repetitions, on every clock; and a node that does not answer for acknowledge * retries
- *           must have crashed, with none of its messages in flight. A node that recovers begins to
+ *           must have crashed, with no message from or to it left. A node that recovers begins to
  *           wait again, so no token may be lost around that time: else two nodes can create one
  *           together. With recall, mutual exclusion needs only the condition about nodes that do
  *           not answer. But if `regenerate` is too short, RECALLs can cancel each other for ever.

@@ -53,3 +53,23 @@ Test (coordinator, tokens_grow_with_each_grant_and_each_epoch) {
     cr_expect_eq(o.result->metrics->entries, 3);
     outcome_clear(&o);
 }
+
+/* Node 1 recovers and takes over at 300 ms, but its QUERY is lost. Node 0 grants itself a lease
+ * just before it learns of the new leader. The next request comes almost a lease later. */
+Test (coordinator, silence_without_a_waiting_client_does_not_end_a_lease_of_the_old_coordinator) {
+    outcome o = perform(
+        "return scenario { nodes = 2, links = { latency = '5ms' }, preempt = false,\n"
+        "  run = mutex.coordinator { request_timeout = '20ms', lease = '200ms', epochs = true,\n"
+        "    election = election.bully { timeout = '20ms', terms = true, contest = true,\n"
+        "      patience = '100ms', announce_every = '50ms' } },\n"
+        "  processes = { process(0, function(p) p:sleep('50ms') p:lock(0) p:unlock(0)\n"
+        "      p:sleep(304 * ms - p:now()) p:lock(0) p:sleep('199ms') p:unlock(0) end),\n"
+        "    process(1, { on_recover = true }, function(p)\n"
+        "      if p:now() < 300 * ms then p:sleep('1s') end\n"
+        "      p:sleep('181ms') p:lock(0) p:sleep('50ms') p:unlock(0) end) },\n"
+        "  faults = { at('10ms', crash(1, { lasts = '290ms' })), at('20ms', elect(0)),\n"
+        "    drop('QUERY', nth(2), { from = 1, to = 0 }) } }",
+        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    outcome_clear(&o);
+}
