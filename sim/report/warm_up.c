@@ -102,11 +102,11 @@ const char *warm_up_early_end(const warm_up *w)
     return w->early_end;
 }
 
-/* To two digits. */
-static int64_t rounded_up(int64_t ns)
+/* To two digits of the time since `start`. */
+static int64_t rounded_up(int64_t ns, int64_t start)
 {
     int64_t step = 1;
-    while (ns / step >= 100) {
+    while ((ns - start) / step >= 100) {
         step *= 10;
     }
     return (ns + step - 1) / step * step;
@@ -283,7 +283,11 @@ static int64_t time_after(const series *s, size_t cut)
     for (guint i = 0; s->by_time == NULL && i < runs->len; i++) {
         until = MAX(until, time_after_requests(runs->pdata[i], cut));
     }
-    return rounded_up(until);
+    int64_t start = until;
+    for (guint i = 0; i < runs->len; i++) {
+        start = MIN(start, request_at(runs->pdata[i], 0)->at);
+    }
+    return rounded_up(until, start);
 }
 
 /* The longest of the long waits that a warm-up until this time leaves out of a run; 0: none. */
@@ -308,17 +312,32 @@ static int64_t hidden_wait(const GArray *requests, int64_t until)
     return hidden;
 }
 
+/* Requests of one instant are sorted by their durations, which is no change in time. */
+static bool is_one_instant(const warm_up *w)
+{
+    bool is = true;
+    for (guint i = 0; is && i < w->runs->len; i++) {
+        const GArray *requests = w->runs->pdata[i];
+        is = requests->len == 0 ||
+             request_at(requests, 0)->at == request_at(requests, requests->len - 1)->at;
+    }
+    return is;
+}
+
 static void judge_series(const series *s, warm_up_result *result)
 {
     const warm_up *w = s->w;
-    int64_t *means = average(s);
+    const bool has_order = !is_one_instant(w);
+    int64_t *means = has_order ? average(s) : g_new0(int64_t, s->length + 1);
     result->length = s->length;
     result->cut = warm_up_length(means, s->length);
     g_free(means);
     if (result->cut == s->length) {
         return;
     }
-    find_change(s, result);
+    if (has_order) {
+        find_change(s, result);
+    }
     result->until = time_after(s, result->cut);
     result->rest = mean_from(w, result->until);
     for (guint i = 0; i < w->runs->len; i++) {

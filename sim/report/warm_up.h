@@ -37,7 +37,7 @@ typedef struct warm_up_result {
     size_t most;        /* requests in the run with the most */
     size_t length;      /* requests of the averaged run */
     size_t cut;         /* number of these to exclude; == length: too short, or not stable */
-    int64_t until;      /* ns: these requests have been made by then; rounded up to two digits */
+    int64_t until;      /* ns: these requests have been made by then; rounded up a little */
     estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
     int64_t hidden;     /* ns: the longest long wait (early_waits.h) that `until` hides; 0: none */
     bool changes;       /* the times still change after `cut`, which MSER-5 does not notice */
