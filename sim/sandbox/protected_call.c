@@ -270,8 +270,15 @@ static const char *next_part(lua_State *lua, void *data, size_t *size)
 char *sandbox_short_name(const char *file)
 {
     enum { BYTES_MAX = 55 }; /* messages of Lua show at most 59 bytes of a name */
-    char *name = strlen(file) <= BYTES_MAX ? g_strdup(file) : g_path_get_basename(file);
+    char *name = visible_text(file);
+    if (strlen(file) <= BYTES_MAX && strcmp(name, file) == 0)
+        return name;
+    /* The name must be recognised in a message whose control characters have been made visible. */
+    g_free(name);
+    name = g_path_get_basename(file);
     name[MIN(strlen(name), BYTES_MAX)] = '\0';
+    for (char *c = name; *c; c++)
+        *c = g_ascii_isalnum(*c) || *c == '.' || *c == '-' ? *c : '_';
     return name;
 }
 

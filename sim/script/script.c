@@ -546,16 +546,20 @@ char *scenario_error_without_file(const char *file, const char *text)
 {
     char *short_name = sandbox_short_name(file);
     const char *const names[] = {file, short_name};
-    GString *out = g_string_new(text);
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        const size_t size = strlen(names[i]);
-        for (size_t at = 0; at + size + 1 < out->len; at++) {
-            const char *next = out->str + at;
-            if (strncmp(next, names[i], size) == 0 && next[size] == ':' &&
-                g_ascii_isdigit(next[size + 1])) {
-                g_string_insert(g_string_erase(out, (gssize)at, (gssize)size + 1), (gssize)at,
-                                "line ");
-            }
+    GString *out = g_string_new(NULL);
+    while (*text) {
+        size_t size = 0;
+        for (size_t i = 0; i < G_N_ELEMENTS(names) && size == 0; i++) {
+            const size_t n = strlen(names[i]);
+            size = strncmp(text, names[i], n) == 0 && text[n] == ':' && g_ascii_isdigit(text[n + 1])
+                       ? n + 1
+                       : 0;
+        }
+        if (size > 0) {
+            g_string_append(out, "line ");
+            text += size;
+        } else {
+            g_string_append_c(out, *text++);
         }
     }
     g_free(short_name);
