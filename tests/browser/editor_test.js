@@ -277,8 +277,12 @@ async function refusalsAreVisible(browser, name) {
         local base = { nodes = 3, run = mutex.coordinator {}, workload = lock_clients { entries = 1 } } return scenario(base)`);
     const page = await openLive(browser, writePage(file, `${file}.html`));
     equal(await page.text('#question'), 'Is \\u202e this safe?', `${name}: the question cannot change the writing direction`);
-    await page.mouse.click(...await pointWith(page, 'hit.node === 2'));
+    await until(async () => { /* the stage can still move while the editor appears */
+        await page.mouse.click(...await pointWith(page, 'hit.node === 2'));
+        return page.isVisible('#menu');
+    });
     await page.press('Enter');
+    await until(() => page.isVisible('#said'));
     claim(await page.isVisible('#said') && (await page.text('#said')).endsWith('crash(2))'), `${name}: the page shows a fault that it cannot add`, await page.text('#said'));
     await page.press('Escape');
     claim(!await page.isVisible('#said'), `${name}: the next key removes the message`);
