@@ -22,12 +22,15 @@ const PROGRAMS = {
 /* Chromium refuses to run as root with its sandbox. */
 const CHROMIUM_ARGUMENTS = ['--disable-gpu', '--disable-quic', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])];
 
-/* Files are saved into `downloads`, without a question. */
+/* Files are saved into `downloads`, without a question. The panel of downloads must stay closed: it would take
+ * the keys of the next test. */
 function firefoxPreferences(downloads, scheme) {
     return {
         'browser.download.folderList': 2,
         'browser.download.dir': downloads,
         'browser.download.useDownloadDir': true,
+        'browser.download.alwaysOpenPanel': false,
+        'browser.download.panel.shown': true, /* otherwise the first download of a profile opens it */
         'layout.css.prefers-color-scheme.content-override': scheme === 'dark' ? 0 : 1,
         'network.captive-portal-service.enabled': false,
         'network.connectivity-service.enabled': false,

@@ -115,6 +115,7 @@ async function stripsFollowRanges(browser, name, run) {
 
 /* A point of the stage on which hitAt() finds this. */
 async function pointWith(page, condition) {
+    await page.nextFrame(); /* hitAt() knows only what has been drawn */
     const { x, y, width, height } = await page.box('#scene');
     const found = await page.evaluate(`(() => {
         for (let y = 4; y < ${height}; y += 4) for (let x = 4; x < ${width}; x += 4) {
@@ -277,12 +278,8 @@ async function refusalsAreVisible(browser, name) {
         local base = { nodes = 3, run = mutex.coordinator {}, workload = lock_clients { entries = 1 } } return scenario(base)`);
     const page = await openLive(browser, writePage(file, `${file}.html`));
     equal(await page.text('#question'), 'Is \\u202e this safe?', `${name}: the question cannot change the writing direction`);
-    await until(async () => { /* the stage can still move while the editor appears */
-        await page.mouse.click(...await pointWith(page, 'hit.node === 2'));
-        return page.isVisible('#menu');
-    });
+    await page.mouse.click(...await pointWith(page, 'hit.node === 2'));
     await page.press('Enter');
-    await until(() => page.isVisible('#said'));
     claim(await page.isVisible('#said') && (await page.text('#said')).endsWith('crash(2))'), `${name}: the page shows a fault that it cannot add`, await page.text('#said'));
     await page.press('Escape');
     claim(!await page.isVisible('#said'), `${name}: the next key removes the message`);
