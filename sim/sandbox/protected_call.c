@@ -100,13 +100,11 @@ char *sandbox_printable(const char *text, size_t size, size_t max)
     return g_string_free(line, FALSE);
 }
 
-/* Lua truncates long file names; this restores them. */
-static char *with_file(const sandbox *s, const char *place)
+char *sandbox_with_file(const sandbox *s, const char *text)
 {
-    size_t n = s->chunk ? strlen(s->chunk) : 0;
-    if (n > 0 && strncmp(place, s->chunk, n) == 0 && place[n] == ':')
-        return g_strconcat(s->file, place + n, NULL);
-    return g_strdup(place);
+    if (s->file && g_str_has_prefix(text, SANDBOX_CHUNK ":"))
+        return g_strconcat(s->file, text + strlen(SANDBOX_CHUNK), NULL);
+    return g_strdup(text);
 }
 
 static bool names_its_place(const sandbox *s, const char *text)
@@ -130,7 +128,7 @@ static void set_raised(const sandbox *s, const char *place, int code, GError **e
     const char *text = lua_tolstring(lua, -1, &size);
     bool placed = names_its_place(s, text);
     char *line = sandbox_printable(text, size, 400);
-    char *full = placed ? with_file(s, line) : g_strdup(line);
+    char *full = placed ? sandbox_with_file(s, line) : g_strdup(line);
     g_set_error(error, SANDBOX_ERROR, code, "%s%s%s%s", placed ? "" : place, placed ? "" : ": ",
                 full, run_time_hint(line));
     g_free(full);
@@ -161,9 +159,9 @@ void sandbox_set_error(sandbox *s, int code, GError **error)
 {
     /* A host function can reach a limit while no function of the script runs. */
     if (s->where[0] == '\0' && s->end != END_NONE && s->host_line > 0)
-        g_snprintf(s->where, sizeof s->where, "%s:%d", s->chunk, s->host_line);
+        g_snprintf(s->where, sizeof s->where, SANDBOX_CHUNK ":%d", s->host_line);
     bool has_no_line = s->where[0] == '\0' && s->end != END_NONE && s->file;
-    char *place = has_no_line ? g_strdup(s->file) : with_file(s, s->where);
+    char *place = has_no_line ? g_strdup(s->file) : sandbox_with_file(s, s->where);
     const char *colon = *place ? ": " : "";
     switch (s->end) {
     case END_INSTRUCTIONS:
@@ -267,46 +265,22 @@ static const char *next_part(lua_State *lua, void *data, size_t *size)
     return *size > 0 ? part : NULL;
 }
 
-char *sandbox_short_name(const char *file)
-{
-    enum { BYTES_MAX = 55 }; /* messages of Lua show at most 59 bytes of a name */
-    char *name = visible_text(file);
-    if (strlen(file) <= BYTES_MAX && strcmp(name, file) == 0)
-        return name;
-    /* The name must be recognised in a message whose control characters have been made visible. */
-    g_free(name);
-    name = g_path_get_basename(file);
-    name[MIN(strlen(name), BYTES_MAX)] = '\0';
-    for (char *c = name; *c; c++)
-        *c = g_ascii_isalnum(*c) || *c == '.' || *c == '-' ? *c : '_';
-    return name;
-}
-
-static void set_names(sandbox *s, const char *file)
-{
-    g_free(s->file);
-    g_free(s->chunk);
-    s->file = g_strdup(file);
-    s->chunk = sandbox_short_name(file);
-}
-
 bool sandbox_load(sandbox *s, const char *file, const char *text, size_t size, GError **error)
 {
     if (!source_check(file, &text, &size, error))
         return false;
-    set_names(s, file);
+    g_free(s->file);
+    s->file = g_strdup(file);
     s->source += size;
-    char *name = g_strconcat("@", s->chunk, NULL);
     source from = {.sandbox = s, .text = text, .left = size, .line = 1};
     lua_checkstack(s->lua, 8);
     locale_t locale = sandbox_begin(s, s->lua, SANDBOX_LOAD_INSTRUCTIONS);
-    int status = lua_load(s->lua, next_part, &from, name, "t");
+    int status = lua_load(s->lua, next_part, &from, "@" SANDBOX_CHUNK, "t");
     sandbox_finish(s, locale);
-    g_free(name);
     if (status == LUA_OK && s->end == END_NONE)
         return true;
     if (!s->where[0])
-        g_snprintf(s->where, sizeof s->where, "%s:%d", s->chunk, from.line);
+        g_snprintf(s->where, sizeof s->where, SANDBOX_CHUNK ":%d", from.line);
     GError *found = NULL;
     sandbox_set_error(s, SANDBOX_ERROR_SOURCE, &found);
     size_t place = strlen(file);

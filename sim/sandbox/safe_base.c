@@ -187,8 +187,10 @@ static int print(lua_State *lua)
     sandbox_charge(lua, MIN(size, 4000));
     char where[SANDBOX_WHERE_MAX];
     sandbox_where(lua, where);
+    char *in_file = sandbox_with_file(sandbox_of(lua), where);
     char *line = sandbox_printable(all, size, 2000),
-         *place = visible_text(print_label ? print_label : where);
+         *place = visible_text(print_label ? print_label : in_file);
+    g_free(in_file);
     print_line(place, line);
     g_free(place);
     g_free(line);

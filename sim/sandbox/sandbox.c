@@ -389,7 +389,6 @@ void sandbox_free(sandbox *s)
     g_assert(s->used == 0);
     map_clear(&s->free_entries);
     g_free(s->file);
-    g_free(s->chunk);
     g_free(s);
 }
 

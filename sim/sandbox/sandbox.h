@@ -85,6 +85,10 @@ void sandbox_check_equality(sandbox *s, lua_CFunction check);
  * assignment of the script. */
 void sandbox_refuse_keys(sandbox *s, lua_CFunction equal);
 
+/* The name of every file within Lua. A script can read its errors with pcall(), so the real name
+ * would change its run. An error gets the real name when it leaves the sandbox. */
+#define SANDBOX_CHUNK "scenario"
+
 /* Compiles Lua source and pushes the function. On an error it pushes nothing. The source may begin
  * with a byte order mark or with a line that starts with #, and may have CRLF line ends. Messages
  * name `file`. */
@@ -202,8 +206,5 @@ void sandbox_thread_drop(sandbox *s, sandbox_thread *thread);
  * continue. */
 sandbox_outcome sandbox_resume(sandbox *s, sandbox_thread *thread, uint64_t instructions,
                                GError **error);
-
-/* The name of the file in the messages of Lua itself, for g_free(). */
-char *sandbox_short_name(const char *file);
 
 #endif

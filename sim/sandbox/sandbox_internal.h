@@ -59,7 +59,7 @@ struct sandbox {
 
     char where[SANDBOX_WHERE_MAX]; /* "file:line" of the end or the error; "" if unknown */
     int host_line;                 /* see sandbox_works_for(); 0: none */
-    char *file, *chunk;            /* last loaded file: name in messages, name for Lua */
+    char *file;                    /* the name of the last loaded file, for messages */
     size_t source;                 /* bytes of source loaded so far */
 
     uint64_t seed;               /* for math.random */
@@ -111,8 +111,10 @@ bool sandbox_is_no_memory(lua_State *lua, int status);
 void sandbox_make_room(lua_State *lua, size_t size);
 /* Is assert() the function at this level of the stack? */
 bool sandbox_is_assertion(const sandbox *s, lua_State *thread, int level);
-/* Writes "file:line" of the innermost Lua function, or "". */
+/* Writes "scenario:line" of the innermost Lua function, or "". */
 void sandbox_where(lua_State *lua, char where[static SANDBOX_WHERE_MAX]);
+/* The text with the name of the file in place of SANDBOX_CHUNK at its start, for g_free(). */
+char *sandbox_with_file(const sandbox *s, const char *text);
 
 /* Checks a source before the parser reads it. Moves *text and *size past a byte order mark and the
  * content of a #! line. */

@@ -27,16 +27,9 @@ int line_of_caller(lua_State *L)
     return 1;
 }
 
-/* Uses the name that Lua has for the file; sandbox_call() replaces it by the full name. */
 static void raise_at(lua_State *L, int line, char message[MESSAGE_MAX])
 {
-    lua_Debug frame;
-    const char *file = NULL;
-    for (int level = 0; !file && lua_getstack(L, level, &frame); level++) {
-        lua_getinfo(L, "Sl", &frame);
-        file = frame.currentline > 0 ? frame.short_src : NULL;
-    }
-    lua_pushfstring(L, "%s:%d: %s", file ? file : script_of(L)->out->file, line, message);
+    lua_pushfstring(L, SANDBOX_CHUNK ":%d: %s", line, message);
     lua_error(L);
 }
 

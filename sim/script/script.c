@@ -544,25 +544,17 @@ void scenario_free(scenario *s)
 
 char *scenario_error_without_file(const char *file, const char *text)
 {
-    char *short_name = sandbox_short_name(file);
-    const char *const names[] = {file, short_name};
+    const size_t size = strlen(file);
     GString *out = g_string_new(NULL);
     while (*text) {
-        size_t size = 0;
-        for (size_t i = 0; i < G_N_ELEMENTS(names) && size == 0; i++) {
-            const size_t n = strlen(names[i]);
-            size = strncmp(text, names[i], n) == 0 && text[n] == ':' && g_ascii_isdigit(text[n + 1])
-                       ? n + 1
-                       : 0;
-        }
-        if (size > 0) {
+        if (strncmp(text, file, size) == 0 && text[size] == ':' &&
+            g_ascii_isdigit(text[size + 1])) {
             g_string_append(out, "line ");
-            text += size;
+            text += size + 1;
         } else {
             g_string_append_c(out, *text++);
         }
     }
-    g_free(short_name);
     return g_string_free(out, FALSE);
 }
 

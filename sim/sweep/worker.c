@@ -112,14 +112,6 @@ static void fail_run(worker *w, uint32_t cell, failure_kind kind, const run_resu
     g_string_free(reason, TRUE);
 }
 
-/* `*text` can be NULL. A property() can return the error that pcall() has caught. */
-static void remove_file_name(const worker *w, char **text)
-{
-    char *old = *text;
-    *text = old ? scenario_error_without_file(w->loader->file, old) : NULL;
-    g_free(old);
-}
-
 static void run_seed(worker *w, uint32_t cell, uint64_t seed)
 {
     GError *error = NULL;
@@ -137,10 +129,9 @@ static void run_seed(worker *w, uint32_t cell, uint64_t seed)
         bool has_left = world_failure(r->world)->error == MODULE_LEAVE;
         fail_run(w, cell, has_left ? FAILURE_STOPPED : FAILURE_CRASHED, r);
     } else {
-        remove_file_name(w, &r->explanation);
-        for (guint i = 0; i < r->verdicts->len; i++) {
-            remove_file_name(w, &g_array_index(r->verdicts, run_verdict, i).finding.reason);
-        }
+        char *named = r->explanation;
+        r->explanation = named ? scenario_error_without_file(w->loader->file, named) : NULL;
+        g_free(named);
         guint begin = frame_begin(w->out, FRAME_RESULT);
         frame_put_number(w->out, cell);
         result_pack_run(w->out, r);

@@ -131,7 +131,7 @@ static const golden TEXTS[] = {
     {"local t = {} return t .. 'x'", "a.lua:1: attempt to concatenate a table value (local 't')"},
     {"return {} < {}", "a.lua:1: attempt to compare two table values"},
     {"local _, e = pcall(error, 'x') return e", "x"},
-    {"local _, e = pcall(function() error('x') end) return e", "a.lua:1: x"},
+    {"local _, e = pcall(function() error('x') end) return e", "scenario:1: x"},
     {"return select(2, pcall(string.rep))",
      "bad argument #1 to '?' (string expected, got no value)"},
     {"return select(2, xpcall(function() error('x', 0) end, function(m) return m .. '!' end))",
