@@ -25,7 +25,7 @@
  *           grows exponentially with n.
  * Assumes:  every message arrives exactly once; the timeout is longer than two message delays; some
  *           node detects the crash of the leader. Nodes can crash and recover, but without
- *           `patience` no node crashes between its OK and its COORDINATOR. Recoveries during an
+ *           `patience` no node crashes during an election. Recoveries during an
  *           election need `terms`, and all recoveries with `terms` need `contest`.
  * Promises: at some time after the last fault, all live nodes name the highest of them. With
  *           `terms`, no term has two leaders, whatever happens to messages and nodes.

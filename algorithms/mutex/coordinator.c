@@ -104,7 +104,8 @@ enum use { ELECTION }; /* the service that it uses */
 enum phase { IDLE, WAITING, HOLDING };
 
 #define NEVER INT64_MAX
-#define TRIES 3 /* requests without an answer, before the coordinator is suspected */
+#define TRIES 3          /* requests without an answer, before the coordinator is suspected */
+#define ELECTIONS_MAX 20 /* more are not counted */
 
 /* The state of a node for one resource. After the array follow the arrays of `resource_book`, for
  * each resource and node. */
@@ -113,8 +114,11 @@ typedef struct node_lock {
     int64_t due;   /* WAITING: time to repeat the request. HOLDING: end of the lease */
     int64_t asked; /* time of the latest REQUEST */
     uint32_t phase;
-    uint32_t request; /* its number; 0 in the plain version */
-    uint32_t tries;   /* requests without an answer */
+    uint32_t request;   /* its number; 0 in the plain version */
+    uint32_t tries;     /* requests without an answer */
+    uint32_t elections; /* that it has called for this request, and after which it got a WAIT */
+    bool has_called;    /* an election, since the last WAIT */
+    uint8_t unused[3];
     /* The coordinator. */
     uint32_t holder; /* DASIM_NO_NODE: the resource is free */
     uint32_t first;  /* start of the queue in its ring */
@@ -154,6 +158,10 @@ static const dasim_field state_fields[] = {
      .help = "with request_timeout: number of the request of this node"},
     {"tries", DASIM_U32, LOCK_FIELD(tries),
      .help = "with request_timeout: requests without an answer"},
+    {"elections", DASIM_U32, LOCK_FIELD(elections),
+     .help = "with request_timeout: elections for this request that have led to a WAIT"},
+    {"has_called", DASIM_BOOL, LOCK_FIELD(has_called),
+     .help = "with request_timeout: has called an election since the last WAIT"},
     {"due", DASIM_TIME, LOCK_FIELD(due),
      .help = "with request_timeout: time to repeat the request, or end of the lease"},
     {"requested", DASIM_TIME, LOCK_FIELD(asked), .help = "time of its latest REQUEST"},
@@ -291,6 +299,8 @@ static void on_grant(dasim_node *self, uint32_t from, const lock_message *m)
         wake_at(self, l, ends);
     }
     l->phase = HOLDING;
+    l->elections = 0;
+    l->has_called = false;
     dasim_lock entered = {.resource = m->resource};
     entered.fencing = self->params[FENCING] ? (uint64_t)m->epoch << 32 | m->grant : 0;
     dasim_indicate(self, DASIM_GRANTED, &entered, sizeof entered);
@@ -318,6 +328,21 @@ static void report(dasim_node *self, uint32_t to, uint32_t resource)
     send(self, to, l->phase == IDLE ? RELEASE : l->phase == HOLDING ? HOLD : REQUEST, m);
 }
 
+static void on_wait(node_lock *l)
+{
+    l->tries = 0;
+    l->elections += l->has_called && l->elections < ELECTIONS_MAX;
+    l->has_called = false;
+}
+
+/* After each election, the coordinator waits for crashed nodes again, for a whole lease. If slow or
+ * lost answers caused elections more often than that, it would never grant the resource. So from
+ * its second election on, a client doubles the number of requests before the next one. */
+static uint32_t tries_before_election(const node_lock *l)
+{
+    return l->elections > 1 ? TRIES << (l->elections - 1) : TRIES;
+}
+
 static void on_due(dasim_node *self, uint32_t resource)
 {
     node_lock *l = lock_of(self, resource);
@@ -327,9 +352,11 @@ static void on_due(dasim_node *self, uint32_t resource)
         release(self, resource);
         return;
     }
-    l->tries += l->tries < TRIES;
-    if (l->tries == TRIES && dasim_has(self, ELECTION)) {
+    const uint32_t tries_max = tries_before_election(l);
+    l->tries += l->tries < tries_max;
+    if (l->tries == tries_max && dasim_has(self, ELECTION)) {
         l->tries = 0;
+        l->has_called = true;
         dasim_request(self, ELECTION, DASIM_ELECT, NULL, 0);
     }
     send_request(self, resource);
@@ -598,7 +625,7 @@ static void receive(dasim_node *self, uint32_t from, uint32_t type, const lock_m
     } else if (type == GRANT) {
         on_grant(self, from, m);
     } else if (type == WAIT) {
-        lock_of(self, m->resource)->tries = 0;
+        on_wait(lock_of(self, m->resource));
     } else if (my->coordinates && is_old) {
         send(self, from, QUERY, (lock_message){m->resource});
     } else if (my->coordinates && type == REQUEST) {

@@ -52,7 +52,7 @@ mutant coordinator__does_not_press every_request_granted \
     '/^static bool is_new/,/^}/s/query_silent(self, m->resource);//'
 # A client never suspects the coordinator.
 mutant coordinator__does_not_count_tries every_request_granted \
-    's/l->tries == TRIES/false/'
+    's/l->tries == tries_max/false/'
 # All grants of an epoch have the same fencing token.
 mutant coordinator__does_not_count_grants fencing_safe \
     's/b.lock->grants++;/b.lock->grants = 1;/'

@@ -73,3 +73,20 @@ Test (coordinator, silence_without_a_waiting_client_does_not_end_a_lease_of_the_
     cr_expect_eq(o.result->exit_status, 0);
     outcome_clear(&o);
 }
+
+/* A round trip can take four times `request_timeout`, so clients call needless elections. Each one
+ * restarts the wait for the crashed node. */
+Test (coordinator, needless_elections_do_not_keep_a_takeover_from_ending) {
+    for (uint64_t seed = 1; seed <= 5; seed++) {
+        outcome o = perform(
+            "return scenario { nodes = 4, duration = '1s', settle = '20s',\n"
+            "  links = { latency = uniform('1ms', '20ms') },\n"
+            "  run = mutex.coordinator { request_timeout = '10ms', lease = '2s', epochs = true,\n"
+            "    election = election.bully {} },\n"
+            "  workload = lock_clients { think = '20ms', hold = '5ms' },\n"
+            "  faults = { at('500ms', crash(3)) } }",
+            seed, NULL);
+        cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, VERDICT_HOLDS);
+        outcome_clear(&o);
+    }
+}

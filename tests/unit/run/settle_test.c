@@ -1014,17 +1014,21 @@ Test (settle, a_leader_must_last_although_the_workload_never_ends) {
     outcome_clear(&o);
 }
 
-/* The changes begin soon after the crash, and repeat every 18 ms. */
+/* Node 0 calls an election every 20 ms, and takes over 5 ms later, just before the OK. Half of these
+ * changes come before the end of the `duration`. */
 Test (settle, the_reason_counts_all_changes_of_the_leader) {
     outcome o = perform(
-        "return scenario { nodes = 4, run = mutex.coordinator { request_timeout = '3ms', "
-        "alive_timeout = '26ms', epochs = true, election = election.bully { timeout = '5ms' } }, "
-        "links = { latency = '3ms' }, workload = lock_clients { clients = { 0, 1 }, think = "
-        "'10ms', hold = '50ms', entries = 1 }, faults = { at('13ms', crash(3)) }, "
-        "settle = '100ms' }",
+        "local caller = algorithm { name = 'caller', provides = 'other', uses = { 'election' },\n"
+        "  on_boot = function(me) if me.id == 0 then me:arm('t', '20ms') end end,\n"
+        "  on_timer = { t = function(me) me:request('election', 'ELECT') me:arm('t', '20ms') end "
+        "},\n"
+        "  on_indication = { LEADER = function() end } }\n"
+        "return scenario { nodes = 2, run = caller { election = election.bully { timeout = '5ms' } "
+        "},\n"
+        "  links = { latency = '3ms' }, duration = '410ms', settle = '400ms' }",
         1, NULL);
     const char *reason = verdict_of(&o, "agreement_on_leader")->finding.reason;
-    cr_expect(reason && strstr(reason, "from 45.0 ms to 12.1 s") && strstr(reason, " 671 times"),
+    cr_expect(reason && strstr(reason, "from 25.0 ms to 805 ms") && strstr(reason, " 40 times"),
               "%s", reason);
     outcome_clear(&o);
 }
