@@ -202,7 +202,7 @@ const command command_warmup = {
         "dasim averages the waiting times of a lock, the times of accesses to a memory, or the\n"
         "response times of a service with `answers` over the runs, in the order of the requests.\n"
         "Runs that end at about the same time, as with a `duration`, are also averaged in the\n"
-        "order of time; the longer warm-up counts.\n"
+        "order of time, and so are runs of very different lengths; the longer warm-up counts.\n"
         "MSER-5 (White 1997) finds the end of the warm-up. Write the result into the scenario as\n"
         "`warm_up`. As in `waiting_ns`, an entry that needs several resources is one request.\n"
         "\n"

@@ -112,15 +112,16 @@ char *number_with_interval(estimate e, number_unit unit)
     return text;
 }
 
-/* 52341 as "52300", 58.149 as "58.1". */
+/* 52341 as "52300", 58.149 as "58.1". A value without zeros at its end looks exact, so 1.004 is
+ * "1.00". But 1.0009 is "1": a histogram can make that of 1. */
 static char *three_digits(double value)
 {
     double step = 1;
     while (value / step >= 1000) {
         step *= 10;
     }
-    return without_zeros(
-        fixed(step > 1 ? round(value / step) * step : value, decimals_of(value, 100)));
+    char *text = fixed(step > 1 ? round(value / step) * step : value, decimals_of(value, 100));
+    return fabs(g_ascii_strtod(text, NULL) - value) <= value / 1024 ? without_zeros(text) : text;
 }
 
 char *number_quantile(estimate e, number_unit unit)

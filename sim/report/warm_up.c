@@ -371,7 +371,8 @@ void warm_up_find(const warm_up *w, warm_up_result *result)
     result->all = mean_from(w, INT64_MIN);
     warm_up_result in_time = *result;
     judge_series(&(series){w, result->requests, NULL}, result);
-    if (result->requests > 0 && agree_more_in_time(w, result)) {
+    const bool misses_most = result->requests < result->most / 2;
+    if (result->requests > 0 && (misses_most || agree_more_in_time(w, result))) {
         /* The order of time shows all requests, but hardly a run that makes none for a while. */
         const series s = series_by_time(w);
         judge_series(&s, &in_time);

@@ -3,8 +3,9 @@
  * accesses to a memory, or the response times of another service are averaged over several runs in
  * the order of the requests (P. Welch's method: A. Law, "Simulation Modeling and Analysis", 5th
  * ed., 2015, 9.5.1). MSER-5 then decides how many requests at the start to exclude (statistics.h).
- * If the runs agree more in their time than in their number of requests, a second average is
- * over requests that are made at about the same time, and the longer warm-up counts.
+ * This average ends with the shortest run. If that has less than half of the requests of another
+ * one, or if the runs agree more in their time than in their number of requests, a second average
+ * is over requests that are made at about the same time, and the longer warm-up counts.
  * The result is a value for `warm_up` in the scenario: all runs of a sweep use the same one.
  */
 #ifndef DASIM_REPORT_WARM_UP_H

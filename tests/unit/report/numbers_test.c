@@ -46,6 +46,7 @@ Test (numbers, a_quantile_is_only_as_precise_as_its_histogram) {
     expect_text(number_quantile((estimate){20, 4225.49, 4225.48, 4225.5}, plain), "4230");
     expect_text(number_quantile((estimate){20, 58149e3, 58148e3, 58150e3}, ms), "58.1");
     expect_text(number_quantile((estimate){20, 30e6, 30e6, 30e6}, ms), "30");
+    expect_text(number_quantile((estimate){20, 1004e3, 1004e3, 1004e3}, ms), "1.00");
     expect_text(number_quantile((estimate){20, 1225, 1225, 1225}, plain), "1225");
     expect_text(number_quantile((estimate){20, 1225, 1200, 1250}, plain), "1225 ± 25");
 }
