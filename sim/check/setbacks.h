@@ -138,6 +138,7 @@ bool setbacks_has_lost(const setbacks *s, uint32_t node, uint64_t since);
 
 /* If a message to this node, of this component or one that it uses, was lost, and no other one of
  * its type has arrived on its way since then: puts the first one before the text, and returns true.
+ * It is only a possible cause, because it can have been for another process or socket.
  * `is_repeated`: a transport repeats the messages, so only several losses in a row count, also
  * of messages from this node. */
 bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32_t component,

@@ -373,7 +373,7 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
                      .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &result);
     if (result.found.number > 0) {
-        prepend_cause(s, w, &result.found, false, text);
+        prepend_cause(s, w, &result.found, true, text);
     }
     return result.found.number > 0;
 }

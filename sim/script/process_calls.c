@@ -154,6 +154,7 @@ static const struct {
     [FIRST_MUTEX] = {KIND(MUTEX), "a mutex from p:mutex()"},
     [FIRST_SEMAPHORE] = {KIND(SEMAPHORE), "a semaphore from p:semaphore()"},
     [FIRST_MONITOR] = {KIND(MONITOR), "a monitor from p:monitor()"},
+    [FIRST_LOCK] = {KIND(MUTEX) | KIND(MONITOR), "a mutex or a monitor"},
     [FIRST_WAITABLE] = {KIND(SEMAPHORE) | KIND(MONITOR),
                         "a semaphore, or a monitor from p:monitor() and a condition"},
 };

@@ -50,6 +50,7 @@ typedef enum first_argument {
     FIRST_MUTEX,
     FIRST_SEMAPHORE,
     FIRST_MONITOR,
+    FIRST_LOCK,    /* a mutex or a monitor */
     FIRST_WAITABLE /* a semaphore or a monitor */
 } first_argument;
 

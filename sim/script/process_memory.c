@@ -366,7 +366,7 @@ const call_form memory_methods[] = {
      .flags = DASIM_POST_ALL, .text = 2, .take = check_condition},
     {"p:compare_and_swap", "p:compare_and_swap(m, 0, expected, new)", 4, 4, DASIM_COMPARE_AND_SWAP,
      FIRST_WORDS, push_updated, .fails = true, .take = take_update},
-    {"p:consistent", "p:consistent(m)", 1, 1, DASIM_OPTION, FIRST_MUTEX, call_push_true,
+    {"p:consistent", "p:consistent(m)", 1, 1, DASIM_OPTION, FIRST_LOCK, call_push_true,
      .flags = DASIM_OPTION_CONSISTENT, .take = take_consistent},
     {"p:detach", "p:detach(m)", 1, 1, DASIM_DETACH, FIRST_MEMORY, call_push_true},
     {"p:enter", "p:enter(m) or p:enter(m, { timeout = \"1s\" })", 1, 2, DASIM_WAIT, FIRST_MONITOR,

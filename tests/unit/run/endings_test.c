@@ -313,7 +313,8 @@ static const struct ending {
     {"a transport that gives up", SOCKETS ", faults = { at('1s', cut(1, 0, { lasts = '100s' })) }",
      A(LISTENS "p:read(p:accept(l))") B_ON_1(CONNECTS "p:sleep('2s') p:write(s, 'x')"),
      VERDICT_VIOLATED,
-     "the SEGMENT from node 1 to node 0 was lost at 2.01 s, because the link was cut; a (line 2) "
+     "possible cause: the SEGMENT from node 1 to node 0 was lost at 2.01 s, because the link was "
+     "cut; a (line 2) "
      "waits"},
     {"a loop that accepts without a listener", SOCKETS ", preempt = true, events = 1e5",
      A("local l = p:socket('internet', 'stream') while not p:accept(l) do end"), VERDICT_VIOLATED,
@@ -488,13 +489,20 @@ static const struct ending {
      "nodes = 2, links = { latency = '100ms' }, run = channel.mailbox {}, preempt = false, "
      "faults = { at('50ms', partition({0}, {1})) }",
      A("p:receive()") B_ON_1("p:send(0, 'x')"), VERDICT_VIOLATED,
-     "the MAIL from node 1 to node 0 was lost at 100 ms, because of a partition; a (line 2) waits "
+     "possible cause: the MAIL from node 1 to node 0 was lost at 100 ms, because of a partition; a "
+     "(line 2) waits "
      "in p:receive(); from 100 ms on, it cannot continue"},
     {"a text that is lost before an earlier one arrives",
      "nodes = 2, links = { queue = '0B', link(1, 0, { bandwidth = '1kB/s' }) }, run = "
      "channel.mailbox {}",
      A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:send(0, 'y')"), VERDICT_VIOLATED,
-     "the MAIL from node 1 to node 0 was lost at 0, because a queue was full; a (line 2) waits"},
+     "possible cause: the MAIL from node 1 to node 0 was lost at 0, because a queue was full; a "
+     "(line 2) waits"},
+    {"a lost text for another process", MAIL ", faults = { drop('MAIL', nth(1)) }",
+     A("p:receive()") "process(0, { name = 'c' }, function(p) p:sleep('1s') end), " B_ON_1(
+         "p:send('c', 'x')"),
+     VERDICT_VIOLATED,
+     "possible cause: the MAIL from node 1 to node 0 was lost at 0; a (line 2) waits"},
     {"a text that is lost before a later one arrives", MAIL ", faults = { drop('MAIL', nth(1)) }",
      A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:send(0, 'y')"), VERDICT_VIOLATED,
      "possible cause: the MAIL from node 1 to node 0 was lost at 0; a (line 2) waits"},

@@ -103,6 +103,11 @@ static const lesson programs_have_the_expected_results[] = {
      "function(p) p:sleep('1us') local m = p:mutex('m') local got, why = p:lock(m) "
      "assert(got == true and why == 'EOWNERDEAD') assert(p:consistent(m) == true) p:unlock(m) "
      "got, why = p:lock(m) assert(got == true and why == nil) end"},
+    {"a robust monitor",
+     "function(p) p:mutex('m', { robust = true }) p:enter(p:monitor('m')) end,"
+     "function(p) p:sleep('1us') local m = p:monitor('m') "
+     "assert(select(2, p:enter(m)) == 'EOWNERDEAD') assert(p:consistent(m) == true) p:leave(m) "
+     "local got, why = p:enter(m) assert(got == true and why == nil) end"},
     {"a robust mutex that nobody repairs",
      "function(p) p:lock(p:mutex('m', { robust = true })) end,"
      "function(p) p:sleep('1us') local m = p:mutex('m') p:lock(m) p:unlock(m) "

@@ -1060,7 +1060,7 @@ Test (summary, names_what_processes_have_probably_done_by_mistake) {
          "the MAIL from node 1 to node 0 was lost at", "p:serve()"},
         {PROCESSES("2", "channel.mailbox {}, links = { corrupt = '100%' }", "p:receive()",
                    "p:send(0, 'hello')"),
-         "because it was corrupt", NULL},
+         "because it was\n      corrupt", NULL},
         {PROCESSES("2", SOCKETS(""), SOCKET("datagram") "p:bind(s, 9) p:sleep('1s')",
                    SOCKET("datagram") "for _ = 1, 2 do p:send_to(s, 0, 9, ('x'):rep(5000)) end"),
          "the `buffer` of a socket is full: a datagram from node 1 is lost", NULL},
