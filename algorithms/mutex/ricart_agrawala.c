@@ -39,10 +39,11 @@
  *  - failure_detector: no node waits for a REPLY from a suspected node, or sends one to it until
  *    the suspicion ends. If a node was left out in this way and then requests with an earlier
  *    timestamp, it has priority, and its REPLY is needed after all.
- *  - rejoin_after: a node that recovers sends no REQUEST for this time. With a failure detector, it
+ *  - rejoin_after: a node that starts sends no REQUEST for this time. With a failure detector, it
  *    must be longer than the timeout of the detector plus the longest message delay. Otherwise a
  *    late suspicion about the time before the crash could exclude the node while it holds
- *    permissions.
+ *    permissions. A node also waits after its first start, because it cannot know whether it has
+ *    joined late.
  *
  * Which parameters are needed, and which promises then hold, for any order of messages, any delays
  * and clocks that drift (each line includes the faults of the line before, except the last two):
@@ -53,7 +54,7 @@
  *   lost, cut    crash and recover      + stable_clock           all
  *   lost         crash, some forever    + rejoin_after and a     all; but the order and the limit
  *                                       detector that suspects   of two entries do not hold for a
- *                                       only crashed nodes       node that has just recovered
+ *                                       only crashed nodes       node that has just started
  *   any          lose stable storage    stable_clock             mutual exclusion and the order;
  *                                                                all nodes wait
  *   any          wrongly suspected      a failure detector       not mutual exclusion: after a
@@ -116,11 +117,11 @@ static const dasim_param params[] = {
          .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [STABLE_CLOCK] = {"stable_clock", DASIM_SWITCH, 0, 0, 1, "the clock survives a crash",
                       .tolerates = DASIM_NO_CRASH | DASIM_NO_DUPLICATES},
-    [REJOIN_AFTER] =
-        {"rejoin_after", DASIM_DURATION, 0, 0, HOUR,
-         "a node that recovers sends no REQUEST for this time; must exceed the timeout of a "
-         "failure detector",
-         .tolerates = DASIM_NO_DUPLICATES},
+    [REJOIN_AFTER] = {"rejoin_after", DASIM_DURATION, 0, 0, HOUR,
+                      "a node that starts or recovers sends no REQUEST for this time; must exceed "
+                      "the timeout of a "
+                      "failure detector",
+                      .tolerates = DASIM_NO_DUPLICATES},
     {0},
 };
 
@@ -421,7 +422,7 @@ static void on_boot(dasim_node *self, bool recovering)
         my->amnesic = !stable->kept;
         my->clock = stable->clock;
     }
-    if (recovering && self->params[REJOIN_AFTER] > 0) {
+    if (self->params[REJOIN_AFTER] > 0) {
         my->resting = true;
         dasim_arm(self, REJOIN, self->params[REJOIN_AFTER]);
     }
@@ -476,7 +477,9 @@ DASIM_ALGORITHM(
             "all of them have sent a REPLY. A node defers its REPLY while it is in the critical\n"
             "section, or while it waits itself with a request that is earlier by (timestamp, id).\n"
             "With `stable_clock`, a crashed node must recover, unless there is a failure\n"
-            "detector. The detector must never suspect a live node.\n"
+            "detector. The detector must never suspect a live node. It can do so just after\n"
+            "a node has recovered or joined; `rejoin_after` then keeps mutual exclusion, but not\n"
+            "`bounded_bypass` and `granted_in_order` for the first request of this node.\n"
             "Crashes also need `request_timeout`: a node forgets the requests that it deferred.\n"
             "Without parameters and a failure detector, messages leave out fields: REQUEST has no\n"
             "`clock`, and REPLY has no `timestamp`.",

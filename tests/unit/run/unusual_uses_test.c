@@ -181,3 +181,19 @@ Test (unusual_uses, a_recall_waits_for_a_node_that_recovers_during_it) {
         g_free(text);
     }
 }
+
+/* Node 1 joins just before the timeout of node 0 expires, and its first heartbeat is late. */
+Test (unusual_uses, rejoin_after_also_protects_a_node_that_joins_late) {
+    outcome o = perform(
+        "return scenario { nodes = 2, late = { 1 }, duration = '1s',\n"
+        "  run = mutex.ricart_agrawala { request_timeout = '50ms', stable_clock = true,\n"
+        "    rejoin_after = '300ms', failure_detector = failure_detector.heartbeat {} },\n"
+        "  faults = { at('195ms', join(1)), delay('HEARTBEAT', nth(1), '10ms', { from = 1 }),\n"
+        "    at('196ms', request(1, 'ACQUIRE')), at('201ms', request(0, 'ACQUIRE')),\n"
+        "    when({ indication = 'GRANTED' }, each(), { after = '20ms' },\n"
+        "      request(self(), 'RELEASE')) } }",
+        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    cr_expect_eq(o.result->metrics->entries, 2);
+    outcome_clear(&o);
+}
