@@ -56,6 +56,13 @@ static bool is_keyed(const source *s, size_t at, const char *key, bool *keyed, s
            memcmp(s->text + word.at + quote, key + bracket, word.size - 2 * quote) == 0;
 }
 
+size_t source_value(const source *s, size_t entry, const char *key)
+{
+    bool keyed;
+    size_t value;
+    return is_keyed(s, entry, key, &keyed, &value) ? value : SOURCE_NOWHERE;
+}
+
 /* Finds the value of `key`, or list entry `index`. */
 static size_t find(const source *s, size_t inside, const char *key, size_t index)
 {

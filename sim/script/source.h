@@ -34,6 +34,8 @@ bool source_finds_call(const source *s, int line, const char *name, char functio
  * `key = value` (a numeric key is "[7]"), or of list entry `index` (from 1). */
 size_t source_key(const source *s, size_t inside, const char *key);
 size_t source_entry(const source *s, size_t inside, size_t index);
+/* The same if the entry at this offset has the key. */
+size_t source_value(const source *s, size_t entry, const char *key);
 
 /* Offset after the '{' if the value at `offset` is a table constructor. */
 size_t source_inside(const source *s, size_t offset);

@@ -33,45 +33,12 @@ typedef struct spot {
     size_t last, last_end, closing; /* the last entry, and its end; the end of the table */
 } spot;
 
-/* Offset after `key` or `["key"]`, if the entry begins with that. */
-static size_t after_key(const source *s, size_t begin, const char *key)
-{
-    const char *text = s->text;
-    if (text[begin] != '[') {
-        return g_str_has_prefix(text + begin, key) ? begin + strlen(key) : SOURCE_NOWHERE;
-    }
-    size_t at = begin + 1 + strspn(text + begin + 1, " \t");
-    const char quote = text[at];
-    if ((quote != '"' && quote != '\'') || !g_str_has_prefix(text + at + 1, key) ||
-        text[at + 1 + strlen(key)] != quote) {
-        return SOURCE_NOWHERE;
-    }
-    at += strlen(key) + 2;
-    at += strspn(text + at, " \t");
-    return text[at] == ']' ? at + 1 : SOURCE_NOWHERE;
-}
-
-/* Offset of the value if the entry is `key = value`. */
-static size_t value_of(const source *s, size_t begin, const char *key)
-{
-    size_t at = after_key(s, begin, key);
-    if (at == SOURCE_NOWHERE) {
-        return SOURCE_NOWHERE;
-    }
-    at += strspn(s->text + at, " \t\r\n");
-    if (s->text[at] != '=' || s->text[at + 1] == '=') {
-        return SOURCE_NOWHERE;
-    }
-    at++;
-    return at + strspn(s->text + at, " \t\r\n");
-}
-
 static spot find_in_table(const source *s, size_t inside, const char *key)
 {
     spot found = {.has_table = true, .inside = inside, .last = inside, .last_end = inside};
     size_t at = inside, begin, end;
     while (source_next_entry(s, &at, &begin, &end)) {
-        size_t value = value_of(s, begin, key);
+        size_t value = source_value(s, begin, key);
         if (value != SOURCE_NOWHERE) {
             found.has_key = true;
             found.begin = begin;
@@ -510,19 +477,27 @@ static bool can_have_several_values(const char *entry)
     return !g_ascii_isalnum(last) && last != '_' && !draft_is_fault_call(entry);
 }
 
-/* `of_faults`: a table in this list stands for its entries. */
-static void add_entries(const source *s, size_t inside, bool of_faults, GArray *entries)
+/* `of_faults`: a table in this list stands for its entries. Returns false if keys can give the
+ * faults another order than the text. */
+static bool add_entries(const source *s, size_t inside, bool of_faults, GArray *entries)
 {
     const spot list = find_in_table(s, inside, "");
-    for (size_t at = inside, begin, end; source_next_entry(s, &at, &begin, &end);) {
+    for (size_t at = inside, index = 1, begin, end; source_next_entry(s, &at, &begin, &end);
+         index++) {
+        if (of_faults && s->text[begin] == '[') { /* without `[1] =`, the entry can move */
+            char key[32];
+            g_snprintf(key, sizeof key, "[%zu]", index);
+            begin = source_value(s, begin, key);
+            if (begin == SOURCE_NOWHERE) {
+                return false;
+            }
+        }
         if (of_faults && s->text[begin] == '{' &&
             find_in_table(s, begin + 1, "").closing + 1 == end) {
-            add_entries(s, begin + 1, true, entries);
+            if (!add_entries(s, begin + 1, true, entries)) {
+                return false;
+            }
             continue;
-        }
-        if (of_faults && s->text[begin] == '[') { /* without `[1] =`, the entry can move */
-            const char *key_end = memchr(s->text + begin, '=', end - begin);
-            begin = key_end ? source_skip_blank(s, (size_t)(key_end + 1 - s->text)) : begin;
         }
         draft_entry entry = {g_strndup(s->text + begin, end - begin), source_line(s, begin),
                              source_line(s, end - 1)};
@@ -534,6 +509,7 @@ static void add_entries(const source *s, size_t inside, bool of_faults, GArray *
         }
         g_array_append_val(entries, entry);
     }
+    return true;
 }
 
 bool draft_is_fault_call(const char *entry)
@@ -555,11 +531,10 @@ GArray *draft_entries(const char *text, const char *path)
     size_t at = is_call        ? source_inside_call(&s, list.value)
                 : list.has_key ? source_inside(&s, list.value)
                                : SOURCE_NOWHERE;
-    if (at == SOURCE_NOWHERE) {
+    if (at == SOURCE_NOWHERE || !add_entries(&s, at, g_str_equal(path, "faults"), entries)) {
         g_array_unref(entries);
         return NULL;
     }
-    add_entries(&s, at, g_str_equal(path, "faults"), entries);
     return entries;
 }
 

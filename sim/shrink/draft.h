@@ -65,7 +65,7 @@ typedef struct draft_entry {
 
 /* The entries of a list as they are written; empty if there is no such key. NULL: the value is
  * neither a table nor `programs { ... }`. A GArray of draft_entry, for g_array_unref().
- * In `faults`, a list { ... } stands for its entries. */
+ * In `faults`, a list { ... } stands for its entries, and indices out of order give NULL, too. */
 GArray *draft_entries(const char *text, const char *path);
 /* Returns true for `at(...)`, `chaos { ... }` and so on. Other entries of `faults` are computed:
  * they can be lists or nil, and their faults can come from other lines. */

@@ -445,7 +445,7 @@ static bool read_entries(const shrink_options *o, trial *t, const char *text, fi
         g_set_error(
             error, SHRINK_ERROR, SHRINK_ERROR_BAD,
             "%s:%d: dasim shrink can keep this fault only if it stands in scenario { faults "
-            "= { ... } }",
+            "= { ... } }, in a plain list without indices",
             o->file, wrong);
     }
     return wrong == 0;

@@ -156,3 +156,10 @@ Test (draft, finds_faults_behind_their_indices) {
     cr_expect_str_eq(g_array_index(entries, draft_entry, 0).text, "drop('A')");
     g_array_unref(entries);
 }
+
+Test (draft, does_not_list_faults_whose_indices_change_their_order) {
+    cr_expect_null(
+        draft_entries("scenario { faults = { [2] = drop('A'), [1] = drop('B') } }", "faults"));
+    cr_expect_null(
+        draft_entries("scenario { faults = { { [n] = drop('A'), drop('B') } } }", "faults"));
+}
