@@ -17,7 +17,7 @@ typedef enum horizon {
     /* Until no planned fault can give the clients new work. If an algorithm does not declare its
      * costs, also until the messages have arrived that follow from the last request. */
     HORIZON_CLIENTS,
-    /* For ROUNDS_AFTER_CLIENTS rounds (see blocked.h), at most for `settle`: a late timer can
+    /* For `settle`; by default for at most ROUNDS_AFTER_CLIENTS rounds (see blocked.h). A late timer can
      * violate a safety property with `outlives_clients` (check/property.h). */
     HORIZON_ROUNDS,
     /* Until the end of the `duration` or, without one, of the planned faults that have an end. Then
@@ -103,9 +103,14 @@ bool execution_run_round(execution *x, int64_t limit, world_status *status);
  * delivered. If one of them is slow, or a queue has grown, sets `why` to an explanation, to be
  * freed. Returns false if the run must end now. */
 bool execution_find_slow_message(execution *x, char **why);
+/* After the last round: sets `safety_cut_at` of the result if that applies. */
+void execution_note_cut_safety(execution *x);
 /* Runs to HORIZON_CLIENTS or HORIZON_ROUNDS if no second phase will follow. Faults do not stop.
  * Returns false if the run must end now. */
 bool execution_follow_clients(execution *x);
+/* Runs to HORIZON_ROUNDS after a second phase in which something has happened, if that phase has
+ * ended with the clients. */
+void execution_follow_settling(execution *x);
 
 /* settling.c */
 /* At the end of a round of the first phase: see progress_watch_round(). */

@@ -4,6 +4,7 @@
 #include "base/duration.h"
 #include "check/pace.h"
 #include "drive/request_clients.h"
+#include "drive/shortened.h"
 
 bool has_election(const scenario *s)
 {
@@ -369,11 +370,36 @@ static bool follow_messages(execution *x)
     return true;
 }
 
-/* Runs some more rounds, at most for `settle`. Returns false if the run must end now. */
+/* Can an algorithm of the user still do something new? See repetition_needed(). */
+static bool user_algorithm_changes(const execution *x)
+{
+    const session *s = x->session;
+    const uint32_t components = repetition_needed(s);
+    const bool awaits_repair = x->result->stopped_at < 0 && faults_stop_wakes_node(s->faults);
+    const bool is_open =
+        x->result->status == RUN_SHORT || !repetition_is_shown(&x->repetition, s, components);
+    return components != 0 &&
+           (awaits_repair || (is_open && world_look_ahead(s->world).last_step >= 0));
+}
+
+void execution_note_cut_safety(execution *x)
+{
+    const world *w = x->session->world;
+    const bool has_had_duration =
+        x->scenario->duration >= 0 && world_now(w) >= x->scenario->duration;
+    if (!world_is_in_epilogue(w)) {
+        x->result->safety_cut_at =
+            !has_had_duration && user_algorithm_changes(x) ? world_now(w) : -1;
+    }
+}
+
+/* Runs for `settle`; unless the scenario gives it, for some rounds at most. Returns false if the run
+ * must end now. */
 static bool follow_rounds(execution *x)
 {
     world_status status;
     const int64_t end = duration_after(world_now(x->session->world), x->scenario->settle);
+    repetition_clear(&x->repetition);
     for (uint32_t i = 0; i < ROUNDS_AFTER_CLIENTS && world_now(x->session->world) < end &&
                          world_look_ahead(x->session->world).last_step >= 0;
          i++) {
@@ -381,8 +407,11 @@ static bool follow_rounds(execution *x)
         if (!stop_faults_before(x, limit) || !execution_run_round(x, limit, &status)) {
             return false;
         }
+        repetition_look(&x->repetition, x->session, repetition_needed(x->session));
     }
-    return true;
+    execution_note_cut_safety(x);
+    return !x->scenario->has_settle ||
+           (stop_faults_before(x, end) && execution_finish_time(x, end));
 }
 
 bool execution_follow_clients(execution *x)
@@ -392,4 +421,16 @@ bool execution_follow_clients(execution *x)
     }
     return (!measures_costs(x) || follow_messages(x)) &&
            (x->horizon < HORIZON_ROUNDS || follow_rounds(x));
+}
+
+void execution_follow_settling(execution *x)
+{
+    if (x->horizon != HORIZON_ROUNDS || !x->result->settled || x->needs_whole_settle ||
+        x->is_blocked || x->leaves_servers || !session_is_idle(x->session)) {
+        return;
+    }
+    const int64_t began = world_now(x->session->world);
+    follow_rounds(x);
+    /* The epilogue must still have the rest of `settle`. */
+    x->settles_until = duration_after(x->settles_until, world_now(x->session->world) - began);
 }

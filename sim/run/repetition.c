@@ -73,4 +73,5 @@ bool repetition_is_shown(const repetition *r, const session *s, uint32_t compone
 void repetition_clear(repetition *r)
 {
     map_free(r->states);
+    *r = (repetition){0};
 }

@@ -42,6 +42,7 @@ void repetition_look(repetition *r, const session *s, uint32_t components);
 /* To be called after each event, while `events_left` is not 0. */
 void repetition_follow(repetition *r, const world *w);
 bool repetition_is_shown(const repetition *r, const session *s, uint32_t components);
+/* Forgets all rounds, and frees their memory. */
 void repetition_clear(repetition *r);
 
 #endif

@@ -615,7 +615,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     faults_log(x.session->faults, x.options->faults_log);
     x.result = g_new0(run_result, 1);
     x.result->seed = seed;
-    x.result->stopped_at = -1;
+    x.result->stopped_at = x.result->safety_cut_at = -1;
     x.result->verdicts = verdicts_new();
     x.result->chaos = x.options->chaos;
     x.stages = map_new();

@@ -70,6 +70,9 @@ typedef struct run_result {
     run_status status;
     char *explanation;    /* why the run ended before its workload was complete; NULL: it did not */
     char *measure_remark; /* why measure() has no value, or an uncertain one; NULL: neither */
+    /* Simulated time at which dasim, not `duration` or `settle`, has ended the run, although an
+     * algorithm of the user could still change; -1: it has not. */
+    int64_t safety_cut_at;
     char *property_remark; /* why a property() that holds can be violated later; NULL: no reason */
     char *growing_queue;   /* words about a queue that grew in a complete run; NULL: none did */
     int exit_status; /* of `dasim run`: 0 as expected, 1 a property is violated, or not violated as

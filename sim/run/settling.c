@@ -458,6 +458,7 @@ void execution_settle(execution *x)
     x->progress.budget.next_check = 0; /* `settle` limits the rest */
     if (execution_follow_clients(x)) {
         bool has_cut_loops = x->is_blocked && x->result->status == RUN_LIMIT;
+        const uint64_t records = world_records(x->session->world);
         char *slow = run_settling(x, since);
         if (has_cut_loops) {
             correct_words_about_loops(x);
@@ -468,6 +469,11 @@ void execution_settle(execution *x)
         if ((x->result->status == RUN_DONE || x->result->status == RUN_SHORT) &&
             x->result->growing_queue == NULL) {
             x->result->growing_queue = growth_in_settle(x);
+        }
+        if (x->result->status == RUN_DONE && world_records(x->session->world) > records) {
+            execution_follow_settling(x);
+        } else if (x->result->status == RUN_SHORT) {
+            execution_note_cut_safety(x);
         }
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;

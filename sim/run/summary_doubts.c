@@ -2,6 +2,7 @@
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
+#include "base/exit_status.h"
 #include "kernel/backlogs.h"
 #include "plugin/plugin.h"
 
@@ -100,6 +101,29 @@ static void put_deadline(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* A later timer can violate a property such as `agreement`. */
+static void put_cut_safety(page *p, const run_result *r)
+{
+    if (r->safety_cut_at < 0 || r->exit_status != EXIT_AS_EXPECTED) {
+        return;
+    }
+    GString *names = g_string_new(NULL);
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (v->property->outlives_clients && !v->property->liveness &&
+            v->expected == EXPECT_HOLDS) {
+            g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "", v->property->name);
+        }
+    }
+    if (names->len > 0) {
+        put_remark(p, "cut_property", "short run",
+                   g_strdup_printf("dasim has checked %s only until %s, but the nodes can still "
+                                   "change: set `settle` to the time that they may take",
+                                   names->str, duration_format(r->safety_cut_at).text));
+    }
+    g_string_free(names, TRUE);
+}
+
 /* Traces and properties then read wrong values. It is no error, because a union is allowed. */
 static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, const char *owner,
                         const dasim_field *fields)
@@ -181,4 +205,5 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_no_bytes(p, r);
     put_growing_queue(p, r);
     put_deadline(p, s, r);
+    put_cut_safety(p, r);
 }

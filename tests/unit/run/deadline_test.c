@@ -53,3 +53,107 @@ Test (deadline, one_slow_message_that_has_long_arrived_does_not_make_settle_too_
                  o.result->explanation);
     outcome_clear(&o);
 }
+
+static void expect_safety(const char *text, const char *name, verdict expected, bool has_remark)
+{
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(verdict_of(&o, name)->finding.verdict, expected, "%s", text);
+    cr_expect_eq(o.result->remarks && strstr(o.result->remarks, "short run"), has_remark, "%s",
+                 text);
+    outcome_clear(&o);
+}
+
+/* All nodes decide 1 immediately, and the client ends. If `step` is 1, they count the expiries of
+ * a timer, and decide another value after 500 ms. `rest`: more keys. */
+static void expect_agreement(int step, const char *rest, verdict expected, bool has_remark)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'agreement' },\n"
+        "  requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } },\n"
+        "  state = { ticks = 0 }, on_request = { PROPOSE = function() end },\n"
+        "  on_boot = function(me) me:indicate('DECIDE', { value = 1 }) me:arm('t', '1ms') end,\n"
+        "  on_timer = { t = function(me) me.ticks = me.ticks + %d me:arm('t', '1ms')\n"
+        "    if me.ticks == 500 then me:indicate('DECIDE', { value = 2 }) end end } }\n"
+        "return scenario { nodes = 2, run = a {}, processes = {\n"
+        "  process(0, function(p) p:ask('PROPOSE', { value = 1 }) end) }, %s }",
+        step, rest);
+    expect_safety(text, "agreement", expected, has_remark);
+    g_free(text);
+}
+
+Test (deadline, a_safety_property_is_checked_for_all_of_a_given_settle) {
+    expect_agreement(1, "settle = '501ms'", VERDICT_VIOLATED, false);
+    expect_agreement(1, "settle = '499ms'", VERDICT_HOLDS, false);
+}
+
+Test (deadline, without_settle_a_remark_says_that_the_nodes_can_still_change) {
+    expect_agreement(1, "", VERDICT_HOLDS, true);
+    expect_agreement(1, "expect = { termination = 'holds' }", VERDICT_HOLDS, true);
+    expect_agreement(0, "", VERDICT_HOLDS, false);
+    expect_agreement(0, "expect = { termination = 'holds' }", VERDICT_HOLDS, false);
+}
+
+/* Node 0 answers the client. Node 1 decides another value when it gets the message, or recovers. */
+static void expect_after_fault(const char *rest, verdict expected, bool has_remark)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'agreement' },\n"
+        "  requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } },\n"
+        "  answers = { PROPOSE = 'DECIDE' }, messages = { D = {} },\n"
+        "  on_request = { PROPOSE = function(me) me:send(all(), 'D') end },\n"
+        "  on_message = { D = function(me) me:indicate('DECIDE', { value = me.id }) end },\n"
+        "  on_boot = function(me, recovers) if recovers then me:send(me.id, 'D') end end }\n"
+        "return scenario { nodes = 2, run = a {}, processes = {\n"
+        "  process(0, function(p) p:ask('PROPOSE', { value = 0 }) end) }, %s }",
+        rest);
+    expect_safety(text, "agreement", expected, has_remark);
+    g_free(text);
+}
+
+Test (deadline, a_node_that_is_paused_when_the_clients_end_still_handles_its_messages) {
+    expect_after_fault("faults = { at(0, pause(1, { lasts = '10ms' })) }", VERDICT_VIOLATED, false);
+    expect_after_fault("settle = '1s', faults = { at(0, pause(1, { lasts = '2s' })) }",
+                       VERDICT_VIOLATED, false);
+}
+
+Test (deadline, a_crash_after_the_clients_is_followed_or_named) {
+    expect_after_fault(
+        "settle = '2s', faults = { drop('D', nth(1)), at('1s', crash(1, { lasts = '1ms' })) }",
+        VERDICT_VIOLATED, false);
+    expect_after_fault("faults = { at('500us', crash(1, { lasts = '1s' })) }", VERDICT_HOLDS, true);
+}
+
+/* The final reads are at 10 s, and each node delivers its value again at 100 s. */
+#define LATE_DUPLICATE(rest)                                                                       \
+    "local a = algorithm { name = 'a', provides = 'b', promises = { 'no_duplication' },\n"         \
+    "  requests = { BROADCAST = { value = 0 }, READ = {} }, state = { ticks = 0, got = 0 },\n"     \
+    "  indications = { DELIVER = { value = 0 }, DONE = {}, READ_OK = { values = list(8, 0) } },\n" \
+    "  answers = { BROADCAST = 'DONE', READ = 'READ_OK' },\n"                                      \
+    "  on_request = { READ = function(me) me:indicate('READ_OK') end,\n"                           \
+    "    BROADCAST = function(me, m) me.got = m.value me:arm('t', '1s')\n"                         \
+    "      me:indicate('DELIVER', m) me:indicate('DONE') end },\n"                                 \
+    "  on_timer = { t = function(me) me.ticks = me.ticks + 1 me:arm('t', '1s')\n"                  \
+    "    if me.ticks == 100 then me:indicate('DELIVER', { value = me.got }) end end } }\n"         \
+    "return scenario { nodes = 2, run = a {}, workload = request_clients { requests = 1 }, " rest  \
+    " }"
+
+Test (deadline, final_reads_do_not_end_the_check_of_a_safety_property) {
+    expect_safety(LATE_DUPLICATE("settle = '200s'"), "no_duplication", VERDICT_VIOLATED, false);
+    expect_safety(LATE_DUPLICATE(""), "no_duplication", VERDICT_HOLDS, true);
+    expect_safety(LATE_DUPLICATE("duration = '200s'"), "no_duplication", VERDICT_HOLDS, true);
+}
+
+/* The nodes repeat themselves only while the crashes restart the timer. */
+Test (deadline, a_timer_that_endless_crashes_have_postponed_is_named) {
+    expect_safety(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'agreement', 'termination' "
+        "},\n"
+        "  requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } },\n"
+        "  on_request = { PROPOSE = function(me, m) me:indicate('DECIDE', m) end },\n"
+        "  on_boot = function(me) me:arm('t', '100s') end,\n"
+        "  on_timer = { t = function(me) me:indicate('DECIDE', { value = 9 }) end } }\n"
+        "return scenario { nodes = 1, run = a {}, faults = { every('10s', crash(0, { lasts = '1s' "
+        "})) },\n"
+        "  processes = { process(0, function(p) p:ask('PROPOSE', { value = 1 }) end) } }",
+        "agreement", VERDICT_HOLDS, true);
+}
