@@ -71,15 +71,19 @@ static uint64_t rounds_needed(const progress_watch *p, const session *s)
                has_changes(p, s) || p->has_busy_node ? ROUNDS_WITH_CHANGES_MAX : ROUNDS_MAX);
 }
 
+static bool has_client_that_can_recover(const session *s)
+{
+    bool has = false;
+    for (uint32_t node = 0; !has && node < world_nodes(s->world); node++) {
+        has = session_awaits_recovery(s, node);
+    }
+    return has;
+}
+
 bool progress_watch_sees_work(const progress_watch *p, const session *s)
 {
-    bool sees = !session_is_complete(s);
-    for (uint32_t node = 0;
-         !sees && p->fresh_starts == ROUNDS_WITH_CHANGES_MAX && node < world_nodes(s->world);
-         node++) {
-        sees = session_awaits_recovery(s, node);
-    }
-    return sees;
+    return !session_is_complete(s) ||
+           (p->fresh_starts == ROUNDS_WITH_CHANGES_MAX && has_client_that_can_recover(s));
 }
 
 bool progress_watch_sees_loop(const session *s)
@@ -121,6 +125,13 @@ bool progress_watch_leaves_servers(const progress_watch *p, const session *s)
     bool are_at_work = progress_watch_cuts_processes(p);
     return !p->goes_on && (are_at_work || progress_watch_sees_loop(s)) &&
            only_servers_are_left(s, are_at_work);
+}
+
+bool progress_watch_can_miss_work(const progress_watch *p, const session *s)
+{
+    return progress_watch_is_guess(p, s) &&
+           (p->budget.is_used_up || !only_servers_are_left(s, false) ||
+            has_client_that_can_recover(s));
 }
 
 /* Processes are left, but none of them can continue. */

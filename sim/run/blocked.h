@@ -92,6 +92,8 @@ bool progress_watch_sees_loop(const session *s);
 bool progress_watch_leaves_servers(const progress_watch *p, const session *s);
 /* The clients are blocked, but a further repetition could have had another result. */
 bool progress_watch_is_guess(const progress_watch *p, const session *s);
+/* The same, and more than idle servers are left. */
+bool progress_watch_can_miss_work(const progress_watch *p, const session *s);
 /* "no client has made progress since 52.0 ms; clients of nodes 1 and 2 wait; only timers repeat"
  * It also names the messages that repeat, unless `m` is NULL. */
 char *progress_watch_words(const progress_watch *p, const session *s, const metrics *m);

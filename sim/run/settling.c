@@ -396,7 +396,8 @@ static void judge_guess(execution *x)
 {
     const session *s = x->session;
     if (x->is_blocked && x->result->status == RUN_DONE && session_is_idle(s) &&
-        (progress_watch_is_guess(&x->progress, s) || session_last_progress(s) > x->unseen.from)) {
+        (progress_watch_can_miss_work(&x->progress, s) ||
+         session_last_progress(s) > x->unseen.from)) {
         x->result->status = RUN_LIMIT;
         x->result->settled = false;
         if (session_last_progress(s) > x->unseen.from) {

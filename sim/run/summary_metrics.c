@@ -77,7 +77,7 @@ static void put_stray_answers(page *p, uint64_t count, const char *source)
     if (count > 0) {
         put_label(p, "ignored");
         append_count(p->text, count, "answer", "answers");
-        g_string_append_printf(p->text, " of the %s for which no client waited\n", source);
+        g_string_append_printf(p->text, " of the %s for which no request was pending\n", source);
     }
 }
 

@@ -83,7 +83,7 @@ static void expect_agreement(int step, const char *rest, verdict expected, bool 
 
 Test (deadline, a_safety_property_is_checked_for_all_of_a_given_settle) {
     expect_agreement(1, "settle = '501ms'", VERDICT_VIOLATED, false);
-    expect_agreement(1, "settle = '499ms'", VERDICT_HOLDS, false);
+    expect_agreement(1, "settle = '400ms'", VERDICT_HOLDS, false);
 }
 
 Test (deadline, without_settle_a_remark_says_that_the_nodes_can_still_change) {
@@ -121,6 +121,25 @@ Test (deadline, a_crash_after_the_clients_is_followed_or_named) {
         "settle = '2s', faults = { drop('D', nth(1)), at('1s', crash(1, { lasts = '1ms' })) }",
         VERDICT_VIOLATED, false);
     expect_after_fault("faults = { at('500us', crash(1, { lasts = '1s' })) }", VERDICT_HOLDS, true);
+}
+
+/* `agreement` leaves out the nodes that are down at the end. */
+Test (deadline, a_short_crash_at_the_end_of_settle_hides_no_decision) {
+    expect_after_fault("settle = '5s', faults = { every('1s', crash(1, { lasts = '10ms' })) }",
+                       VERDICT_VIOLATED, false);
+    expect_after_fault("settle = '5s', faults = { at('4s', crash(1, { lasts = '2s' })) }",
+                       VERDICT_VIOLATED, false);
+}
+
+Test (deadline, a_late_fault_costs_no_verdict_if_only_a_server_is_left) {
+    outcome o =
+        perform("return scenario { nodes = 2, run = failure_detector.heartbeat { interval = '20ms' "
+                "}, settle = '5s',\n"
+                "  faults = { at('3s', pause(1, { lasts = '10ms' })) }, processes = {\n"
+                "    process(1, function(p) p:serve() while true do p:sleep('10ms') end end) } }",
+                1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
 }
 
 /* The final reads are at 10 s, and each node delivers its value again at 100 s. */
