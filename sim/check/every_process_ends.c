@@ -221,7 +221,7 @@ static bool name_fault(const process_graph *g, const world *w, GString *text)
 }
 
 /* A process that waits for a message can be meant to do so. So faults are only possible causes. */
-static void name_earlier_fault(const process_graph *g, const world *w, GString *text)
+static bool name_earlier_fault(const process_graph *g, const world *w, GString *text)
 {
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
@@ -234,10 +234,51 @@ static void name_earlier_fault(const process_graph *g, const world *w, GString *
             setbacks_date(g->setbacks, w, &wait, &closest);
             if (closest != NO_FAULT) {
                 setbacks_find(g->setbacks, w, &wait, text);
-                return;
+                return true;
             }
         }
     }
+    return false;
+}
+
+/* Returns the words for a noted_fault that can explain this wait, to be freed; NULL: there is none.
+ * If only certain processes can end a wait, the reason already says what became of them. */
+static char *noted_cause(const process_graph *g, const process *p, uint64_t *number)
+{
+    const noted_fault *warning = &g->warnings[p->node], *kill = &g->kill;
+    const bool awaits_any = p->blocked.scope == BLOCKED_BY_ANY;
+    if (!p->is_stuck || p->body.awaits != AWAITS_ANSWER) {
+        return NULL;
+    }
+    if (awaits_any && warning->text) {
+        *number = warning->when.record;
+        return g_strdup_printf(POSSIBLE_CAUSE "node %" PRIu32 " reported at %s that %s; ", p->node,
+                               duration_format(warning->when.at).text, warning->text);
+    }
+    const bool awaits_its_node =
+        p->blocked.scope == BLOCKED_BY_NODE && !p->blocked.is_taken && p->node == kill->node;
+    if ((awaits_any || awaits_its_node) && kill->text) {
+        *number = kill->when.record;
+        return g_strdup_printf(POSSIBLE_CAUSE "%s was killed at %s; ", kill->text,
+                               duration_format(kill->when.at).text);
+    }
+    return NULL;
+}
+
+static void name_noted_fault(const process_graph *g, reason_notes *notes, GString *text)
+{
+    char *words = NULL;
+    uint64_t number = 0;
+    for (guint i = 0; i < g->processes->len && words == NULL; i++) {
+        words = noted_cause(g, process_at(g, i), &number);
+    }
+    if (words) {
+        reason_notes_add(notes, PART_CAUSE, g_string_prepend(text, words), strlen(words));
+    }
+    if (words && notes) {
+        notes->blamed = number;
+    }
+    g_free(words);
 }
 
 /* -------------------------------------------------------------------- before a crash or a kill */
@@ -392,7 +433,9 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     const bool awaits_message = first && first->body.awaits == AWAITS_ANSWER;
     if (stuck > 0 && !name_fault(g, w, text) &&
         !setbacks_name_crash(g->setbacks, w, since.record, awaits_message, text)) {
-        name_earlier_fault(g, w, text);
+        if (!name_earlier_fault(g, w, text)) {
+            name_noted_fault(g, end.notes, text);
+        }
         if (could_serve(g)) {
             g_string_append(text,
                             "; a process that is meant to wait or go on forever can say so with "

@@ -24,7 +24,7 @@ typedef struct sum_judge {
 /* What the addition can contribute to the sums. */
 static int64_t counted_value(const sum_judge *self, const change *c)
 {
-    return c - change_at(self->judge.reads, 1) < self->counted ? c->value : 0;
+    return c - change_at(self->judge.reads, 1) < (int64_t)self->counted ? c->value : 0;
 }
 
 /* Subtracts from the sums as many additions of the batch as can be without effect. */

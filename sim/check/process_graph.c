@@ -1,5 +1,7 @@
 #include "check/process_graph.h"
 
+#include "observe/notes.h"
+
 #include <string.h>
 
 enum { TEXT_MAX = 128 };
@@ -48,6 +50,7 @@ process_graph *process_graph_new(const world *w)
     map_init(&g->sides, sizeof(uint64_t));
     g->nodes = world_nodes(w);
     g->continuing = g_new0(uint32_t, g->nodes + 1u);
+    g->warnings = g_new0(noted_fault, g->nodes);
     g->paused = g_new0(moment_of_run, g->nodes);
     return g;
 }
@@ -120,6 +123,11 @@ void process_graph_free(process_graph *g)
     finding_clear(&g->earlier);
     g_free(g->continuing);
     g_free(g->paused);
+    for (uint32_t node = 0; node < g->nodes; node++) {
+        g_free(g->warnings[node].text);
+    }
+    g_free(g->warnings);
+    g_free(g->kill.text);
     g_free(g);
 }
 
@@ -158,6 +166,24 @@ static void date_silence(const process_graph *g, const world *w, process *p)
     }
 }
 
+static void keep_note(noted_fault *kept, const record *r, size_t size)
+{
+    g_free(kept->text);
+    *kept = (noted_fault){{r->number, r->at}, r->node, take_text(r->body, size)};
+}
+
+static void read_note(process_graph *g, const world *w, const record *r)
+{
+    const size_t suffix = strlen(KILL_NOTE);
+    if (r->type != NOBODY && r->size > suffix &&
+        memcmp((const char *)r->body + r->size - suffix, KILL_NOTE, suffix) == 0) {
+        keep_note(&g->kill, r, r->size - suffix);
+    } else if (notes_is_warning(w, r) && g->warnings[r->node].text == NULL) {
+        const char *text = r->body, *advice = memchr(text, ';', r->size);
+        keep_note(&g->warnings[r->node], r, advice ? (size_t)(advice - text) : r->size);
+    }
+}
+
 void process_graph_record(process_graph *g, const world *w, const record *r)
 {
     if (r->kind != RECORD_PROCESS) {
@@ -167,6 +193,9 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
             g->crash = *r;
         } else {
             descriptors_record(g->descriptors, w, r);
+        }
+        if (r->kind == RECORD_NOTE && r->reason == REASON_NONE && r->body && r->node < g->nodes) {
+            read_note(g, w, r);
         }
         wait_graph_record(g->locks, r);
         setbacks_record(g->setbacks, r);

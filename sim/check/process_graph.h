@@ -48,6 +48,13 @@ typedef struct process {
     bool is_stuck, is_listed;
 } process;
 
+/* A kill, or a warning of a channel such as a full mailbox. Only a note shows these faults. */
+typedef struct noted_fault {
+    moment_of_run when; /* record 0: there is none */
+    uint32_t node;
+    char *text; /* the name of the process, or the warning */
+} noted_fault;
+
 typedef struct process_graph {
     const world *world; /* while the processes are judged: see world_allows_check() */
     descriptors *descriptors;
@@ -79,10 +86,12 @@ typedef struct process_graph {
     bool is_final;         /* a node that is paused now is never resumed */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
-    ended_cycle crashed; /* the last cycle of locks that a crash has ended */
-    int64_t reported_at; /* the time at which `processes` are described */
-    bool loops_can_end;  /* assume that a process of another node changes a variable of each loop */
-    finding earlier; /* the most serious wait before a crash or a kill; without a reason: none */
+    ended_cycle crashed;   /* the last cycle of locks that a crash has ended */
+    noted_fault kill;      /* the last one */
+    noted_fault *warnings; /* by node: the first one */
+    int64_t reported_at;   /* the time at which `processes` are described */
+    bool loops_can_end; /* assume that a process of another node changes a variable of each loop */
+    finding earlier;    /* the most serious wait before a crash or a kill; without a reason: none */
 } process_graph;
 
 process_graph *process_graph_new(const world *w);

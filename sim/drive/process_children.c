@@ -297,8 +297,8 @@ void process_die(const processes *self, world *w, uint32_t id)
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
     char note[PROCESS_NAME_SIZE + 32];
-    int size = g_snprintf(note, sizeof note, "%s: killed by SIGKILL",
-                          self->config.name(self->config.context, id));
+    int size =
+        g_snprintf(note, sizeof note, "%s" KILL_NOTE, self->config.name(self->config.context, id));
     world_note(w, process_node(self, s, id), id, note, (size_t)size);
     p->cause = world_records(w);
     if (self->config.before_death && needs_report(s, p)) {

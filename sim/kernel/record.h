@@ -195,6 +195,7 @@ typedef struct record {
 /* The text of the RECORD_NOTE about a fault of a disk begins with this. Its `component` is 0. */
 #define DISK_NOTE "the disk "
 #define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
+#define KILL_NOTE ": killed by SIGKILL" /* the same, after the name of the process */
 
 /* How long the request after a note with REASON_WAITED has waited at its node. The digits of the
  * text are this time in ns. */

@@ -22,7 +22,7 @@ bool notes_is_about_disk(const record *r)
            memcmp(r->body, DISK_NOTE, length) == 0;
 }
 
-static bool is_warning(const world *w, const record *r)
+bool notes_is_warning(const world *w, const record *r)
 {
     if (r->type != NOBODY || notes_is_about_disk(r)) {
         return false;
@@ -55,7 +55,7 @@ static void on_record(void *self, const world *w, const record *r)
     if (r->reason != REASON_NONE) {
         return;
     }
-    if (is_warning(w, r)) {
+    if (notes_is_warning(w, r)) {
         add_warning(n, r);
     }
     if (++n->total <= NOTES_KEPT) {

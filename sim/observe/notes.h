@@ -37,6 +37,8 @@ const channel_warning *notes_warning(const notes *n, uint32_t index);
 /* "at node 0, the mailbox is full: ... (9 such notes in all)". Not escaped; to be freed. */
 char *warning_words(const channel_warning *w);
 
+/* Is this RECORD_NOTE a warning? */
+bool notes_is_warning(const world *w, const record *r);
 /* Is the record the note about a fault of a disk, or about its end? */
 bool notes_is_about_disk(const record *r);
 

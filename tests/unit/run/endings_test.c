@@ -498,6 +498,14 @@ static const struct ending {
      A("p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:send(0, 'y')"), VERDICT_VIOLATED,
      "possible cause: the MAIL from node 1 to node 0 was lost at 0, because a queue was full; a "
      "(line 2) waits"},
+    {"a text that does not fit into the mailbox", "nodes = 2, run = channel.mailbox { mails = 1 }",
+     A("p:sleep('9ms') p:receive() p:receive()") B_ON_1("p:send(0, 'x') p:send(0, 'y')"),
+     VERDICT_VIOLATED,
+     "possible cause: node 0 reported at 1.00 ms that the mailbox is full: a text from node 1 is "
+     "lost; a (line 2) waits"},
+    {"a sender that is killed", MAIL ", faults = { at('3ms', kill('b')) }",
+     A("p:receive()") B_ON_1("p:sleep('5ms') p:send(0, 'x')"), VERDICT_VIOLATED,
+     "possible cause: b was killed at 3.00 ms; a (line 2) waits"},
     {"a lost text for another process", MAIL ", faults = { drop('MAIL', nth(1)) }",
      A("p:receive()") "process(0, { name = 'c' }, function(p) p:sleep('1s') end), " B_ON_1(
          "p:send('c', 'x')"),
@@ -521,7 +529,8 @@ static const struct ending {
      MEMORY ", duration = '1000s', faults = { at('10us', kill('b')) }",
      A(V "while p:read(v, 0) == 0 do end") B(V "p:sleep('900s') p:write(v, 0, 1)"),
      VERDICT_VIOLATED,
-     "a (line 2) is in an endless loop with p:read(segment v); from 10.0 us on, "},
+     "possible cause: b was killed at 10.0 us; a (line 2) is in an endless loop with "
+     "p:read(segment v); from 10.0 us on, "},
     {"a message that comes late to a process that asks again and again",
      "nodes = 2, links = { latency = '20s' }, run = channel.mailbox {}",
      A("while not p:receive({ timeout = '1ms' }) do end") B_ON_1("p:send(0, 'x')"), VERDICT_HOLDS,
