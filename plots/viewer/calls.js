@@ -374,7 +374,9 @@ function endProcess(run, system, process, index) {
 
 function beginCall(run, system, call, index) {
     const process = processIn(system, call.node, call.process), file = process.files.get(call.descriptor);
-    process.call = index;
+    if (call.flags < CALL_CANCEL) { /* after a timeout, the call can still wait for its monitor */
+        process.call = index;
+    }
     if (call.name === 'EXIT') {
         endProcess(run, system, process, index);
     } else if (call.name === 'FORK') {

@@ -469,7 +469,9 @@ function oddFaults(run, violation, scene) {
     }
     const before = run.violations.find((v) => v.index < index && v.property === 'one_leader_per_term');
     if (before && !scene.isElection) {
-        found.push({ kind: 'violation', violation: before, index: before.index, weight: WEIGHTS.violation, at: run.at[before.index] });
+        /* A timeout during the pause of a holder explains two holders, even with one leader. */
+        const weight = found.some((reason) => isHolderTimedOut(run, scene, reason)) ? WEIGHTS.crash : WEIGHTS.violation;
+        found.push({ kind: 'violation', violation: before, index: before.index, weight, at: run.at[before.index] });
     }
     return found;
 }

@@ -218,6 +218,13 @@ function recursiveMonitorsStayLocked() {
         'each wait frees another monitor, also after waits that have ended immediately');
 }
 
+function timeoutsLeadToTheMonitor() {
+    const run = runOfProcesses('shared_memory', 'local m = p:monitor("m") p:enter(m) p:wait(m, "c", { timeout = "2ms" })',
+        'local m = p:monitor("m") p:sleep("1ms") p:enter(m) p:sleep("9ms") p:leave(m)');
+    const { call, condition, files } = viewer.systemAt(run, run.at.findLastIndex((at) => at < 5e6)).processes.get('0,0');
+    equal([condition, files.get(run.calls.get(call).descriptor)?.object.name], [null, 'm'], 'after its timeout, a process waits for the monitor');
+}
+
 function pipesShowWhatIsKnown() {
     const pipes = (body) => objectsAt(runOfProcesses('pipe', `${body} p:wait(p:fork(function(c) c:read((c:pipe())) end))`)).slice(0, -1).map(viewer.contentOf);
     equal(pipes('for _, text in ipairs { "old", "new" } do p:mkfifo("f") p:write(p:open("f", "rw"), text) p:unlink("f") end'), ['old', 'new'],
@@ -495,4 +502,4 @@ module.exports = { onlyWrittenBytesAreCounted, closedSocketsHaveNoBytes, robustM
     copiesFollowTheirPages, failedAssertionIsShown, onlyEndedWritesAreCalledWritten, reasonsFitTheirViolation, readersAreNoRivals, raftIsToldTruly,
     framesCarryTheirOwnText, pipesHaveTheirBytes, sharedMemoryIsToldExactly, onlyBlockedCallsWait, pipesHaveTwoEnds, searchIgnoresEveryCase, slidersFitTheScenario,
     fileLocksBelongToDescriptors, pipesShowWhatIsKnown, namesAreNoData, endedProcessesStayEnded, killersDoNotWait,
-    stoppedProcessesDoNotWait, rowsNameAllChildren, recursiveMonitorsStayLocked };
+    stoppedProcessesDoNotWait, rowsNameAllChildren, recursiveMonitorsStayLocked, timeoutsLeadToTheMonitor };

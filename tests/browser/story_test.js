@@ -68,6 +68,8 @@ const CAUSES = {
     old_value: /^Node 1 read 0 from object 0, although node 0 had already written 1\. Before that, UPDATE .* from node 0 has not reached node 1\.$/,
     overtaken: /never get it\. Before that, VOTE from node 2 overtook its FAILED .* on the way to node 0\.$/,
     paused_holder: /^Node 4 waited 34\.\d+ms\. Before that, node 1 was paused from 10\.0 ms to 40\.0 ms\.$/,
+    paused_leader: /at the same time\. Before that, node 0 was paused from 30\.0 ms to 430 ms\./,
+    killed_server: /Before that, b was killed at 3\.00 ms\.$/,
     replaced_value: /^Node 1 reads 2\. Before that, the link from node 0 to node 1 was cut at 14\.0 ms\.$/,
     delay_before_recovery: /at the same time\. Before that, node 0, the coordinator, crashed at 100 ms and recovered .*\. Another possible cause: GRANT .* was delayed/,
     other_page: /already written 7\. Before that, node 0,.* crashed at 100 ms and recovered .*\. Another possible cause: PAGE /,
