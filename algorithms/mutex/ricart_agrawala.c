@@ -119,8 +119,7 @@ static const dasim_param params[] = {
                       .tolerates = DASIM_NO_CRASH | DASIM_NO_DUPLICATES},
     [REJOIN_AFTER] = {"rejoin_after", DASIM_DURATION, 0, 0, HOUR,
                       "a node that starts or recovers sends no REQUEST for this time; must exceed "
-                      "the timeout of a "
-                      "failure detector",
+                      "the timeout of a failure detector",
                       .tolerates = DASIM_NO_DUPLICATES},
     {0},
 };

@@ -399,8 +399,8 @@ void execution_note_cut_safety(execution *x)
     }
 }
 
-/* Runs for `settle`; unless the scenario gives it, for some rounds at most. Returns false if the run
- * must end now. */
+/* Runs for `settle`; unless the scenario gives it, for some rounds at most. Returns false if the
+ * run must end now. */
 static bool follow_rounds(execution *x)
 {
     world_status status;

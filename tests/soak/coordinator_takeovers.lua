@@ -16,7 +16,9 @@ return scenario {
     },
   },
   links = { latency = uniform("100us", "2ms") },
-  workload = lock_clients { think = exponential(some { "2ms", "50ms" }), hold = exponential("10ms") },
+  workload = lock_clients {
+    think = exponential(some { "2ms", "50ms" }), hold = exponential("10ms"),
+  },
   faults = {
     every(exponential(some { "5ms", "30ms" }),
       crash(random_node(), { lasts = uniform("100us", some { "8ms", "40ms" }) }),

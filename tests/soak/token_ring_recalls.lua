@@ -12,7 +12,9 @@ return scenario {
     recall = true, fencing = true,
   },
   links = { latency = uniform("100us", "2ms") },
-  workload = lock_clients { think = exponential(some { "200us", "5ms" }), hold = uniform("0ms", "8ms") },
+  workload = lock_clients {
+    think = exponential(some { "200us", "5ms" }), hold = uniform("0ms", "8ms"),
+  },
   faults = {
     every(exponential(some { "2ms", "6ms" }),
       crash(random_node(), { lasts = uniform("100us", some { "4ms", "20ms" }) })),

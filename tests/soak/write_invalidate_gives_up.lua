@@ -20,6 +20,7 @@ return scenario {
     every(exponential(some { "5ms", "20ms" }), crash(random_node(), { lasts = down }),
       { until_ = "300ms" }),
     every(exponential("20ms"),
-      crash(random_node(), { after_sends = math.random(0, 2), lasts = down }), { until_ = "300ms" }),
+      crash(random_node(), { after_sends = math.random(0, 2), lasts = down }),
+      { until_ = "300ms" }),
   },
 }

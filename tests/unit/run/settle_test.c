@@ -1014,8 +1014,8 @@ Test (settle, a_leader_must_last_although_the_workload_never_ends) {
     outcome_clear(&o);
 }
 
-/* Node 0 calls an election every 20 ms, and takes over 5 ms later, just before the OK. Half of these
- * changes come before the end of the `duration`. */
+/* Node 0 calls an election every 20 ms, and takes over 5 ms later, just before the OK. Half of
+ * these changes come before the end of the `duration`. */
 Test (settle, the_reason_counts_all_changes_of_the_leader) {
     outcome o = perform(
         "local caller = algorithm { name = 'caller', provides = 'other', uses = { 'election' },\n"
