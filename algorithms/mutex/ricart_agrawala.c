@@ -162,7 +162,7 @@ static const dasim_field state_fields[] = {
     {"clock", DASIM_U64, offsetof(state, clock),
      .help = "highest timestamp that was received or used"},
     {"resting", DASIM_BOOL, offsetof(state, resting),
-     .help = "with rejoin_after: this node has recovered, and sends no REQUEST yet"},
+     .help = "with rejoin_after: this node has started, and sends no REQUEST yet"},
     {"amnesic", DASIM_BOOL, offsetof(state, amnesic),
      .help = "with stable_clock: its stable storage was lost, so it sends no messages"},
     {"timestamp", DASIM_U64, OF_RESOURCE(timestamp), DASIM_PER_RESOURCE, sizeof(resource_state),

@@ -98,23 +98,17 @@ static bool clients_have_left_work(const execution *x)
 
 /* Later events can still violate a safety property. But nothing is missing without them, so it
  * prolongs no run that dasim has cut, and does not postpone final reads. */
-static bool safety_uses_given_time(const execution *x)
+static bool safety_uses_duration(const execution *x)
 {
-    return x->horizon == HORIZON_ROUNDS &&
-           (x->scenario->duration >= 0 || x->scenario->has_settle) && !x->is_blocked &&
+    return x->horizon == HORIZON_ROUNDS && x->scenario->duration >= 0 && !x->is_blocked &&
            !x->leaves_servers && !has_final_reads(x->scenario);
 }
 
 horizon horizon_after_clients(const execution *x)
 {
-    if (x->result->no_events_left) {
-        return x->horizon;
-    }
-    /* The second phase stops the faults, which must not hide endless ones from a property(). */
-    if (safety_uses_given_time(x)) {
-        return x->scenario->duration < 0 ? HORIZON_ENDLESS_FAULTS : HORIZON_QUIET;
-    }
-    return clients_have_left_work(x) ? MAX(x->horizon, HORIZON_QUIET) : x->horizon;
+    bool needs_more =
+        !x->result->no_events_left && (clients_have_left_work(x) || safety_uses_duration(x));
+    return needs_more ? MAX(x->horizon, HORIZON_QUIET) : x->horizon;
 }
 
 static bool is_permanently_down(const GArray *permanent, uint32_t node)

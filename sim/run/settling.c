@@ -350,7 +350,9 @@ static char *run_settling(execution *x, int64_t since)
         x->horizon = MAX(x->horizon, HORIZON_QUIET);
     }
     bool follows_duration = x->scenario->duration >= 0 && since >= x->scenario->duration;
-    bool wakes_node = follows_duration && faults_stop_wakes_node(x->session->faults);
+    bool follows_settle = x->horizon == HORIZON_ROUNDS && x->scenario->has_settle;
+    bool wakes_node =
+        (follows_duration || follows_settle) && faults_stop_wakes_node(x->session->faults);
     /* Processes on paused nodes count as idle, and so do clients that are down before their final
      * read. But some of these faults end now. */
     bool takes_place =

@@ -83,7 +83,7 @@ static void expect_agreement(int step, const char *rest, verdict expected, bool 
 
 Test (deadline, a_safety_property_is_checked_for_all_of_a_given_settle) {
     expect_agreement(1, "settle = '501ms'", VERDICT_VIOLATED, false);
-    expect_agreement(1, "settle = '400ms'", VERDICT_HOLDS, false);
+    expect_agreement(1, "settle = '499ms'", VERDICT_HOLDS, false);
 }
 
 Test (deadline, without_settle_a_remark_says_that_the_nodes_can_still_change) {
@@ -128,6 +128,11 @@ Test (deadline, a_short_crash_at_the_end_of_settle_hides_no_decision) {
     expect_after_fault("settle = '5s', faults = { every('1s', crash(1, { lasts = '10ms' })) }",
                        VERDICT_VIOLATED, false);
     expect_after_fault("settle = '5s', faults = { at('4s', crash(1, { lasts = '2s' })) }",
+                       VERDICT_VIOLATED, false);
+}
+
+Test (deadline, crashes_long_after_settle_hide_no_decision) {
+    expect_after_fault("settle = '1s', faults = { every('10s', crash(random_node())) }",
                        VERDICT_VIOLATED, false);
 }
 
