@@ -10,6 +10,8 @@ bool explore_set_bounds(exploration *x, const arguments *a, GError **error);
 
 /* After a search: what the command prints, without the name of the new scenario. */
 void explore_append_result(const exploration *x, const scenario *s, GString *text);
+/* A part of that: the lines about properties, also about those that were not checked. */
+void explore_append_properties(const exploration *x, GString *text);
 
 /* --for PARAMETER: finds the value at which the scenario stops being safe. `options`: what the
  * command line says of each search. Returns the exit status. */

@@ -26,6 +26,7 @@ typedef struct border_run {
     uint64_t states;  /* of the longest search */
     uint64_t searches;
     GString *assumption; /* of the first safe value that has one */
+    GString *properties; /* of the last safe value: they show what "safe" covers */
     bool has_other_size; /* the searches differ in their number of states */
 } border_run;
 
@@ -50,6 +51,15 @@ static border_verdict verdict_of(const exploration *x)
     return verdicts[explore_verdict_of(x)];
 }
 
+static void append_indented_properties(const exploration *x, GString *text)
+{
+    GString *lines = g_string_new("    ");
+    explore_append_properties(x, lines);
+    g_string_replace(lines, "\n ", "\n     ", 0);
+    g_string_append(text, lines->str);
+    g_string_free(lines, TRUE);
+}
+
 static void print_verdict(border_run *r, const exploration *x, int64_t value)
 {
     char buffer[32], words[64];
@@ -69,6 +79,11 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
     if (verdict_of(x) == BORDER_SAFE && r->assumption->len == 0) {
         explore_append_assumption(x, r->assumption);
     }
+    if (verdict_of(x) == BORDER_SAFE) {
+        g_string_printf(r->properties, "\nWhat \"safe\" means for %s:\n",
+                        value_text(r, value, buffer));
+        explore_append_properties(x, r->properties);
+    }
     g_snprintf(words, sizeof words, "%s%s",
                violated                       ? violated
                : verdict_of(x) == BORDER_SAFE ? safe
@@ -86,7 +101,9 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
         g_string_append(text, " (*)");
         r->reorders = true;
     }
-    const char *reason = x->doubt[0] ? x->doubt : explore_limit(x);
+    const char *reason = x->doubt[0]       ? x->doubt
+                         : x->beyond_limit ? x->beyond_limit
+                                           : explore_limit(x);
     if (verdict_of(x) == BORDER_UNKNOWN && reason) {
         g_string_append(text, "\n      ");
         gsize from = text->len;
@@ -94,6 +111,9 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
         mark_false_verdicts(text, from);
     }
     g_string_append_c(text, '\n');
+    if (verdict_of(x) == BORDER_UNKNOWN && !reason) {
+        append_indented_properties(x, text);
+    }
     print(r, text->str);
     g_string_free(text, TRUE);
 }
@@ -212,25 +232,16 @@ static int64_t start_of(border_run *r, const scenario *s)
             number = number <= INT32_MAX && (*end == '\0' || g_str_equal(end, ".0")) ? number : 0;
         }
         if (number <= 0) {
-            complain(
-                "--for %s: its value %s is neither a whole number above 0 nor a duration; set one "
-                "with --set to begin with",
-                r->name, p->value);
+            complain("--for %s: its value %s is %s; set one with --set to begin with", r->name,
+                     p->value,
+                     r->dimension == DIMENSION_DURATION
+                         ? "not a duration above 0"
+                         : "neither a whole number above 0 nor a duration");
         }
         return MAX(number, 0);
     }
     complain("--for %s: the scenario has no param(\"%s\", ...)", r->name, r->name);
     return 0;
-}
-
-/* The largest power of ten that is not larger. */
-static int64_t round_step(int64_t value)
-{
-    int64_t step = 1;
-    while (step <= value / 10) {
-        step *= 10;
-    }
-    return step;
 }
 
 /* The same command for one value. */
@@ -261,8 +272,9 @@ static void append_command(const border_run *r, const char *value, GString *text
 static void print_border(border_run *r, const border *found, bool is_found, border_verdict first)
 {
     char safe[32], violated[32];
-    GString *text = g_string_new(r->assumption->str);
-    g_string_append(text, text->len > 0 ? "\n\n" : "\n");
+    GString *text = g_string_new(r->properties->str);
+    g_string_append_printf(text, "%s%s", r->assumption->str,
+                           r->assumption->len > 0 ? "\n\n" : "\n");
     if (r->reorders) {
         g_string_append(text,
                         "(*) In the run that was found, an event overtakes one that has "
@@ -284,7 +296,7 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
         g_string_append_printf(text,
                                "%s: no border was found. All searches had the same number of "
                                "states, so this parameter\nprobably does not change what is "
-                               "searched, and they say nothing about its values.\n",
+                               "searched, at least in this range.\n",
                                r->name);
     } else {
         g_string_append_printf(text, "%s: no border was found%s.\n", r->name,
@@ -293,8 +305,29 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
                                : first == BORDER_SAFE  ? ", all these values are safe"
                                                        : ", none of these values is safe");
     }
+    if (!is_found && first != BORDER_UNKNOWN) {
+        g_string_append_printf(text, "To try other values, begin at one of them: --set %s=VALUE\n",
+                               r->name);
+    }
     print(r, text->str);
     g_string_free(text, TRUE);
+}
+
+/* Returns the exit status. */
+static int search_from(border_run *r, int64_t start)
+{
+    border found;
+    border_verdict first = judge(r, start);
+    if (r->error) {
+        complain("%s", r->error->message);
+        return EXIT_USAGE;
+    }
+    bool is_time = r->dimension == DIMENSION_DURATION;
+    int64_t coarse = !is_time ? 1 : r->tick > 0 ? r->tick : start;
+    const border_search search = {judge, r, is_fast, coarse};
+    bool is_found = border_find(&search, start, first, &found);
+    print_border(r, &found, is_found, first);
+    return !r->is_written ? EXIT_FILE : is_found ? EXIT_AS_EXPECTED : EXIT_INCONCLUSIVE;
 }
 
 int explore_border(const exploration *options, const arguments *a, catalogue *modules)
@@ -321,21 +354,11 @@ int explore_border(const exploration *options, const arguments *a, catalogue *mo
     if (start == 0) {
         return status;
     }
-    border found;
     r.assumption = g_string_new(NULL);
-    border_verdict first = judge(&r, start);
-    if (r.error) {
-        complain("%s", r.error->message);
-        g_error_free(r.error);
-        g_string_free(r.assumption, TRUE);
-        return EXIT_USAGE;
-    }
-    bool is_time = r.dimension == DIMENSION_DURATION;
-    int64_t coarse = !is_time ? 1 : r.tick > 0 ? r.tick : start;
-    const border_search search = {judge, &r, is_fast, coarse, round_step(coarse)};
-    bool is_found = border_find(&search, start, first, &found);
+    r.properties = g_string_new(NULL);
+    status = search_from(&r, start);
     g_clear_error(&r.error);
-    print_border(&r, &found, is_found, first);
+    g_string_free(r.properties, TRUE);
     g_string_free(r.assumption, TRUE);
-    return !r.is_written ? EXIT_FILE : is_found ? EXIT_AS_EXPECTED : EXIT_INCONCLUSIVE;
+    return status;
 }

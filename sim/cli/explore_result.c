@@ -207,8 +207,7 @@ static void append_verdicts(const exploration *x, GString *text)
             explore_extent(x, p)) {
             append_verdict(x, p->name, p->liveness, explore_extent(x, p), text);
             append_untested(x, p, text);
-        } else if (!explore_extent(x, p) && explore_decides(x, p) && !explore_violated(x) &&
-                   expectation_find(named, x->scenario->expectations->len, p->name)) {
+        } else if (!explore_extent(x, p) && explore_decides(x, p) && !explore_violated(x)) {
             append_verdict(x, p->name, p->liveness, &x->first, text); /* it follows from another */
         }
     }
@@ -222,7 +221,7 @@ static void append_verdicts(const exploration *x, GString *text)
 }
 
 /* Lists properties that have no verdict, and then each reason once. `usual`: the reason for those
- * that a search can check; can be NULL. Frees `all`. */
+ * without a known obstacle. Frees `all`. */
 static void append_undecided(const exploration *x, const char *label, GPtrArray *all,
                              const char *usual, GString *text)
 {
@@ -232,7 +231,7 @@ static void append_undecided(const exploration *x, const char *label, GPtrArray 
         const char *obstacle = properties_obstacle(x, p), *reason = obstacle ? obstacle : usual;
         g_string_append_printf(text, "%s%s%s", i == 0 ? label : ", ", p->name,
                                i + 1 == all->len ? "\n" : "");
-        if (reason && !g_ptr_array_find(reasons, reason, NULL)) {
+        if (!g_ptr_array_find(reasons, reason, NULL)) {
             g_ptr_array_add(reasons, (gpointer)(uintptr_t)reason);
         }
     }
@@ -253,7 +252,9 @@ static void append_unchecked(const exploration *x, GString *text)
             g_ptr_array_add(undecided, x->expected->pdata[i]);
         }
     }
-    append_undecided(x, "  not checked             ", undecided, NULL, text);
+    append_undecided(x, "  not checked             ", undecided,
+                     "a search of this scenario cannot decide this; `dasim sweep` checks many runs",
+                     text);
     for (guint i = 0; i < x->inapplicable->len; i++) {
         const property *p = x->inapplicable->pdata[i];
         char *reason = verdicts_missing_part(x->world, p);
@@ -318,6 +319,17 @@ static void append_given_up(const exploration *x, GString *text)
     if (x->result.uncertain_answer) {
         append_line("  given up                in some runs, the answer to a request is ",
                     x->result.uncertain_answer, "", text);
+    }
+}
+
+void explore_append_properties(const exploration *x, GString *text)
+{
+    append_verdicts(x, text);
+    append_unchecked(x, text);
+    if (!x->result.steps) {
+        append_lower_promises(x, text);
+        append_without_expectation(x, text);
+        append_given_up(x, text);
     }
 }
 
@@ -401,7 +413,9 @@ static void append_lock_search(const exploration *x, const lock_search *l, GStri
             separator = " and ";
         }
     }
-    g_string_append_printf(text, ", %.1f s\n", l->extent.seconds);
+    const char *limit = search_limit(l->extent.end);
+    g_string_append_printf(text, ", %.1f s%s%s\n", l->extent.seconds, limit ? "; " : "",
+                           limit ? limit : "");
 }
 
 static void append_end(const exploration *x, GString *text)
@@ -468,13 +482,7 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
         explore_append_assumption(x, text);
     }
     g_string_append(text, "\n\n");
-    append_verdicts(x, text);
-    append_unchecked(x, text);
-    if (!r->steps) {
-        append_lower_promises(x, text);
-        append_without_expectation(x, text);
-        append_given_up(x, text);
-    }
+    explore_append_properties(x, text);
     append_cases(x, text);
     append_mistakes(x, s, text);
     g_string_append_printf(text, "\n  %" PRIu64 " state%s, ", r->states, plural_s(r->states));
@@ -493,6 +501,9 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     }
     if (explore_limit(x)) {
         append_cause_of_limit(x, s, text);
+    }
+    if (x->beyond_limit) {
+        append_line("  A random run has come further: ", x->beyond_limit, ".", text);
     }
     /* The violation in another run does not confirm these steps. */
     const bool is_unconfirmed = x->witness[0] && r->steps && r->repeats == r->steps->len;

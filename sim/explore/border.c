@@ -36,15 +36,39 @@ static bool is_close(const range *r)
     return distance <= (r->same < r->other ? r->same : r->other) / 100;
 }
 
+/* The largest power of ten that is not larger. */
+static int64_t round_step(int64_t value)
+{
+    int64_t step = 1;
+    while (step <= value / 10) {
+        step *= 10;
+    }
+    return step;
+}
+
+/* About half of the value; 0: no smaller one is tried. A value below `coarse` makes the ticks
+ * shorter, and so the search longer. */
+static int64_t half_of(const border_search *s, int64_t value)
+{
+    const int64_t half = value / 2;
+    if (value > s->coarse) {
+        return half < s->coarse ? s->coarse : half / s->coarse * s->coarse;
+    }
+    const int64_t smaller = half / round_step(half) * round_step(half);
+    return smaller >= s->coarse / 10 && s->is_fast(s->context) ? smaller : 0;
+}
+
 /* Searches with small values are fast, so they come first. */
 static bool find_range(const border_search *s, int64_t start, border_verdict verdict, range *found)
 {
     int64_t last[] = {start, start};
     bool goes_on[] = {true, true};
-    for (int i = 0; i < 2 * DOUBLINGS; i++) {
+    for (int i = 0; goes_on[0] || goes_on[1]; i++) {
         int up = i % 2;
-        int64_t value = up ? last[up] * 2 : last[up] / 2 / s->coarse * s->coarse;
-        if (!goes_on[up] || value <= 0) {
+        bool can_double = i < 2 * DOUBLINGS && last[up] <= INT64_MAX / 4;
+        int64_t value = !up ? half_of(s, last[up]) : can_double ? last[up] * 2 : 0;
+        goes_on[up] &= value > 0;
+        if (!goes_on[up]) {
             continue;
         }
         border_verdict now = s->judge(s->context, value);
@@ -64,8 +88,9 @@ bool border_find(const border_search *s, int64_t start, border_verdict verdict, 
     if (verdict == BORDER_UNKNOWN || !find_range(s, start, verdict, &r)) {
         return false;
     }
-    found->is_done = narrow(s, verdict, s->coarse, &r) && narrow(s, verdict, s->fine, &r);
-    for (int64_t step = s->fine / 10;
+    const int64_t fine = round_step(s->coarse);
+    found->is_done = narrow(s, verdict, s->coarse, &r) && narrow(s, verdict, fine, &r);
+    for (int64_t step = fine / 10;
          found->is_done && step > 0 && !is_close(&r) && s->is_fast(s->context); step /= 10) {
         found->is_done = narrow(s, verdict, step, &r);
     }

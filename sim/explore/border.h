@@ -16,9 +16,9 @@ typedef struct border_search {
     void *context;
     /* Have all searches been fast? Those with smaller steps can need many more states. */
     bool (*is_fast)(void *context);
-    /* First only multiples of `coarse` are tried, then of `fine`, a power of ten. If both values
+    /* First only multiples of `coarse` are tried, then of the power of ten below it. If both values
      * still differ by more than 1 % and the searches are fast, smaller steps follow. */
-    int64_t coarse, fine;
+    int64_t coarse;
 } border_search;
 
 typedef struct border {

@@ -410,6 +410,13 @@ static bool is_searched(const exploration *x, const run_verdict *v)
     return explore_extent(x, v->property) && !(v->property == &bounded_bypass && v->as_expected);
 }
 
+/* A limit has ended the search for this property, so a violation in a run shows no gap. */
+static bool has_cut_search(const exploration *x, const property *p)
+{
+    const search_extent *extent = explore_extent(x, p);
+    return extent && search_limit(extent->end);
+}
+
 /* In place of a property: an assertion, a module or a function of the scenario fails. */
 static const char a_failure[] = "a failure";
 
@@ -422,8 +429,9 @@ static const char *violated_in(const exploration *x, const run_result *r, const 
     const char *name = has_failed && (!wanted || wanted == a_failure) ? a_failure : NULL;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        bool is_violated =
-            v->finding.verdict == VERDICT_VIOLATED && !(is_cut && v->property->allows_later_writes);
+        bool is_violated = v->finding.verdict == VERDICT_VIOLATED &&
+                           !(is_cut && v->property->allows_later_writes) &&
+                           (wanted || !has_cut_search(x, v->property));
         if (is_violated && (wanted ? g_str_equal(wanted, v->property->name) : is_searched(x, v))) {
             return v->property->name;
         }
@@ -509,6 +517,16 @@ static void note_tested(const exploration *x, const run_result *r)
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         if (v->property->subject && !v->finding.is_empty) {
             g_ptr_array_add(x->tested, (gpointer)(uintptr_t)v->property);
+        }
+    }
+}
+
+static void note_beyond_limit(exploration *x, const run_result *r)
+{
+    for (guint i = 0; r && x->tested && !x->beyond_limit && i < x->expected->len; i++) {
+        const property *p = x->expected->pdata[i];
+        if (has_cut_search(x, p) && violated_in(x, r, p->name)) {
+            x->beyond_limit = words_for(x, r->seed, p->name);
         }
     }
 }
@@ -603,6 +621,7 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
         }
         note_cases(x, r);
         note_tested(x, r);
+        note_beyond_limit(x, r);
         note_undecided(x, r);
         run_result_free(r);
         if (!s->serves_all_seeds) {

@@ -66,9 +66,10 @@ typedef struct exploration {
     lock_search of_lock[LOCK_SEARCHES];
     const search_extent *about; /* the search that `result` is about */
     double seconds_of_runs;     /* that have checked the result, see confirm.h */
-    char *limit;       /* why the search has ended too early, if more is known than its end */
-    char doubt[800];   /* why the result proves nothing, see confirm.h; "": no reason is known */
-    char witness[400]; /* another run that violates the same, if the shortest one cannot be
+    char *limit;        /* why the search has ended too early, if more is known than its end */
+    char *beyond_limit; /* a random run that violates what such a search has left open; or NULL */
+    char doubt[800];    /* why the result proves nothing, see confirm.h; "": no reason is known */
+    char witness[400];  /* another run that violates the same, if the shortest one cannot be
                         * repeated; "": none */
     bool lacks_time; /* --time or an interrupt has ended the attempts to repeat the shortest run */
     bool order_can_differ;    /* in the repeated run, among the steps of one instant */

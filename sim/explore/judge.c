@@ -24,8 +24,18 @@ enum {
 enum { UNSEEN_RECORDS = RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) };
 
 /* What is known of a property and a past, whatever the nodes are. NEEDS_WRITE: it is false, but
- * counts as HOLDS_SO_FAR, because a later write or proposal can make it true. */
-enum { HOLDS_SO_FAR = 1, HOLDS_AT_END = 2, UNDECIDED_AT_END = 4, NEEDS_WRITE = 8 };
+ * counts as HOLDS_SO_FAR, because a later write or proposal can make it true.
+ * LACKS_HOLDER: see judge_lacks_holder(). */
+enum {
+    HOLDS_SO_FAR = 1,
+    HOLDS_AT_END = 2,
+    UNDECIDED_AT_END = 4,
+    NEEDS_WRITE = 8,
+    LACKS_HOLDER = 16
+};
+
+static const char cycle_of_readers[] =
+    "in some runs, readers may wait in a cycle, and no later step shows whether they do";
 
 typedef struct judged {
     const property *property;
@@ -36,7 +46,7 @@ typedef struct judged {
     char *remark;   /* of the first run in which it holds with a remark; NULL: none */
     bool is_final;  /* it was false in a state after which it can become true */
     early_violation early;
-    bool has_doubt;              /* a run can end without a verdict */
+    const char *lock_doubt;      /* `doubt` for a property of a lock */
     operation_reader operations; /* of a generic property */
     uint32_t component; /* that it is about, even if clients do not use it; STACK_MAX: none */
 } judged;
@@ -485,7 +495,7 @@ static void note_doubt(judged *each, const finding *f)
 }
 
 /* A safety property that is inconclusive stays so. For a liveness property, this counts only if the
- * run ends here. The scenario and the locks have their own rules: needs_of(), `has_doubt`. */
+ * run ends here. The scenario and the locks have their own rules: needs_of(), `lock_doubt`. */
 static void note_inconclusive(property_judge *j, judged *each, const finding *f, bool is_end)
 {
     const property *p = each->property;
@@ -515,7 +525,11 @@ static bool is_violated(property_judge *j, judged *each, bool is_end)
         f.record > 0 && (each->property == &no_deadlock || each->property == &no_phantom_deadlock);
     if (f.verdict == VERDICT_INCONCLUSIVE && !f.is_ambiguous && each->reason == NULL) {
         each->is_final |= each->property->rule == NULL || is_of_reader;
-        each->has_doubt |= is_of_reader && is_end;
+        if (is_end && is_of_reader) {
+            each->lock_doubt = cycle_of_readers;
+        } else if (is_end && each->property == &no_deadlock) {
+            *known_of(j, j->shown, (uint32_t)(each - at(j, 0))) |= LACKS_HOLDER;
+        }
     }
     if (is) {
         g_free(j->words);
@@ -712,8 +726,27 @@ void judge_add_answer(const property_judge *j, uint32_t fact, answers *a)
     answers_add(a, j->world, &r);
 }
 
+bool judge_lacks_holder(const property_judge *j, uint32_t number)
+{
+    bool lacks = false;
+    for (uint32_t i = 0; i < judge_count(j); i++) {
+        lacks |= (*known_of(j, number, i) & LACKS_HOLDER) != 0;
+    }
+    return lacks;
+}
+
+void judge_note_lack_of_holder(property_judge *j)
+{
+    judged_of(j, &no_deadlock)->lock_doubt =
+        "in some runs, clients wait for ever although nobody holds the resource; they may wait for "
+        "each other's votes or replies";
+}
+
 void judge_note_end(property_judge *j, uint32_t number)
 {
+    if (judge_lacks_holder(j, number)) {
+        judge_note_lack_of_holder(j);
+    }
     for (guint i = 0; i < j->all->len; i++) {
         judged *each = at(j, i);
         if (each->doubt == NULL && *known_of(j, number, i) & UNDECIDED_AT_END) {
@@ -832,13 +865,15 @@ bool judge_contains(const property_judge *j, const property *p)
     return i < judge_count(j);
 }
 
-bool judge_is_undecided(const property_judge *j, const property *p, bool omits_ends)
+const char *judge_why_undecided(const property_judge *j, const property *p, bool omits_ends)
 {
-    bool is = false;
-    for (uint32_t i = 0; i < judge_count(j); i++) {
-        const judged *each = at(j, i);
-        is |= each->property == p &&
-              (each->reason || each->has_doubt || (each->is_final && omits_ends));
+    if (!judge_contains(j, p)) {
+        return NULL;
     }
-    return is;
+    const judged *each = judged_of(j, p);
+    return each->reason       ? each->reason
+           : each->lock_doubt ? each->lock_doubt
+           : each->is_final && omits_ends
+               ? "the verdict depends on runs that the search has not followed to their end"
+               : NULL;
 }

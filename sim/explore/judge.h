@@ -79,6 +79,12 @@ void judge_note_bound(property_judge *j, uint32_t number);
 struct answers *judge_new_answers(const property_judge *j, const property *p);
 void judge_add_answer(const property_judge *j, uint32_t fact, struct answers *a);
 
+/* This past has been judged as an end. Is no_deadlock inconclusive there, because clients wait for
+ * a resource that nobody holds? `j` can be NULL. */
+bool judge_lacks_holder(const property_judge *j, uint32_t number);
+/* In some run, this stays so for ever. */
+void judge_note_lack_of_holder(property_judge *j);
+
 /* A run ends with this past, which has been judged. A property that is inconclusive there does not
  * hold in all runs. */
 void judge_note_end(property_judge *j, uint32_t number);
@@ -112,8 +118,8 @@ void judge_leave_out(property_judge *j, const property *p, const char *reason);
 /* No run has ended within the bounds, so such properties cannot be decided. `j` can be NULL. */
 void judge_leave_out_final(property_judge *j);
 bool judge_contains(const property_judge *j, const property *p); /* `j` can be NULL */
-/* For a property of a lock: was there a cycle through readers that no later step has decided?
+/* Why a complete search has no verdict for a property of a lock; NULL: it has one.
  * `omits_ends`: the search has not followed all runs to their end. `j` can be NULL. */
-bool judge_is_undecided(const property_judge *j, const property *p, bool omits_ends);
+const char *judge_why_undecided(const property_judge *j, const property *p, bool omits_ends);
 
 #endif

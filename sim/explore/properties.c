@@ -153,6 +153,13 @@ static bool judge_decides(const property_judge *j, const property *p)
     return false;
 }
 
+static const char *why_undecided(const exploration *x, const lock_search *l, const property *p)
+{
+    return l->extent.end == SEARCH_COMPLETE
+               ? judge_why_undecided(l->judge, p, l->extent.may_repeat || x->result.is_bounded)
+               : NULL;
+}
+
 const search_extent *explore_extent(const exploration *x, const property *p)
 {
     bool is_first = (g_strv_contains(checked_properties(x->client_kind, &x->options), p->name) &&
@@ -168,10 +175,7 @@ const search_extent *explore_extent(const exploration *x, const property *p)
         bool is_here = judge_decides(l->judge, p) ||
                        (p == &single_token && (l->follows & FOLLOW_TOKENS)) ||
                        (p == &granted_in_order && (l->follows & FOLLOW_REQUESTS));
-        bool is_undecided =
-            l->extent.end == SEARCH_COMPLETE &&
-            judge_is_undecided(l->judge, p, l->extent.may_repeat || x->result.is_bounded);
-        extent = is_here && !is_undecided ? &l->extent : NULL;
+        extent = is_here && !why_undecided(x, l, p) ? &l->extent : NULL;
     }
     return extent;
 }
@@ -215,7 +219,16 @@ const char *properties_obstacle(const exploration *x, const property *p)
         return "a process locks and unlocks in an endless loop; if that is intended, write expect "
                "= { every_process_ends = \"any\" }";
     }
-    return NULL;
+    if (p == &every_process_ends && x->options.may_wait) {
+        return "with every_request_granted = \"any\", a search lets processes wait for ever";
+    }
+    if (p == &granted_in_order && has_endless_client(x)) {
+        return "a search cannot count the requests of an endless loop";
+    }
+    if (p == &consistent_cut) {
+        return "a search does not remember past messages; `dasim sweep` checks this in many runs";
+    }
+    return why_undecided(x, &x->of_lock[2], p);
 }
 
 /* Does the property say what must happen in the end? */

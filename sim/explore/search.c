@@ -40,7 +40,7 @@ typedef struct search {
     bool stops_clients;  /* see search_result */
     numbers *unmets;     /* of `unmet` */
     GArray *unmet_in;    /* uint32_t, by state: one of these numbers; 0: none */
-    GArray *doubts;      /* uint16_t, by state: state_doubtful_servers() */
+    GArray *doubts;      /* uint16_t, by state: doubts_in_state() */
 } search;
 
 /* ----------------------------------------------------------------------------------- the states */
@@ -170,39 +170,52 @@ static bool note_unmet(search *x, uint32_t state)
     return judge_needs_nodes(j, number, true);
 }
 
-static bool has_doubt(search *x, uint32_t state)
+/* Waits that cost a verdict if they never end: a bit for each doubtful server or, without
+ * processes, one for judge_lacks_holder(). Without `may_wait`, the latter is a violation. */
+static uint16_t doubts_in_state(search *x)
 {
-    uint16_t servers = x->judges_endless ? state_doubtful_servers(x->options, x->steps.nodes,
-                                                                  x->steps.row.numbers, x->n)
-                                         : 0;
-    if (servers != 0) {
-        g_array_set_size(x->doubts, state + 1);
-        g_array_index(x->doubts, uint16_t, state) = servers;
-    }
-    return servers != 0;
+    const search_options *o = x->options;
+    const uint32_t *row = x->steps.row.numbers;
+    return o->processes ? state_doubtful_servers(o, x->steps.nodes, row, x->n)
+                        : o->may_wait && judge_lacks_holder(o->judge, row[row_past(&x->steps.row)]);
 }
 
-/* Lets WAITING_PROPERTY mean that one of these servers is doubtful. False: that is never so. */
-static bool select_doubts(search *x, uint32_t servers)
+/* After note_unmet(). */
+static bool has_doubt(search *x, uint32_t state)
+{
+    const uint16_t doubts = x->judges_endless ? doubts_in_state(x) : 0;
+    if (doubts != 0) {
+        g_array_set_size(x->doubts, state + 1);
+        g_array_index(x->doubts, uint16_t, state) = doubts;
+    }
+    return doubts != 0;
+}
+
+/* Lets WAITING_PROPERTY mean that a state has one of these doubts. False: that is never so. */
+static bool select_doubts(search *x, uint32_t doubts)
 {
     bool is_ever = false;
     for (uint32_t state = 1; state < MAX(x->doubts->len, x->unmet_in->len); state++) {
-        bool is = state < x->doubts->len && (g_array_index(x->doubts, uint16_t, state) & servers);
+        bool is = state < x->doubts->len && (g_array_index(x->doubts, uint16_t, state) & doubts);
         starvation_set_property(x->found.starvation, state, is);
         is_ever |= is;
     }
     return is_ever;
 }
 
-/* No cycle violates a property. Is there one in which a server stays doubtful? */
+/* No cycle violates a property. Is there one in which a doubt stays? */
 static void find_lasting_doubt(search *x)
 {
+    const process_steps *p = x->options->processes;
     GArray *cycle = g_array_new(FALSE, FALSE, sizeof(origin));
-    for (uint32_t i = 0, unused; i < process_steps_count(x->options->processes); i++) {
-        if (select_doubts(x, 1u << i) && starvation_find(x->found.starvation, &unused, cycle)) {
-            node_steps_omit(x->steps.nodes, OMITS_FURTHER_CLIENTS);
-            break;
-        }
+    bool stays = false;
+    for (uint32_t i = 0, unused; i < (p ? process_steps_count(p) : 1) && !stays; i++) {
+        stays = select_doubts(x, 1u << i) && starvation_find(x->found.starvation, &unused, cycle);
+    }
+    if (stays && p) {
+        node_steps_omit(x->steps.nodes, OMITS_FURTHER_CLIENTS);
+    } else if (stays) {
+        judge_note_lack_of_holder(x->options->judge);
     }
     g_array_free(cycle, TRUE);
 }
