@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-enum { LATE_FACTOR = 5 };
+enum { LATE_FACTOR = 5, CROSS_SIZE = 40, SQUARE_SIZE = 45 };
 
 static const message_arrow *arrow_at(const drawing *d, guint index)
 {
@@ -134,6 +134,25 @@ static segment path_of(const drawing *d, const message_arrow *message)
     return cut(d, message, path);
 }
 
+static box square_around(int64_t x, int64_t y, int64_t size)
+{
+    return (box){x - size, y - size, x + size, y + size};
+}
+
+/* The mark of a changed message is near the end of the arrow, because its label is in the middle. */
+static box mark_of_change(const segment *path)
+{
+    return square_around((path->x1 + 3 * path->x2) / 4, (path->y1 + 3 * path->y2) / 4, SQUARE_SIZE);
+}
+
+/* No label may hide that a message was lost or changed. */
+static void reserve_marks(drawing *d, const message_arrow *message, const segment *path)
+{
+    const box cross = square_around(path->x2, path->y2, CROSS_SIZE), change = mark_of_change(path);
+    g_array_append_vals(d->taken, &cross, message->fate == MESSAGE_LOST);
+    g_array_append_vals(d->taken, &change, message->is_changed);
+}
+
 void diagram_plan_arrows(drawing *d)
 {
     GArray *arrows = d->picture->arrows;
@@ -144,14 +163,15 @@ void diagram_plan_arrows(drawing *d)
         message->is_late = is_late(d, message);
         message->is_merged = false;
         g_array_append_val(d->segments, path);
+        reserve_marks(d, message, &path);
     }
 }
 
 void diagram_cross(const drawing *d, int64_t x, int64_t y)
 {
-    const int64_t size = 40;
-    diagram_line(d, DIAGRAM_CROSS, &(segment){x - size, y - size, x + size, y + size});
-    diagram_line(d, DIAGRAM_CROSS, &(segment){x - size, y + size, x + size, y - size});
+    const box b = square_around(x, y, CROSS_SIZE);
+    diagram_line(d, DIAGRAM_CROSS, &(segment){b.left, b.top, b.right, b.bottom});
+    diagram_line(d, DIAGRAM_CROSS, &(segment){b.left, b.bottom, b.right, b.top});
 }
 
 static diagram_style style_of(const drawing *d, const message_arrow *message)
@@ -170,15 +190,6 @@ static diagram_style style_of(const drawing *d, const message_arrow *message)
     return DIAGRAM_MESSAGE + (d->types[0] ? type : 0);
 }
 
-/* The square is near the end of the arrow, because its label is in the middle. */
-static void mark_change(drawing *d, const segment *path)
-{
-    const int64_t size = 45;
-    int64_t x = (path->x1 + 3 * path->x2) / 4, y = (path->y1 + 3 * path->y2) / 4;
-    diagram_rectangle(d, DIAGRAM_MARK, &(box){x - size, y - size, x + size, y + size});
-    d->needs_legend[DIAGRAM_MARK] = true;
-}
-
 void diagram_draw_arrows(drawing *d)
 {
     for (guint i = 0; i < d->picture->arrows->len; i++) {
@@ -193,7 +204,9 @@ void diagram_draw_arrows(drawing *d)
         }
         d->needs_legend[style] = true;
         if (arrow_at(d, i)->is_changed) {
-            mark_change(d, path);
+            const box mark = mark_of_change(path);
+            diagram_rectangle(d, DIAGRAM_MARK, &mark);
+            d->needs_legend[DIAGRAM_MARK] = true;
         }
     }
 }

@@ -287,17 +287,24 @@ void diagram_name_bars(drawing *d, const GArray *bars)
     }
 }
 
-/* Above the line of the node, or else below it, and nearer to it than to the next one. */
-static bool name_instant(drawing *d, int64_t x, int64_t y, const char *text)
+/* The text is like a flag whose pole is the mark, which becomes longer for this. It stands above the
+ * line of the node, or else below it, and nearer to it than to the next one. It is to the left of
+ * the pole only if there is no room to the right. */
+static bool name_instant(drawing *d, segment *pole, const char *text, int crossings_max)
 {
-    int64_t width = diagram_text_width(text, TEXT_SIZE, false);
-    int64_t distance = BAR_HEIGHT / 2 + 10, reach = width + width / 8;
-    for (int side = -1; side <= 1 && distance + TEXT_SIZE <= d->step / 2; side += 2) {
-        int64_t top = side < 0 ? y - distance - TEXT_SIZE : y + distance;
-        box place, area = {MAX(x - reach, d->left), MAX(top, d->top), MIN(x + reach, d->right),
-                           MIN(top + TEXT_SIZE, d->bottom)};
-        if (diagram_place_inside(d, &area, false, CROSSINGS_MAX, width, &place)) {
-            diagram_write(d, TEXT_LABEL, DIAGRAM_START, place.left, place.bottom - 17, text);
+    enum { GAP = 40, CLEARANCE = 100 }; /* of the pole: from its own text, and from other texts */
+    const int64_t x = pole->x1, y = (pole->y1 + pole->y2) / 2, distance = BAR_HEIGHT / 2 + 10;
+    const int64_t width = GAP + diagram_text_width(text, TEXT_SIZE, false);
+    for (int i = 0; i < 4 && distance + TEXT_SIZE <= d->step / 2; i++) {
+        const bool is_above = i % 2 == 0, is_right = i < 2;
+        const int64_t top = is_above ? y - distance - TEXT_SIZE : y + distance;
+        box place, area = {x - (is_right ? CLEARANCE : width), MAX(top, d->top),
+                           x + (is_right ? width : CLEARANCE), MIN(top + TEXT_SIZE, d->bottom)};
+        if ((is_right ? area.right <= d->right : area.left >= d->left) &&
+            diagram_place_inside(d, &area, false, crossings_max, width + CLEARANCE, &place)) {
+            diagram_write(d, TEXT_LABEL, is_right ? DIAGRAM_START : DIAGRAM_END,
+                          is_right ? x + GAP : x - GAP, place.bottom - 17, text);
+            *pole = (segment){x, MIN(pole->y1, place.top), x, MAX(pole->y2, place.bottom)};
             return true;
         }
     }
@@ -312,8 +319,10 @@ void diagram_draw_instants(drawing *d)
         if (mark->at <= d->last) {
             int64_t x = diagram_x(d, mark->at), y = diagram_y(d, mark->node);
             int64_t half = MIN(BAR_HEIGHT / 2, d->step / 4);
-            diagram_line(d, DIAGRAM_INSTANT, &(segment){x, y - half, x, y + half});
-            d->needs_legend[DIAGRAM_INSTANT] |= !name_instant(d, x, y, mark->text);
+            segment line = {x, y - half, x, y + half};
+            d->needs_legend[DIAGRAM_INSTANT] |= !name_instant(d, &line, mark->text, 0) &&
+                                                !name_instant(d, &line, mark->text, CROSSINGS_MAX);
+            diagram_line(d, DIAGRAM_INSTANT, &line);
         }
     }
 }

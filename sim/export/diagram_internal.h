@@ -155,7 +155,7 @@ GArray *diagram_find_conflicts(const drawing *d); /* box: two nodes hold the sam
 void diagram_name_conflicts(drawing *d, const GArray *areas);
 
 /* diagram_arrows.c */
-void diagram_plan_arrows(drawing *d); /* finds late messages; appends to d->segments */
+void diagram_plan_arrows(drawing *d); /* finds late messages; adds to `segments` and `taken` */
 void diagram_draw_arrows(drawing *d);
 void diagram_cross(const drawing *d, int64_t x, int64_t y);
 void diagram_name_arrows(drawing *d);

@@ -120,7 +120,7 @@ void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray 
     }
     append_middle(f, title);
     plot_set(p, "metric", title->str);
-    plot_set_names(p, f->paper, (const char *const *)labels->pdata, drawn);
+    plot_set_names(p, f->paper, (const char *const *)labels->pdata, drawn, false);
     bool is_wide = plot_is_wide(min, max);
     plot_set_range(p, "x", is_wide ? min : 0, max, is_wide);
     if (varies) {

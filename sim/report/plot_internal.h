@@ -75,9 +75,10 @@ void plot_set_range(plot *p, const char *axis, double min, double max, bool is_l
 const char *plot_line_end(const char *text, size_t max);
 /* The names of plot_series *; "" is left out. Sets the variables series, label[] and longest
  * (characters of the longest label), legend (the height of the legend, as a fraction of the figure;
- * 0: the names stand beside the lines), hue[], paler[] and symbol[]. */
+ * 0: the names stand beside the lines), hue[], paler[] and symbol[].
+ * `needs_legend`: even if the names have room beside the lines. */
 void plot_set_names(plot *p, const plot_paper *paper, const char *const *names,
-                    const GPtrArray *series);
+                    const GPtrArray *series, bool needs_legend);
 
 /* The variables hue[], paler[] and symbol[]. */
 void plot_set_colours(plot *p, const GPtrArray *series);

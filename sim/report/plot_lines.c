@@ -213,9 +213,10 @@ static double height_of(double value, bounds axis, bool is_logarithmic)
 }
 
 /* Each line has its name at its right end, `last`. A thin line leads from the end of the line, at
- * height from[], to a label that had to move, at height to[]. */
-static void set_names(const plot_frame *f, plot *p, const double *last, bounds axis,
-                      bool is_logarithmic)
+ * height from[], to a label that had to move, at height to[]. If a line ends before the right
+ * edge, its name could seem to belong to another one; then all names form a legend. */
+static void set_names(const plot_frame *f, plot *p, const double *last, bool has_early_end,
+                      bounds axis, bool is_logarithmic)
 {
     guint count = f->series->len, shown = 0;
     const char **names = g_new(const char *, count);
@@ -227,7 +228,7 @@ static void set_names(const plot_frame *f, plot *p, const double *last, bounds a
         }
     }
     plot_separate(heights, shown, label_height(f->paper));
-    plot_set_names(p, f->paper, names, f->series);
+    plot_set_names(p, f->paper, names, f->series, has_early_end);
     g_string_append_printf(p->settings, "array from[%u]\narray to[%u]\n", count, count);
     shown = 0;
     for (guint i = 0; i < count; i++) {
@@ -263,18 +264,23 @@ bool plot_lines(const plot_frame *f, const plot_values *v, plot *p)
 {
     double *last = g_new(double, f->series->len);
     bounds b = no_bounds;
+    const double right = plot_axis_value(f->x, f->x->values->pdata[f->x->values->len - 1]);
+    bool has_early_end = false;
     g_string_append_printf(p->settings, "array rows[%u]\n", f->series->len);
     for (guint i = 0; i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
         begin_block(p, i, series->name);
         last[i] = NAN;
         guint rows = 0;
+        double end = right;
         for (guint k = 0; k < series->points->len; k++) {
             const plot_point *point = &g_array_index(series->points, plot_point, k);
             double mean = append_row(p, point->x, v, point->cell, &b);
             last[i] = isnan(mean) ? last[i] : mean;
+            end = isnan(mean) ? end : point->x;
             rows += !isnan(mean);
         }
+        has_early_end |= end < right && f->series->len > 1;
         g_string_append_printf(p->settings, "rows[%u] = %u\n", i + 1, rows);
     }
     bool is_drawn = is_worth_drawing(f, v->metric, b);
@@ -286,7 +292,7 @@ bool plot_lines(const plot_frame *f, const plot_values *v, plot *p)
         /* A character is about half as wide as a line is high. */
         set_title(p, "y", v->title, (size_t)(2 / label_height(f->paper)));
         plot_set_range(p, "y", axis.min, axis.max, is_logarithmic);
-        set_names(f, p, last, axis, is_logarithmic);
+        set_names(f, p, last, has_early_end, axis, is_logarithmic);
     }
     g_free(last);
     return is_drawn;
@@ -308,7 +314,7 @@ bool plot_dots(const plot_frame *f, const plot_values *v, plot *p)
     bool is_drawn = is_worth_drawing(f, v->metric, b);
     if (is_drawn) {
         bounds axis = with_margin(v, b, false);
-        plot_set_names(p, f->paper, names, f->series);
+        plot_set_names(p, f->paper, names, f->series, false);
         plot_set(p, "dot_name", v->metric ? "mean" : "share");
         set_title(p, "x", v->title, SIZE_MAX);
         plot_set_range(p, "x", axis.min, axis.max, false);

@@ -6,6 +6,8 @@
 #include <math.h>
 #include <string.h>
 
+enum { DIGITS_MIN = 3, DIGITS_MAX = 6 };
+
 static const plot_axis *vertical_axis(const plot_frame *f)
 {
     for (guint i = 0; i < f->axes->len; i++) {
@@ -61,17 +63,31 @@ static double *values_of(const plot_frame *f, const analysis_metric *m, const pl
     return values;
 }
 
-/* Column, row, value, and the value as it is printed. */
-static void append_cell(plot *p, guint column, guint row, double value)
+/* How many digits show that the values differ; more than DIGITS_MAX if they are nearly equal. */
+static int digits_for(double min, double max)
 {
-    char text[G_ASCII_DTOSTR_BUF_SIZE];
+    int digits = DIGITS_MIN;
+    for (double unit = 0.01 * fmax(fabs(min), fabs(max));
+         digits <= DIGITS_MAX && !(max - min > unit); unit /= 10) {
+        digits++;
+    }
+    return digits;
+}
+
+/* Column, row, value, and the value as it is printed. */
+static void append_cell(plot *p, guint column, guint row, double value, int digits)
+{
+    char text[G_ASCII_DTOSTR_BUF_SIZE], format[8];
     g_string_append_printf(p->data, "%u %u ", column, row);
     if (isnan(value)) {
         g_string_append(p->data, "NaN -\n");
         return;
     }
     plot_append(p->data, value);
-    g_ascii_formatd(text, sizeof text, value < 1000 ? "%.3g" : "%.0f", value);
+    g_snprintf(format, sizeof format, "%%.%dg", digits);
+    if (strchr(g_ascii_formatd(text, sizeof text, format, value), '+')) { /* as in 1e+03 */
+        g_ascii_formatd(text, sizeof text, "%.0f", value);
+    }
     g_string_append_printf(p->data, " %s\n", text);
 }
 
@@ -122,12 +138,15 @@ static void add_map(const plot_frame *f, const analysis_metric *m, const plot_ax
     char *title = g_strdup_printf("%s%s%s", others, *others ? ": " : "", metric);
     plot *p = new_map(f, m, y, others, name->str);
     double min = INFINITY, max = -INFINITY, *values = values_of(f, m, y, others);
+    for (gsize i = 0; i < (gsize)y->values->len * f->x->values->len; i++) {
+        values[i] /= unit.divisor;
+        min = fmin(min, values[i]);
+        max = fmax(max, values[i]);
+    }
+    const int digits = digits_for(min, max);
     for (guint row = 0; row < y->values->len; row++) {
         for (guint column = 0; column < f->x->values->len; column++) {
-            double value = values[(gsize)row * f->x->values->len + column] / unit.divisor;
-            append_cell(p, column, row, value);
-            min = fmin(min, value);
-            max = fmax(max, value);
+            append_cell(p, column, row, values[(gsize)row * f->x->values->len + column], digits);
         }
         g_string_append_c(p->data, '\n');
     }
@@ -150,7 +169,7 @@ static void add_map(const plot_frame *f, const analysis_metric *m, const plot_ax
     g_string_append(p->settings, "dark = ");
     plot_append(p->settings, is_wide ? min * pow(max / min, dark) : min + dark * (max - min));
     g_string_append_c(p->settings, '\n');
-    if (max - min > 0.005 * fabs(max)) { /* else all cells have the same text */
+    if (digits <= DIGITS_MAX) {
         g_ptr_array_add(out, p);
     } else {
         plot_free(p);

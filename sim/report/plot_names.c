@@ -119,14 +119,15 @@ static double append_legend(plot *p, const plot_paper *paper, const char *const 
 }
 
 void plot_set_names(plot *p, const plot_paper *paper, const char *const *names,
-                    const GPtrArray *series)
+                    const GPtrArray *series, bool needs_legend)
 {
     guint count = series->len;
     glong longest = 0;
     for (guint i = 0; i < count; i++) {
         longest = MAX(longest, g_utf8_strlen(names[i], -1));
     }
-    bool is_beside = centimetres(paper, character * (double)longest) <= beside_max * paper->width;
+    bool is_beside = !needs_legend &&
+                     centimetres(paper, character * (double)longest) <= beside_max * paper->width;
     plot_set_colours(p, series);
     g_string_append_printf(p->settings, "series = %u\narray label[%u]\n", count, MAX(count, 1));
     for (guint i = 0; i < count; i++) {
