@@ -63,6 +63,7 @@ static double products(const moments *m)
 
 estimate moments_interval(const moments *m, double confidence)
 {
+    enum { RUNS_FOR_SKEWNESS = 5 };
     estimate e = {.runs = m->count, .low = -INFINITY, .high = INFINITY};
     if (wide_is_zero(m->y)) {
         return e;
@@ -76,8 +77,10 @@ estimate moments_interval(const moments *m, double confidence)
     double error = deviation * sqrt(n) / (y * y), cube = cubes(m);
     skew s = skew_of(n, square, cube, products(m) / (y / n));
     double t = student_quantile(confidence, m->count - 1);
-    e.low = e.value - skew_apply(t, s) * error;
-    e.high = e.value - skew_apply(-t, s) * error;
+    /* The skewness of very few runs is mostly chance, so it may only widen their interval. */
+    const double least = m->count < RUNS_FOR_SKEWNESS ? t : -INFINITY;
+    e.low = e.value - fmax(least, skew_apply(t, s)) * error;
+    e.high = e.value + fmax(least, -skew_apply(-t, s)) * error;
     e.is_skewed = skew_is_large(n, square, cube);
     return e;
 }

@@ -86,6 +86,25 @@ Test (coverage, of_means) {
     }
 }
 
+/* Below five runs, the intervals contain that of Student, which is exact for normal values. So they
+ * may be a little too wide. With 10,000 experiments, chance moves the count by only 22. */
+Test (coverage, of_means_of_very_few_runs) {
+    const population *normal = &populations()[1];
+    observation all[6];
+    for (size_t runs = 3; runs <= G_N_ELEMENTS(all); runs++) {
+        int count = 0;
+        for (uint64_t i = 0; i < 10 * EXPERIMENTS; i++) {
+            for (size_t n = 0; n < runs; n++) {
+                all[n] =
+                    (observation){draw(normal, rng_key_of(POPULATIONS, (uint32_t)runs, i), n), 1};
+            }
+            count += contains(observations_estimate(all, runs), normal->mean);
+        }
+        fprintf(stderr, "coverage: normal, n = %zu  %.1f %%\n", runs, count / 100.0);
+        cr_expect(count >= 9400 && count <= 9750, "%zu runs: %d", runs, count);
+    }
+}
+
 /* Like messages per entry: an entry costs 40 messages with probability 0.1, else 4. The number of
  * entries is random, too. */
 static observation run_of_entries(rng_key key)

@@ -171,13 +171,13 @@ Test (moments, ratio_has_the_variance_of_its_residuals) {
     expect_near(e.high - e.value, 3.1824463053 * sqrt(squares / 3 / 4) / mean, 1e-9, "half");
 }
 
-/* The residuals 0, 6, -6, 0 are symmetric, but they grow with the denominator. */
+/* The residuals 0, 6, -6, 0, 0 are symmetric, but they grow with the denominator. */
 Test (moments, ratio_is_corrected_for_its_curvature) {
-    static const observation values[] = {{30, 10}, {66, 20}, {24, 10}, {60, 20}};
-    estimate e = observations_estimate(values, 4);
-    double deviation = sqrt(72.0 / 3), k = (6 * 20 - 6 * 10) / 3.0 / deviation / 15;
-    double a = -k / (2 * sqrt(4)), t = (cbrt(1 - 6 * a * 3.1824463053) - 1) / (2 * a);
-    expect_near(e.high - e.value, -t * deviation / sqrt(4) / 15, 1e-9, "upper side");
+    static const observation values[] = {{30, 10}, {66, 20}, {24, 10}, {60, 20}, {45, 15}};
+    estimate e = observations_estimate(values, 5);
+    double deviation = sqrt(72.0 / 4), k = (6 * 20 - 6 * 10) / 4.0 / deviation / 15;
+    double a = -k / (2 * sqrt(5)), t = (cbrt(1 - 6 * a * 2.7764451052) - 1) / (2 * a);
+    expect_near(e.high - e.value, -t * deviation / sqrt(5) / 15, 1e-9, "upper side");
 }
 
 Test (moments, the_interval_of_skewed_values_is_longer_towards_the_tail) {
