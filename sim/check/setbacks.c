@@ -139,15 +139,23 @@ static bool is_repetition(const setback *loss, const setback *before, bool has_o
                           : loss->fault == before->fault);
 }
 
+/* Will the request be served although its message was lost to a node that is down? */
+static void watch_request(setbacks *s, const setback *loss)
+{
+    enum { REQUESTS_MAX = 65536 };
+    if (loss->record.reason == REASON_DOWN && loss->request.record > 0 &&
+        map_count(&s->hit_requests) < REQUESTS_MAX) {
+        map_at(&s->hit_requests, loss->request.record);
+    }
+}
+
 static void add_first_loss(setbacks *s, const record *r, uint64_t fault)
 {
     setback first = {*r, .fault = fault};
     if (r->reason == REASON_DOWN) {
         first.request = followups_request(s->followups, r->cause);
     }
-    if (first.request.record > 0) {
-        map_at(&s->hit_requests, first.request.record);
-    }
+    watch_request(s, &first);
     *(setback *)map_at(&s->first_losses, fault) = first;
 }
 
@@ -193,6 +201,7 @@ static void on_lost(setbacks *s, const record *r)
     lost->last = loss;
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
+        watch_request(s, &loss);
     }
     add_to_row(s, r);
     followups_add(s->followups, r);

@@ -122,15 +122,19 @@ static void rank(ranking *k, const setback *candidate, closeness level)
     }
 }
 
+static bool was_served_despite(const setbacks *s, const setback *loss)
+{
+    const uint64_t *is_served = map_find(&s->hit_requests, loss->request.record);
+    return is_served && *is_served;
+}
+
 /* Has the lock served a request although the same crash or absence lost such a message of it? Then
  * it can do without the node, and only this fault and its first loss count. An absence has no
  * record, so it begins with this loss. */
 static bool is_tolerated(const ranking *k, const setback *loss)
 {
     const setback *first = map_find(&k->of->first_losses, loss->fault);
-    const uint64_t *is_served =
-        first ? map_find(&k->of->hit_requests, first->request.record) : NULL;
-    return is_served && *is_served && k->wait->resource != NOBODY &&
+    return first && was_served_despite(k->of, first) && k->wait->resource != NOBODY &&
            MIN(loss->fault, first->record.number) < k->wait->served &&
            first->record.component == loss->record.component &&
            first->record.type == loss->record.type;
@@ -154,12 +158,15 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     const losses *lost = map_find(&k->of->lost, way);
     const setback first = effective_loss(k, lost->first), last = effective_loss(k, lost->last);
     const setback original = effective_loss(k, lost->original);
+    const bool has_survived = k->wait->resource == NOBODY && first.record.reason == REASON_DOWN &&
+                              first.fault == last.fault && was_served_despite(k->of, &first);
+    const closeness most = has_survived ? FAULT_SURVIVED : FAULT_DIRECT;
     if (!is_tolerated(k, &first)) {
-        rank(k, &first, closeness_of_loss(k->of, k->wait, &first));
+        rank(k, &first, MIN(most, closeness_of_loss(k->of, k->wait, &first)));
     }
     /* Repetitions can go on until the run ends, so the last one says nothing about the time. */
     if (!is_tolerated(k, &last)) {
-        rank(k, &original, closeness_of_loss(k->of, k->wait, &last));
+        rank(k, &original, MIN(most, closeness_of_loss(k->of, k->wait, &last)));
     }
 }
 

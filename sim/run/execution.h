@@ -17,8 +17,9 @@ typedef enum horizon {
     /* Until no planned fault can give the clients new work. If an algorithm does not declare its
      * costs, also until the messages have arrived that follow from the last request. */
     HORIZON_CLIENTS,
-    /* For `settle`; by default for at most ROUNDS_AFTER_CLIENTS rounds (see blocked.h). A late
-     * timer can violate a safety property with `outlives_clients` (check/property.h). */
+    /* Until the planned faults are over, and then for `settle`; by default for at most
+     * ROUNDS_AFTER_CLIENTS rounds (see blocked.h). A late fault or timer can violate a safety
+     * property with `outlives_clients` (check/property.h). */
     HORIZON_ROUNDS,
     /* Until the end of the `duration` or, without one, of the planned faults that have an end. Then
      * the second phase lasts until nothing new happens. For what clients have left behind, and for

@@ -414,13 +414,37 @@ static bool follow_rounds(execution *x)
            (stop_faults_before(x, end) && execution_finish_time(x, end));
 }
 
+/* Is a fault still to come or to end? See faults_last(). */
+static bool has_planned_fault(const execution *x)
+{
+    return faults_last(x->session->faults) > world_now(x->session->world);
+}
+
+/* Returns false if the run must end now. */
+static bool follow_planned_faults(execution *x)
+{
+    const int64_t last = faults_last(x->session->faults);
+    return !has_planned_fault(x) || (stop_faults_before(x, last) && execution_finish_time(x, last));
+}
+
+/* A when() or an endless every() can begin an outage during the rounds. Then the rounds follow its
+ * end once more. Returns false if the run must end now. */
+static bool follow_faults_and_rounds(execution *x)
+{
+    bool goes_on = follow_planned_faults(x) && follow_rounds(x);
+    if (goes_on && has_planned_fault(x)) {
+        goes_on = follow_planned_faults(x) && follow_rounds(x) && follow_planned_faults(x);
+    }
+    return goes_on;
+}
+
 bool execution_follow_clients(execution *x)
 {
     if (x->horizon >= HORIZON_QUIET || !ends_with_clients(x)) {
         return true;
     }
     return (!measures_costs(x) || follow_messages(x)) &&
-           (x->horizon < HORIZON_ROUNDS || follow_rounds(x));
+           (x->horizon < HORIZON_ROUNDS || follow_faults_and_rounds(x));
 }
 
 void execution_follow_settling(execution *x)

@@ -85,7 +85,7 @@ static void append_pattern(GString *text, const event_pattern *event)
 static void append_missed_trigger(GString *text, const missed_fault *missed, const run_result *r)
 {
     const int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
-    const int64_t stopped_at = r->stopped_at < r->ended_at ? r->stopped_at : -1;
+    const int64_t stopped_at = r->stopped_at < r->ended_at || r->stop_from > 0 ? r->stopped_at : -1;
     const int64_t duration = r->session->scenario->duration;
     if (missed->is_triggered_by_stop) {
         g_string_append(text, ": it waited for ");

@@ -401,19 +401,32 @@ static void put_later_delay(page *p, const metrics *m)
     }
 }
 
+/* A request to a quorum ends before slow nodes have received it, and their answers do not count
+ * after the `duration`. That matters if more messages are undelivered than one request costs. */
+static bool can_miss_answers(const metrics *m, uint64_t undelivered)
+{
+    enum { ONE_IN = 100 };
+    const uint64_t requests = costs_completed(&m->lock_costs) + costs_completed(&m->memory_costs) +
+                              m->answers.of[RESPONSE_RESULT];
+    return m->duration >= 0 && m->clients_end_at >= m->duration && requests > 0 &&
+           undelivered > m->sent / requests && undelivered >= m->sent / ONE_IN;
+}
+
 /* Without this line, a link that is overloaded would seem to deliver everything. Most runs end with
  * a few messages in flight. Lost copies of duplicated messages can make the count too small. */
 static void put_undelivered(page *p, const metrics *m)
 {
     enum { COUNT_MIN = 100, ONE_IN = 10 };
     const uint64_t count = m->sent - MIN(m->sent, histogram_count(m->delay) + m->lost);
-    if (count >= COUNT_MIN && count >= m->sent / ONE_IN) {
+    const bool misses_answers = can_miss_answers(m, count);
+    if (misses_answers || (count >= COUNT_MIN && count >= m->sent / ONE_IN)) {
         GString *words = g_string_new(NULL);
         append_grouped(words, count);
         g_string_append(words, " of ");
         append_grouped(words, m->sent);
         g_string_append(words, " messages when the measured time ended; the message delay leaves "
                                "them out");
+        g_string_append(words, misses_answers ? ", and costs leave out any answers to them" : "");
         put_label(p, "not yet delivered");
         put_wrapped(p, words->str, LABEL_WIDTH + 2);
         g_string_append_c(p->text, '\n');

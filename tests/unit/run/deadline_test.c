@@ -116,11 +116,26 @@ Test (deadline, a_node_that_is_paused_when_the_clients_end_still_handles_its_mes
                        VERDICT_VIOLATED, false);
 }
 
-Test (deadline, a_crash_after_the_clients_is_followed_or_named) {
+Test (deadline, a_crash_after_the_clients_is_followed) {
     expect_after_fault(
         "settle = '2s', faults = { drop('D', nth(1)), at('1s', crash(1, { lasts = '1ms' })) }",
         VERDICT_VIOLATED, false);
-    expect_after_fault("faults = { at('500us', crash(1, { lasts = '1s' })) }", VERDICT_HOLDS, true);
+    expect_after_fault("faults = { at('500us', crash(1, { lasts = '1s' })) }", VERDICT_VIOLATED,
+                       false);
+}
+
+Test (deadline, a_safety_property_waits_for_all_planned_faults) {
+    static const char *const plans[] =
+        {"at('3s', crash(1, { lasts = '1s' }))",
+         "at('900ms', pause(0, { lasts = '200ms' })), at('3s', crash(1, { lasts = '1s' }))",
+         "at('1s', crash(1)), at('3s', call(function() act(recover(1)) end))",
+         "at('1s', crash(1)), when('crash', { after = '3s' }, recover(self()))"};
+    for (size_t i = 0; i < 2 * G_N_ELEMENTS(plans); i++) {
+        char *rest = g_strdup_printf("%s faults = { drop('D', nth(1)), %s }",
+                                     i % 2 ? "settle = '1s'," : "", plans[i / 2]);
+        expect_after_fault(rest, VERDICT_VIOLATED, false);
+        g_free(rest);
+    }
 }
 
 /* `agreement` leaves out the nodes that are down at the end. */

@@ -162,6 +162,13 @@ Test (explanations, many_messages_that_are_not_delivered_at_the_end_are_counted)
                  false);
 }
 
+Test (explanations, say_that_costs_leave_out_the_answers_of_a_slow_node) {
+    expect_words("return scenario { " QUORUM_READS
+                 "links = { link(0, 4, { latency = '200ms' }) } }",
+                 "costs leave out any answers", true);
+    expect_words("return scenario { " QUORUM_READS "}", "not yet delivered", false);
+}
+
 /* A timer sends long messages from node 0 to node 1. With little memory, few are a flood. */
 static void expect_flood(const char *keys, const char *words)
 {

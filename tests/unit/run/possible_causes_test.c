@@ -452,6 +452,16 @@ Test (possible_causes, end_with_a_crash_that_the_lock_has_tolerated) {
     }
 }
 
+Test (possible_causes, end_with_the_crashes_that_a_memory_has_survived) {
+    cr_expect_eq(expect_cause(QUORUM_READS "faults = { at('10ms', crash(3), crash(4)), "
+                                           "at('100.5ms', partition({ 0 }, { lasts = '9ms' })) }",
+                              "every_access_completed",
+                              "possible cause: the network was split at "),
+                 101);
+    expect_cause(QUORUM_READS "faults = { at('10ms', crash(3), crash(4)), at('100ms', pause(2)) }",
+                 "every_access_completed", "possible cause: node 2 was paused at 100 ms");
+}
+
 /* The first request that misses node 1 ends with the crash of its node. */
 Test (possible_causes, do_not_count_a_crash_as_tolerated_because_others_were_served) {
     cr_expect_eq(expect_cause("nodes = 7, run = mutex.raymond {}, processes = { "
