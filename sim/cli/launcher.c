@@ -102,7 +102,8 @@ static void serve(int socket)
             bool good = carry_out(&r, socket, text, reply, &wake);
             bool is_busy =
                 good && wake != PROGRAM_NEVER && program_is_busy(programs->pdata[r.node]);
-            external_answer head = {!good, is_busy, (uint32_t)reply->len, wake};
+            bool has_input = good && program_has_input(programs->pdata[r.node]);
+            external_answer head = {!good, is_busy, has_input, (uint32_t)reply->len, wake};
             helper_send(socket, &head, sizeof head);
             helper_send(socket, reply->str, reply->len);
         }

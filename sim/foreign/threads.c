@@ -56,6 +56,10 @@ int pthread_mutex_destroy(pthread_mutex_t *m)
 
 int pthread_mutex_trylock(pthread_mutex_t *m)
 {
+    if (type_of(m) < PTHREAD_MUTEX_NORMAL || type_of(m) > PTHREAD_MUTEX_ADAPTIVE_NP) {
+        dasim_leave(node(), "it locked a mutex that is not initialised, or was freed; is "
+                            "pthread_mutex_init() missing?");
+    }
     if (*locks_of(m) && type_of(m) != PTHREAD_MUTEX_RECURSIVE) {
         return EBUSY;
     }

@@ -27,6 +27,8 @@
 
 enum { HEAP_USUAL = 1 << 20, PAGE = 4096 /* or a part of one, on machines with larger pages */ };
 
+enum { GAP_BYTE = 0xA5, GAP_CHECKED = 256 /* bytes, unless the world `checks_all` */ };
+
 /* Addresses of variables, within one page. */
 typedef struct variable_part {
     uint32_t offset, size;
@@ -37,6 +39,7 @@ typedef struct foreign_module {
     const dasim_algorithm *own;
     unsigned char *variables, *first; /* where they are; their first values */
     size_t variables_size, heap_size;
+    unsigned char *gap; /* the end of the last variable; GAP_BYTE fills the rest of its page */
     uintptr_t after_variables; /* the end of their last page; nobody may use what follows */
     variable_part *written;    /* the parts that are copied */
     uint32_t written_count;
@@ -126,6 +129,8 @@ static int find_variables(struct dl_phdr_info *info, size_t size, void *module)
     if (found) {
         begin += info->dlpi_addr;
         m->after_variables = protect_end(info->dlpi_addr + end);
+        m->gap = (unsigned char *)(info->dlpi_addr + end - FOREIGN_AFTER_VARIABLES);
+        memset(m->gap, GAP_BYTE, m->after_variables - (uintptr_t)m->gap);
         m->variables = (unsigned char *)begin;
         m->variables_size = m->after_variables - begin;
     }
@@ -255,8 +260,19 @@ void foreign_end_line(world *w)
     f->line_size = 0;
 }
 
+static void check_gap(const foreign_module *m)
+{
+    size_t size = m->after_variables - (uintptr_t)m->gap;
+    size = size > GAP_CHECKED && !running->checks_all ? GAP_CHECKED : size;
+    if (size > 0 && (m->gap[0] != GAP_BYTE || memcmp(m->gap, m->gap + 1, size - 1) != 0)) {
+        dasim_leave(FOREIGN_WINDOW->self, "it wrote after the end of its static variables; is an "
+                                          "index too large for a static array?");
+    }
+}
+
 static void leave(const foreign_module *m)
 {
+    check_gap(m);
     ((heap *)(void *)FOREIGN_WINDOW->heap)->error = errno;
     running->handler.in_module = false;
     if (UNLIKELY(running->handler.checks == CHECKS_FULL)) {

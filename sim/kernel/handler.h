@@ -114,15 +114,15 @@ void crash_after_indications(world *w, uint32_t node);
 
 /* `self` has these addresses for what the component has not declared. No process has memory there
  * (in a page, NULL has the same purpose). So the component crashes if it uses them, and the report
- * can say what it has used. */
+ * can say what it has used. Lower addresses are those of members of a NULL pointer. */
 #ifdef __wasm__
 #define UNDECLARED(address) NULL
 #else
 #define UNDECLARED(address) ((void *)(uintptr_t)(address))
 #endif
-#define UNDECLARED_PARAMS UNDECLARED(0x10000)
-#define UNDECLARED_STABLE UNDECLARED(0x40000)
-#define UNDECLARED_STATE UNDECLARED(0x100000)
+#define UNDECLARED_PARAMS UNDECLARED(0x200000)
+#define UNDECLARED_STABLE UNDECLARED(0x210000)
+#define UNDECLARED_STATE UNDECLARED(0x280000)
 #define UNDECLARED_END UNDECLARED(0x400000)
 
 /* Modules cannot assign to these members of a dasim_node. */

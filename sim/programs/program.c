@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
@@ -402,6 +403,12 @@ bool program_is_busy(const program *p)
         is_busy |= ((const thread *)p->threads->pdata[i])->wait == WAIT_LOOK;
     }
     return is_busy;
+}
+
+bool program_has_input(const program *p)
+{
+    int size = 0;
+    return p->input->len > 0 || (ioctl(p->in, FIONREAD, &size) == 0 && size > 0);
 }
 
 bool program_continue(program *p, int owner, const char *line, int64_t now, int64_t stepped,

@@ -36,6 +36,8 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
 
 /* Does a thread wait only because it has looked at the clock so often? */
 bool program_is_busy(const program *p);
+/* Has it been given lines that it has not read? */
+bool program_has_input(const program *p);
 
 /* After the run: ends the input of the program, so that it empties its buffers. Appends the first
  * line that it writes then, if any. Returns false if it neither ends nor waits soon. The program

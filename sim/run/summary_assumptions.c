@@ -14,6 +14,7 @@
 #include "observe/stack_name.h"
 #include "plugin/plugin.h"
 #include "run/execution.h"
+#include "script/external.h"
 #include "run/session.h"
 
 #include <inttypes.h>
@@ -780,6 +781,8 @@ static bool has_broken_assumption(const scenario *s, const run_result *r)
 static void put_missing_indication(page *p, const scenario *s, const run_result *r,
                                    const needed_indication *needed)
 {
+    static const char of_program[] =
+        "for this, a program sends its answer to the `src` of the client's request, such as c0";
     bool waits = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
@@ -798,7 +801,8 @@ static void put_missing_indication(page *p, const scenario *s, const run_result 
         put_remark(p, "missing_answer", needed->label,
                    g_strdup_printf("%s has never indicated %s on any node; %s",
                                    stack_component_name(&s->world, component).text,
-                                   operation_name(a, false, needed->op), needed->meaning));
+                                   operation_name(a, false, needed->op),
+                                   external_is_algorithm(a) ? of_program : needed->meaning));
     }
 }
 

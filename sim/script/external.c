@@ -18,7 +18,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { OPEN_MAX = 64, SENT_MAX = 16, STRAY_MAX = 16 };
+enum { OPEN_MAX = 64, SENT_MAX = 16, STRAY_MAX = 16, REMARK_SIZE = 124 };
 enum { AT_ONCE_MAX = 10000, REQUESTS_AT_ONCE_MAX = 100000 };
 enum {
     TIMER_REPEAT, /* a client sends requests that were refused, or waited for init */
@@ -54,18 +54,21 @@ typedef struct state {
     open_request sent[SENT_MAX];    /* the last ones, each at its number modulo SENT_MAX */
     stray_answer strays[STRAY_MAX]; /* a ring of the last ones */
     uint64_t stray_count;
-    uint64_t init, topology;   /* the numbers of these requests; 0: there was none */
-    int64_t last;              /* when the program got its last line */
-    uint32_t at_once;          /* lines at this time, since the last request of the client */
-    uint32_t requests_at_once; /* of the client, at this time */
-    uint32_t written;          /* the program has written a line */
-    uint16_t remark_kind;      /* the most important one that it has written */
-    uint16_t may_need_files;   /* one of its errors can come from an attempt to change a file */
-    uint32_t is_ready;         /* it has answered init; until then, requests wait */
-    uint32_t needs_topology;   /* it broadcasts, and has not got the topology yet */
-    uint16_t sleeps;           /* it waits for a time, too, not only for the next line */
-    uint16_t is_busy;          /* it is in a busy wait */
-    char remark[124];          /* the first one of this kind */
+    uint64_t init, topology;      /* the numbers of these requests; 0: there was none */
+    int64_t last;                 /* when the program got its last line */
+    uint32_t at_once;             /* lines at this time, since the last request of the client */
+    uint32_t requests_at_once;    /* of the client, at this time */
+    uint32_t written;             /* the program has written a line */
+    uint16_t remark_kind;         /* the most important one that it has written */
+    uint16_t may_need_files;      /* one of its errors can come from an attempt to change a file */
+    uint32_t is_ready;            /* it has answered init; until then, requests wait */
+    uint32_t needs_topology;      /* it broadcasts, and has not got the topology yet */
+    uint16_t sleeps;              /* it waits for a time, too, not only for the next line */
+    uint8_t is_busy;              /* it is in a busy wait */
+    uint8_t has_input;            /* it has not read all of its lines */
+    char remark[REMARK_SIZE];     /* the first one of this kind */
+    char last_error[REMARK_SIZE]; /* the last REMARK_ERROR */
+    char service_error[60];       /* why a service could not understand a request; "": none */
 } state;
 
 /* It survives crashes: an old answer must not fit to a new request. */
@@ -110,6 +113,11 @@ static bool fits_refused_file(const char *error)
     return fits;
 }
 
+static void keep_remark(char to[REMARK_SIZE], const char *text)
+{
+    mark_cut(to, REMARK_SIZE, snprintf(to, REMARK_SIZE, "%s", text));
+}
+
 /* Adds the remarks at the start of the lines to the trace. Returns what follows them. */
 static char *note_remarks(dasim_node *self, char *lines)
 {
@@ -128,11 +136,11 @@ static char *note_remarks(dasim_node *self, char *lines)
             kind = REMARK_ERROR;
             text += strspn(text, " |"); /* the margin of a group of exceptions in Python */
             my->may_need_files |= fits_refused_file(text);
+            keep_remark(my->last_error, text);
         }
         if (kind > my->remark_kind) {
             my->remark_kind = kind;
-            mark_cut(my->remark, sizeof my->remark,
-                     snprintf(my->remark, sizeof my->remark, "%s", text));
+            keep_remark(my->remark, text);
         }
         lines = end + 1;
     }
@@ -147,6 +155,7 @@ static void note_failure(state *my, const char *reason)
     if (my->remark_kind == REMARK_ERROR && strstr(reason, start)) {
         my->remark_kind = REMARK_TEXT;
     }
+    my->last_error[0] = '\0';
     my->may_need_files |= fits_refused_file(reason);
 }
 
@@ -195,6 +204,7 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     *has_failed = a.failed;
     ((state *)self->state)->sleeps = a.wake != INT64_MAX;
     ((state *)self->state)->is_busy = a.is_busy;
+    ((state *)self->state)->has_input = a.has_input;
     if (a.failed || a.wake == INT64_MAX) {
         dasim_disarm(self, TIMER_WAKE);
     } else {
@@ -537,16 +547,45 @@ static void on_boot(dasim_node *self, bool recovering)
     }
 }
 
+/* The size of the stack if no component consists of programs. */
+static uint32_t find_component(const world_config *config)
+{
+    uint32_t i = 0;
+    while (i < config->stack_size && !external_is_algorithm(config->stack[i].algorithm)) {
+        i++;
+    }
+    return i;
+}
+
+static const state *state_of(const world *w, uint32_t node)
+{
+    return world_state(w, node, find_component(world_config_of(w)));
+}
+
+/* Have all programs started, and does each only wait for a line without having written one? If not,
+ * a program can still get a message that it needs to answer init. */
+static bool all_are_silent(dasim_node *self)
+{
+    const world *w = module_context_of(self).world;
+    bool are = true;
+    for (uint32_t node = 0; node < self->nodes && are; node++) {
+        const state *its = state_of(w, node);
+        are = its->init != 0 && !its->written && !its->sleeps;
+    }
+    return are;
+}
+
 /* The usual first mistake: the lines are still in a buffer of the program. */
 static void check_answers(dasim_node *self)
 {
-    const state *my = self->state;
-    if (!my->written && !my->sleeps && my->remark_kind != REMARK_NONE) {
+    if (!all_are_silent(self)) {
+        return;
+    }
+    if (((const state *)self->state)->remark_kind != REMARK_NONE) {
         fail(self, "its program has not answered init; " FLUSH_HINT " It has written to its "
                    "standard error: `--trace -` shows that");
-    } else if (!my->written && !my->sleeps) {
-        fail(self, "its program has not answered init; " FLUSH_HINT);
     }
+    fail(self, "its program has not answered init; " FLUSH_HINT);
 }
 
 /* An unused entry, or else that of the oldest release that has got no error. */
@@ -648,6 +687,8 @@ static void on_timer(dasim_node *self, uint32_t timer)
 static void on_service_answer(dasim_node *self, const service_ticket *ticket)
 {
     if (services_take_answer(self, *ticket, next_line, sizeof next_line)) {
+        state *my = self->state;
+        services_find_mistake(next_line, my->service_error, sizeof my->service_error);
         dasim_note(self, "%s", next_line);
         tell(self, next_line);
     } else {
@@ -721,19 +762,9 @@ bool external_is_algorithm(const dasim_algorithm *a)
     return a->on_boot == on_boot;
 }
 
-/* The size of the stack if no component consists of programs. */
-static uint32_t find_component(const scenario *s)
-{
-    uint32_t i = 0;
-    while (i < s->world.stack_size && !external_is_algorithm(s->stack[i].algorithm)) {
-        i++;
-    }
-    return i;
-}
-
 bool external_is_used(const scenario *s)
 {
-    return find_component(s) < s->world.stack_size;
+    return find_component(&s->world) < s->world.stack_size;
 }
 
 /* The first node with a remark of the most important kind; returns this kind. */
@@ -741,7 +772,7 @@ static remark_kind find_remark(const scenario *s, const world *w, uint32_t *firs
 {
     remark_kind kind = REMARK_NONE;
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *of_node = world_state(w, node, find_component(s));
+        const state *of_node = state_of(w, node);
         if (of_node->remark_kind > kind) {
             kind = of_node->remark_kind;
             *first = node;
@@ -763,16 +794,19 @@ char *external_warning(const scenario *s, const world *w)
     if (kind < REMARK_ERROR) {
         return NULL;
     }
-    const state *of_node = world_state(w, node, find_component(s));
-    return g_strdup_printf("the program of node %" PRIu32 "%s: %s", node,
+    const state *of_node = state_of(w, node);
+    const char *last = of_node->last_error;
+    const bool has_other = kind == REMARK_ERROR && *last && strcmp(last, of_node->remark) != 0;
+    return g_strdup_printf("the program of node %" PRIu32 "%s: %s%s%s", node,
                            kind == REMARK_ERROR ? " has written a stack trace" : "",
-                           of_node->remark);
+                           of_node->remark, has_other ? "; the last one: " : "",
+                           has_other ? last : "");
 }
 
 char *external_file_hint(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        if (((const state *)world_state(w, node, find_component(s)))->may_need_files) {
+        if (state_of(w, node)->may_need_files) {
             return g_strdup_printf("if the program of node %" PRIu32 " has tried to create or "
                                    "change a file: dasim does not allow that",
                                    node);
@@ -782,10 +816,10 @@ char *external_file_hint(const scenario *s, const world *w)
 }
 
 /* The first node whose client has ignored a stray that fits this request; NOBODY: none. */
-static uint32_t find_stray(const scenario *s, const world *w, const open_request *r)
+static uint32_t find_stray(const world *w, const open_request *r)
 {
     for (uint32_t node = 0; node < world_nodes(w); node++) {
-        const state *of_node = world_state(w, node, find_component(s));
+        const state *of_node = state_of(w, node);
         for (const stray_answer *a = of_node->strays; a < of_node->strays + STRAY_MAX; a++) {
             if (a->number == r->number && reply_has_type_for(r, a->type)) {
                 return node;
@@ -798,10 +832,10 @@ static uint32_t find_stray(const scenario *s, const world *w, const open_request
 char *external_ignored_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *of_node = world_state(w, node, find_component(s));
+        const state *of_node = state_of(w, node);
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
             bool waits = r->number != 0 && request_is_answered(r);
-            uint32_t other = waits ? find_stray(s, w, r) : NOBODY;
+            uint32_t other = waits ? find_stray(w, r) : NOBODY;
             if (r->ignored != 0) {
                 return g_strdup_printf(
                     "the client of node %" PRIu32 " waits for the answer to msg_id %" PRIu64
@@ -820,13 +854,21 @@ char *external_ignored_answer(const scenario *s, const world *w)
     return NULL;
 }
 
-static char *find_busy_wait(const scenario *s, const world *w)
+/* What can keep a program from answering. */
+static char *find_obstacle(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        if (((const state *)world_state(w, node, find_component(s)))->is_busy) {
-            return g_strdup_printf("the program of node %" PRIu32 " is in a busy wait: it reads "
-                                   "the clock again and again",
-                                   node);
+        const state *its = state_of(w, node);
+        if (its->is_busy || its->has_input) {
+            return g_strdup_printf("the program of node %" PRIu32 " %s", node,
+                                   its->is_busy
+                                       ? "is in a busy wait: it reads the clock again and again"
+                                       : "has not read its last lines; does it wait or sleep in "
+                                         "the loop that reads them?");
+        }
+        if (its->service_error[0]) {
+            return g_strdup_printf("a service has refused a request of node %" PRIu32 ": %s", node,
+                                   its->service_error);
         }
     }
     return NULL;
@@ -835,7 +877,7 @@ static char *find_busy_wait(const scenario *s, const world *w)
 char *external_missing_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
-        const state *of_node = world_state(w, node, find_component(s));
+        const state *of_node = state_of(w, node);
         if (!of_node->is_ready && has_open_request(of_node)) {
             return g_strdup_printf("the program of node %" PRIu32 " has not answered init", node);
         }
@@ -854,7 +896,7 @@ char *external_missing_answer(const scenario *s, const world *w)
             }
         }
     }
-    return find_busy_wait(s, w);
+    return find_obstacle(s, w);
 }
 
 char *external_buffered_line(const scenario *s, const world *w)
@@ -863,7 +905,7 @@ char *external_buffered_line(const scenario *s, const world *w)
         const external_request request = {.kind = EXTERNAL_END, .node = node};
         external_answer a;
         char shown[128];
-        if (((const state *)world_state(w, node, find_component(s)))->init == 0) {
+        if (state_of(w, node)->init == 0) {
             continue; /* the launcher can still have a program of an earlier run */
         }
         if (is_answer_left || !transfer_send(external_launcher, &request, sizeof request) ||

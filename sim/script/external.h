@@ -33,8 +33,9 @@ typedef struct external_request {
 } external_request;
 
 typedef struct external_answer {
-    uint16_t failed;  /* the reason follows the last line of the text */
-    uint16_t is_busy; /* the program is in a busy wait */
+    uint16_t failed;   /* the reason follows the last line of the text */
+    uint8_t is_busy;   /* the program is in a busy wait */
+    uint8_t has_input; /* it has not read all of its lines */
     uint32_t size;
     int64_t wake; /* the time at which the program wants to continue; INT64_MAX: it waits for a
                    * line */
@@ -66,9 +67,10 @@ bool external_is_used(const scenario *s);
 bool external_has_remarks(const scenario *s, const world *w);
 
 /* These return words, to be freed, or NULL: about the first warning that dasim has added to the
- * standard error of a program, or else the first error there with a stack trace; about
+ * standard error of a program, or else its first and last error with a stack trace; about
  * the first client that waits, although an answer was ignored; about the first request that a
- * program has answered only with errors, or that waits for init, or else the first busy wait. */
+ * program has answered only with errors, or that waits for init, or else the first program that
+ * is in a busy wait, does not read, or has made a wrong request to a service. */
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
 char *external_missing_answer(const scenario *s, const world *w);

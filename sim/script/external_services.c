@@ -358,3 +358,13 @@ void services_clear(void)
     memset(&all, 0, sizeof all);
     map_init(&all.transfers, sizeof(transfer));
 }
+
+void services_find_mistake(const char *line, char *text, size_t size)
+{
+    const char *body = json_member(line, "body");
+    uint64_t code = 0;
+    if (body && json_number(json_member(body, "code"), &code) &&
+        (code == MALFORMED || code == UNKNOWN_TYPE)) {
+        json_string(json_member(body, "text"), text, size);
+    }
+}

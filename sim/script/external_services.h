@@ -27,5 +27,7 @@ void services_send(dasim_node *self, uint32_t type, const char *name, const char
 bool services_take_answer(const dasim_node *self, service_ticket ticket, char *line, size_t size);
 /* The node has crashed: what it has sent before takes effect, but it gets no answer. */
 void services_forget(const dasim_node *self);
+/* If this answer says that its request had a wrong form, copies its text. */
+void services_find_mistake(const char *line, char *text, size_t size);
 
 #endif
