@@ -204,12 +204,17 @@ static void note_end_of_clients(execution *x)
     }
 }
 
+/* Have clients had work since the world stopped the last time? A crash after their end stops it,
+ * too. */
+static bool has_worked_again(const execution *x)
+{
+    return !x->was_complete || session_last_progress(x->session) > x->completed_at;
+}
+
 /* The world was stopped: clients have ended, failed, crashed or cannot continue. */
 static void note_stop(execution *x)
 {
-    int64_t progress = session_last_progress(x->session);
-    /* A crash after the end of all clients stops the world, but does not prolong their work. */
-    if (!x->was_complete || progress > x->completed_at) {
+    if (has_worked_again(x)) {
         x->completed_at = world_now(x->session->world);
         if (session_is_complete(x->session)) {
             x->recovers_until = faults_last_work(x->session->faults);
@@ -253,8 +258,12 @@ static bool run_experiment(execution *x, int64_t end)
         }
         bool complete = session_is_complete(x->session);
         if (status == WORLD_STOPPED) {
+            /* Endless crashes would otherwise begin a new round before any has ended. */
+            const bool is_new = !complete || has_worked_again(x);
             note_stop(x);
-            progress_watch_stopped(&x->progress, x->session);
+            if (is_new) {
+                progress_watch_stopped(&x->progress, x->session);
+            }
         }
         if (status != WORLD_STOPPED && (status == WORLD_IDLE || end == longest)) {
             return true;

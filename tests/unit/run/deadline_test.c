@@ -196,3 +196,18 @@ Test (deadline, a_timer_that_endless_crashes_have_postponed_is_named) {
         "  processes = { process(0, function(p) p:ask('PROPOSE', { value = 1 }) end) } }",
         "agreement", VERDICT_HOLDS, true);
 }
+
+Test (deadline, endless_crashes_of_a_client_that_has_ended_need_few_events) {
+    outcome o = perform(
+        "local a = algorithm { name = 'a', provides = 'c', promises = { 'termination' },\n"
+        "  requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } },\n"
+        "  on_request = { PROPOSE = function(me, m) me:indicate('DECIDE', m) end } }\n"
+        "local function client(p) p:ask('PROPOSE', { value = 1 }) p:sleep('5ms') end\n"
+        "return scenario { nodes = 2, run = a {}, settle = '1s',\n"
+        "  processes = { process(0, client), process(1, client) },\n"
+        "  faults = { every('10s', crash(1, { lasts = '1s' })) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "termination")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_lt(o.result->events, 10000);
+    outcome_clear(&o);
+}
