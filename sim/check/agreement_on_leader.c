@@ -38,7 +38,8 @@ typedef struct leader_agreement {
     record unnoticed; /* the last start; number 0: an activity or its crash has followed */
     uint32_t highest; /* leadership_highest(), which is too slow for each record */
     agreement_spans spans;
-    int64_t agreed_at; /* the last time at which all nodes began to name the right leader */
+    int64_t disturbed_at; /* the last of the DISTURBANCES, or call of an election */
+    int64_t agreed_at;    /* the last time at which all nodes began to name the right leader */
     /* The record of that, or of a change of the highest live node that has ended this agreement. If
      * it ends in another way, a message that was lost while it lasted can be the cause. */
     uint64_t agreed;
@@ -103,6 +104,9 @@ static void on_record(void *state, const world *w, const record *r)
         self->agreed = agreed != NOBODY && agreed == self->highest ? r->number : self->agreed;
         self->highest = highest;
         self->last = (moment_of_run){r->number, r->at};
+    }
+    if (RECORDS(r->kind) & DISTURBANCES || is_call) {
+        self->disturbed_at = r->at;
     }
     agreement_spans_record(&self->spans, r, highest);
     if (RECORDS(r->kind) & DISTURBANCES || (is_call && r->cause == 0)) {
@@ -373,6 +377,14 @@ static bool awaits_slow_message(const leader_agreement *self, const world *w)
            (delays.oldest.number > 0 && calm > 0 && delays.longest > calm / MESSAGES_MIN);
 }
 
+/* Has a further node found the right leader in the last quarter of the time without faults? A node
+ * counts only once, so this ends in a longer run. */
+static bool still_spreads(const leader_agreement *self, const world *w, run_end end)
+{
+    const int64_t calm = world_now(w) - MAX(calm_since(w), self->disturbed_at);
+    return end.has_events && world_now(w) - self->last.at < calm / 4;
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const leader_agreement *self = state;
@@ -418,6 +430,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         g_string_append_printf(reason, "; this has not changed since %s",
                                duration_format(since.at).text);
         append_missing_call(reason, self, w, wrong, since.record);
+    }
+    if (end.settled && !end.is_short && still_spreads(self, w, end)) {
+        g_string_append(reason, "; more and more nodes find the leader, so set a longer `settle`");
+        end.is_short = true;
     }
     end.is_short |= awaits_slow_message(self, w);
     *result = finding_at_end(end, since.record, since.at, reason);

@@ -128,12 +128,26 @@ static bool was_served_despite(const setbacks *s, const setback *loss)
     return is_served && *is_served;
 }
 
+/* An election goes on sending to a follower that has been down since before the disagreement. That
+ * is harmless if a failure detector, whose message was the `first` loss, has watched this node. */
+static bool is_for_absent_follower(const ranking *k, const setback *loss, const setback *first)
+{
+    const endless_wait *wait = k->wait;
+    const record *r = &loss->record;
+    return r->reason == REASON_DOWN && r->peer < wait->leader && !world_is_up(k->world, r->peer) &&
+           wait->agreed > 0 && is_ignored(k, &first->record) &&
+           first->record.number < wait->since.record;
+}
+
 /* Has the lock served a request although the same crash or absence lost such a message of it? Then
  * it can do without the node, and only this fault and its first loss count. An absence has no
  * record, so it begins with this loss. */
 static bool is_tolerated(const ranking *k, const setback *loss)
 {
     const setback *first = map_find(&k->of->first_losses, loss->fault);
+    if (k->wait->is_election) {
+        return first && is_for_absent_follower(k, loss, first);
+    }
     return first && was_served_despite(k->of, first) && k->wait->resource != NOBODY &&
            MIN(loss->fault, first->record.number) < k->wait->served &&
            first->record.component == loss->record.component &&

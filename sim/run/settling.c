@@ -187,7 +187,8 @@ static char *why_cut_too_early(const execution *x, uint32_t rounds)
 void execution_stop_faults(execution *x)
 {
     world *w = x->session->world;
-    metrics *m = x->result->metrics;
+    /* If no events are left, the stop makes no time shorter. */
+    metrics *m = x->result->no_events_left ? NULL : x->result->metrics;
     uint64_t before = world_records(w);
     if (m) {
         censored_times_stop(m, world_now(w));

@@ -211,3 +211,19 @@ Test (deadline, endless_crashes_of_a_client_that_has_ended_need_few_events) {
     cr_expect_lt(o.result->events, 10000);
     outcome_clear(&o);
 }
+
+/* The election needs 3n - 2 messages in a row, and the run ends after 110 of them. */
+Test (deadline, an_election_that_still_announces_its_leader_is_inconclusive) {
+    for (int nodes = 37; nodes <= 58; nodes += 3) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = %d, topology = ring(), links = { latency = '100ms' },\n"
+            "  run = election.chang_roberts { failure_detector = failure_detector.heartbeat {} },\n"
+            "  duration = '1s', faults = { at(0, elect(0)) } }",
+            nodes);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "agreement_on_leader")->finding.verdict,
+                     nodes == 37 ? VERDICT_HOLDS : VERDICT_INCONCLUSIVE, "%d nodes", nodes);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}

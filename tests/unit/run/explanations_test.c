@@ -169,6 +169,12 @@ Test (explanations, say_that_costs_leave_out_the_answers_of_a_slow_node) {
     expect_words("return scenario { " QUORUM_READS "}", "not yet delivered", false);
 }
 
+Test (explanations, an_election_that_ends_with_the_last_event_is_not_censored) {
+    expect_words("return scenario { nodes = 5, run = election.bully {}, duration = '1h', "
+                 "links = { loss = '5%' }, faults = { at(0, crash(4), elect(0)) } }",
+                 "censored", false);
+}
+
 /* A timer sends long messages from node 0 to node 1. With little memory, few are a flood. */
 static void expect_flood(const char *keys, const char *words)
 {

@@ -462,6 +462,13 @@ Test (possible_causes, end_with_the_crashes_that_a_memory_has_survived) {
                  "every_access_completed", "possible cause: node 2 was paused at 100 ms");
 }
 
+Test (possible_causes, of_a_disagreement_end_with_an_old_crash_of_a_follower) {
+    expect_cause("nodes = 5, duration = '6s', "
+                 "run = election.bully { failure_detector = failure_detector.heartbeat {} }, "
+                 "faults = { at('1s', crash(0)), at('5s', cut(4, 3)) }",
+                 "agreement_on_leader", "possible cause: the link from node 4 to node 3 was cut");
+}
+
 /* The first request that misses node 1 ends with the crash of its node. */
 Test (possible_causes, do_not_count_a_crash_as_tolerated_because_others_were_served) {
     cr_expect_eq(expect_cause("nodes = 7, run = mutex.raymond {}, processes = { "
