@@ -139,12 +139,11 @@ static bool is_repetition(const setback *loss, const setback *before, bool has_o
                           : loss->fault == before->fault);
 }
 
-/* Will the request be served although its message was lost to a node that is down? */
+/* Will the request be served although its message was lost? */
 static void watch_request(setbacks *s, const setback *loss)
 {
     enum { REQUESTS_MAX = 65536 };
-    if (loss->record.reason == REASON_DOWN && loss->request.record > 0 &&
-        map_count(&s->hit_requests) < REQUESTS_MAX) {
+    if (loss->request.record > 0 && map_count(&s->hit_requests) < REQUESTS_MAX) {
         map_at(&s->hit_requests, loss->request.record);
     }
 }
@@ -201,7 +200,9 @@ static void on_lost(setbacks *s, const record *r)
     lost->last = loss;
     if (lost->first.record.number == 0) {
         lost->first = lost->last;
-        watch_request(s, &loss);
+        if (known > 0) {
+            watch_request(s, &loss);
+        }
     }
     add_to_row(s, r);
     followups_add(s->followups, r);

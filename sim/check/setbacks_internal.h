@@ -41,7 +41,7 @@ struct setbacks {
     uint64_t partition;  /* the record of the last one */
     record last_cut;     /* the second half of a cut in both directions can follow it */
     map first_losses;    /* fault -> setback, even if later messages have arrived */
-    map hit_requests;    /* of first losses to a node that is down: record -> 1 if it was served */
+    map hit_requests;    /* of the first losses of outages: record -> 1 if it was served */
     map lost;            /* way of a message -> losses */
     map altered;         /* way of a message -> alterations */
     map first_altered;   /* fault -> setback */

@@ -165,6 +165,12 @@ static setback effective_loss(const ranking *k, setback loss)
     return loss;
 }
 
+static bool is_of_outage(const record *loss)
+{
+    return loss->reason == REASON_DOWN || loss->reason == REASON_CUT ||
+           loss->reason == REASON_PARTITION;
+}
+
 static void rank_way(void *context, uint64_t way, int64_t unused)
 {
     (void)unused;
@@ -172,7 +178,7 @@ static void rank_way(void *context, uint64_t way, int64_t unused)
     const losses *lost = map_find(&k->of->lost, way);
     const setback first = effective_loss(k, lost->first), last = effective_loss(k, lost->last);
     const setback original = effective_loss(k, lost->original);
-    const bool has_survived = k->wait->resource == NOBODY && first.record.reason == REASON_DOWN &&
+    const bool has_survived = k->wait->resource == NOBODY && is_of_outage(&first.record) &&
                               first.fault == last.fault && was_served_despite(k->of, &first);
     const closeness most = has_survived ? FAULT_SURVIVED : FAULT_DIRECT;
     if (!is_tolerated(k, &first)) {

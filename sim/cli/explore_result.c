@@ -408,7 +408,7 @@ static void append_lock_search(const exploration *x, const lock_search *l, GStri
                            plural_s(l->extent.states));
     for (guint i = 0; i < x->expected->len; i++) {
         const property *p = x->expected->pdata[i];
-        if (explore_extent(x, p) == &l->extent) {
+        if (explore_extent(x, p) == &l->extent || judge_contains(l->judge, p)) {
             g_string_append_printf(text, "%s%s", separator, p->name);
             separator = " and ";
         }

@@ -209,7 +209,8 @@ const char *properties_obstacle(const exploration *x, const property *p)
                    : NULL;
     }
     if (is_of_lock && x->client_kind == CLIENTS_NONE) {
-        return "a search checks a lock only for `lock_clients` or processes, not for request()";
+        return "a search checks a lock only for `lock_clients` or processes that lock, not for "
+               "request()";
     }
     if (is_of_lock && x->client_kind == CLIENTS_OF_CHANNELS && p != &mutual_exclusion) {
         return "a search checks this only with one process on each node, and without channels or a "

@@ -420,20 +420,35 @@ static bool has_planned_fault(const execution *x)
     return faults_last(x->session->faults) > world_now(x->session->world);
 }
 
-/* Returns false if the run must end now. */
-static bool follow_planned_faults(execution *x)
+/* Gives up when the run has had `events_max` events. Returns false if the run must end now. */
+static bool follow_planned_faults(execution *x, uint64_t events_max)
 {
-    const int64_t last = faults_last(x->session->faults);
-    return !has_planned_fault(x) || (stop_faults_before(x, last) && execution_finish_time(x, last));
+    enum { GROWTH = 4 }; /* of the steps */
+    const int64_t last = faults_last(x->session->faults), began = world_now(x->session->world);
+    for (int64_t limit = began; limit < last && world_events(x->session->world) < events_max;) {
+        const int64_t grown = duration_after(limit, 1 + (limit - began) / GROWTH);
+        const int64_t next = world_look_ahead(x->session->world).next;
+        limit = MIN(last, next < INT64_MAX ? MAX(grown, next) : grown);
+        if (!stop_faults_before(x, limit) || !execution_finish_time(x, limit)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* A when() or an endless every() can begin an outage during the rounds. Then the rounds follow its
  * end once more. Returns false if the run must end now. */
 static bool follow_faults_and_rounds(execution *x)
 {
-    bool goes_on = follow_planned_faults(x) && follow_rounds(x);
-    if (goes_on && has_planned_fault(x)) {
-        goes_on = follow_planned_faults(x) && follow_rounds(x) && follow_planned_faults(x);
+    enum { EVENTS_MAX = 500000 }; /* heartbeats would make the wait for a distant fault too long */
+    const uint64_t max = world_events(x->session->world) + EVENTS_MAX;
+    bool goes_on = follow_planned_faults(x, max) && follow_rounds(x);
+    if (goes_on && has_planned_fault(x) && world_events(x->session->world) < max) {
+        goes_on =
+            follow_planned_faults(x, max) && follow_rounds(x) && follow_planned_faults(x, max);
+    }
+    if (has_planned_fault(x) && world_events(x->session->world) >= max) {
+        x->result->safety_cut_at = world_now(x->session->world);
     }
     return goes_on;
 }

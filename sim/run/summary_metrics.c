@@ -426,7 +426,7 @@ static void put_undelivered(page *p, const metrics *m)
         append_grouped(words, m->sent);
         g_string_append(words, " messages when the measured time ended; the message delay leaves "
                                "them out");
-        g_string_append(words, misses_answers ? ", and costs leave out any answers to them" : "");
+        g_string_append(words, misses_answers ? ", and costs can lack the answers to them" : "");
         put_label(p, "not yet delivered");
         put_wrapped(p, words->str, LABEL_WIDTH + 2);
         g_string_append_c(p->text, '\n');

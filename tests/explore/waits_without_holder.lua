@@ -1,5 +1,6 @@
 -- Two nodes can wait for each other's reply. Such a run has no verdict for no_deadlock.
 -- explore | 3 | wait for ever although nobody holds
+-- explore | 3 | states in the search for no_deadlock,
 -- explore --set ticks=true | 3 | wait for ever although nobody holds
 -- explore --set ticks=true --untimed | 3 | wait for ever although nobody holds
 -- explore --set yields=true | 0 | no_deadlock +holds in all runs

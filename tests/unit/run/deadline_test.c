@@ -93,6 +93,10 @@ Test (deadline, without_settle_a_remark_says_that_the_nodes_can_still_change) {
     expect_agreement(0, "expect = { termination = 'holds' }", VERDICT_HOLDS, false);
 }
 
+Test (deadline, the_wait_for_a_distant_fault_ends_with_a_remark) {
+    expect_agreement(0, "faults = { at('24h', pause(1, { lasts = '1ms' })) }", VERDICT_HOLDS, true);
+}
+
 /* Node 0 answers the client. Node 1 decides another value when it gets the message, or recovers. */
 static void expect_after_fault(const char *rest, verdict expected, bool has_remark)
 {

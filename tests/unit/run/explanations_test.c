@@ -165,7 +165,7 @@ Test (explanations, many_messages_that_are_not_delivered_at_the_end_are_counted)
 Test (explanations, say_that_costs_leave_out_the_answers_of_a_slow_node) {
     expect_words("return scenario { " QUORUM_READS
                  "links = { link(0, 4, { latency = '200ms' }) } }",
-                 "costs leave out any answers", true);
+                 "costs can lack the answers", true);
     expect_words("return scenario { " QUORUM_READS "}", "not yet delivered", false);
 }
 

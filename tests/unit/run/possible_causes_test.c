@@ -460,6 +460,8 @@ Test (possible_causes, end_with_the_crashes_that_a_memory_has_survived) {
                  101);
     expect_cause(QUORUM_READS "faults = { at('10ms', crash(3), crash(4)), at('100ms', pause(2)) }",
                  "every_access_completed", "possible cause: node 2 was paused at 100 ms");
+    expect_cause(QUORUM_READS "faults = { at('10ms', partition({ 3, 4 })), at('100ms', crash(2)) }",
+                 "every_access_completed", "possible cause: node 2 crashed at 100 ms");
 }
 
 Test (possible_causes, of_a_disagreement_end_with_an_old_crash_of_a_follower) {
