@@ -80,7 +80,8 @@ typedef enum closeness {
      * the lock has served a request although this crash lost such a message of it. */
     FAULT_REMOTE,
     /* For a memory or another service with answers: it has served a request although this crash,
-     * cut or partition lost such a message on the same way. The node can still be needed for another object. */
+     * cut or partition lost such a message on the same way. The node can still be needed for
+     * another object. */
     FAULT_SURVIVED,
     FAULT_NEAR, /* nothing of this speaks against it */
     /* The request has led to the lost message, or the node held the resource. In a common wait: the

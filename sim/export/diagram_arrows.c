@@ -139,7 +139,7 @@ static box square_around(int64_t x, int64_t y, int64_t size)
     return (box){x - size, y - size, x + size, y + size};
 }
 
-/* The mark of a changed message is near the end of the arrow, because its label is in the middle. */
+/* The mark of a changed message is near the end of the arrow; its label is in the middle. */
 static box mark_of_change(const segment *path)
 {
     return square_around((path->x1 + 3 * path->x2) / 4, (path->y1 + 3 * path->y2) / 4, SQUARE_SIZE);

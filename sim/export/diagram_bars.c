@@ -287,7 +287,7 @@ void diagram_name_bars(drawing *d, const GArray *bars)
     }
 }
 
-/* The text is like a flag whose pole is the mark, which becomes longer for this. It stands above the
+/* The mark becomes longer, and carries the text as a pole carries a flag. The text stands above the
  * line of the node, or else below it, and nearer to it than to the next one. It is to the left of
  * the pole only if there is no room to the right. */
 static bool name_instant(drawing *d, segment *pole, const char *text, int crossings_max)
