@@ -197,7 +197,7 @@ MPI_TESTED := $(if $(strip $(INSTRUMENTS)),,$(if $(filter test soak,$(goals)),$(
     $(shell command -v mpicc && command -v mpirun),$(BUILD_DIR)/dasim-mpi)))
 
 # If this machine has compiled the simulator for pages, it must link and be as new as dasim.
-test: all $(if $(wildcard $(LIVE_OBJECTS)),live) $(MPI_TESTED) $(UNIT_TESTS) $(BENCH_MODULES) $(SOAK) $(FUZZ) ## build and run all tests; the last line counts the checks
+test: all $(if $(wildcard $(LIVE_OBJECTS)),live) $(MPI_TESTED) $(UNIT_TESTS) $(BENCH_MODULES) $(SOAK) $(FUZZ) ## build and run the tests (THOROUGH=1: all); the last line counts the checks
 	$(Q)env -u MAKEFLAGS -u MFLAGS -u MAKELEVEL BUILD_DIR='$(abspath $(BUILD_DIR))' \
 	    DASIM='$(abspath $(BUILD_DIR))/dasim' SRC='$(CURDIR)' CC='$(CC)' CFLAGS='$(CFLAGS)' \
 	    SANITIZE='$(SANITIZE)' COVERAGE='$(COVERAGE)' LIVE_SOURCES='$(LIVE_SOURCES)' tests/run $(UNIT_TESTS)
