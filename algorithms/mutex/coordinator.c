@@ -85,7 +85,8 @@ static const dasim_param params[] = {
                          "a waiting client repeats its request after this time; 0: never",
                          .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},
     [ALIVE_TIMEOUT] = {"alive_timeout", DASIM_DURATION, 0, 0, HOUR,
-                       "a node that does not answer for this time loses the resource; 0: never",
+                       "a node that does not answer for this time, or for a longer `lease`, "
+                       "loses the resource; 0: never",
                        .needs = "request_timeout", .timely = true},
     [LEASE] = {"lease", DASIM_DURATION, 0, 0, HOUR,
                "a holder loses the resource this long after its request; 0: never",

@@ -19,10 +19,11 @@ static const option *find_in(const option *list, const char *name, size_t length
 }
 
 /* False, for the caller to return. */
-static bool complain_unknown(const command *c, const char *name, size_t length)
+static bool complain_unknown(const command *c, const char *word)
 {
     GPtrArray *names = g_ptr_array_new();
-    char *found = g_strndup(name, length);
+    char *typed = g_strndup(word, strcspn(word, "="));
+    const char *found = typed + 1 + (typed[1] == '-');
     const option *const lists[] = {c->options, common_options};
     for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
         for (const option *o = lists[i]; o && o->name; o++) {
@@ -32,16 +33,16 @@ static bool complain_unknown(const command *c, const char *name, size_t length)
     const char *near = nearest_name(found, (const char *const *)names->pdata, names->len);
     /* --node, which is so near, only selects the records of a trace. */
     if (strcmp(found, "nodes") == 0 && find_in(c->options, "set", strlen("set"))) {
-        complain("dasim %s has no option '--nodes'; if the scenario has nodes = param(\"nodes\", "
+        complain("dasim %s has no option '%s'; if the scenario has nodes = param(\"nodes\", "
                  "3), write --set nodes=N",
-                 c->name);
+                 c->name, typed);
     } else if (near) {
-        complain("dasim %s has no option '--%s'; did you mean '--%s'?", c->name, found, near);
+        complain("dasim %s has no option '%s'; did you mean '--%s'?", c->name, typed, near);
     } else {
-        complain("dasim %s has no option '--%s'; \"dasim %s --help\" lists the options", c->name,
-                 found, c->name);
+        complain("dasim %s has no option '%s'; \"dasim %s --help\" lists the options", c->name,
+                 typed, c->name);
     }
-    g_free(found);
+    g_free(typed);
     g_ptr_array_free(names, TRUE);
     return false;
 }
@@ -122,8 +123,7 @@ static bool parse_option(const command *c, int count, char **words, int *i, argu
         return false;
     }
     if (o == NULL) {
-        return complain_unknown(c, word[1] == '-' ? name : word + 1,
-                                word[1] == '-' ? length : strlen(word + 1));
+        return complain_unknown(c, word);
     }
     if (o->argument == NULL && equals) {
         complain("--%s takes no value; found '%s'", o->name, equals + 1);

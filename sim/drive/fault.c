@@ -222,6 +222,18 @@ static void change_body(const body_values *c, const record *send, interception *
     what->changed = send->size > 0 && memcmp(what->body, send->body, send->size) != 0;
 }
 
+/* Adds what rule number `i` does with a message. `n` counts the messages that match the rule. */
+static void add_rule(const faults *f, world *w, uint32_t i, uint64_t n, interception *all)
+{
+    const message_rule *rule = &f->config.rules[i];
+    interception what = rule->what;
+    if (rule->random_delay.kind != DISTRIBUTION_FIXED) {
+        *(what.duplicate ? &what.copy_delay[0] : &what.delay) =
+            distribution_sample(&rule->random_delay, world_choose(w, PURPOSE_RULE_DELAY, i, n, 0));
+    }
+    interception_add(all, &what);
+}
+
 static void on_send(void *self, world *w, const record *send, interception *what)
 {
     faults *f = self;
@@ -238,7 +250,7 @@ static void on_send(void *self, world *w, const record *send, interception *what
             p->first_hit = p->first_hit > 0 ? p->first_hit : send->number;
             p->last_hit = send->number;
             fault_note_time(f, w);
-            interception_add(what, &rule->what);
+            add_rule(f, w, i, p->count, what);
             change_body(change, send, what);
         }
     }

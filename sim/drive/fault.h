@@ -169,6 +169,9 @@ bool fault_is_random(const fault *t);
 typedef struct message_rule {
     event_pattern event;
     interception what;
+    /* Unless this is fixed, each message draws its delay from it, or that of its copy. In `what`,
+     * this delay is 1. */
+    distribution random_delay;
     body_values change;
     int line;
     uint32_t faults_before; /* the scenario lists so many of faults_config.faults before it */

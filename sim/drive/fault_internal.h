@@ -15,7 +15,8 @@ enum {
     PURPOSE_GROUP,
     PURPOSE_HANDLER,
     PURPOSE_AFTER,
-    PURPOSE_LASTS
+    PURPOSE_LASTS,
+    PURPOSE_RULE_DELAY
 };
 
 /* The nodes of the event that triggered a fault; NOBODY: there is no such node. */

@@ -392,7 +392,14 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             block(self, w, id, &next);
             return;
         }
-        if (next.kind >= OPERATION_END) {
+        if (next.kind == OPERATION_FAIL) {
+            /* The run ends here. Records of its end would show effects before their cause. */
+            s->processes[id].since = world_now(w);
+            process_change(s, &s->processes[id], PHASE_OVER, s->processes[id].holds);
+            load_check_end(&self->load, w);
+            return;
+        }
+        if (next.kind == OPERATION_END) {
             process_end(self, w, id, (uint32_t)next.value);
             load_check_end(&self->load, w);
             return;

@@ -114,13 +114,13 @@ void crash_after_indications(world *w, uint32_t node);
 
 /* `self` has these addresses for what the component has not declared. No process has memory there
  * (in a page, NULL has the same purpose). So the component crashes if it uses them, and the report
- * can say what it has used. Lower addresses are those of members of a NULL pointer. */
+ * can say what it has used. */
 #ifdef __wasm__
 #define UNDECLARED(address) NULL
 #else
 #define UNDECLARED(address) ((void *)(uintptr_t)(address))
 #endif
-#define UNDECLARED_PARAMS UNDECLARED(0x200000)
+#define UNDECLARED_PARAMS UNDECLARED(NEAR_NULL)
 #define UNDECLARED_STABLE UNDECLARED(0x210000)
 #define UNDECLARED_STATE UNDECLARED(0x280000)
 #define UNDECLARED_END UNDECLARED(0x400000)

@@ -238,6 +238,7 @@ extern bool module_writes_are_caught;
 /* A handler of signals calls this after each single step of the processor. False: there should be
  * none. */
 bool module_steps(void);
+enum { NEAR_NULL = 2 << 20 }; /* lower addresses are those of members of a NULL pointer */
 /* What has the value NULL in the handler that is running: "; ...", or "". */
 const char *module_null_reason(void);
 /* What the module that is running has done if it used an address near the states; NULL: not near */

@@ -74,7 +74,7 @@ static char *why_full(void *self)
         return NULL;
     }
     return g_strdup_printf("stopped after %" G_GUINT64_FORMAT
-                           " records, the maximum in a page: set a shorter `duration`",
+                           " records, the maximum in a page: shorten the run with `duration`",
                            records_max);
 }
 

@@ -22,7 +22,7 @@
 #include <ucontext.h>
 #include <unistd.h>
 
-enum { NEAR_NULL = 2 << 20, STACK_NEAR = 1 << 20, STACK_UNLIMITED = 1 << 30, TICKS = 10 };
+enum { STACK_NEAR = 1 << 20, STACK_UNLIMITED = 1 << 30, TICKS = 10 };
 /* Linux keeps at least so many bytes below the stack free. */
 enum { STACK_GAP = 120 << 20 };
 

@@ -98,7 +98,7 @@ static bool has_events_left(execution *x, uint64_t done, uint64_t *left)
     uint64_t own = x->scenario->events, max = x->options->events;
     bool is_own = max == 0 || own < max;
     *left = (is_own ? own : max) - done;
-    const char *advice = !is_own ? ", the maximum of this run: set a shorter `duration`"
+    const char *advice = !is_own ? ", the maximum of this run: shorten it with `duration`"
                          : x->scenario->duration < 0
                              ? ": set `duration`, or a higher limit `events`"
                              : ": set a higher limit `events`";

@@ -189,22 +189,32 @@ static int make_drop(lua_State *L)
     return 1;
 }
 
+/* Argument 3 of delay() or duplicate(). Returns the delay for `what`, see message_rule. */
+static int64_t take_delay(lua_State *L, const char *name, rule_plan *rule)
+{
+    location p = argument_of(L, name, 3);
+    if (handle_at(L, 3, HANDLE_DISTRIBUTION) == NULL) {
+        return take_duration(L, 3, &p);
+    }
+    take_distribution(L, 3, &p, DIMENSION_DURATION, false, &rule->random_delay);
+    const bool is_fixed = rule->random_delay.kind == DISTRIBUTION_FIXED;
+    return is_fixed ? distribution_sample(&rule->random_delay, 0) : 1;
+}
+
 /* duplicate("GRANT", nth(1), ["5ms",] [{ from =, to = }]) */
 static int make_duplicate(lua_State *L)
 {
     bool has_delay = lua_gettop(L) > 3 || (lua_gettop(L) == 3 && lua_type(L, 3) != LUA_TTABLE);
     rule_plan *rule = make_rule(L, "duplicate", has_delay ? 3 : 2);
-    location p = argument_of(L, "duplicate", 3);
     rule->what.duplicate = 1;
-    rule->what.copy_delay[0] = has_delay ? take_duration(L, 3, &p) : 0;
+    rule->what.copy_delay[0] = has_delay ? take_delay(L, "duplicate", rule) : 0;
     return 1;
 }
 
 static int make_delay(lua_State *L)
 {
     rule_plan *rule = make_rule(L, "delay", 3);
-    location p = argument_of(L, "delay", 3);
-    rule->what.delay = take_duration(L, 3, &p);
+    rule->what.delay = take_delay(L, "delay", rule);
     return 1;
 }
 
@@ -358,6 +368,7 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
     }
     for (uint32_t i = 0; i < h->rule_count; i++) {
         message_rule rule = {.what = h->rules[i].what,
+                             .random_delay = h->rules[i].random_delay,
                              .line = h->head.line,
                              .faults_before = out->faults->len};
         pattern_resolve(L, &h->rules[i].pattern, &rule.event);

@@ -111,6 +111,7 @@ typedef struct fault_plan {
 typedef struct rule_plan {
     pattern_plan pattern;
     interception what;
+    distribution random_delay;
     int changes; /* the table of change(), as a reference in Lua's registry; 0: none */
 } rule_plan;
 

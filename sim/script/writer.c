@@ -396,11 +396,15 @@ bool write_rule(GString *out, const message_rule *rule)
     g_string_append(out, ", ");
     write_nth(out, &rule->event);
     int64_t delay = what->duplicate ? what->copy_delay[0] : what->delay;
-    if (!what->drop && (!what->duplicate || delay > 0)) {
+    bool fine = rule->change.value == NULL;
+    if (rule->random_delay.kind != DISTRIBUTION_FIXED) {
+        g_string_append(out, ", ");
+        fine = write_distribution(out, DIMENSION_DURATION, &rule->random_delay);
+    } else if (!what->drop && (!what->duplicate || delay > 0)) {
         g_string_append(out, ", ");
         write_quantity(out, DIMENSION_DURATION, delay);
     }
     write_narrowing(&o, &rule->event);
     options_end(&o);
-    return rule->change.value == NULL;
+    return fine;
 }

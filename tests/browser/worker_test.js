@@ -83,7 +83,7 @@ function limitsHold() {
     const cut = run({ files: scenarioOf(`nodes = 3000, ${busy}`), maxRecords: 20000 });
     const about = JSON.parse(cut.about ?? '{}');
     equal([cut.error, cut.isCut, about.explanation], [undefined, true, 'stopped after 20000 records, the maximum in a page: ' +
-        'set a shorter `duration`'], 'a run with too many records ends and says so');
+        'shorten the run with `duration`'], 'a run with too many records ends and says so');
     equal(about.records, 20000, 'the maximum of records also holds within an event');
     const whole = run({ files: scenarioOf(`nodes = 3, ${busy}`), maxRecords: 20000 });
     equal([whole.error, whole.isCut], [undefined, false], 'a run with fewer records is whole');

@@ -820,3 +820,15 @@ Test (endings, the_record_of_a_violation_is_not_before_the_wait) {
     cr_expect_eq(f->record, 2, "the call; record 1 is the start of the node");
     outcome_clear(&o);
 }
+
+Test (endings, a_failed_assertion_ends_the_run_before_its_process_releases_anything) {
+    outcome o = perform(
+        "return scenario { nodes = 1, run = channel.shared_memory {}, preempt = false, "
+        "processes = { process(0, function(p) p:lock(p:mutex('m', { robust = true })) "
+        "p:sleep('1ms') assert(false) end), process(0, function(p) p:lock(p:mutex('m')) end) } }",
+        1, NULL);
+    cr_expect_eq(o.result->status, RUN_CHECK);
+    /* 12 until the second process waits, and one for the report of each process. */
+    cr_expect_eq(o.result->records, 14);
+    outcome_clear(&o);
+}

@@ -97,3 +97,32 @@ Test (network_faults, the_leader_is_not_an_old_one_that_is_cut_off) {
     cr_expect(strstr(trace, "n2 CRASH"));
     free(trace);
 }
+
+/* The scenario sends 60 messages, at multiples of 10 ms, and its links need 1 ms. */
+static void expect_60_delays_from_2_to_6_ms(const char *rule, guint on_time)
+{
+    char *text = scenario_with(rule), *trace = trace_of(text, TRACE_TEXT, 0);
+    char **lines = g_strsplit(trace, "\n", -1);
+    guint late = 0, others = 0;
+    int64_t previous = -1;
+    for (char **line = lines; *line; line++) {
+        const int64_t at = (int64_t)(g_ascii_strtod(*line, NULL) * 1e9 + 0.5);
+        const int64_t delay = at % 10000000 - 1000000;
+        if (strstr(*line, " RECEIVE ")) {
+            const bool is_late = at != previous && 2000000 <= delay && delay <= 6000000;
+            late += is_late;
+            others += !is_late;
+            previous = at;
+        }
+    }
+    cr_expect(late == 60 && others == on_time, "%s: %u and %u", rule, late, others);
+    expect_losses(rule, 0);
+    g_strfreev(lines);
+    free(trace);
+    g_free(text);
+}
+
+Test (network_faults, each_message_draws_its_own_delay_from_a_distribution) {
+    expect_60_delays_from_2_to_6_ms("delay('M', each(), uniform('2ms', '6ms'))", 0);
+    expect_60_delays_from_2_to_6_ms("duplicate('M', each(), uniform('2ms', '6ms'))", 60);
+}

@@ -54,6 +54,8 @@ static const char *const texts[] = {
     "duplicate(\"REQUEST\", nth(1, 3))",
     "duplicate(\"REQUEST\", nth(1), \"5ms\", { to = 2 })",
     "delay(\"RELEASE\", nth(2), \"30ms\", { from = 1 })",
+    "delay(\"RELEASE\", each(), exponential(\"30ms\"), { from = 1 })",
+    "duplicate(\"RELEASE\", each(), uniform(\"1ms\", \"30ms\"))",
 };
 
 static char *written(const scenario *s)
