@@ -32,11 +32,11 @@ typedef struct mail_body {
 } mail_body;
 
 static const dasim_field mail_fields[] = {
-    {.name = "to",
+    {.name = "to_process",
      .type = DASIM_U32,
      .offset = offsetof(mail_body, to),
      .help = "process that may read the text + 1; 0: any"},
-    {.name = "from",
+    {.name = "from_process",
      .type = DASIM_U32,
      .offset = offsetof(mail_body, from),
      .help = "process that has sent the text"},

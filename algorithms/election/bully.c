@@ -348,6 +348,7 @@ DASIM_ALGORITHM(
         .name = "bully", .title = "election of the highest live node by the bully algorithm",
         .reference = "H. Garcia-Molina, IEEE Transactions on Computers C-31(1), 1982, pp. 48-59",
         .description =
+            "At the start, all nodes name the highest node as their leader, without an election.\n"
             "A node that suspects the leader sends ELECTION to all higher nodes. Each of them\n"
             "answers with OK and starts its own election. A node that receives no OK in time is\n"
             "the highest live node: it sends COORDINATOR to all lower nodes. A node that recovers\n"

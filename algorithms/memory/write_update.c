@@ -35,6 +35,14 @@ typedef struct change {
     uint32_t unused;
 } change;
 
+enum { OBJECT_SIZE_MAX = 32768 };
+
+/* The value is the first word of an object. Only the rest of `object_size` is sent. */
+typedef struct change_message {
+    change change;
+    uint8_t rest[OBJECT_SIZE_MAX - sizeof(uint64_t)];
+} change_message;
+
 static const dasim_field change_fields[] = {
     {"object", DASIM_U32, offsetof(change, object), .help = "index of the object"},
     {"value", DASIM_I64, offsetof(change, value), .help = "the new value"},
@@ -53,13 +61,14 @@ static const dasim_field applied_fields[] = {
 };
 
 static const dasim_message messages[] = {
-    [SUBMIT] = {"SUBMIT", sizeof(change), change_fields, "asks the sequencer to order a write"},
-    [UPDATE] = {"UPDATE", sizeof(change), change_fields, "changes the copies"},
+    [SUBMIT] = {"SUBMIT", sizeof(change_message), change_fields,
+                "asks the sequencer to order a write"},
+    [UPDATE] = {"UPDATE", sizeof(change_message), change_fields, "changes the copies"},
     [APPLIED] = {"APPLIED", sizeof(acknowledgement), applied_fields, "acknowledges an UPDATE"},
     {0},
 };
 
-enum param { SEQUENCER, AT, ACKNOWLEDGE, WAITING };
+enum param { SEQUENCER, AT, ACKNOWLEDGE, WAITING, OBJECT_SIZE };
 
 static const dasim_param params[] = {
     [SEQUENCER] = {"sequencer", DASIM_SWITCH, 0, 0, 1,
@@ -69,6 +78,8 @@ static const dasim_param params[] = {
                      "a write is complete when all nodes have applied it (without a sequencer)"},
     [WAITING] = {"waiting", DASIM_COUNT, 32, 1, 65536,
                  "largest number of unanswered writes of a node"},
+    [OBJECT_SIZE] = {"object_size", DASIM_BYTES, 8, 8, OBJECT_SIZE_MAX,
+                     "size of an object, which each write sends as a whole"},
     {0},
 };
 
@@ -138,11 +149,27 @@ static uint32_t find(dasim_node *self, uint32_t tag, uint32_t object)
 
 /* ---- writing */
 
+/* `to`: DASIM_NO_NODE stands for all other nodes. */
+static void send_change(dasim_node *self, uint32_t to, uint32_t type, const change *c)
+{
+    const size_t rest = (size_t)self->params[OBJECT_SIZE] - sizeof c->value;
+    change_message m;
+    m.change = *c;
+    for (size_t i = 0; i < rest; i++) {
+        m.rest[i] = 0;
+    }
+    if (to == DASIM_NO_NODE) {
+        dasim_broadcast(self, type, &m, sizeof *c + rest);
+    } else {
+        dasim_send(self, to, type, &m, sizeof *c + rest);
+    }
+}
+
 /* The sequencer: all nodes apply the writes in the order in which they arrive here. */
 static void order(dasim_node *self, const change *c)
 {
     apply(self, c);
-    dasim_broadcast(self, UPDATE, c, sizeof *c);
+    send_change(self, DASIM_NO_NODE, UPDATE, c);
     if (c->writer == self->id) {
         complete(self, find(self, c->tag, c->object));
     }
@@ -161,10 +188,10 @@ static void write(dasim_node *self, const dasim_access *its)
     if (my->orders) {
         order(self, &c);
     } else if (self->params[SEQUENCER]) {
-        dasim_send(self, (uint32_t)self->params[AT], SUBMIT, &c, sizeof c);
+        send_change(self, (uint32_t)self->params[AT], SUBMIT, &c);
     } else {
         apply(self, &c);
-        dasim_broadcast(self, UPDATE, &c, sizeof c);
+        send_change(self, DASIM_NO_NODE, UPDATE, &c);
         if (!waits) {
             complete(self, my->count - 1);
         }

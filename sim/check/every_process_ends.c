@@ -328,6 +328,9 @@ static void append_death(const process_graph *g, const process *victim, GString 
     g_string_append_printf(text, " at %s", duration_format(g->reported_at).text);
 }
 
+static const char may_be_recovery[] =
+    "; dasim cannot know whether this fault is meant as a recovery";
+
 static finding judge_before_death(process_graph *g, const process *victim)
 {
     const process *certain = mark_stuck_before_death(g, true);
@@ -344,10 +347,8 @@ static finding judge_before_death(process_graph *g, const process *victim)
             result.verdict = VERDICT_VIOLATED;
         } else if (!(victim->body.future & FUTURE_OWN_KILL)) {
             result.verdict = VERDICT_INCONCLUSIVE;
-            g_string_append(text,
-                            certain
-                                ? "; dasim cannot know whether this fault is meant as a recovery"
-                                : "; a run without this fault shows whether they go on");
+            g_string_append(text, certain ? may_be_recovery
+                                          : "; a run without this fault shows whether they go on");
         }
         result.record = first->hopeless.record;
         result.at = first->hopeless.at;
@@ -456,6 +457,19 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
                         .reason = g_string_free(text, text->len == 0)};
 }
 
+/* A process is stuck at the end, so a kill has been no recovery. But it need not be the cause. */
+static void append_earlier_wait(const finding *earlier, finding *result)
+{
+    if (earlier->record > 0) {
+        const bool has_doubt = g_str_has_suffix(earlier->reason, may_be_recovery);
+        GString *text = g_string_append(g_string_new(result->reason), "; before that, ");
+        g_string_append(text, earlier->reason);
+        g_string_truncate(text, text->len - (has_doubt ? strlen(may_be_recovery) : 0));
+        g_free(result->reason);
+        result->reason = g_string_free(text, FALSE);
+    }
+}
+
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     process_graph *g = state;
@@ -466,8 +480,11 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     }
     end_report(g, w);
     judge_end(g, w, end, result);
-    if (earlier->reason == NULL ||
-        (result->verdict == VERDICT_VIOLATED && earlier->verdict != VERDICT_VIOLATED)) {
+    if (earlier->reason == NULL) {
+        return;
+    }
+    if (result->verdict == VERDICT_VIOLATED && earlier->verdict != VERDICT_VIOLATED) {
+        append_earlier_wait(earlier, result);
         return;
     }
     char *at_end = result->reason;

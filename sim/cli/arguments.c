@@ -61,6 +61,11 @@ static bool take_setting(arguments *a, const char *value)
     return true;
 }
 
+static bool takes_name(const option *o)
+{
+    return g_strcmp0(o->argument, "FILE") == 0 || g_strcmp0(o->argument, "FOLDER") == 0;
+}
+
 static bool is_list(const option *o)
 {
     return g_strcmp0(o->argument, "LIST") == 0 || g_strcmp0(o->argument, "KINDS") == 0;
@@ -76,6 +81,12 @@ static bool extend_list(arguments *a, const option *o, const char *value)
     a->values->pdata[index] = g_strconcat(a->values->pdata[index], ",", value, NULL);
     g_ptr_array_add(a->owned, a->values->pdata[index]);
     return true;
+}
+
+/* Of other options, the last value counts. Here that would leave an old file without a word. */
+static bool is_single_output(const option *o)
+{
+    return takes_name(o) && !strstr(o->help, "may be repeated");
 }
 
 static bool take_option(arguments *a, const option *o, const char *value)
@@ -94,6 +105,10 @@ static bool take_option(arguments *a, const option *o, const char *value)
     }
     if (is_list(o) && extend_list(a, o, value)) {
         return true;
+    }
+    if (is_single_output(o) && g_ptr_array_find(a->names, o->name, NULL)) {
+        complain("--%s is given twice, but only one can be written", o->name);
+        return false;
     }
     a->help |= strcmp(o->name, "help") == 0;
     g_ptr_array_add(a->names, (char *)(uintptr_t)o->name);
@@ -137,8 +152,7 @@ static bool parse_option(const command *c, int count, char **words, int *i, argu
             complain("--%s needs a value: --%s %s", o->name, o->name, o->argument);
             return false;
         }
-        bool is_name = strcmp(o->argument, "FILE") == 0 || strcmp(o->argument, "FOLDER") == 0;
-        if (is_name && *value == '\0') {
+        if (takes_name(o) && *value == '\0') {
             complain("--%s needs a name, but it is empty: --%s %s", o->name, o->name, o->argument);
             return false;
         }

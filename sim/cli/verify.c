@@ -52,6 +52,13 @@ static void append_ways(const verify_result *v, GString *text)
         g_string_append(text, "all digests are equal (four runs in one process)\n");
         return;
     }
+    if (v->hidden) {
+        g_string_append_printf(text,
+                               "the digests differ; the first difference to \"%s\" is in bytes of "
+                               "this body that belong to no field:\n  %s\n" REASON,
+                               v->ways[v->differing].name, v->hidden);
+        return;
+    }
     if (v->first == NULL && v->other == NULL) {
         g_string_append(text, "the digests differ, but two more runs were equal\n" REASON);
         return;

@@ -44,13 +44,27 @@ static void append_mean(GString *text, const char *words, estimate e)
     g_string_append_c(text, '\n');
 }
 
+/* MSER-5 can miss the end of a warm-up if the times vary much. */
+static bool is_level_after_first_part(const warm_up_result *r)
+{
+    double lowest = r->parts[1].value, highest = lowest;
+    for (size_t i = 2; i < WARM_UP_PARTS; i++) {
+        lowest = MIN(lowest, r->parts[i].value);
+        highest = MAX(highest, r->parts[i].value);
+    }
+    const double first = r->parts[0].value, spread = highest - lowest;
+    return first < lowest - 2 * spread || first > highest + 2 * spread;
+}
+
 /* The reader sees from the means whether the times grow, fall, or are long only for a while. */
 static void append_change(GString *text, const warm_up_result *r)
 {
-    g_string_append_printf(text,
-                           "  the times do not become stable in these runs\n"
-                           "  means of requests %zu to %zu, in %d equal parts: ",
-                           r->cut + 1, r->length, WARM_UP_PARTS);
+    g_string_append(text, is_level_after_first_part(r)
+                              ? "  the times change early, but these runs do not show where that "
+                                "ends; use more seeds\n"
+                              : "  the times do not become stable in these runs\n");
+    g_string_append_printf(text, "  means of requests %zu to %zu, in %d equal parts: ", r->cut + 1,
+                           r->length, WARM_UP_PARTS);
     for (size_t i = 0; i < WARM_UP_PARTS; i++) {
         append_duration(text, (int64_t)r->parts[i].value);
         g_string_append(text, i + 1 < WARM_UP_PARTS ? ", " : "\n");

@@ -466,6 +466,9 @@ static void drain(client_load *load, world *w)
 {
     request_clients *self = (request_clients *)load;
     clients_state *s = state_of(self, w);
+    if (s->counts.draining) {
+        return; /* the epilogue of a run continues its second phase */
+    }
     s->counts.draining = true;
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         if (s->clients[node].phase == PHASE_THINKING || s->clients[node].phase == PHASE_RESTING) {

@@ -456,7 +456,8 @@ static const char *detail_of(const run_result *r, const char *violated)
 static const char a_standstill[] = "a standstill";
 
 /* "`dasim run lock.lua --seed 4` violates mutual_exclusion" */
-static char *words_for(const exploration *x, uint64_t seed, const char *violated)
+static char *words_with(const exploration *x, uint64_t seed, const char *options,
+                        const char *violated)
 {
     GString *text =
         g_string_new(x->leaves_out_faults || x->links.left_out ? "without faults, " : "");
@@ -468,6 +469,7 @@ static char *words_for(const exploration *x, uint64_t seed, const char *violated
     }
     g_string_append_c(text, '`');
     summary_append_command(x->scenario, seed, false, text);
+    g_string_append(text, options);
     if (violated == a_failure) {
         g_string_append(text, "` fails");
     } else if (violated == a_standstill) {
@@ -476,6 +478,11 @@ static char *words_for(const exploration *x, uint64_t seed, const char *violated
         g_string_append_printf(text, "` violates %s", violated);
     }
     return g_string_free(text, FALSE);
+}
+
+static char *words_for(const exploration *x, uint64_t seed, const char *violated)
+{
+    return words_with(x, seed, "", violated);
 }
 
 static scenario *load_again(const exploration *x, scenario_files *files, uint64_t seed,
@@ -628,6 +635,27 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
             scenario_free(s);
             s = load_again(x, files, seed + 1, modules, keeps_requests);
         }
+    }
+    scenario_free(s);
+    scenario_files_free(files);
+    return words;
+}
+
+/* A list of steps lets processes sleep one after the other, which can take longer than the
+ * `duration`. Equal processes often make the same steps if they sleep together and none is
+ * preempted. Returns the words for this run if it violates the property, otherwise NULL. */
+static char *run_in_lockstep(exploration *x, catalogue *modules, const char *wanted)
+{
+    const run_options options = {.events = RANDOM_EVENTS, .interrupted = x->options.interrupted};
+    scenario_files *files = scenario_files_new();
+    scenario *s = x->options.processes ? load_again(x, files, 1, modules, false) : NULL;
+    char *words = NULL;
+    if (s) {
+        s->preempt = (preempt_config){.kind = PREEMPT_NEVER};
+        run_result *r = run_scenario(s, 1, &options, NULL);
+        const char *violated = r && r->status != RUN_LIMIT ? violated_in(x, r, wanted) : NULL;
+        words = violated ? words_with(x, 1, " --set preempt=false", violated) : NULL;
+        run_result_free(r);
     }
     scenario_free(s);
     scenario_files_free(files);
@@ -898,6 +926,16 @@ static bool is_too_long_for_file(const exploration *x)
     return is;
 }
 
+/* In the scenario that repeats a search without times, one process sleeps at a time. */
+static bool sleeps_too_long(const exploration *x)
+{
+    int64_t sum = 0;
+    for (guint i = 0; i < x->result.repeats; i++) {
+        sum = duration_after(sum, step_at(x, i)->slept);
+    }
+    return x->options.times.tick == 0 && x->scenario->duration >= 0 && sum > x->scenario->duration;
+}
+
 /* The draws come first: a timer that expires and arms itself also postpones its expiry with other
  * random numbers, and times do not change that. */
 static const char *why_not_repeated(const exploration *x)
@@ -906,6 +944,9 @@ static const char *why_not_repeated(const exploration *x)
            : is_too_long_for_file(x)
                ? "these steps are too many for a scenario file, so dasim could not repeat them, "
                  "and no random run that was tried has the violation"
+           : sleeps_too_long(x)
+               ? "to repeat these steps, dasim lets the processes sleep one after the other, which "
+                 "takes longer than the `duration`; remove it, or set a longer one"
            : x->result.needs_draws
                ? "these steps repeat only as long as the algorithm draws the same random numbers "
                  "again, and no run that was tried has the violation; the search does not decide "
@@ -979,6 +1020,9 @@ static char *repeat_violation(exploration *x, catalogue *modules)
             explore_doubts_failure(x)
                 ? NULL
                 : violating_run(x, modules, violated ? violated : a_failure, false, &reason);
+        if (words == NULL && !explore_doubts_failure(x) && sleeps_too_long(x)) {
+            words = run_in_lockstep(x, modules, violated ? violated : a_failure);
+        }
         if (ends) {
             keep_reason(x, reason);
         }

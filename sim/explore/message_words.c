@@ -58,10 +58,8 @@ static void append_text(const exploration *x, const record *r, GString *text)
         begin < r->size) {
         const char *bytes = (const char *)r->body + begin;
         gsize size = r->size - begin, shown = whole_characters(bytes, size, TEXT_MAX);
-        char *copy = g_utf8_make_valid(bytes, (gssize)shown), *visible = visible_text(copy);
-        g_string_append_printf(text, " '%s%s'", visible, shown < size ? "..." : "");
-        g_free(visible);
-        g_free(copy);
+        append_visible_bytes(g_string_append(text, " '"), bytes, shown);
+        g_string_append(text, shown < size ? "...'" : "'");
     }
 }
 

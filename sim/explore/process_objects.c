@@ -474,9 +474,23 @@ static bool can_be_full(const process_steps *p, const process_call *c)
     return max && count > *max;
 }
 
+/* A process that has the object open cannot create it, so its value and options have no effect. */
+static bool opens_again(process_steps *p, const process_view *v)
+{
+    uint32_t size, bytes = 0;
+    const process_call *c = process_steps_call(p, v->call, &size);
+    const uint32_t name = name_of(p, c, size);
+    const open_object *all = v->objects ? numbers_bytes(p->objects, v->objects, &bytes) : NULL;
+    bool is_open = false;
+    for (uint32_t i = 0; i < bytes / sizeof *all; i++) {
+        is_open |= all[i].name == name;
+    }
+    return is_open;
+}
+
 /* Does it matter whether this process or another one opens an object first? In a channel of the
  * user, it always can. */
-static void compare_openings(process_steps *p, const process_call *c, uint32_t size)
+static void compare_openings(process_steps *p, const process_call *c, uint32_t size, bool is_again)
 {
     static const uint32_t all = DASIM_ATTACH_OTHERS_READ | DASIM_ATTACH_OTHERS_WRITE,
                           of_object = DASIM_ATTACH_ROBUST | DASIM_ATTACH_ERRORCHECK |
@@ -487,6 +501,7 @@ static void compare_openings(process_steps *p, const process_call *c, uint32_t s
     }
     opening *first = &g_array_index(p->openings, opening, name);
     opening now = {c->call.value, flags & of_object, true, first->is_disputed};
+    now = is_again ? *first : now;
     now.is_disputed |= first->is_known && (first->value != now.value || first->flags != now.flags);
     p->first_matters |= (flags & DASIM_ATTACH_EXCLUSIVE) || !(flags & DASIM_ATTACH_CREATE) ||
                         (kind <= DASIM_ATTACH_FILE && (flags & all) != all) || now.is_disputed;
@@ -585,7 +600,7 @@ void process_find_access(process_steps *p, process_view *v)
     v->is_private =
         v->opens || (v->next == PROCESS_ENDS && is_for_memories(p, c) && !has_locks(p, v->objects));
     if (v->opens) {
-        compare_openings(p, c, size);
+        compare_openings(p, c, size, opens_again(p, v));
     }
     if (v->next != PROCESS_CALLS || !o || !dasim_is_access(c->op)) {
         return;
@@ -606,13 +621,12 @@ static void append_quoted(const void *bytes, size_t size, const char *before, GS
 {
     enum { SHOWN_MAX = 64 };
     size_t shown = whole_characters(bytes, size, SHOWN_MAX);
-    char *copy = g_strndup(bytes, shown), *visible = visible_text(copy);
-    g_string_append_printf(text, "%s'%s%s'", before, visible, shown < size ? "..." : "");
+    g_string_append_printf(text, "%s'", before);
+    append_visible_bytes(text, bytes, shown);
+    g_string_append(text, shown < size ? "...'" : "'");
     if (shown < size) {
         g_string_append_printf(text, " (%zu bytes)", size);
     }
-    g_free(visible);
-    g_free(copy);
 }
 
 static void append_name(const process_steps *p, const open_object *o, GString *text)

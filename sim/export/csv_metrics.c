@@ -87,6 +87,9 @@ static void end(void *self, const world *w, const export_end *how)
         metrics_note_fault(t->metrics, how->first_fault_at);
     }
     metrics_end(t->metrics, how->worked_until);
+    if (export_last_status(how) != RUN_DONE && how->epilogue.record == 0) {
+        recovery_note_cut(t->metrics->recovery);
+    }
     put(t->csv, "ended_early", NULL, export_cut(how) != NULL);
     put(t->csv, "ended_at_ns", NULL, how->ended_at);
     put(t->csv, "records", NULL, (int64_t)how->records);

@@ -508,6 +508,17 @@ static void count_short_timer(world *w, uint32_t timer, int64_t after)
         (short_timers){before + 1, w->g.now, after, (uint16_t)timer, (uint8_t)w->handler.component};
 }
 
+static void note_timer(world *w, uint32_t component, int64_t after)
+{
+    const uint64_t known = w->shortest_timers[component], next = ~(uint64_t)(after > 0 ? after : 0);
+    w->shortest_timers[component] = next > known ? next : known;
+}
+
+int64_t world_shortest_timer(const world *w, uint32_t component)
+{
+    return w->shortest_timers[component] > 0 ? (int64_t)~w->shortest_timers[component] : 0;
+}
+
 const short_timers *world_short_timers(const world *w)
 {
     enum { MANY = 1000 };
@@ -521,6 +532,7 @@ static void api_arm(dasim_node *self, uint32_t timer, int64_t after)
         int64_t deadline = duration_after(clock_of(h), after > 0 ? after : 0);
         h->in_module = false;
         timer_arm(h->world, h->node, h->core, h->component, timer, deadline, h->world->cause);
+        note_timer(h->world, h->component, after);
         if (UNLIKELY(after <= SHORT_TIMER_MAX) && after > 0 && h->function == ON_TIMER) {
             count_short_timer(h->world, timer, after);
         }
@@ -543,6 +555,7 @@ static int64_t api_clock(dasim_node *self)
     const handler *h = enter(self);
     _Static_assert(STACK_MAX <= 8, "clock_readers has a bit for each component");
     h->world->clock_readers |= (uint8_t)(1u << h->component);
+    note_timer(h->world, h->component, 0);
     bool hides_steps = h->world->steps_clock == 0 && has_monotonic_clock(h->world, h->component);
     if (hides_steps) {
         return world_steady_time(h->world, h->node);

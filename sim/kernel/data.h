@@ -390,6 +390,7 @@ struct world {
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */
     short_timers short_timers;
+    uint64_t shortest_timers[STACK_MAX]; /* ~world_shortest_timer(); 0: there is none yet */
     world_mode replays;
     uint64_t compact_at; /* number of stale events at which they are removed */
 

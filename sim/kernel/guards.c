@@ -328,6 +328,8 @@ static void report_write(world *w, const unsigned char *at, guarded_part part)
     if (part == GUARDED_INPUT && at >= (const unsigned char *)&w->view->self) {
         snprintf(text, sizeof text,
                  "it changed `self`, which it may only read; did it mean self->state?");
+    } else if (part == GUARDED_INPUT && at >= (const unsigned char *)&w->view->message) {
+        snprintf(text, sizeof text, "it changed the envelope of a message, which it may only read");
     } else if (part == GUARDED_STATE || part == GUARDED_STABLE) {
         snprintf(text, sizeof text, "it changed its %s, but may only look at it",
                  part == GUARDED_STATE ? "state" : "stable storage");

@@ -395,12 +395,14 @@ typedef struct slice {
     int64_t limit;
     uint64_t events;
     world_status status;
+    bool has_begun; /* with its events */
 } slice;
 
 static HOT void run_slice(world *w, void *context)
 {
     slice *s = context;
     calls_drain(w);
+    s->has_begun = true;
     s->status = handle_all(w, s->limit, s->events);
 }
 
@@ -408,8 +410,9 @@ world_status world_run(world *w, int64_t limit, uint64_t events)
 {
     ALWAYS(w->g.started);
     slice s = {limit, events, WORLD_STOPPED};
-    if (!modules_run(w, run_slice, &s) && !w->g.failed) {
-        s.status = WORLD_EVENTS; /* only the node has crashed */
+    if (!modules_run(w, run_slice, &s)) {
+        w->g.events += s.has_begun; /* the one whose handler has not returned */
+        s.status = w->g.failed ? s.status : WORLD_EVENTS; /* only the node has crashed */
     }
     w->g.stopped = w->g.failed;
     w->cause = 0; /* later actions from outside have no cause */

@@ -21,4 +21,8 @@ typedef struct short_timers {
 /* The series that is still going on; NULL: there is none, or it has only a few timers. */
 const short_timers *world_short_timers(const world *w);
 
+/* The shortest time in ns for which the component has armed a timer so far. 0 if it has armed none,
+ * or has read its clock, with which it can measure any time. No part of the state, either. */
+int64_t world_shortest_timer(const world *w, uint32_t component);
+
 #endif

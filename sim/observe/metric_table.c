@@ -273,7 +273,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .read = write_time},
     {"time_to_recover_ns", "time to recover",
      "from a fault, or from the first request after it, until the service works again, or a "
-     "longer stop soon after that; a stop that never ends has no time; of an election: while the "
+     "longer stop that it causes later; a stop that never ends has no time; of an election: while "
+     "the "
      "live nodes do not name the same live leader; of several services, only the lock counts, or "
      "else the memory; no value if clients use no lock, memory, election or log",
      DURATION, LESS, .read = time_to_recover},

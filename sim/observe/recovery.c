@@ -1,8 +1,8 @@
 /*
  * The last fault is latent until a client needs the service; then it is open. All open faults close
- * when the service works again. A closed fault is unconfirmed until as many later requests are
- * answered as there are nodes, or until the next fault. Until then, its time can still grow. If it
- * is growing at the next fault, the fault is open again.
+ * when the service works again. A closed fault is unconfirmed until the next fault. Its time can
+ * still grow during a trial, which lasts until as many new requests are answered as there are
+ * nodes. If it is growing at the next fault, the fault is open again.
  * In an election, it is unconfirmed until the next fault or disagreement, which can open it again.
  *
  * Each watch does this by itself. One follows the whole service. If a lock has several resources,
@@ -41,7 +41,9 @@ typedef struct fault {
 typedef struct closed_fault {
     int64_t took;
     uint64_t record;
-    uint32_t answers; /* to requests from after the fault */
+    bool has_answer;  /* to a request from after the fault */
+    uint64_t trial;   /* the record at which the last trial began that it knows */
+    uint32_t answers; /* to requests from after that record */
 } closed_fault;
 
 /* The service that clients need; comparing names at each record would cost more than the rest. */
@@ -95,6 +97,10 @@ struct recovery {
     bool has_link_fault;
     fault latent;           /* the last fault, also if it is no longer latent */
     int64_t last_fault;     /* time of the last fault; -1: none */
+    uint64_t trial;         /* the record at which its last trial began */
+    map hit_types;          /* of the messages that faults have lost or delayed since it began */
+    bool is_suspect;        /* no message was lost for another reason after the last of these */
+    bool is_cut;            /* see recovery_note_cut() */
     uint64_t origin;        /* of the running handler, and of the calls that follow from it */
     map own_messages;       /* the origins of messages of nodes to themselves, by their SEND */
     uint64_t *last_request; /* by node: number of the record; known only after a fault */
@@ -214,6 +220,53 @@ static void on_fault(recovery *y, const record *r)
     }
 }
 
+/* Has a crash, a pause, a cut or a partition kept this message from its receiver? */
+static bool is_hit(const world *w, const record *r)
+{
+    return r->kind == RECORD_LOST ? r->reason == REASON_DOWN || r->reason == REASON_RELAY_DOWN ||
+                                        r->reason == REASON_CUT || r->reason == REASON_PARTITION
+                                  : r->kind == RECORD_SEND && world_is_paused(w, r->peer);
+}
+
+static bool is_repair(const record *r)
+{
+    return r->kind == RECORD_RESUME || r->kind == RECORD_BOOT ||
+           (r->kind == RECORD_LINKS && (r->reason == REASON_HEAL || r->reason == REASON_MEND ||
+                                        r->reason == REASON_PARTITION_ENDS));
+}
+
+/* Only the first hit of a type begins a trial. Otherwise broadcasts to a crashed node would make
+ * the longest of all later waits its time to recover. */
+static void follow_trials(recovery *y, const world *w, const record *r)
+{
+    const uint64_t type = (uint64_t)r->component << 32 | r->type;
+    if (r->number == y->latent.record) {
+        y->trial = r->number;
+        y->is_suspect = false;
+        map_clear(&y->hit_types);
+        map_init(&y->hit_types, sizeof(int64_t));
+    } else if (is_hit(w, r)) {
+        y->trial = map_find(&y->hit_types, type) ? y->trial : r->number;
+        y->is_suspect = true;
+        map_put(&y->hit_types, type, 0);
+    } else if (r->kind == RECORD_LOST) {
+        y->is_suspect = false;
+    } else if (is_repair(r) && map_count(&y->hit_types) > 0) {
+        y->trial = r->number;
+    }
+}
+
+static bool is_on_trial(const recovery *y, const closed_fault *f)
+{
+    return f->trial < y->trial || f->answers < y->nodes;
+}
+
+/* Clients can get stuck one after the other, so the service can stop long after a trial. */
+static bool explains_stop(const recovery *y, const closed_fault *f)
+{
+    return is_on_trial(y, f) || y->is_suspect;
+}
+
 /* Returns false if the watch knows the last fault already. */
 static bool learn_of_fault(const recovery *y, watch *v)
 {
@@ -235,7 +288,7 @@ static void open_latent_fault(recovery *y, watch *v, int64_t now)
 }
 
 /* The service works again: closes the faults before record `origin`. */
-static void close_faults(recovery *y, watch *v, int64_t at, uint64_t origin)
+static void close_faults(watch *v, int64_t at, uint64_t origin)
 {
     guint kept = 0;
     if (v->open->len == 0) {
@@ -244,10 +297,7 @@ static void close_faults(recovery *y, watch *v, int64_t at, uint64_t origin)
     for (guint i = 0; i < v->open->len; i++) {
         fault next = g_array_index(v->open, fault, i);
         if (next.record < origin) {
-            /* A later fault has ended the watch, so no more answers are needed. */
-            uint32_t answers = next.record < y->latent.record ? y->nodes : 0;
-            closed_fault closed = {next.took > 0 ? next.took : at - next.since, next.record,
-                                   answers};
+            closed_fault closed = {next.took > 0 ? next.took : at - next.since, next.record};
             g_array_append_val(v->unconfirmed, closed);
         } else {
             g_array_index(v->open, fault, kept++) = next;
@@ -256,13 +306,13 @@ static void close_faults(recovery *y, watch *v, int64_t at, uint64_t origin)
     g_array_set_size(v->open, kept);
 }
 
-/* Confirms the closed faults that have at least so many answers. */
-static void confirm_faults(recovery *y, watch *v, uint32_t answers)
+/* Confirms the closed faults before this record. */
+static void confirm_faults(recovery *y, watch *v, uint64_t before)
 {
     guint kept = 0;
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         closed_fault next = g_array_index(v->unconfirmed, closed_fault, i);
-        if (next.answers < answers) {
+        if (next.record >= before) {
             g_array_index(v->unconfirmed, closed_fault, kept++) = next;
         } else {
             outcome *known = map_at(&y->outcomes, next.record);
@@ -275,24 +325,26 @@ static void confirm_faults(recovery *y, watch *v, uint32_t answers)
 }
 
 /* The wait since `stalled_since` ends now with an answer. */
-static void count_wait(watch *v, int64_t now)
+static void count_wait(const recovery *y, watch *v, int64_t now)
 {
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
-        closed->took = MAX(closed->took, now - v->stalled_since);
+        if (is_on_trial(y, closed)) {
+            closed->took = MAX(closed->took, now - v->stalled_since);
+        }
     }
 }
 
 /* A new fault comes. If the wait since `stalled_since` is already the longest one of a closed
  * fault, that fault can have stopped the service for ever, so only an answer gives it a time. */
-static void reopen_stalled_faults(watch *v, int64_t now)
+static void reopen_stalled_faults(const recovery *y, watch *v, int64_t now)
 {
     guint kept = 0;
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         closed_fault next = g_array_index(v->unconfirmed, closed_fault, i);
         int64_t waited = now - v->stalled_since;
-        if (waited > next.took) {
-            fault open = {v->stalled_since, next.record, next.answers > 0 ? waited : 0};
+        if (waited > next.took && explains_stop(y, &next)) {
+            fault open = {v->stalled_since, next.record, next.has_answer ? waited : 0};
             g_array_append_val(v->open, open);
         } else {
             g_array_index(v->unconfirmed, closed_fault, kept++) = next;
@@ -309,13 +361,16 @@ static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
     if (v->is_overtaken) {
         return;
     }
-    count_wait(v, r->at);
-    close_faults(y, v, r->at, waiting == 0 ? r->number : y->origin);
+    count_wait(y, v, r->at);
+    close_faults(v, r->at, waiting == 0 ? r->number : y->origin);
     for (guint i = 0; !is_local && i < v->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
-        closed->answers += closed->record < y->last_request[r->node];
+        const uint32_t before = closed->trial < y->trial ? 0 : closed->answers;
+        closed->has_answer |= closed->record < y->last_request[r->node];
+        closed->trial = y->trial;
+        closed->answers = MIN(y->nodes, before + (y->trial < y->last_request[r->node]));
     }
-    confirm_faults(y, v, y->nodes);
+    confirm_faults(y, v, y->latent.record);
     v->stalled_since = r->at;
 }
 
@@ -406,8 +461,8 @@ static void forget_idle_faults(recovery *y, const world *w, const record *r)
     bool keeps_last = r->kind == RECORD_SEND;
     world_each_outage(w, note_outage, &keeps_last);
     y->is_unmeasured = true;
-    close_faults(y, &y->whole, r->at, keeps_last ? y->latent.record : r->number);
-    confirm_faults(y, &y->whole, 0);
+    close_faults(&y->whole, r->at, keeps_last ? y->latent.record : r->number);
+    confirm_faults(y, &y->whole, UINT64_MAX);
     y->is_unmeasured = false;
 }
 
@@ -418,7 +473,7 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
         forget_ended_faults(y, w, r);
     }
     if (is_fault(r)) {
-        confirm_faults(y, &y->whole, 0);
+        confirm_faults(y, &y->whole, UINT64_MAX);
     }
     const bool was_idle = leadership_is_idle(y->election);
     const bool begins = leadership_begins(y->election, r);
@@ -434,11 +489,11 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
     if (is_needed(y, &y->whole) && ends_apparent_agreement(y, r)) {
         reopen_faults(y, r->at);
     } else if (is_needed(y, &y->whole)) {
-        confirm_faults(y, &y->whole, 0);
+        confirm_faults(y, &y->whole, UINT64_MAX);
     } else if (y->whole.open->len > 0) {
         y->agreed = (moment_of_run){r->number, r->at};
         y->is_unmeasured = g_array_index(y->whole.open, fault, 0).since > work_ends_at;
-        close_faults(y, &y->whole, r->at, r->number);
+        close_faults(&y->whole, r->at, r->number);
     }
 }
 
@@ -488,9 +543,10 @@ static void follow_faults(recovery *y, watch *v, const record *r, uint64_t waiti
     skip_idle_time(v, r->at, waiting);
     if (is_fault(r)) {
         if (is_stalled(v)) {
-            reopen_stalled_faults(v, r->at);
+            reopen_stalled_faults(y, v, r->at);
         }
-        confirm_faults(y, v, 0); /* if the service stops now, this fault can be the reason */
+        /* If the service stops now, this fault can be the reason. */
+        confirm_faults(y, v, UINT64_MAX);
     }
     v->waiting = waiting;
     v->is_held = is_held;
@@ -609,6 +665,9 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
     }
     follow_faults(y, &y->whole, r, waiting, is_held);
     follow_resources(y, r, has_watched);
+    if (y->service != SERVICE_ELECTION) {
+        follow_trials(y, w, r);
+    }
     return has_watch(y) || waiting_requests_count(&y->deferred) > 0 ||
            (y->service == SERVICE_ELECTION && leadership_is_idle(y->election));
 }
@@ -627,6 +686,7 @@ recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *deman
     y->last_fault = -1;
     map_init(&y->stopped, sizeof(int64_t));
     map_init(&y->own_messages, sizeof(uint64_t));
+    map_init(&y->hit_types, sizeof(int64_t));
     map_init(&y->outcomes, sizeof(outcome));
     y->whole = watch_new();
     y->needed = g_array_new(FALSE, FALSE, sizeof(uint32_t));
@@ -664,6 +724,7 @@ void recovery_free(recovery *y)
     map_clear(&y->outcomes);
     map_clear(&y->stopped);
     map_clear(&y->own_messages);
+    map_clear(&y->hit_types);
     waiting_requests_clear(&y->deferred);
     g_free(y->last_request);
     g_free(y->resumed_at);
@@ -701,8 +762,10 @@ static void end_watch(evaluation *e, const watch *v)
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         const closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
         outcome *known = map_at(&e->outcomes, closed->record);
-        known->is_missing |= v->waiting > 0;
-        if (v->waiting == 0 && !e->of->is_unmeasured) {
+        const bool is_stuck = v->waiting > 0 && (e->of->is_cut ? is_on_trial(e->of, closed)
+                                                               : explains_stop(e->of, closed));
+        known->is_missing |= is_stuck;
+        if (!is_stuck && !e->of->is_unmeasured) {
             known->took = MAX(known->took, closed->took);
             known->watches--;
         }
@@ -739,6 +802,11 @@ static uint64_t evaluate(const recovery *y)
     return e.missing;
 }
 
+void recovery_note_cut(recovery *y)
+{
+    y->is_cut = true;
+}
+
 bool recovery_is_measured(const recovery *y)
 {
     return y->service != SERVICE_NONE;
@@ -757,7 +825,11 @@ uint64_t recovery_missing(const recovery *y)
 
 static int64_t longest_pending(const recovery *y, const watch *v, int64_t now)
 {
-    int64_t since = v->unconfirmed->len > 0 && is_stalled(v) ? v->stalled_since : now;
+    int64_t since = now;
+    for (guint i = 0; i < v->unconfirmed->len && is_stalled(v); i++) {
+        const closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
+        since = explains_stop(y, closed) ? v->stalled_since : since;
+    }
     for (guint i = 0; i < v->open->len && is_needed(y, v); i++) {
         const fault *open = &g_array_index(v->open, fault, i);
         since = open->took == 0 ? MIN(since, open->since) : since;

@@ -22,11 +22,12 @@
  * busy node waits from its call on (paused_requests.h).
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
- * node. So the watch goes on until as many requests from after the fault are answered as there are
- * nodes, or until the next fault. If clients wait longer for an answer in this period, then that is
- * the time to recover. This wait begins again at each answer. It also begins again at a release,
+ * node. So a trial follows, until as many requests from after its start are answered as there are
+ * nodes, or until the next fault. The trial begins again when faults lose or delay the first message
+ * of a type, and after that also at a repair. If clients wait longer for an answer during a trial,
+ * then that is the time to recover. This wait begins again at each answer. It also begins again at a release,
  * unless the node of the holder was paused during the wait. An answer that a client on the same
- * node has caused (the node has the token, or a copy) does not count for this watch. If other
+ * node has caused (the node has the token, or a copy) does not count for a trial. If other
  * clients wait, neither do the releases that follow it. If the wait is already the longest one at
  * the next fault, and the clients do not wait for a release then, it counts until its answer. But
  * if a request from after the first fault has been answered, it counts only until the next fault.
@@ -35,8 +36,8 @@
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
- * fault is counted as missing. So is the last fault if clients still wait at the end, and its watch
- * has not ended.
+ * fault is counted as missing. So is the last fault if clients still wait at the end, and its trial
+ * has not ended, or if faults have lost or delayed a message and no other loss has followed.
  *
  * If a lock has several resources, these rules apply to each resource by itself. A fault has the
  * longest of these times. It has none, or is missing, if that is so for a resource for which a
@@ -78,6 +79,9 @@ uint32_t recovery_records(const recovery *y);
  * `is_held`: a client holds a resource of the lock then. */
 bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t waiting,
                         bool is_held, int64_t work_ends_at);
+
+/* A limit, a signal or an error has ended the run, so clients that still wait need not be stuck. */
+void recovery_note_cut(recovery *y);
 
 const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */
 uint64_t recovery_missing(const recovery *y);      /* up to now */

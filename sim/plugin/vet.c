@@ -189,6 +189,11 @@ static bool vet_version(const report *r, const dasim_algorithm *a)
         return refuse(r, "dasim_module is not a description; describe the algorithm with "
                          "DASIM_ALGORITHM(...)");
     }
+    if (a->abi == DASIM_ABI && a->size < sizeof *a) {
+        return refuse(r, "the structures of the module are smaller than those of dasim; build it "
+                         "again with the dasim.h of this version, and without #pragma pack or "
+                         "-fpack-struct");
+    }
     if (a->abi != DASIM_ABI || a->size != sizeof *a) {
         return refuse(r, "the module was built for another version of dasim; build it again with "
                          "the dasim.h of this version");

@@ -519,6 +519,14 @@ void report_explain_marks(comparison_marks marks, GString *out)
         }
         g_ptr_array_free(marks.unchecked, TRUE);
     }
+    if (marks.mixes_elections) {
+        g_string_append(
+            out,
+            "\ntime to agree: The cells of a row have different numbers of elections in a run, "
+            "for example because\none algorithm starts with a leader. So their means can be "
+            "about different situations. Leave out the\nstart with `warm_up`, or compare the "
+            "time to recover.\n");
+    }
     if (marks.lacks_runs) {
         g_string_append(
             out,
@@ -680,6 +688,23 @@ static void add_effect(text_table *t, const analysis_comparison *c, const effect
     g_free(text);
 }
 
+/* Has one cell of a group over a third more times to agree in a run than another one? */
+static bool mixes_elections(const analysis *a, const analysis_metric *m, const guint *cells,
+                            guint count)
+{
+    double fewest = INFINITY, most = 0;
+    for (guint i = 0; i < count && g_str_equal(m->kind->name, "time_to_agree_ns"); i++) {
+        const GArray *runs = analysis_takes_part(a, m, cells[i]) ? m->cells[cells[i]].runs : NULL;
+        double mean = 0;
+        for (guint k = 0; runs && k < runs->len; k++) {
+            mean += (double)g_array_index(runs, observation, k).denominator / runs->len;
+        }
+        fewest = runs ? MIN(fewest, mean) : fewest;
+        most = MAX(most, mean);
+    }
+    return 3 * most > 4 * fewest;
+}
+
 /* Adds the row of a group. */
 static void add_group(text_table *t, const analysis *a, const analysis_comparison *c,
                       const analysis_metric *m, guint group, const effect *e, const bool *is_first,
@@ -720,6 +745,7 @@ static void add_group(text_table *t, const analysis *a, const analysis_compariso
     g_free(best);
     g_free(means);
     marks->lacks_runs |= lacks_runs;
+    marks->mixes_elections |= mixes_elections(a, m, cells, count);
 }
 
 static text_table *comparison_table(const analysis_comparison *c)

@@ -58,6 +58,7 @@ void report_append_metric(const analysis *a, const analysis_metric *m, text_tabl
 /* The marks that tables of comparisons contain. */
 typedef struct comparison_marks {
     bool lacks_runs;      /* a row leaves out runs */
+    bool mixes_elections; /* the times to agree of a row are of different numbers of elections */
     GPtrArray *unchecked; /* char *: a best value and the properties for which it was not checked,
                            * "raft: agreement_on_leader"; NULL: there is none */
     bool can_expect;      /* `expect` may be able to add one of these checks */

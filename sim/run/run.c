@@ -523,6 +523,17 @@ static void end_by_late_error(execution *x, const GError *error)
     }
 }
 
+/* A handler has gone on after its records were cut, and has then failed. */
+static void end_by_error_after_halt(execution *x, const GError *error)
+{
+    char *limit = g_steal_pointer(&x->result->explanation);
+    end_by_scenario(x, error);
+    execution_end_early(x, x->result->status,
+                        g_strconcat(x->result->explanation, "; earlier in this event: ", limit,
+                                    NULL));
+    g_free(limit);
+}
+
 /* The run itself is complete, but a signal has cost a verdict. */
 static void note_interrupted_check(execution *x)
 {
@@ -575,13 +586,19 @@ static void finish(execution *x)
         /* Perhaps of a property that was checked only now. If a module has failed, that is the
          * cause: for example, the nodes after it have not started and have no state. */
         if (error && r->status != RUN_CHECK && r->status != RUN_CRASH) {
-            if (had_error && !end.settled) {
+            if (had_error && r->is_halted) {
+                end_by_error_after_halt(x, error);
+            } else if (had_error && !end.settled) {
                 end_by_scenario(x, error);
             } else {
                 end_by_late_error(x, error);
             }
         }
         note_interrupted_check(x);
+    }
+    const run_status last = r->has_late_error ? r->status_before : r->status;
+    if (r->metrics && last != RUN_DONE && r->epilogue.record == 0) {
+        recovery_note_cut(r->metrics->recovery);
     }
     if (r->breaches) {
         breaches_end(r->breaches, w);

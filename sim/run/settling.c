@@ -239,11 +239,12 @@ static char *why_election_can_change(const execution *x, int64_t last_change)
           execution_election_has_timer(x, true))) {
         return NULL;
     }
-    return g_strdup_printf(is_busy
-                               ? "after `settle` = %s, the election has timers, and events still "
-                                 "wait at a node: more time helps only if this node catches up"
-                               : "`settle` = %s is too short for a timer of the election",
-                           duration_format(x->scenario->settle).text);
+    return g_strdup_printf(
+        is_busy
+            ? "after `settle` = %s, the election has timers, and events still "
+              "wait at a node: more time helps only if this node catches up"
+            : "`settle` = %s is too short for a timer of the election, or for the slowest messages",
+        duration_format(x->scenario->settle).text);
 }
 
 /* To be freed; NULL: no queue has grown. */

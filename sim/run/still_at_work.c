@@ -358,8 +358,9 @@ char *execution_why_still_at_work(const execution *x)
     if (repeats_elections(x)) {
         return x->scenario->has_settle || !can_elect(x, load_patience(&x->scenario->world))
                    ? NULL
-                   : g_strdup("elections with random timeouts still go on, and a majority is "
-                              "connected: set `settle` to the time that they may take");
+                   : g_strdup(
+                         "random timeouts still expire and can start an election, and a majority "
+                         "is connected: set `settle` to the time that elections may take");
     }
     if (can_catch_up(x)) {
         return g_strdup(log_lacks_leader(s->world)

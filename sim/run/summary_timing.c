@@ -10,6 +10,7 @@
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
+#include "kernel/short_timers.h"
 #include "script/units.h"
 #include "observe/breaches.h"
 #include "observe/suspicions.h"
@@ -464,13 +465,25 @@ static void append_jitter(GString *text, const timing *t)
     }
 }
 
+/* If the component declares no timeout, its timers show one. Nothing says for how many messages
+ * they wait, so only a much shorter delay is harmless. */
+static bool is_in_time(const timing *t, const run_result *r, int64_t delay)
+{
+    enum { HOPS_MAX = 10 };
+    if (t->timeout > 0) {
+        return delay < t->timeout / 2;
+    }
+    return breaches_disturbances(r->breaches)->step.record == 0 &&
+           delay < world_shortest_timer(r->world, t->component) / HOPS_MAX;
+}
+
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
     const timing t = timing_of(component, r, until.at);
     const slow_message slowest = slowest_suspect(&t, r, until);
     GString *text = g_string_new(NULL);
     int64_t delay = slowest.delay - append_faults(text, &t, r, until);
-    bool was_in_time = t.was_right || (t.timeout > 0 && delay < t.timeout / 2);
+    bool was_in_time = t.was_right || is_in_time(&t, r, delay);
     if (delay > 0 && !was_in_time) {
         bool is_alone = text->len == 0;
         bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */

@@ -50,6 +50,7 @@ typedef struct verification {
     /* The first run stays until the next run has ended. Otherwise, that run would get the same
      * memory, and so the same addresses of states, messages and requests. */
     finished_run kept;
+    GArray *bodies; /* for the run that is traced; see `beginning` */
 } verification;
 
 static bool has_failed(const run_result *r)
@@ -91,9 +92,18 @@ static void take_failure(verification *v, int way, const run_result *r)
 typedef struct beginning {
     observer writer;
     uint64_t records; /* that may follow */
+    GArray *bodies;   /* guint, a hash of each body: the trace shows only the bytes of fields */
 } beginning;
 
 enum { TRACED_MAX = 1 << 20 };
+
+static guint hash_of_body(const record *r)
+{
+    GBytes *body = g_bytes_new_static(r->body, r->body ? r->size : 0);
+    const guint hash = g_bytes_hash(body);
+    g_bytes_unref(body);
+    return hash;
+}
 
 static void on_traced(void *self, const world *w, const record *r)
 {
@@ -101,6 +111,8 @@ static void on_traced(void *self, const world *w, const record *r)
     if (b->records > 0) {
         b->records--;
         b->writer.on_record(b->writer.self, w, r);
+        const guint hash = hash_of_body(r);
+        g_array_append_val(b->bodies, hash);
     }
 }
 
@@ -111,7 +123,7 @@ static bool run_here(verification *v, int way, FILE *trace, GError **error)
     run_options o = options_of(way, result->ways[0].events, v->interrupted);
     o.watched_write = v->write.address ? &v->write : NULL;
     text_trace *lines = trace ? text_trace_new(trace, TRACE_JSON_LINES) : NULL;
-    beginning part = {.records = TRACED_MAX};
+    beginning part = {.records = TRACED_MAX, .bodies = v->bodies};
     run_observer tracing = {0};
     if (lines) {
         part.writer = text_trace_observer(lines);
@@ -157,8 +169,9 @@ static bool run_way(verification *v, int way, FILE *trace, GError **error)
 }
 
 /* Returns the trace, for free(). It is in memory, because a confined process creates no files. */
-static char *trace_of(verification *v, int way)
+static char *trace_of(verification *v, int way, GArray *bodies)
 {
+    v->bodies = bodies;
     char *text = NULL;
     size_t size = 0;
     FILE *file = open_memstream(&text, &size);
@@ -175,10 +188,25 @@ static char *line_at(const char *text)
     return *text ? g_strndup(text, strcspn(text, "\n")) : NULL;
 }
 
+/* The line of the first record whose bodies differ; NULL: there is none. */
+static char *line_with_other_bytes(const char *trace, const GArray *bodies, const GArray *others)
+{
+    for (guint i = 0; *trace && i < MIN(bodies->len, others->len); i++) {
+        if (g_array_index(bodies, guint, i) != g_array_index(others, guint, i)) {
+            return line_at(trace);
+        }
+        trace += strcspn(trace, "\n");
+        trace += *trace == '\n';
+    }
+    return NULL;
+}
+
 static void find_difference(verification *v)
 {
     verify_result *result = v->result;
-    char *first = trace_of(v, 0), *other = trace_of(v, result->differing);
+    GArray *bodies = g_array_new(FALSE, FALSE, sizeof(guint));
+    GArray *other_bodies = g_array_new(FALSE, FALSE, sizeof(guint));
+    char *first = trace_of(v, 0, bodies), *other = trace_of(v, result->differing, other_bodies);
     size_t line = 0;
     for (size_t i = 0; first && other && first[i] && first[i] == other[i]; i++) {
         line = first[i] == '\n' ? i + 1 : line;
@@ -186,7 +214,11 @@ static void find_difference(verification *v)
     if (first && other && strcmp(first + line, other + line) != 0) {
         result->first = line_at(first + line);
         result->other = line_at(other + line);
+    } else if (first && other) {
+        result->hidden = line_with_other_bytes(first, bodies, other_bodies);
     }
+    g_array_free(bodies, TRUE);
+    g_array_free(other_bodies, TRUE);
     finished_run_clear(&v->kept);
     free(first);
     free(other);
@@ -235,4 +267,5 @@ void verify_clear(verify_result *result)
     g_free(result->failure);
     g_free(result->first);
     g_free(result->other);
+    g_free(result->hidden);
 }

@@ -26,6 +26,7 @@ typedef struct verify_result {
     char *first, *other; /* the first record that differs, in JSON, from the first way and from the
                           * other one; NULL: the run has no more records. Both are NULL if all are
                           * equal, or if the difference did not appear again */
+    char *hidden; /* then: the first record in which bytes outside of all fields differ; or NULL */
 } verify_result;
 
 /* The ways are: as `dasim run` does it, repeated, without metrics and verdicts, and saved in the

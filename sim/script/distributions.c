@@ -33,23 +33,30 @@ static const char *const empirical_example =
 static const char *const limit_keys[] = {"min", "max", NULL};
 static const char *const empirical_keys[] = {"min", "max", "unit", NULL};
 
-static bool is_ratio(lua_State *L, int index)
+static dimension dimension_at(lua_State *L, int index)
 {
     const quantity_handle *h = handle_at(L, index, HANDLE_QUANTITY);
     quantity q = {DIMENSION_NUMBER, 0};
     if (!h && lua_type(L, index) == LUA_TSTRING) {
         quantity_parse(string_at(L, index), &q, NULL);
     }
-    return (h ? h->quantity.dimension : q.dimension) == DIMENSION_RATIO;
+    return h ? h->quantity.dimension : q.dimension;
 }
 
 /* Reads a duration or a ratio. All arguments must have the same dimension *d, which is
  * DIMENSION_NUMBER while all values were 0. */
 static int64_t take_part(lua_State *L, int index, const location *p, dimension *d)
 {
+    const dimension found = dimension_at(L, index);
     dimension wanted = *d;
+    if (wanted == DIMENSION_NUMBER && (found == DIMENSION_BYTES || found == DIMENSION_RATE)) {
+        fail_value(L, index, p,
+                   "; sizes and rates take no distribution, but link() can give each "
+                   "link its own",
+                   "a duration or a ratio");
+    }
     if (wanted == DIMENSION_NUMBER) {
-        wanted = is_ratio(L, index) ? DIMENSION_RATIO : DIMENSION_DURATION;
+        wanted = found == DIMENSION_RATIO ? DIMENSION_RATIO : DIMENSION_DURATION;
     }
     int64_t value = take_quantity(L, index, p, wanted, INT64_MIN, INT64_MAX);
     time_use(L, index, TIME_FOR_TIMER);

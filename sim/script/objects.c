@@ -1,5 +1,5 @@
-/* The first call that has opened each object of channel.shared_memory. The module answers later
- * calls without an error, even if they expect another object or another value. A search makes the
+/* The first call that has opened each object of channel.shared_memory, or each named pipe. The
+ * module answers later calls without an error, even if they expect another object or another value. A search makes the
  * calls of many runs, so no remark says which call has come first. */
 #include "script/objects.h"
 
@@ -94,6 +94,37 @@ static void note_other_kind(script *s, const call_asked *asked, const char *obje
     }
 }
 
+/* The call of the running process. */
+static opening opening_now(lua_State *L, const call_asked *asked)
+{
+    script *s = script_of(L);
+    const process_handle *h = s->running;
+    if (s->objects == NULL) {
+        s->objects = g_new0(named_objects, 1);
+        s->objects->first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    }
+    opening now = {.node = h->node,
+                   .incarnation = s->world ? world_incarnation(s->world, h->node) : 0,
+                   .family = h->family,
+                   .line = line_of_caller(L),
+                   .value = asked->value};
+    g_strlcpy(now.process, h->name, sizeof now.process);
+    return now;
+}
+
+void objects_note_pipe(lua_State *L, const call_asked *asked)
+{
+    const opening now = opening_now(L, asked);
+    named_objects *all = script_of(L)->objects;
+    call_asked of_pipe = *asked;
+    of_pipe.flags = DASIM_ATTACH_KIND; /* no kind of a shared memory */
+    all->is_shared |= first_opening(all, key_of(now.node, &of_pipe), &now)->family != now.family;
+    char name[128];
+    char *object = g_strconcat("the pipe ", quote(asked->text, asked->size, name), NULL);
+    note_namesake(all, object, first_opening(all, key_of(NOBODY, &of_pipe), &now), &now);
+    g_free(object);
+}
+
 void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle *d)
 {
     script *s = script_of(L);
@@ -101,17 +132,8 @@ void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle
     if (strcmp(s->out->world.stack[d->component].algorithm->name, "shared_memory") != 0) {
         return;
     }
-    if (s->objects == NULL) {
-        s->objects = g_new0(named_objects, 1);
-        s->objects->first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-    }
     char object[128];
-    opening now = {.node = h->node,
-                   .incarnation = s->world ? world_incarnation(s->world, h->node) : 0,
-                   .family = h->family,
-                   .line = line_of_caller(L),
-                   .value = asked->value};
-    g_strlcpy(now.process, h->name, sizeof now.process);
+    const opening now = opening_now(L, asked);
     descriptor_words(s, d, object);
     const guint known = g_hash_table_size(s->objects->first);
     opening *first = first_opening(s->objects, key_of(h->node, asked), &now);

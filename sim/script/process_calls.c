@@ -119,15 +119,6 @@ static int refuse_member(lua_State *L)
             words);
 }
 
-/* As in C, two descriptors are equal if calls cannot distinguish them. */
-static int is_same_descriptor(lua_State *L)
-{
-    const descriptor_handle *a = descriptor_at(L, 1), *b = descriptor_at(L, 2);
-    lua_pushboolean(L, a && b && a->component == b->component && a->family == b->family &&
-                           a->number == b->number && a->serial == b->serial);
-    return 1;
-}
-
 void descriptors_open(lua_State *L)
 {
     handle_metatable(L, HANDLE_DESCRIPTOR);
@@ -135,8 +126,6 @@ void descriptors_open(lua_State *L)
     lua_setfield(L, -2, "__index");
     lua_pushcfunction(L, refuse_member);
     lua_setfield(L, -2, "__newindex");
-    lua_pushcfunction(L, is_same_descriptor);
-    lua_setfield(L, -2, "__eq");
     lua_pop(L, 1);
 }
 
@@ -701,6 +690,23 @@ descriptor_handle *call_push_descriptor(lua_State *L, int32_t number)
     return d;
 }
 
+/* As in C, pipes and sockets with the same number are equal, also as keys of a table. So each
+ * number has only one handle. */
+static void push_numbered(lua_State *L, int32_t number)
+{
+    const process_handle *h = script_of(L)->running;
+    const lua_Integer owner = (lua_Integer)h->family * STACK_MAX + h->call->component;
+    const lua_Integer key = owner << 32 | (uint32_t)number;
+    luaL_getsubtable(L, LUA_REGISTRYINDEX, "descriptors");
+    if (lua_rawgeti(L, -1, key) == LUA_TNIL) {
+        lua_pop(L, 1);
+        call_push_descriptor(L, number);
+        lua_pushvalue(L, -1);
+        lua_rawseti(L, -3, key);
+    }
+    lua_remove(L, -2);
+}
+
 int call_push_true(lua_State *L, const call_asked *asked, const dasim_call *reply, const char *text)
 {
     (void)asked, (void)reply, (void)text;
@@ -720,14 +726,14 @@ int call_push_opened(lua_State *L, const call_asked *asked, const dasim_call *re
                      const char *text)
 {
     (void)asked, (void)text;
-    call_push_descriptor(L, reply->descriptor);
+    push_numbered(L, reply->descriptor);
     return 1;
 }
 
 int call_push_pair(lua_State *L, const call_asked *asked, const dasim_call *reply, const char *text)
 {
     call_push_opened(L, asked, reply, text);
-    call_push_descriptor(L, (int32_t)reply->value);
+    push_numbered(L, (int32_t)reply->value);
     return 2;
 }
 

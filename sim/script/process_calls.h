@@ -148,6 +148,8 @@ int signal_broken_pipe(lua_State *L, int64_t value);
 bool is_memory(lua_State *L, int index, const char *method);
 /* The running process has opened an object by its name; see objects.c. */
 void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle *d);
+/* The same for p:open(), before it waits. */
+void objects_note_pipe(lua_State *L, const call_asked *asked);
 /* True if a process of the node has opened an object whose name is the text of the call. */
 bool objects_have_name(const named_objects *all, uint32_t node, const call_asked *asked);
 /* Forms of methods that have other forms for other arguments. */

@@ -15,6 +15,7 @@ static void take_mode(lua_State *L, call_asked *a)
     location mode = method_argument("p:open", 2);
     bool nonblock = false;
     a->value = (int64_t)take_choice(L, 3, &mode, modes);
+    objects_note_pipe(L, a);
     if (!lua_isnoneornil(L, 4)) {
         reader r = reader_of_argument(L, 4, "p:open", options, false);
         read_switch(&r, "nonblock", &nonblock);

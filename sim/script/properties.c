@@ -123,6 +123,8 @@ static int ask_function(lua_State *L)
     return 0;
 }
 
+static const char function_failed[] = "a function of the scenario failed";
+
 /* Why the property cannot be decided; NULL: it can. */
 static const char *reason_for_nothing(const own_check *c)
 {
@@ -131,7 +133,7 @@ static const char *reason_for_nothing(const own_check *c)
         return "the run ended too early to decide";
     }
     return c->lacks_states ? "the trace does not contain the states of the nodes"
-           : s->failure    ? "a function of the scenario failed"
+           : s->failure    ? function_failed
            : c->of->is_invariant || history_is_complete(s->history)
                ? NULL
                : "the run has too many operations to check it";
@@ -261,8 +263,11 @@ static finding find_at_end(own_check *c, const world *w, run_end end)
     static const char at_end[] = "at the end of the run";
     answer_of_check a;
     if (!ask(c, w, &a)) {
+        /* After a failed assertion, only this reason shows the error. */
+        const char *why = reason_for_nothing(c);
+        const char *error = why == function_failed ? c->of->script->failure->message : NULL;
         return (finding){.verdict = VERDICT_INCONCLUSIVE,
-                         .reason = g_strdup(reason_for_nothing(c))};
+                         .reason = g_strconcat(why, error ? ": " : NULL, error, NULL)};
     }
     if (a.reason == NULL) {
         return (finding){.verdict = VERDICT_HOLDS};

@@ -43,10 +43,17 @@ void only_in_file(lua_State *L, const char *function)
                 "as { sent = \"VOTE\", body = { term = 2 } } selects messages by their fields",
                 function);
     }
+    static const char *const declarations[] = {"per_node", "list", "one_of", NULL};
+    if (script_of(L)->loaded && g_strv_contains(declarations, function)) {
+        fail_at(L, line_of_caller(L),
+                "%s() declares a field, and cannot be called during the run; assign %s", function,
+                g_str_equal(function, "one_of") ? "one of its names, as in me.phase = \"idle\""
+                                                : "a table: me.votes = {} resets all entries");
+    }
     if (script_of(L)->loaded) {
         fail_at(L, line_of_caller(L),
-                "%s() cannot be called during the run; call it outside of the functions for on(), "
-                "call() and process()",
+                "%s() cannot be called during the run; call it outside of handlers and of the "
+                "functions for on(), call() and process()",
                 function);
     }
 }

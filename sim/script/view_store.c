@@ -338,7 +338,8 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
         return;
     }
     if (lua_type(L, index) != LUA_TTABLE) {
-        value_refuse(L, index, name, "", "%s", kind_words(s));
+        const bool declares = handle_at(L, index, HANDLE_SHAPE) != NULL;
+        value_refuse(L, index, name, declares ? "; {} resets it" : "", "%s", kind_words(s));
     }
     luaL_checkstack(L, 8, "nested tables");
     lua_pushvalue(L, index);

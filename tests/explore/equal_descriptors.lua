@@ -10,6 +10,8 @@ return scenario {
       local again = p:pipe()
       assert(r == again and r ~= w and r ~= p:dup(again) and r ~= 3 and r ~= 3 * ms)
       assert(r ~= p:socket("unix", "stream"))
+      local names = { [r] = "r", [w] = "w", [p:mutex("key")] = "mutex" }
+      assert(names[again] == "r" and names[w] == "w", "they are also equal as keys")
       local closed = p:mutex("a")
       p:detach(closed)
       assert(closed ~= p:mutex("b"), "a closed mutex gives EBADF, so it is not the new one")

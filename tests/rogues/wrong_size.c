@@ -1,6 +1,6 @@
 /* Its description is shorter than that of this version.
  *
- * refused: the module was built for another version of dasim; build it again with ...
+ * refused: the structures of the module are smaller than those of dasim; build it again with ...
  */
 #include <dasim.h>
 

@@ -197,6 +197,9 @@ Test (vet, magic_version_and_size_must_match) {
             p.a.abi = 0);
     REFUSED("the module was built for another version of dasim; build it again with the dasim.h of "
             "this version",
+            p.a.size += 8);
+    REFUSED("the structures of the module are smaller than those of dasim; build it again with the "
+            "dasim.h of this version, and without #pragma pack or -fpack-struct",
             p.a.size = 176);
 }
 

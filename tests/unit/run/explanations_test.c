@@ -1379,3 +1379,50 @@ Test (explanations, a_limit_of_events_that_cannot_be_raised_is_not_to_be_raised)
               o.result->explanation);
     outcome_clear(&o);
 }
+
+/* Node 0 crashes while it sends the lowest value, and one round is too few. */
+#define ONE_ROUND(latency, more)                                                                   \
+    "return scenario { nodes = 3, duration = '5s', links = { latency = '" latency "' }, "          \
+    "run = algorithm { name = 'flood', provides = 'consensus', promises = { 'agreement' }, "       \
+    "assumes = { 'timely', crashes = 1 }, requests = { PROPOSE = { value = 0 } }, "                \
+    "indications = { DECIDE = { value = 0 } }, messages = { V = { value = 0 } }, "                 \
+    "state = { value = 9 }, on_timer = { round = function(me) "                                    \
+    "me:indicate('DECIDE', { value = me.value }) end }, on_request = { PROPOSE = function(me) "    \
+    "me.value = me.id me:broadcast('V', { value = me.id }) me:arm('round', '1s') " more " end }, " \
+    "on_message = { V = function(me, m) me.value = math.min(me.value, m.value) end } } {}, "       \
+    "faults = { at(0, crash(0, { after_sends = 1 })), at('1ms', request(all(), 'PROPOSE')) } }"
+
+Test (explanations, a_message_that_is_much_faster_than_all_timers_breaks_no_assumption) {
+    expect_words(ONE_ROUND("1ms", ""), "agreement violated", true);
+    expect_words(ONE_ROUND("1ms", ""), "the slowest message took", false);
+    expect_words(ONE_ROUND("2s", ""), "the slowest message took", true);
+    expect_words(ONE_ROUND("1ms", "me:clock()"), "the slowest message took", true);
+}
+
+Test (explanations, a_deadlock_is_named_although_a_kill_leaves_a_process_waiting) {
+    expect_words("local function user(a, b) return function(p) p:lock(p:mutex(a)) p:sleep('1ms') "
+                 "p:lock(p:mutex(b)) end end return scenario { nodes = 1, preempt = false, "
+                 "run = channel.shared_memory {}, faults = { at('5ms', kill('p1')) }, "
+                 "processes = { process(0, user('a', 'b')), process(0, user('b', 'a')) } }",
+                 "from 1.00 ms on, none of them can continue; this lasted until the kill of p1",
+                 true);
+}
+
+#define OPENS_PIPE(node, mode)                                                                     \
+    "process(" node ", function(p) p:mkfifo('f') p:open('f', '" mode "') end),"
+#define PIPE_USERS(list)                                                                           \
+    "return scenario { nodes = 2, run = channel.pipe {}, processes = { " list " } }"
+
+Test (explanations, a_named_pipe_belongs_to_one_node) {
+    static const char words[] = "put them on the same node";
+    expect_words(PIPE_USERS(OPENS_PIPE("0", "r") OPENS_PIPE("1", "w")), words, true);
+    expect_words(PIPE_USERS(OPENS_PIPE("0", "r") OPENS_PIPE("0", "w") OPENS_PIPE("1", "r")), words,
+                 false);
+}
+
+Test (explanations, the_error_of_a_property_is_shown_after_a_failed_assertion) {
+    expect_words("property('p', 'x', function() error('second mistake') end) "
+                 "return scenario { nodes = 1, run = mutex.coordinator {}, "
+                 "processes = { process(0, function() assert(false) end) } }",
+                 "second mistake", true);
+}

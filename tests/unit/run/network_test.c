@@ -291,3 +291,13 @@ Test (network, an_entry_that_later_ones_replace_for_all_its_links_gets_a_remark)
         expect_remark(cases[i][0], "replaced_link", cases[i][1]);
     }
 }
+
+Test (network, write_update_sends_the_whole_object) {
+    outcome o =
+        perform("return scenario { nodes = 2, links = { bandwidth = '1MB/s', latency = 0 }, "
+                "run = memory.write_update { object_size = '984B', acknowledge = true }, "
+                "workload = programs { [1] = { write(0, 1) } } }",
+                1, NULL);
+    cr_expect_eq(histogram_max(o.result->metrics->delay), 1000000, "with 16 bytes of other fields");
+    outcome_clear(&o);
+}

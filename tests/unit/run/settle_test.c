@@ -647,8 +647,9 @@ Test (settle, an_agreement_does_not_hold_while_a_timer_of_the_election_is_pendin
     outcome longer = perform(LOST_ELECTIONS("1s"), 1, NULL);
     cr_expect_eq(agreement_in(&cut), VERDICT_INCONCLUSIVE);
     cr_expect_eq(verdict_of(&cut, "one_leader_per_term")->finding.verdict, VERDICT_INCONCLUSIVE);
-    cr_expect_str_eq(cut.result->explanation,
-                     "`settle` = 50.0 ms is too short for a timer of the election");
+    cr_expect_str_eq(
+        cut.result->explanation,
+        "`settle` = 50.0 ms is too short for a timer of the election, or for the slowest messages");
     cr_expect_eq(agreement_in(&longer), VERDICT_VIOLATED);
     outcome_clear(&cut);
     outcome_clear(&longer);
@@ -781,8 +782,9 @@ Test (settle, timing_matters_only_if_nodes_are_busy_after_the_stop) {
 Test (settle, a_node_whose_timers_are_on_time_is_not_blamed) {
     outcome late = perform(DISTURBED_BEATS("step_clock(2, '-1h')"), 1, NULL);
     outcome busy = perform(DISTURBED_BEATS("disk(2, { slow = '50ms' })"), 1, NULL);
-    cr_expect_str_eq(late.result->explanation,
-                     "`settle` = 10.0 s is too short for a timer of the election");
+    cr_expect_str_eq(
+        late.result->explanation,
+        "`settle` = 10.0 s is too short for a timer of the election, or for the slowest messages");
     cr_expect_str_eq(busy.result->explanation,
                      "after `settle` = 10.0 s, the election has timers, and events still wait at a "
                      "node: more time helps only if this node catches up");

@@ -135,3 +135,24 @@ Test (watching, a_function_for_on_hides_an_endless_loop_only_if_it_can_end_the_l
     cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("_G._answers = true")), VERDICT_HOLDS);
     cr_expect_eq(verdict_of_silent_server(AT_RECORD_5000("math.answers = true")), VERDICT_HOLDS);
 }
+
+/* Gossip is in flight when the final reads end, so the run goes on for the property. */
+Test (watching, a_property_causes_no_second_final_read) {
+    outcome o = perform(
+        "local function tick(me) me:broadcast('M') me:arm('t', '100ms') end "
+        "local a = algorithm { name = 'a', provides = 'counter', messages = { M = {} }, "
+        "requests = { ADD = { value = 0 }, READ = {} }, state = { n = 0 }, "
+        "indications = { ADD_OK = {}, READ_OK = { value = 0 } }, "
+        "answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, on_boot = tick, on_timer = { t = tick }, "
+        "on_message = { M = function(me) me.n = me.n + 1 end }, "
+        "on_request = { ADD = function(me) me:indicate('ADD_OK') end, "
+        "READ = function(me) me:indicate('READ_OK') end } } "
+        "property('once', 'x', function(run) if #run.READ ~= 3 then "
+        "return #run.READ .. ' reads', run.READ[1] end end) "
+        "return scenario { nodes = 3, run = a {}, links = { latency = '400ms' }, "
+        "workload = request_clients { think = '50ms', requests = 2 } }",
+        1, NULL);
+    const finding *found = &verdict_of(&o, "once")->finding;
+    cr_expect_eq(found->verdict, VERDICT_HOLDS, "%s", found->reason);
+    outcome_clear(&o);
+}

@@ -1,0 +1,55 @@
+/* A fault can stop a service long after it has begun. The time to recover includes that. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+
+#define MS INT64_C(1000000)
+
+/* Most accesses are reads of local copies, so the clients get stuck one after the other. */
+#define MEMORY(fault, more)                                                                        \
+    "return scenario { nodes = 5, objects = 20, run = memory.write_invalidate {}, "                \
+    "duration = '5s', links = { latency = '2ms', fifo = true }, faults = { at('1s', " fault ") }," \
+    "workload = memory_clients { think = exponential('10ms'), writes = '5%' }, " more " }"
+#define LOCK(more)                                                                                 \
+    "return scenario { nodes = 5, run = mutex.suzuki_kasami {}, "                                  \
+    "links = { latency = exponential('2ms') }, faults = { at('1s', crash(4)) }, "                  \
+    "workload = lock_clients { clients = { 0, 1, 2, 3 }, hold = '1ms' }, " more " }"
+
+typedef struct recovered {
+    int64_t took; /* 0: the fault has no time */
+    uint64_t missing;
+} recovered;
+
+static recovered recovery_of(const char *text, uint64_t seed)
+{
+    outcome o = perform(text, seed, NULL);
+    const recovery *y = o.result->metrics->recovery;
+    const recovered found = {histogram_max(recovery_time(y)), recovery_missing(y)};
+    outcome_clear(&o);
+    return found;
+}
+
+Test (late_stops, last_until_the_end_of_a_pause) {
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        const recovered found = recovery_of(MEMORY("pause(2, { lasts = '2s' })", ""), seed);
+        cr_expect(found.took > 1400 * MS && found.took < 2010 * MS && found.missing == 0);
+    }
+}
+
+Test (late_stops, that_never_end_leave_the_fault_without_recovery) {
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        const recovered paused = recovery_of(MEMORY("pause(2)", ""), seed);
+        const recovered crashed = recovery_of(MEMORY("crash(2)", ""), seed);
+        cr_expect(paused.took == 0 && paused.missing == 1);
+        cr_expect(crashed.took == 0 && crashed.missing == 1);
+    }
+}
+
+/* Each request is also sent to the crashed node. */
+Test (late_stops, are_not_the_usual_waits_after_a_harmless_crash) {
+    const recovered first = recovery_of(LOCK("duration = '2s'"), 1);
+    cr_expect(first.took > 0 && first.missing == 0);
+    cr_expect_eq(recovery_of(LOCK("duration = '20s'"), 1).took, first.took);
+    const recovered cut = recovery_of(LOCK("duration = '20s', events = 5000"), 1);
+    cr_expect(cut.took == first.took && cut.missing == 0);
+}
