@@ -1,8 +1,8 @@
 -- What does a fast clock do to a timeout?
 --
 -- It makes the timeout too short. If all nodes enter, node 0 waits 19 ms for the token, and its
--- timeout is 25 ms. But its clock is 50% too fast, so the timeout expires after less than 17 ms,
--- while node 3 holds the resource. Node 0 creates a new token and enters, too.
+-- timeout is 25 ms. But from 100 ms on, its clock is 50% too fast, so the timeout expires after
+-- 18 ms, before node 3 has released the resource. Node 0 creates a new token and enters, too.
 
 return scenario {
   nodes = 4,

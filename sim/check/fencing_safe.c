@@ -269,6 +269,7 @@ const property fencing_safe = {
     .subject = "grant",
     .statement =
         "a resource never accepts two holders with the same fencing token at the same time",
+    .detail = "As for mutual_exclusion, a node holds the resource after a grant without a request.",
     .reference = "M. Burrows, \"The Chubby Lock Service for Loosely-Coupled Distributed Systems\", "
                  "OSDI 2006, section 2.4",
     .service = DASIM_MUTEX,

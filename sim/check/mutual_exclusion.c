@@ -26,11 +26,14 @@ typedef struct reader {
     bool wants_to_read; /* the last request of the node was to read, even if that has ended */
     bool reads;         /* it holds the resource as a reader; a later request changes nothing */
     bool has_refused;   /* no client has taken the last grant of the node */
+    bool waits;         /* for a grant */
+    bool is_unasked;    /* the last grant of the node came without a request */
 } reader;
 
 typedef struct exclusion {
     uint32_t component, resources, nodes;
     uint32_t held; /* number of writers and readers */
+    uint32_t waiting;
     bool has_grant;
     kept_grant grant;
     departures *left;
@@ -80,6 +83,12 @@ static void release(exclusion *self, const record *r, uint32_t resource)
     } else if (h->writer == r->node) {
         h->writer = NOBODY;
     }
+}
+
+static void set_waiting(exclusion *self, reader *client, bool waits)
+{
+    self->waiting += (uint32_t)waits - client->waits;
+    client->waits = waits;
 }
 
 /* Returns a client that may not hold the resource together with this one; NOBODY: there is none. */
@@ -148,6 +157,22 @@ static char *sentence(exclusion *self, uint32_t holder, bool has_left)
     return g_string_free(text, FALSE);
 }
 
+/* The clients of dasim ignore a grant without a request, so the trace shows no second holder. Takes
+ * `reason`. */
+static char *with_unasked(exclusion *self, uint32_t holder, char *reason)
+{
+    const uint32_t node = self->grant.record.node, resource = self->grant.resource;
+    const bool is_holder = reader_at(self, holder, resource)->is_unasked;
+    if (!is_holder && (holder == node || reader_at(self, node, resource)->waits)) {
+        return reason;
+    }
+    char *all = g_strdup_printf("%s; node %" PRIu32 " got a grant without a request, which counts "
+                                "as holding although its client ignores it",
+                                reason, is_holder ? holder : node);
+    g_free(reason);
+    return all;
+}
+
 static bool on_granted(exclusion *self, const record *next, finding *v)
 {
     const record *r = &self->grant.record;
@@ -160,9 +185,12 @@ static bool on_granted(exclusion *self, const record *next, finding *v)
         rival = departures_rival(self->left, r, (lock_user){r->node, resource, .reads = reads});
     }
     if (rival != NOBODY) {
-        v->reason = sentence(self, rival, has_left);
+        v->reason = with_unasked(self, rival, sentence(self, rival, has_left));
         return true;
     }
+    reader *client = reader_at(self, r->node, resource);
+    client->is_unasked = !client->waits;
+    set_waiting(self, client, false);
     take(self, r->node, resource);
     return false;
 }
@@ -187,6 +215,7 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     switch (lock_step_of(self->component, self->resources, r, &resource)) {
     case LOCK_ACQUIRE:
         reader_at(self, r->node, resource)->wants_to_read = r->type == DASIM_ACQUIRE_SHARED;
+        set_waiting(self, reader_at(self, r->node, resource), true);
         break;
     case LOCK_GRANTED:
         self->has_grant = true;
@@ -196,7 +225,11 @@ static bool step(void *state, const world *w, const record *r, finding *v)
         release(self, r, resource);
         break;
     case LOCK_CRASH:
-        for (resource = 0; self->held > 0 && resource < self->resources; resource++) {
+        for (resource = 0; self->held + self->waiting > 0 && resource < self->resources;
+             resource++) {
+            if (reader_at(self, r->node, resource)->waits) {
+                set_waiting(self, reader_at(self, r->node, resource), false);
+            }
             release(self, r, resource);
         }
         break;
@@ -235,7 +268,9 @@ const property mutual_exclusion = {
         "A client that is granted the resource exactly when another one releases it violates\n"
         "this, too, unless messages that take no time can have told it of the release.\n"
         "So does a second grant to a reader that holds the resource, and a grant that its node\n"
-        "returns unused because the client has given up.",
+        "returns unused because the client has given up. A grant without a request counts until\n"
+        "the node releases the resource or crashes: the clients of dasim ignore it, but a lock\n"
+        "cannot rely on that.",
     .reference = "E. W. Dijkstra, \"Solution of a Problem in Concurrent Programming Control\", "
                  "CACM 8(9), 1965",
     .service = DASIM_MUTEX,

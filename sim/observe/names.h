@@ -10,6 +10,9 @@
  * passes a service such as lin-kv (see service_ticket). Lines to the own client are notes, not
  * messages. */
 #define PROGRAMS_ALGORITHM "external"
+/* A note of this algorithm before an answer, if several requests of its kind are open. The number
+ * of a record follows. */
+#define PROGRAMS_ANSWER_NOTE "dasim: this answers the request in record "
 #define PROGRAMS_LINE_MESSAGE "LINE"
 #define PROGRAMS_SERVICE_MESSAGE "SERVICE"
 

@@ -3,13 +3,15 @@
 #include "base/map.h"
 #include "base/rng.h"
 #include "base/service.h"
+#include "observe/names.h"
 #include "observe/origins.h"
 #include "plugin/plugin.h"
 
 #include <glib.h>
+#include <stdlib.h>
 #include <string.h>
 
-enum { ENDED_KEPT = 64, HASHED_FIELDS = 8 };
+enum { ENDED_KEPT = 64, NAMED_KEPT = 64, HASHED_FIELDS = 8 };
 
 typedef struct request {
     uint64_t number; /* of its record */
@@ -35,6 +37,7 @@ struct pairing {
     origins *origins;
     origin origin;      /* of the last record */
     GHashTable *queues; /* node, component and request -> request_queue */
+    GArray *named;      /* uint64_t: requests that notes have named for the next answers */
 };
 
 static request *request_at(const GArray *requests, guint index)
@@ -70,6 +73,7 @@ pairing *pairing_new(const world *w, bool skips_late)
     }
     p->skips_late = skips_late;
     p->origins = origins_new();
+    p->named = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     p->queues = g_hash_table_new_full(int64_hash, g_int64_equal, NULL, free_queue);
     return p;
 }
@@ -77,6 +81,7 @@ pairing *pairing_new(const world *w, bool skips_late)
 void pairing_free(pairing *p)
 {
     origins_free(p->origins);
+    g_array_free(p->named, TRUE);
     g_hash_table_destroy(p->queues);
     g_free(p);
 }
@@ -141,11 +146,29 @@ static void on_crash(pairing *p, uint32_t node)
     }
 }
 
+static void on_note(pairing *p, const record *r)
+{
+    char text[sizeof PROGRAMS_ANSWER_NOTE + 20] = "";
+    const dasim_algorithm *a = r->component < STACK_MAX ? p->algorithms[r->component] : NULL;
+    if (a == NULL || strcmp(a->name, PROGRAMS_ALGORITHM) != 0 || !r->body ||
+        r->size >= sizeof text) {
+        return;
+    }
+    memcpy(text, r->body, r->size);
+    if (g_str_has_prefix(text, PROGRAMS_ANSWER_NOTE)) {
+        const uint64_t number = strtoull(text + strlen(PROGRAMS_ANSWER_NOTE), NULL, 10);
+        g_array_remove_range(p->named, 0, p->named->len == NAMED_KEPT);
+        g_array_append_val(p->named, number);
+    }
+}
+
 void pairing_record(pairing *p, const record *r, bool is_request)
 {
     p->origin = origins_record(p->origins, r, is_request);
     if (r->kind == RECORD_CRASH) {
         on_crash(p, r->node);
+    } else if (r->kind == RECORD_NOTE) {
+        on_note(p, r);
     }
 }
 
@@ -310,14 +333,32 @@ static guint find_likely(const pairing *p, request_queue *q, const answer *a)
                                   : find_like(a, q->open, 0, OTHER_VALUES);
 }
 
+/* Ends the first open request that a note has named, and returns its number; 0: there is none. */
+static uint64_t end_named(pairing *p, request_queue *q)
+{
+    for (guint i = 0; i < p->named->len; i++) {
+        const guint index = find_number(q->open, g_array_index(p->named, uint64_t, i));
+        if (index < q->open->len) {
+            g_array_remove_range(p->named, 0, i + 1);
+            q->awaited = 0;
+            return end_request(q, index, true);
+        }
+    }
+    return 0;
+}
+
 paired pairing_answer(pairing *p, const record *r, uint32_t op)
 {
+    request_queue *q = queue_of(p, r, op);
+    const uint64_t named = end_named(p, q);
+    if (named > 0) {
+        return (paired){named, .is_caused = true};
+    }
     const dasim_algorithm *algorithm = p->algorithms[r->component];
     const dasim_message *asked = operation_of(algorithm, true, op);
     answer a = {p->nodes, p->resources, r, operation_of(algorithm, false, r->type)->fields,
                 asked ? asked->fields : NULL};
     hash_answer(p, &a);
-    request_queue *q = queue_of(p, r, op);
     guint none = q->open->len, first = find_like(&a, q->open, 0, OTHER_VALUES);
     bool has_client = q->awaited > 0 && (none == 1 || first == none);
     guint found = has_client ? find_number(q->open, q->awaited) : find_likely(p, q, &a);

@@ -9,6 +9,8 @@
  * likely: of the requests with the values of the answer, or else of all, it is the one that led to
  * the answer, or else the oldest one.
  *
+ * A program names its request, and PROGRAMS_ANSWER_NOTE shows that. Then nothing is guessed.
+ *
  * An answer never ends a request() with another `key`. A crash ends all requests of its node.
  */
 #ifndef DASIM_OBSERVE_PAIRING_H

@@ -41,9 +41,9 @@ typedef struct fault {
 typedef struct closed_fault {
     int64_t took;
     uint64_t record;
-    bool has_answer;  /* to a request from after the fault */
+    uint32_t answers; /* to requests from after the fault; at most as many as there are nodes */
+    uint32_t recent;  /* the same for `trial` */
     uint64_t trial;   /* the record at which the last trial began that it knows */
-    uint32_t answers; /* to requests from after that record */
 } closed_fault;
 
 /* The service that clients need; comparing names at each record would cost more than the rest. */
@@ -60,6 +60,7 @@ typedef struct watch {
     uint64_t waiting;  /* after the last record */
     bool is_held;      /* the lock, after the last record */
     bool is_overtaken; /* the last answer was local, and other clients went on waiting */
+    bool has_request;  /* after the last answer */
     bool has_latent;
     bool is_listed;        /* in `needed` */
     uint64_t known_fault;  /* the record of the last fault of which it has learnt */
@@ -99,7 +100,7 @@ struct recovery {
     int64_t last_fault;     /* time of the last fault; -1: none */
     uint64_t trial;         /* the record at which its last trial began */
     map hit_types;          /* of the messages that faults have lost or delayed since it began */
-    bool is_suspect;        /* no message was lost for another reason after the last of these */
+    bool is_suspect;        /* no repair and no other loss has followed the last such message */
     bool is_cut;            /* see recovery_note_cut() */
     uint64_t origin;        /* of the running handler, and of the calls that follow from it */
     map own_messages;       /* the origins of messages of nodes to themselves, by their SEND */
@@ -253,18 +254,28 @@ static void follow_trials(recovery *y, const world *w, const record *r)
         y->is_suspect = false;
     } else if (is_repair(r) && map_count(&y->hit_types) > 0) {
         y->trial = r->number;
+        y->is_suspect = false;
     }
 }
 
 static bool is_on_trial(const recovery *y, const closed_fault *f)
 {
-    return f->trial < y->trial || f->answers < y->nodes;
+    return f->trial < y->trial || f->recent < y->nodes;
 }
 
-/* Clients can get stuck one after the other, so the service can stop long after a trial. */
-static bool explains_stop(const recovery *y, const closed_fault *f)
+/* Clients wait, and not for a release at which their wait would begin again. */
+static bool is_stalled(const watch *v)
 {
-    return is_on_trial(y, f) || y->is_suspect;
+    return v->waiting > 0 && (!v->is_held || v->is_overtaken);
+}
+
+/* Can the fault be the reason why clients wait? While it lasts, they can get stuck one after the
+ * other, long after a trial. But the service has not stopped if it has answered after the last
+ * request, or if the clients wait for a holder. */
+static bool explains_stop(const recovery *y, const watch *v, const closed_fault *f)
+{
+    const bool has_stopped = v->has_request && is_stalled(v) && !y->is_cut;
+    return f->answers < y->nodes || (has_stopped && (is_on_trial(y, f) || y->is_suspect));
 }
 
 /* Returns false if the watch knows the last fault already. */
@@ -343,8 +354,8 @@ static void reopen_stalled_faults(const recovery *y, watch *v, int64_t now)
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         closed_fault next = g_array_index(v->unconfirmed, closed_fault, i);
         int64_t waited = now - v->stalled_since;
-        if (waited > next.took && explains_stop(y, &next)) {
-            fault open = {v->stalled_since, next.record, next.has_answer ? waited : 0};
+        if (waited > next.took && explains_stop(y, v, &next)) {
+            fault open = {v->stalled_since, next.record, next.answers > 0 ? waited : 0};
             g_array_append_val(v->open, open);
         } else {
             g_array_index(v->unconfirmed, closed_fault, kept++) = next;
@@ -357,6 +368,7 @@ static void reopen_stalled_faults(const recovery *y, watch *v, int64_t now)
 static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
 {
     bool is_local = y->origin == ORIGIN_LOCAL;
+    v->has_request = false;
     v->is_overtaken = is_local && waiting > 0;
     if (v->is_overtaken) {
         return;
@@ -365,10 +377,11 @@ static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
     close_faults(v, r->at, waiting == 0 ? r->number : y->origin);
     for (guint i = 0; !is_local && i < v->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
-        const uint32_t before = closed->trial < y->trial ? 0 : closed->answers;
-        closed->has_answer |= closed->record < y->last_request[r->node];
+        const uint32_t before = closed->trial < y->trial ? 0 : closed->recent;
+        closed->answers =
+            MIN(y->nodes, closed->answers + (closed->record < y->last_request[r->node]));
         closed->trial = y->trial;
-        closed->answers = MIN(y->nodes, before + (y->trial < y->last_request[r->node]));
+        closed->recent = MIN(y->nodes, before + (y->trial < y->last_request[r->node]));
     }
     confirm_faults(y, v, y->latent.record);
     v->stalled_since = r->at;
@@ -380,12 +393,6 @@ static void on_release(recovery *y, watch *v, const record *r)
     if (!v->is_overtaken && y->resumed_at[r->node] <= v->stalled_since) {
         v->stalled_since = r->at;
     }
-}
-
-/* Clients wait, and not for a release at which their wait would begin again. */
-static bool is_stalled(const watch *v)
-{
-    return v->waiting > 0 && (!v->is_held || v->is_overtaken);
 }
 
 /* A time in which no client waits does not count for the open faults. */
@@ -530,6 +537,7 @@ static void follow_clients(recovery *y, watch *v, const record *r, uint64_t wait
         on_answer(y, v, r, waiting);
     } else if (waiting > v->waiting && (r->kind == RECORD_REQUEST || is_deferred_request(y, r))) {
         y->last_request[r->node] = r->number;
+        v->has_request = true;
         v->stalled_since = v->waiting == 0 ? r->at : v->stalled_since;
         v->is_overtaken &= v->waiting > 0;
     } else if (waiting == v->waiting && is_release(y, r)) {
@@ -762,8 +770,7 @@ static void end_watch(evaluation *e, const watch *v)
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         const closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
         outcome *known = map_at(&e->outcomes, closed->record);
-        const bool is_stuck = v->waiting > 0 && (e->of->is_cut ? is_on_trial(e->of, closed)
-                                                               : explains_stop(e->of, closed));
+        const bool is_stuck = v->waiting > 0 && explains_stop(e->of, v, closed);
         known->is_missing |= is_stuck;
         if (!is_stuck && !e->of->is_unmeasured) {
             known->took = MAX(known->took, closed->took);
@@ -828,7 +835,7 @@ static int64_t longest_pending(const recovery *y, const watch *v, int64_t now)
     int64_t since = now;
     for (guint i = 0; i < v->unconfirmed->len && is_stalled(v); i++) {
         const closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
-        since = explains_stop(y, closed) ? v->stalled_since : since;
+        since = explains_stop(y, v, closed) ? v->stalled_since : since;
     }
     for (guint i = 0; i < v->open->len && is_needed(y, v); i++) {
         const fault *open = &g_array_index(v->open, fault, i);

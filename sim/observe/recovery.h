@@ -36,8 +36,10 @@
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
- * fault is counted as missing. So is the last fault if clients still wait at the end, and its trial
- * has not ended, or if faults have lost or delayed a message and no other loss has followed.
+ * fault is counted as missing. So is the last fault if clients still wait at the end, and fewer
+ * later requests were answered than there are nodes. After these answers, it is missing only if no
+ * client holds the resource, no answer has followed the last request, and either a trial goes on or
+ * faults have lost or delayed a message since the last repair and the last other loss.
  *
  * If a lock has several resources, these rules apply to each resource by itself. A fault has the
  * longest of these times. It has none, or is missing, if that is so for a resource for which a

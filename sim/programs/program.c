@@ -437,6 +437,17 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     return failure == NULL;
 }
 
+/* Python reports the exception of a task only when it frees the task. */
+static void take_late_error(program *p)
+{
+    char **remarks = g_strsplit(p->remarks->str, "\n", -1);
+    const char *error = find_error(remarks);
+    if (error) {
+        g_string_printf(p->lines, "%c%.*s", PROGRAM_ERROR, KEPT_MAX, error);
+    }
+    g_strfreev(remarks);
+}
+
 bool program_end_input(program *p, int owner, GString *reply)
 {
     if (p->in >= 0) {
@@ -451,6 +462,9 @@ bool program_end_input(program *p, int owner, GString *reply)
         program_collect(p);
         bool has_written = !p->runs_on && p->lines->len > before;
         g_string_truncate(p->lines, has_written ? MIN(strcspn(p->lines->str, "\n"), KEPT_MAX) : 0);
+        if (!has_written && end == THREADS_ENDED && p->status == 0) {
+            take_late_error(p);
+        }
     }
     g_string_append(reply, p->lines->str);
     return !p->runs_on;

@@ -141,7 +141,7 @@ static char *order_words(const run_result *result, uint32_t component, const rec
         g_strdup_printf("%s from node %" PRIu32 " to node %" PRIu32 " was overtaken and %s%s; %s%s",
                         record_type_name(w, r), is_delivered ? r->peer : r->node,
                         is_delivered ? r->node : r->peer,
-                        is_delivered ? "arrived at " : "never delivered",
+                        is_delivered ? "arrived at " : "not delivered before the end of the run",
                         is_delivered ? duration_format(r->at).text : "", advice, limit);
     g_free(limit);
     return words;
@@ -524,10 +524,9 @@ static void put_timeout_rules(page *p, const scenario *s, const run_result *r, u
             ? "; but no timeout is long enough if the partition is the cause, since it never ends"
             : "";
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
-        int64_t timeout = params[i].timely ? param_duration(c, i) : 0;
-        const char *rule = params[i].help ? strstr(params[i].help, "; must ") : NULL;
-        if (timeout > 0 && rule && can_have_expired(r, timeout, until.at)) {
-            rule += strlen("; ");
+        const char *rule = timeout_rule(&params[i]);
+        const int64_t timeout = rule ? param_duration(c, i) : 0;
+        if (timeout > 0 && can_have_expired(r, timeout, until.at)) {
             put_remark(p, "timeout_rule", "check the timeout",
                        g_strdup_printf("`%s` of %s is %s, and %.*s%s", params[i].name,
                                        c->algorithm->name, duration_format(timeout).text,

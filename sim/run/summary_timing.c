@@ -19,6 +19,8 @@
 #include <inttypes.h>
 
 enum { FAULTS_NAMED_MAX = 3 };
+/* If it is not known how much of a timeout is needed, an error of this part of it can matter. */
+enum { UNKNOWN_MARGIN = 10 };
 
 typedef struct timing {
     uint32_t component;
@@ -28,7 +30,8 @@ typedef struct timing {
     int64_t fastest;     /* the same */
     const char *period;  /* of `slowest`, if the run or its metrics have another maximum */
     int64_t slack;       /* a shorter pause is harmless */
-    int64_t clock_slack; /* and so is a smaller error of a clock */
+    int64_t clock_slack; /* and so is a smaller step of a clock */
+    int64_t drift_slack; /* or a smaller error from its rate */
     int64_t drift;       /* in ppb, that the component allows for; -1: it has no `drift` */
     bool is_monotonic;   /* the component only measures durations */
     bool sees_steps;
@@ -85,6 +88,22 @@ static const char *period_of(const metrics *m, slow_message slowest, int64_t unt
                                         : "after the measured part of the run, ";
 }
 
+const char *timeout_rule(const dasim_param *param)
+{
+    const char *rule = param->timely && param->help ? strstr(param->help, "; must ") : NULL;
+    return rule ? rule + strlen("; ") : NULL;
+}
+
+static bool has_timeout_rule(const component_config *c)
+{
+    const dasim_param *params = c->algorithm->params;
+    bool has = false;
+    for (uint32_t i = 0; params && c->params && params[i].name; i++) {
+        has |= c->params[i] != 0 && timeout_rule(&params[i]) != NULL;
+    }
+    return has;
+}
+
 static timing timing_of(uint32_t component, const run_result *r, int64_t until)
 {
     const component_config *c = &world_config_of(r->world)->stack[component];
@@ -106,6 +125,9 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     if (t.timeout > t.interval) {
         t.clock_slack = MIN(t.clock_slack, t.timeout - t.interval);
     }
+    /* The margin is not known if the timeout is meant for a whole round, or if messages are slow. */
+    const bool has_margin = t.interval > 0 || (t.slowest < half && !has_timeout_rule(c));
+    t.drift_slack = has_margin ? t.clock_slack : MIN(t.clock_slack, t.timeout / UNKNOWN_MARGIN);
     const record *suspicion = &breaches_disturbances(r->breaches)->suspicion;
     t.was_right = algorithm_provides(c->algorithm, DASIM_DETECTOR) &&
                   (suspicion->number == 0 || suspicion->at > until);
@@ -155,7 +177,7 @@ static bool measure(const timing *t, const clock_history *h, int64_t at, wrong_c
 static bool was_wrong(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
 {
     const bool is_allowed = measure(t, h, at, c);
-    const bool is_large = c->error > 1 && c->error >= t->clock_slack - 1; /* 1 ns: rounding */
+    const bool is_large = c->error > 1 && c->error >= t->drift_slack - 1; /* 1 ns: rounding */
     return is_large && !is_allowed && !beats_in_time(t, c);
 }
 
@@ -234,7 +256,7 @@ static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run
 static bool can_be_wrong(const timing *t, const clock_history *h, uint32_t node)
 {
     const __int128 billion = 1000000000, ppb = clock_history_largest(h, node);
-    return t->timeout * ppb / (billion - ppb) + 4 >= t->clock_slack;
+    return t->timeout * ppb / (billion - ppb) + 4 >= t->drift_slack;
 }
 
 static int compare_clocks(const void *left, const void *right)
@@ -290,8 +312,7 @@ static bool is_possible(const timing *t, const timing_fault *f)
     if (f->kind == TIMING_SLOW_NODE || f->kind == TIMING_SLOW_DISK) { /* see append_slow() */
         return false;
     }
-    return t->sees_steps && !(f->was_idle && t->is_monotonic) && t->timeout > 0 &&
-           ABS(f->amount) >= t->clock_slack;
+    return t->sees_steps && !(f->was_idle && t->is_monotonic) && ABS(f->amount) >= t->clock_slack;
 }
 
 /* `other`: the duration that the reader compares with the timeout; 0: none. */
@@ -373,6 +394,17 @@ static bool is_harmless_pause(const timing *t, const timing_fault *f, const brea
            !breaches_overlaps_timeout(b, t->component, f->since.at, f->end, until.record);
 }
 
+/* If the component declares no timeout, its shortest timer stands for one. */
+static timing timing_of_clocks(const timing *t, const run_result *r)
+{
+    timing of_clocks = *t;
+    if (t->timeout == 0) {
+        of_clocks.timeout = world_shortest_timer(r->world, t->component);
+        of_clocks.clock_slack = of_clocks.drift_slack = of_clocks.timeout / UNKNOWN_MARGIN;
+    }
+    return of_clocks;
+}
+
 /* Returns the length of the longest pause that is a possible cause and has ended. */
 static int64_t append_faults(GString *text, const timing *t, const run_result *r,
                              moment_of_run until)
@@ -380,12 +412,13 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
     uint32_t count, found = 0;
     int64_t longest = 0;
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
-    GArray *clocks =
-        t->drift < 0 ? wrong_clocks(t, r, until) : g_array_new(FALSE, FALSE, sizeof(wrong_clock));
-    append_clocks(text, t, clocks, true, &found);
+    const timing of_clocks = timing_of_clocks(t, r);
+    GArray *clocks = t->drift < 0 ? wrong_clocks(&of_clocks, r, until)
+                                  : g_array_new(FALSE, FALSE, sizeof(wrong_clock));
+    append_clocks(text, &of_clocks, clocks, true, &found);
     for (uint32_t i = count; i-- > 0;) {
         const timing_fault *f = &all[i];
-        if (f->since.at > until.at || !is_possible(t, f) ||
+        if (f->since.at > until.at || !is_possible(&of_clocks, f) ||
             is_harmless_pause(t, f, r->breaches, until)) {
             continue;
         }
@@ -402,16 +435,17 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
             append_timeout(text, t, 0);
         }
     }
-    append_clocks(text, t, clocks, false, &found);
+    append_clocks(text, &of_clocks, clocks, false, &found);
     g_array_free(clocks, TRUE);
     g_string_append(text, found > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
     return longest;
 }
 
-/* The slowest message that can have caused a timeout. If there is none, its delay is less than half
- * of the timeout. */
+/* The slowest message that can have caused a timeout: a component waits only for its own messages
+ * and for those below it. If there is none, its delay is less than half of the timeout. */
 static slow_message slowest_suspect(const timing *t, const run_result *r, moment_of_run until)
 {
+    const uint32_t awaited = world_below(r->world, t->component);
     const GArray *all = t->timeout > 0 ? metrics_long_delays(r->metrics) : NULL;
     slow_message slowest = {0};
     if (all == NULL) { /* then any timeout is enough */
@@ -423,7 +457,7 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
     for (guint i = 0; i < all->len; i++) {
         const slow_message *m = &g_array_index(all, slow_message, i);
         const moment_of_run arrival = {m->arrival, m->sent_at + m->delay};
-        if (m->delay > slowest.delay && m->sent_at <= until.at &&
+        if (m->delay > slowest.delay && m->sent_at <= until.at && (awaited >> m->component & 1) &&
             breaches_overlaps_timeout(r->breaches, t->component, m->sent_at, arrival,
                                       until.record)) {
             slowest = *m;
@@ -465,22 +499,34 @@ static void append_jitter(GString *text, const timing *t)
     }
 }
 
+/* A later message can have prolonged the violation of a liveness property, but one before it is the
+ * likelier cause. Returns the time up to which messages count. */
+static int64_t time_of_suspects(const timing *t, const run_result *r, moment_of_run until)
+{
+    moment_of_run dated = {0};
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (is_surprise(v)) {
+            take_later(&dated, (moment_of_run){v->finding.record, v->finding.at});
+        }
+    }
+    const bool is_earlier = t->timeout > 0 && dated.record > 0 && dated.at < until.at;
+    return is_earlier && slowest_suspect(t, r, dated).delay >= t->timeout / 2 ? dated.at : until.at;
+}
+
 /* If the component declares no timeout, its timers show one. Nothing says for how many messages
  * they wait, so only a much shorter delay is harmless. */
 static bool is_in_time(const timing *t, const run_result *r, int64_t delay)
 {
-    enum { HOPS_MAX = 10 };
-    if (t->timeout > 0) {
-        return delay < t->timeout / 2;
-    }
-    return breaches_disturbances(r->breaches)->step.record == 0 &&
-           delay < world_shortest_timer(r->world, t->component) / HOPS_MAX;
+    return t->timeout > 0 ? delay < t->timeout / 2
+                          : delay < world_shortest_timer(r->world, t->component) / UNKNOWN_MARGIN;
 }
 
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
     const timing t = timing_of(component, r, until.at);
-    const slow_message slowest = slowest_suspect(&t, r, until);
+    const int64_t sent_until = time_of_suspects(&t, r, until);
+    const slow_message slowest = slowest_suspect(&t, r, (moment_of_run){until.record, sent_until});
     GString *text = g_string_new(NULL);
     int64_t delay = slowest.delay - append_faults(text, &t, r, until);
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
@@ -491,7 +537,7 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
                                !is_alone        ? "; " ALSO_POSSIBLE
                                : can_be_in_time ? POSSIBLE_CAUSE
                                                 : "",
-                               period_of(r->metrics, slowest, until.at),
+                               period_of(r->metrics, slowest, sent_until),
                                duration_format_beside(slowest.delay, t.timeout).text);
         if (is_alone) {
             append_timeout(text, &t, slowest.delay);

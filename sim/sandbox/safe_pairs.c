@@ -99,8 +99,9 @@ static void refuse_identities(lua_State *lua, int count, int type)
     if (count > 1)
         luaL_error(lua,
                    "the table has two or more keys of type %s; only numbers, booleans and strings "
-                   "have an order that is the same in every run",
-                   lua_typename(lua, type));
+                   "have an order that is the same in every run%s",
+                   lua_typename(lua, type),
+                   type == LUA_TUSERDATA ? "; keep descriptors or processes in a list, too" : "");
 }
 
 /* Merge sort; returns the array that has the result. No two keys are equal. */

@@ -55,6 +55,7 @@ typedef struct state {
     stray_answer strays[STRAY_MAX]; /* a ring of the last ones */
     uint64_t stray_count;
     uint64_t init, topology;      /* the numbers of these requests; 0: there was none */
+    int64_t wake, stepped;        /* of the pending TIMER_WAKE, as in its request; wake 0: none */
     int64_t last;                 /* when the program got its last line */
     uint32_t at_once;             /* lines at this time, since the last request of the client */
     uint32_t requests_at_once;    /* of the client, at this time */
@@ -178,6 +179,19 @@ static bool await_answer(void)
     return true;
 }
 
+/* A timer that stays the same keeps its cause: the line after which the program began to wait. */
+static void set_wake(dasim_node *self, int64_t wake, const external_request *request)
+{
+    state *my = self->state;
+    if (wake == INT64_MAX) {
+        dasim_disarm(self, TIMER_WAKE);
+    } else if (wake != my->wake || request->stepped != my->stepped || wake <= request->now) {
+        dasim_arm(self, TIMER_WAKE, wake - request->now);
+    }
+    my->wake = wake;
+    my->stepped = request->stepped;
+}
+
 /* Returns what the program has written. If it has failed, the reason follows the last line. */
 static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, size_t size,
                           bool *has_failed)
@@ -205,11 +219,7 @@ static char *ask_launcher(dasim_node *self, uint32_t kind, const char *text, siz
     ((state *)self->state)->sleeps = a.wake != INT64_MAX;
     ((state *)self->state)->is_busy = a.is_busy;
     ((state *)self->state)->has_input = a.has_input;
-    if (a.failed || a.wake == INT64_MAX) {
-        dasim_disarm(self, TIMER_WAKE);
-    } else {
-        dasim_arm(self, TIMER_WAKE, a.wake - now);
-    }
+    set_wake(self, a.failed ? INT64_MAX : a.wake, &request);
     return lines;
 }
 
@@ -299,6 +309,22 @@ static bool has_number(const open_request *r, uint64_t number)
     return number <= r->number && r->number - number < MAX(r->attempts, 1);
 }
 
+/* Ends the request. If others of its kind are open, a note says which one has the answer. */
+static void indicate_answer(dasim_node *self, open_request *r, const program_reply *reply)
+{
+    const state *my = self->state;
+    const open_request answered = *r;
+    bool has_rival = false;
+    *r = (open_request){0};
+    for (const open_request *other = my->open; other < my->open + OPEN_MAX; other++) {
+        has_rival |= other->number != 0 && other->kind == answered.kind;
+    }
+    if (has_rival && reply->op >= DASIM_OWN) {
+        dasim_note(self, PROGRAMS_ANSWER_NOTE "%" PRIu64, answered.record);
+    }
+    dasim_indicate(self, reply->op, &reply->argument, reply->size);
+}
+
 /* A program answers the client of this node. Answers to requests that are no longer open are
  * ignored. */
 static void answer_client(dasim_node *self, uint32_t writer, const char *body)
@@ -352,11 +378,10 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         *r = (open_request){0};
     } else {
         forget_releases(my, r);
-        *r = (open_request){0};
         if (reply.remark[0] != '\0') {
             dasim_note(self, "%s", reply.remark);
         }
-        dasim_indicate(self, reply.op, &reply.argument, reply.size);
+        indicate_answer(self, r, &reply);
     }
 }
 
@@ -585,7 +610,8 @@ static void check_answers(dasim_node *self)
         fail(self, "its program has not answered init; " FLUSH_HINT " It has written to its "
                    "standard error: `--trace -` shows that");
     }
-    fail(self, "its program has not answered init; " FLUSH_HINT);
+    fail(self, "its program has not answered init; " FLUSH_HINT
+               " Does it wait for the end of its input?");
 }
 
 /* An unused entry, or else that of the oldest release that has got no error. */
@@ -622,8 +648,7 @@ static void give_up(dasim_node *self, open_request *r)
 {
     program_reply reply;
     reply_uncertain(r, &reply);
-    *r = (open_request){0};
-    dasim_indicate(self, reply.op, &reply.argument, reply.size);
+    indicate_answer(self, r, &reply);
 }
 
 /* Answers to earlier attempts still count, so a program can be slower than the timeout. */
@@ -650,6 +675,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     open_request r;
     request_of_client(a->provides, op, arg, size, &r);
+    r.record = world_cause(module_context_of(self).world);
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {
         fail(self, "its client has sent 100,000 requests, although no time passes; set "
@@ -671,6 +697,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
 {
     state *my = self->state;
     if (timer == TIMER_WAKE) {
+        my->wake = 0;
         let_work(self, EXTERNAL_WAKE, NOBODY, "");
         return;
     }
@@ -913,6 +940,12 @@ char *external_buffered_line(const scenario *s, const world *w)
             break; /* each other program would probably take as long to fail */
         }
         answer_text[a.size] = '\0';
+        if (answer_text[0] == EXTERNAL_ERROR) {
+            return g_strdup_printf("the program of node %" PRIu32 " has written a stack trace "
+                                   "after the run, when its input ended, perhaps of a task that "
+                                   "had failed earlier: %s",
+                                   node, quote(answer_text + 1, a.size - 1, shown));
+        }
         if (json_is_object(answer_text) && json_member(answer_text, "dest")) {
             return g_strdup_printf("the program of node %" PRIu32
                                    " has written a message only after"

@@ -15,6 +15,7 @@
  * so it is open, too. */
 typedef struct open_request {
     uint64_t number; /* its msg_id; 0: unused */
+    uint64_t record; /* the REQUEST of the client */
     uint32_t kind;   /* index in the table of requests */
     uint32_t object, tag;
     uint32_t is_refused; /* 1: the client will repeat it */

@@ -471,7 +471,9 @@ static bool compare(lua_State *L, time_relation relation)
 
 static int is_equal(lua_State *L)
 {
-    lua_pushboolean(L, compare(L, TIME_EQUAL));
+    const bool has_descriptor =
+        handle_at(L, 1, HANDLE_DESCRIPTOR) || handle_at(L, 2, HANDLE_DESCRIPTOR);
+    lua_pushboolean(L, !has_descriptor && compare(L, TIME_EQUAL));
     return 1;
 }
 

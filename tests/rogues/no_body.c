@@ -2,6 +2,7 @@
  *
  * page: crashed in on_message on node 1 at 1.00 ms, after record 10: it used a NULL pointer
  *   (address 4); was it message->body? This message has no body
+ * page: ended at 1.00 ms after 4 events
  * status: 1
  */
 #include <dasim.h>

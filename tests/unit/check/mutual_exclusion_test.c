@@ -20,36 +20,37 @@ Test (mutual_exclusion, is_violated_by_two_holders) {
     static const judged_case cases[] = {
         {"overlap", "1A2 1A3 2G3 1234567890G2 3R3", VERDICT_VIOLATED, 4, 1234567890,
          "nodes 2 and 3 both hold resource 0 at 1.23 s"},
-        {"one instant, granted before the release", "3G0 9G1 9R0", VERDICT_VIOLATED, 2, 9,
+        {"one instant, granted before the release", "1A0 1A1 3G0 9G1 9R0", VERDICT_VIOLATED, 4, 9,
          "nodes 0 and 1 both hold resource 0 at 9 ns"},
-        {"one instant, released before the grant, but without a message", "3G0 9R0 9G1",
-         VERDICT_VIOLATED, 3, 9,
+        {"one instant, released before the grant, but without a message", "1A0 1A1 3G0 9R0 9G1",
+         VERDICT_VIOLATED, 5, 9,
          "nodes 0 and 1 both hold resource 0 at 9 ns: node 0 leaves it at this instant, but node 1 "
          "cannot know that"},
-        {"the message was sent before the release", "3G0 9Sa0>1 9R0 9Ta 9G1", VERDICT_VIOLATED, 5,
-         9,
+        {"the message was sent before the release", "1A0 1A1 3G0 9Sa0>1 9R0 9Ta 9G1",
+         VERDICT_VIOLATED, 7, 9,
          "nodes 0 and 1 both hold resource 0 at 9 ns: node 0 leaves it at this instant, but node 1 "
          "cannot know that"},
-        {"the second of two who leave at one instant", "3G0 9R0 9M0>1 9G1 9R1 9M0>2 9G2",
-         VERDICT_VIOLATED, 9, 9,
+        {"the second of two who leave at one instant",
+         "1A0 1A1 1A2 3G0 9R0 9M0>1 9G1 9R1 9M0>2 9G2", VERDICT_VIOLATED, 12, 9,
          "nodes 1 and 2 both hold resource 0 at 9 ns: node 1 leaves it at this instant, but node 2 "
          "cannot know that"},
-        {"a reader that leaves", "1O0 3G0 9R0 9G1", VERDICT_VIOLATED, 4, 9,
+        {"a reader that leaves", "1O0 1A1 3G0 9R0 9G1", VERDICT_VIOLATED, 5, 9,
          "nodes 0 and 1 both hold resource 0 at 9 ns: node 0 leaves it at this instant, but node 1 "
          "cannot know that"},
-        {"a crash at the instant of the grant", "3G0 9X0 9G1", VERDICT_VIOLATED, 3, 9,
+        {"a crash at the instant of the grant", "1A0 1A1 3G0 9X0 9G1", VERDICT_VIOLATED, 5, 9,
          "nodes 0 and 1 both hold resource 0 at 9 ns: node 0 leaves it at this instant, but node 1 "
          "cannot know that"},
         {"a grant without a request counts", "1G0.2 2G1.2", VERDICT_VIOLATED, 2, 2,
-         "nodes 0 and 1 both hold resource 2 at 2 ns"},
-        {"the crash of another frees nothing", "1G0 2X1 3G1", VERDICT_VIOLATED, 3, 3,
+         "nodes 0 and 1 both hold resource 2 at 2 ns; node 0 got a grant without a request, which "
+         "counts as holding although its client ignores it"},
+        {"the crash of another frees nothing", "1A0 1G0 2X1 3B1 3A1 3G1", VERDICT_VIOLATED, 6, 3,
          "nodes 0 and 1 both hold resource 0 at 3 ns"},
-        {"a release by another frees nothing", "1G0 2R1 3G1", VERDICT_VIOLATED, 3, 3,
+        {"a release by another frees nothing", "1A0 1G0 2R1 2A1 3G1", VERDICT_VIOLATED, 5, 3,
          "nodes 0 and 1 both hold resource 0 at 3 ns"},
         {"granted twice", "1A0 2G0 3G0", VERDICT_VIOLATED, 3, 3,
          "node 0 is granted resource 0 again at 3 ns, although it already holds it"},
-        {"the first violation is reported", "1G0 2G1 3R1 4R0 5G2 6G3", VERDICT_VIOLATED, 2, 2,
-         "nodes 0 and 1 both hold resource 0 at 2 ns"},
+        {"the first violation is reported", "1A0 1A1 1G0 2G1 3R1 4R0 5G2 6G3", VERDICT_VIOLATED, 4,
+         2, "nodes 0 and 1 both hold resource 0 at 2 ns"},
     };
     JUDGE_ALL(&mutual_exclusion, cases, true);
     JUDGE_ALL(&mutual_exclusion, cases, false);
@@ -84,14 +85,14 @@ Test (mutual_exclusion, a_reader_may_not_have_two_grants) {
 
 Test (mutual_exclusion, a_grant_that_no_client_takes_counts_but_is_not_called_holding) {
     static const judged_case cases[] = {
-        {"the second grant", "1G0 2A1 3Q1 4G1 4F1 4R1", VERDICT_VIOLATED, 4, 4,
+        {"the second grant", "1A0 1G0 2A1 3Q1 4G1 4F1 4R1", VERDICT_VIOLATED, 5, 4,
          "nodes 0 and 1 both have a grant for resource 0 at 4 ns; node 1 returns its grant unused, "
          "because its client has given up"},
-        {"the first grant", "2A1 3Q1 4G1 4F1 4R1 4G0", VERDICT_VIOLATED, 6, 4,
+        {"the first grant", "1A0 2A1 3Q1 4G1 4F1 4R1 4G0", VERDICT_VIOLATED, 7, 4,
          "nodes 0 and 1 both have a grant for resource 0 at 4 ns: node 1 leaves it at this "
          "instant, but node 0 cannot know that; node 1 returns its grant unused, because its "
          "client has given up"},
-        {"an earlier grant", "2A1 3Q1 4G1 4F1 4R1 5A1 6G1 7G0", VERDICT_VIOLATED, 8, 7,
+        {"an earlier grant", "1A0 2A1 3Q1 4G1 4F1 4R1 5A1 6G1 7G0", VERDICT_VIOLATED, 9, 7,
          "nodes 0 and 1 both hold resource 0 at 7 ns"},
     };
     JUDGE_ALL(&mutual_exclusion, cases, true);

@@ -114,8 +114,9 @@ Test (plugin, the_version_is_checked_first) {
         "with the dasim.h of this version";
     crafted *m = crafted_new("crafted");
     m->module.provides = (const char *)99; /* another reason to refuse it */
-    m->module.size = 8;
+    m->module.size += 8;
     expect_refused(m, CRAFTED_SIZE, reason);
+    m->module.size = 8;
     m->module.abi = DASIM_ABI + 1;
     expect_refused(m, CRAFTED_SIZE, reason);
     m->module.magic = 0x12345678;

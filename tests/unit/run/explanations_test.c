@@ -260,7 +260,7 @@ Test (explanations, a_broken_assumption_is_named_for_a_property_that_is_not_prom
 #define ASSERTS "assert(me.has_a)"
 
 Test (explanations, an_overtaken_message_is_named_although_it_is_never_delivered) {
-    const char *words = "A from node 0 to node 1 was overtaken and never delivered";
+    const char *words = "A from node 0 to node 1 was overtaken and not delivered before";
     expect_words(GAP("'fifo', 'reliable'", ASSERTS, LATE), words, true);
     expect_words(GAP("'fifo', 'reliable'", "", LATE "at('9ms', crash(1))"), words, true);
 }
@@ -1425,4 +1425,58 @@ Test (explanations, the_error_of_a_property_is_shown_after_a_failed_assertion) {
                  "return scenario { nodes = 1, run = mutex.coordinator {}, "
                  "processes = { process(0, function() assert(false) end) } }",
                  "second mistake", true);
+}
+
+#define LATE_GRANT(clients)                                                                        \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, "                                    \
+    "faults = { duplicate('GRANT', nth(1), '20ms') }, workload = lock_clients { " clients " } }"
+
+Test (explanations, a_grant_without_a_request_is_named) {
+    static const char words[] = "node 1 got a grant without a request";
+    expect_words(LATE_GRANT("clients = { 1 }, think = '50ms', entries = 2"), words, true);
+    expect_words(LATE_GRANT("clients = { 1, 2 }, hold = '15ms', entries = 1"), words, true);
+}
+
+Test (explanations, a_fast_clock_is_named_although_more_than_half_of_the_timeout_is_left) {
+    expect_words("return scenario { nodes = 4, run = mutex.token_ring { regenerate = '25ms' }, "
+                 "workload = lock_clients { hold = '5ms', entries = 20 }, "
+                 "faults = { at('100ms', set_drift(0, '50%')) } }",
+                 "the fast clock of node 0 shortens", true);
+}
+
+Test (explanations, a_slow_message_before_a_wrong_leader_is_named_and_not_a_later_one) {
+    expect_words(
+        "return scenario { nodes = 3, duration = '300ms', run = election.bully { "
+        "timeout = '3ms', terms = true, announce_every = '40ms' }, "
+        "links = { latency = uniform('1.2ms', '2.4ms') }, faults = { at('50ms', elect(1)) } }",
+        "until the violation, the slowest message took 2.33 ms", true);
+}
+
+Test (explanations, a_slow_message_of_a_lock_breaks_no_assumption_of_its_election) {
+    static const char text[] =
+        "return scenario { nodes = 4, settle = '100ms', run = mutex.coordinator { "
+        "request_timeout = '10ms', alive_timeout = '20ms', "
+        "election = election.bully { timeout = '5ms' } }, links = { link(0, 2, { latency = '2ms' "
+        "}) }, "
+        "workload = lock_clients { clients = { 0, 1 }, think = '10ms', hold = '50ms', entries = 1 "
+        "},"
+        "faults = { delay('GRANT', nth(1), '99ms'), when('REQUEST', nth(2), crash(receiver())) } }";
+    expect_words(text, "took 100 ms, and a timeout is 20.0 ms", true);
+    expect_words(text, "took 100 ms, and a timeout is 5.00 ms", false);
+}
+
+#define LEASE_IN_LUA(fault)                                                                        \
+    "return scenario { nodes = 3, run = algorithm { name = 'a', provides = 'mutex', "              \
+    "promises = { 'mutual_exclusion' }, assumes = { 'timely' }, messages = { ASK = {}, GO = {} }," \
+    "state = { next = nobody, busy = false }, on_request = { RELEASE = function() end, "           \
+    "ACQUIRE = function(me) me:send(0, 'ASK') end }, on_message = { GO = function(me) "            \
+    "me:indicate('GRANTED') end, ASK = function(me, m) if me.busy then me.next = m.from else "     \
+    "me.busy = true me:send(m.from, 'GO') me:arm('lease', '20ms') end end }, "                     \
+    "on_timer = { lease = function(me) me:send(me.next, 'GO') end } } {}, faults = { " fault " }," \
+    "workload = lock_clients { clients = { 1, 2 }, hold = '15ms', entries = 1 } }"
+
+Test (explanations, clocks_are_named_although_the_algorithm_declares_no_timeout) {
+    expect_words(LEASE_IN_LUA("at('5ms', step_clock(0, '1s'))"), "node 0 jumped by 1.00 s", true);
+    expect_words(LEASE_IN_LUA("at('5ms', step_clock(0, '1s'))"), "slowest message", false);
+    expect_words(LEASE_IN_LUA("at(0, set_drift(0, '50%'))"), "a timeout of 20.0 ms to 13.3", true);
 }

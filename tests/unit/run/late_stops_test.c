@@ -53,3 +53,22 @@ Test (late_stops, are_not_the_usual_waits_after_a_harmless_crash) {
     const recovered cut = recovery_of(LOCK("duration = '20s', events = 5000"), 1);
     cr_expect(cut.took == first.took && cut.missing == 0);
 }
+
+Test (late_stops, are_not_blamed_on_a_fault_that_has_ended_long_ago) {
+    const recovered found = recovery_of(
+        "return scenario { nodes = 3, run = mutex.coordinator {}, duration = '2s', "
+        "workload = lock_clients { clients = { 1, 2 }, think = '1ms', hold = '1ms' }, faults = { "
+        "at('20ms', pause(0, { lasts = '50ms' })), delay('RELEASE', nth(200), '1h') }, settle = "
+        "'1s' }",
+        1);
+    cr_expect(found.took > 40 * MS && found.took < 60 * MS && found.missing == 0);
+}
+
+Test (late_stops, of_one_client_leave_the_time_of_the_majority) {
+    const recovered found =
+        recovery_of("return scenario { nodes = 5, run = memory.replicated { log = log.raft {} }, "
+                    "duration = '3s', settle = '2s', workload = memory_clients { think = '10ms' }, "
+                    "faults = { at('1s', partition({ leader() })) } }",
+                    1);
+    cr_expect(found.took > 100 * MS && found.took < 1000 * MS && found.missing == 0);
+}
