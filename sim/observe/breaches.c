@@ -538,7 +538,7 @@ static void add_timeout(component_breaches *c, moment_of_run begin, const record
 {
     if (c->timeouts->len < TIMEOUTS_MAX) {
         const expired_timeout next = c->timeouts->len + 1 < TIMEOUTS_MAX
-                                         ? (expired_timeout){begin, {r->number, r->at}}
+                                         ? (expired_timeout){begin, {r->number, r->at}, r->node}
                                          : (expired_timeout){.end = {r->number, INT64_MAX}};
         g_array_append_val(c->timeouts, next);
     }

@@ -65,6 +65,7 @@ typedef struct expired_timeout {
     moment_of_run
         begin; /* of the wait: only its record or only its time is known, the other is 0 */
     moment_of_run end;
+    uint32_t node;
 } expired_timeout;
 
 /* These timeouts, in the order of their ends. If there are too many, the last one stands for all

@@ -146,12 +146,16 @@ static void on_crash(pairing *p, uint32_t node)
     }
 }
 
+static bool is_of_program(const pairing *p, const record *r)
+{
+    const dasim_algorithm *a = r->component < STACK_MAX ? p->algorithms[r->component] : NULL;
+    return a && strcmp(a->name, PROGRAMS_ALGORITHM) == 0;
+}
+
 static void on_note(pairing *p, const record *r)
 {
     char text[sizeof PROGRAMS_ANSWER_NOTE + 20] = "";
-    const dasim_algorithm *a = r->component < STACK_MAX ? p->algorithms[r->component] : NULL;
-    if (a == NULL || strcmp(a->name, PROGRAMS_ALGORITHM) != 0 || !r->body ||
-        r->size >= sizeof text) {
+    if (!is_of_program(p, r) || r->body == NULL || r->size >= sizeof text) {
         return;
     }
     memcpy(text, r->body, r->size);
@@ -197,7 +201,8 @@ uint64_t pairing_request(pairing *p, const record *r)
     uint64_t given_up = 0;
     if (is_awaited(p, r)) {
         guint before = find_number(q->open, q->awaited);
-        given_up = before < q->open->len ? end_request(q, before, false) : 0;
+        given_up =
+            before < q->open->len && !is_of_program(p, r) ? end_request(q, before, false) : 0;
         q->awaited = r->number;
     }
     uint32_t size = r->body ? r->size : 0;

@@ -9,7 +9,8 @@
  * likely: of the requests with the values of the answer, or else of all, it is the one that led to
  * the answer, or else the oldest one.
  *
- * A program names its request, and PROGRAMS_ANSWER_NOTE shows that. Then nothing is guessed.
+ * A program names its request, and PROGRAMS_ANSWER_NOTE shows that. Then nothing is guessed, and a
+ * request stays open although its client has asked again.
  *
  * An answer never ends a request() with another `key`. A crash ends all requests of its node.
  */

@@ -60,7 +60,7 @@ typedef struct watch {
     uint64_t waiting;  /* after the last record */
     bool is_held;      /* the lock, after the last record */
     bool is_overtaken; /* the last answer was local, and other clients went on waiting */
-    bool has_request;  /* after the last answer */
+    bool has_request;  /* after the last answer, of a node that was served after the fault */
     bool has_latent;
     bool is_listed;        /* in `needed` */
     uint64_t known_fault;  /* the record of the last fault of which it has learnt */
@@ -76,6 +76,13 @@ typedef struct outcome {
     uint32_t watches;             /* count of those in which it is open or unconfirmed */
     bool is_missing, is_deserted; /* only in evaluate() */
 } outcome;
+
+/* Known only after a fault. */
+typedef struct node_history {
+    moment_of_run request; /* the last one */
+    uint64_t answer;       /* the record of the last one that was not local */
+    int64_t resumed_at;    /* the end of its last pause */
+} node_history;
 
 struct recovery {
     int64_t warm_up;
@@ -96,16 +103,15 @@ struct recovery {
     /* Of an election: the faults that no disagreement has followed yet. */
     map stopped; /* the nodes that they still keep down or paused */
     bool has_link_fault;
-    fault latent;           /* the last fault, also if it is no longer latent */
-    int64_t last_fault;     /* time of the last fault; -1: none */
-    uint64_t trial;         /* the record at which its last trial began */
-    map hit_types;          /* of the messages that faults have lost or delayed since it began */
-    bool is_suspect;        /* no repair and no other loss has followed the last such message */
-    bool is_cut;            /* see recovery_note_cut() */
-    uint64_t origin;        /* of the running handler, and of the calls that follow from it */
-    map own_messages;       /* the origins of messages of nodes to themselves, by their SEND */
-    uint64_t *last_request; /* by node: number of the record; known only after a fault */
-    int64_t *resumed_at;    /* by node: the end of its last pause; the same */
+    fault latent;       /* the last fault, also if it is no longer latent */
+    int64_t last_fault; /* time of the last fault; -1: none */
+    uint64_t trial;     /* the record at which its last trial began */
+    map hit_types;      /* of the messages that faults have lost or delayed since it began */
+    bool is_suspect;    /* no repair and no other loss has followed the last such message */
+    bool is_cut;        /* see recovery_note_cut() */
+    uint64_t origin;    /* of the running handler, and of the calls that follow from it */
+    map own_messages;   /* the origins of messages of nodes to themselves, by their SEND */
+    node_history *of_node;
     histogram *confirmed;
     histogram *all; /* room for recovery_time() */
 };
@@ -271,7 +277,7 @@ static bool is_stalled(const watch *v)
 
 /* Can the fault be the reason why clients wait? While it lasts, they can get stuck one after the
  * other, long after a trial. But the service has not stopped if it has answered after the last
- * request, or if the clients wait for a holder. */
+ * request of the nodes that it still served, or if the clients wait for a holder. */
 static bool explains_stop(const recovery *y, const watch *v, const closed_fault *f)
 {
     const bool has_stopped = v->has_request && is_stalled(v) && !y->is_cut;
@@ -335,13 +341,16 @@ static void confirm_faults(recovery *y, watch *v, uint64_t before)
     g_array_set_size(v->unconfirmed, kept);
 }
 
-/* The wait since `stalled_since` ends now with an answer. */
-static void count_wait(const recovery *y, watch *v, int64_t now)
+/* The wait since `stalled_since` ends with this answer. In later trials, a client that is cut off
+ * can wait all the time, so only the wait of the answered node counts. */
+static void count_wait(const recovery *y, watch *v, const record *r)
 {
+    const int64_t own = MAX(v->stalled_since, y->of_node[r->node].request.at);
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
         if (is_on_trial(y, closed)) {
-            closed->took = MAX(closed->took, now - v->stalled_since);
+            const int64_t since = closed->answers < y->nodes ? v->stalled_since : own;
+            closed->took = MAX(closed->took, r->at - since);
         }
     }
 }
@@ -368,20 +377,21 @@ static void reopen_stalled_faults(const recovery *y, watch *v, int64_t now)
 static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
 {
     bool is_local = y->origin == ORIGIN_LOCAL;
+    y->of_node[r->node].answer = is_local ? y->of_node[r->node].answer : r->number;
     v->has_request = false;
     v->is_overtaken = is_local && waiting > 0;
     if (v->is_overtaken) {
         return;
     }
-    count_wait(y, v, r->at);
+    count_wait(y, v, r);
     close_faults(v, r->at, waiting == 0 ? r->number : y->origin);
     for (guint i = 0; !is_local && i < v->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
         const uint32_t before = closed->trial < y->trial ? 0 : closed->recent;
         closed->answers =
-            MIN(y->nodes, closed->answers + (closed->record < y->last_request[r->node]));
+            MIN(y->nodes, closed->answers + (closed->record < y->of_node[r->node].request.record));
         closed->trial = y->trial;
-        closed->recent = MIN(y->nodes, before + (y->trial < y->last_request[r->node]));
+        closed->recent = MIN(y->nodes, before + (y->trial < y->of_node[r->node].request.record));
     }
     confirm_faults(y, v, y->latent.record);
     v->stalled_since = r->at;
@@ -390,7 +400,7 @@ static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
 /* Clients that wait for a holder do not wait because of a fault, unless the holder was paused. */
 static void on_release(recovery *y, watch *v, const record *r)
 {
-    if (!v->is_overtaken && y->resumed_at[r->node] <= v->stalled_since) {
+    if (!v->is_overtaken && y->of_node[r->node].resumed_at <= v->stalled_since) {
         v->stalled_since = r->at;
     }
 }
@@ -536,8 +546,8 @@ static void follow_clients(recovery *y, watch *v, const record *r, uint64_t wait
     if (waiting < v->waiting && is_answer(y, r)) {
         on_answer(y, v, r, waiting);
     } else if (waiting > v->waiting && (r->kind == RECORD_REQUEST || is_deferred_request(y, r))) {
-        y->last_request[r->node] = r->number;
-        v->has_request = true;
+        y->of_node[r->node].request = (moment_of_run){r->number, r->at};
+        v->has_request |= y->of_node[r->node].answer > y->latent.record;
         v->stalled_since = v->waiting == 0 ? r->at : v->stalled_since;
         v->is_overtaken &= v->waiting > 0;
     } else if (waiting == v->waiting && is_release(y, r)) {
@@ -660,7 +670,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         waiting = 0; /* such requests are those of another service */
         on_election(y, w, r, work_ends_at);
     } else if (r->kind == RECORD_RESUME) {
-        y->resumed_at[r->node] = r->at;
+        y->of_node[r->node].resumed_at = r->at;
     } else {
         follow_clients(y, &y->whole, r, waiting);
     }
@@ -699,8 +709,7 @@ recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *deman
     y->whole = watch_new();
     y->needed = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     y->nodes = world_config_of(w)->nodes;
-    y->last_request = g_new0(uint64_t, y->nodes);
-    y->resumed_at = g_new0(int64_t, y->nodes);
+    y->of_node = g_new0(node_history, y->nodes);
     y->all = histogram_new();
     y->confirmed = histogram_new();
     for (service_kind i = SERVICE_LOCK; y->service == SERVICE_NONE && i <= SERVICE_ELECTION; i++) {
@@ -734,8 +743,7 @@ void recovery_free(recovery *y)
     map_clear(&y->own_messages);
     map_clear(&y->hit_types);
     waiting_requests_clear(&y->deferred);
-    g_free(y->last_request);
-    g_free(y->resumed_at);
+    g_free(y->of_node);
     histogram_free(y->all);
     histogram_free(y->confirmed);
     leadership_free(y->election);

@@ -23,23 +23,24 @@
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So a trial follows, until as many requests from after its start are answered as there are
- * nodes, or until the next fault. The trial begins again when faults lose or delay the first message
- * of a type, and after that also at a repair. If clients wait longer for an answer during a trial,
- * then that is the time to recover. This wait begins again at each answer. It also begins again at a release,
- * unless the node of the holder was paused during the wait. An answer that a client on the same
- * node has caused (the node has the token, or a copy) does not count for a trial. If other
- * clients wait, neither do the releases that follow it. If the wait is already the longest one at
- * the next fault, and the clients do not wait for a release then, it counts until its answer. But
- * if a request from after the first fault has been answered, it counts only until the next fault.
- * If the wait never ends, the first fault has no time; it is also counted as missing, unless such a
- * request was answered.
+ * nodes, or until the next fault. The trial begins again when faults lose or delay the first
+ * message of a type, and after that also at a repair. If clients wait longer for an answer during a
+ * trial, then that is the time to recover. This wait begins again at each answer. It also begins
+ * again at a release, unless the node of the holder was paused during the wait. An answer that a
+ * client on the same node has caused (the node has the token, or a copy) does not count for a
+ * trial. If other clients wait, neither do the releases that follow it. If the wait is already the
+ * longest one at the next fault, and the clients do not wait for a release then, it counts until
+ * its answer. But if a request from after the first fault has been answered, it counts only until
+ * the next fault. If the wait never ends, the first fault has no time; it is also counted as
+ * missing, unless such a request was answered.
  *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
  * fault is counted as missing. So is the last fault if clients still wait at the end, and fewer
  * later requests were answered than there are nodes. After these answers, it is missing only if no
- * client holds the resource, no answer has followed the last request, and either a trial goes on or
- * faults have lost or delayed a message since the last repair and the last other loss.
+ * client holds the resource, a node that was served after the fault has requested after the last
+ * answer, and either a trial goes on or faults have lost or delayed a message since the last repair
+ * and the last other loss.
  *
  * If a lock has several resources, these rules apply to each resource by itself. A fault has the
  * longest of these times. It has none, or is missing, if that is so for a resource for which a

@@ -437,13 +437,25 @@ bool program_continue(program *p, int owner, const char *line, int64_t now, int6
     return failure == NULL;
 }
 
-/* Python reports the exception of a task only when it frees the task. */
+/* A loop that does not expect the end of its input fails with one of these. */
+static bool comes_from_end_of_input(const char *error)
+{
+    return g_str_has_prefix(error, "EOFError") || g_str_has_prefix(error, "StopIteration") ||
+           g_str_has_prefix(error, "json.decoder.JSONDecodeError");
+}
+
+/* Python reports the exception of a task only when the program awaits or frees the task. */
 static void take_late_error(program *p)
 {
     char **remarks = g_strsplit(p->remarks->str, "\n", -1);
-    const char *error = find_error(remarks);
-    if (error) {
-        g_string_printf(p->lines, "%c%.*s", PROGRAM_ERROR, KEPT_MAX, error);
+    bool is_in_traceback = false;
+    for (char **line = remarks; *line && p->lines->len == 0; line++) {
+        const char *text = without_margin(*line);
+        if (is_in_traceback && g_ascii_isalpha(*text) && !comes_from_end_of_input(text)) {
+            g_string_printf(p->lines, "%c%.*s", PROGRAM_ERROR, KEPT_MAX, text);
+        }
+        is_in_traceback = (is_in_traceback && g_ascii_isspace(*text)) ||
+                          g_str_has_suffix(text, "Traceback (most recent call last):");
     }
     g_strfreev(remarks);
 }
@@ -462,7 +474,7 @@ bool program_end_input(program *p, int owner, GString *reply)
         program_collect(p);
         bool has_written = !p->runs_on && p->lines->len > before;
         g_string_truncate(p->lines, has_written ? MIN(strcspn(p->lines->str, "\n"), KEPT_MAX) : 0);
-        if (!has_written && end == THREADS_ENDED && p->status == 0) {
+        if (!has_written && !p->runs_on) {
             take_late_error(p);
         }
     }

@@ -40,8 +40,8 @@ bool program_is_busy(const program *p);
 bool program_has_input(const program *p);
 
 /* After the run: ends the input of the program, so that it empties its buffers. Appends the first
- * line that it writes then, or else PROGRAM_ERROR and an error that it reports although it ends
- * normally, if any. Returns false if it neither ends nor waits soon. The program
+ * line that it writes then, or else PROGRAM_ERROR and an exception of Python that it reports
+ * then, if any. Returns false if it neither ends nor waits soon. The program
  * cannot continue afterwards, but another call has the same result. */
 bool program_end_input(program *p, int owner, GString *reply);
 

@@ -35,6 +35,7 @@ typedef struct timing {
     int64_t drift;       /* in ppb, that the component allows for; -1: it has no `drift` */
     bool is_monotonic;   /* the component only measures durations */
     bool sees_steps;
+    bool has_only_timers; /* `timeout` is the shortest of them; the component reads no clock */
     bool was_right; /* a failure detector that has suspected no running node until the violation */
 } timing;
 
@@ -220,6 +221,21 @@ static bool adds_to_latest_losses(const timing *t, const breaches *b, uint32_t c
     return false;
 }
 
+/* If the component has only timers, a clock matters only if one of them has expired on its node.
+ * `step`: the record of a step of the clock, which that timer must have seen; 0: its rate counts. */
+static bool clock_matters(const timing *t, const breaches *b, uint32_t node, uint64_t step)
+{
+    const GArray *all = t->has_only_timers ? breaches_timeouts(b, t->component) : NULL;
+    bool matters = all == NULL;
+    for (guint i = 0; !matters && i < all->len; i++) {
+        const expired_timeout *each = &g_array_index(all, expired_timeout, i);
+        matters = each->end.at == INT64_MAX ||
+                  (each->node == node &&
+                   (step == 0 || (each->begin.record < step && step < each->end.record)));
+    }
+    return matters;
+}
+
 /* Finds the last time at which the clock of c->node was wrong and that mattered: at the violation,
  * or when a timeout of any node expired. */
 static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run until,
@@ -287,7 +303,7 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
         suspicion_log_count(breaches_suspicions(r->breaches, t->component), until.record);
     until.at = MIN(until.at, world_now(r->world));
     for (uint32_t i = 0; t->timeout > 0 && !t->was_right && i < count; i++) {
-        if (is_byzantine(r, nodes[i])) {
+        if (is_byzantine(r, nodes[i]) || !clock_matters(t, r->breaches, nodes[i], 0)) {
             continue;
         }
         wrong_clock c = {.node = nodes[i]};
@@ -400,6 +416,7 @@ static timing timing_of_clocks(const timing *t, const run_result *r)
     timing of_clocks = *t;
     if (t->timeout == 0) {
         of_clocks.timeout = world_shortest_timer(r->world, t->component);
+        of_clocks.has_only_timers = of_clocks.timeout > 0;
         of_clocks.clock_slack = of_clocks.drift_slack = of_clocks.timeout / UNKNOWN_MARGIN;
     }
     return of_clocks;
@@ -419,7 +436,9 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
     for (uint32_t i = count; i-- > 0;) {
         const timing_fault *f = &all[i];
         if (f->since.at > until.at || !is_possible(&of_clocks, f) ||
-            is_harmless_pause(t, f, r->breaches, until)) {
+            is_harmless_pause(t, f, r->breaches, until) ||
+            (f->kind == TIMING_STEP &&
+             !clock_matters(&of_clocks, r->breaches, f->node, f->since.record))) {
             continue;
         }
         if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {

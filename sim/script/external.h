@@ -22,7 +22,7 @@ typedef enum external_kind {
                      * until it waits for the next one */
     EXTERNAL_WAKE,  /* the same without a line: the time has come that the program waits for */
     EXTERNAL_END,   /* after the run: its input ends. The answer is the first line that it writes
-                     * then, or else EXTERNAL_ERROR and an error that it has survived, if any */
+                     * then, or else EXTERNAL_ERROR and an exception that it reports, if any */
     EXTERNAL_DIGEST /* the text is a path. The answer is only the digest_value of that file */
 } external_kind;
 

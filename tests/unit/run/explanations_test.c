@@ -1479,4 +1479,6 @@ Test (explanations, clocks_are_named_although_the_algorithm_declares_no_timeout)
     expect_words(LEASE_IN_LUA("at('5ms', step_clock(0, '1s'))"), "node 0 jumped by 1.00 s", true);
     expect_words(LEASE_IN_LUA("at('5ms', step_clock(0, '1s'))"), "slowest message", false);
     expect_words(LEASE_IN_LUA("at(0, set_drift(0, '50%'))"), "a timeout of 20.0 ms to 13.3", true);
+    expect_words(LEASE_IN_LUA("at('5ms', step_clock(all(), '1s'))"), "clock of node 2", false);
+    expect_words(LEASE_IN_LUA("at(0, set_drift(all(), '50%'))"), "clock of node 2", false);
 }

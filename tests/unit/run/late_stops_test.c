@@ -72,3 +72,18 @@ Test (late_stops, of_one_client_leave_the_time_of_the_majority) {
                     1);
     cr_expect(found.took > 100 * MS && found.took < 1000 * MS && found.missing == 0);
 }
+
+/* Node 2 is cut off from the start, and requests at this time. Node 1 is served in 2 ms. */
+#define ONE_SIDE(at)                                                                               \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, preempt = false, "                   \
+    "faults = { at('1ms', partition({ 2 })) }, processes = { "                                     \
+    "process(1, function(p) for i = 1, 6 do p:lock(0) p:unlock(0) "                                \
+    "p:sleep(i == 5 and '5s' or '10ms') end end), "                                                \
+    "process(2, function(p) p:sleep('" at "') p:lock(0) end) } }"
+
+Test (late_stops, are_not_the_waits_of_a_client_that_is_cut_off) {
+    const recovered early = recovery_of(ONE_SIDE("100ms"), 1),
+                    late = recovery_of(ONE_SIDE("9s"), 1);
+    cr_expect(early.took == 2 * MS && early.missing == 0);
+    cr_expect(late.took == 2 * MS && late.missing == 0);
+}
