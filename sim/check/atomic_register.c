@@ -142,6 +142,9 @@ static const char *missing(const world_config *config)
         operations_has_field(cas.request, "key") != operations_has_field(change.request, "key")) {
         return keys_differ;
     }
+    if (!find_reader(config, WRITE, &write) && write.request) {
+        return "the answer to WRITE must have the name WRITE_OK";
+    }
     if (find_reader(config, WRITE, &write) && !operations_find_value(write.request, &result)) {
         return "WRITE has several fields, so one of them needs the name `value`";
     }

@@ -238,8 +238,11 @@ static finding missing_delivery(const broadcasts *self, const world *w, uint32_t
     }
     const message *other = find_substitute(self, node, m, witness);
     if (other) {
-        g_string_append_printf(text, "; but node %" PRIu32 " has delivered %s, which ", node,
-                               message_text(self, other).text);
+        const bool lacks_origin = message_at(self, other->first)->named == NOBODY &&
+                                  message_at(self, m->first)->named != NOBODY;
+        g_string_append_printf(text, "; but node %" PRIu32 " has delivered %s%s, which ", node,
+                               message_text(self, other).text,
+                               lacks_origin ? " without an origin" : "");
         if (witness == NOBODY) {
             g_string_append(text, self->byzantine.count > 0 ? "no correct node has broadcast"
                                                             : "no node has broadcast");

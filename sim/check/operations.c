@@ -728,7 +728,8 @@ bool operations_is_unknown(const world *w, const operation_reader *reader, const
     }
     bool has_data = false;
     for (const dasim_field *f = o->fields; f->name; f++) {
-        has_data |= strcmp(f->name, "key") == 0 || operations_has_field(reader->request, f->name);
+        has_data |= strcmp(f->name, "key") == 0 || operations_has_field(reader->request, f->name) ||
+                    (strcmp(f->name, "value") == 0 && strcmp(reader->request->name, "CAS") == 0);
     }
     return has_data;
 }

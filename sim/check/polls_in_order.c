@@ -283,6 +283,13 @@ static void on_indication(streams *self, const world *w, const record *r, const 
         int64_t offset =
             operations_field(&self->reader, r, offset_field(self->reader.indication), NULL);
         add_message(self, r, sent->stream, offset, sent->value);
+        if (offset < 0) {
+            report(self, MESSAGE(self, self->messages->len - 1),
+                   g_strdup_printf("node %" PRIu32
+                                   " acknowledges a message with the offset %" PRId64
+                                   ", but clients poll from offset 0 on",
+                                   r->node, offset));
+        }
         last->send_waits = false;
         self->last_acknowledged = (moment_of_run){r->number, r->at};
         stragglers_acknowledge(self->stragglers, r);

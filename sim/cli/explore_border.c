@@ -285,12 +285,16 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
     if (is_found) {
         value_text(r, found->safe, safe);
         value_text(r, found->violated, violated);
-        g_string_append_printf(text,
-                               "%s: %s is violated, %s is safe%s.\n"
-                               "This assumes that the verdict changes only once.\n"
-                               "To see what goes wrong: ",
-                               r->name, violated, safe,
-                               found->is_done ? "" : "; between them, a search was inconclusive");
+        g_string_append_printf(
+            text,
+            "%s: %s is violated, %s is safe%s.\n%s"
+            "This assumes that the verdict changes only once.\n"
+            "To see what goes wrong: ",
+            r->name, violated, safe,
+            found->is_done ? "" : "; between them, a search was inconclusive",
+            found->is_coarse
+                ? "Values between them need longer searches, and were not tried; --set tries one.\n"
+                : "");
         append_command(r, violated, text);
     } else if (r->searches > 1 && !r->has_other_size && !r->has_unknown) {
         g_string_append_printf(text,

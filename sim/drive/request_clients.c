@@ -183,6 +183,25 @@ static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is
                : NULL;
 }
 
+/* An indication such as TXN_ABORTED that `answers` lacks would leave its client waiting. NULL: there
+ * is none. */
+static char *unlisted_answer(const dasim_algorithm *a, const request_service *service)
+{
+    static const char *const endings[] = {"_ABORTED", "_FAILED", "_UNCERTAIN", NULL};
+    for (uint32_t i = 0; a->indications && a->indications[i].name; i++) {
+        const char *name = a->indications[i].name;
+        if (g_str_has_prefix(name, service->name) &&
+            g_strv_contains(endings, name + strlen(service->name)) &&
+            !operation_completes(a, DASIM_OWN + i, service->change)) {
+            return g_strdup_printf(
+                "%s as an answer in %s: answers = { %s = { \"%s_OK\", \"%s\" } }; "
+                "if it ends no request, give it another name",
+                name, a->name, service->name, service->name, name);
+        }
+    }
+    return NULL;
+}
+
 char *request_service_flaw(const world_config *config, bool needs_read)
 {
     request_service found;
@@ -192,6 +211,7 @@ char *request_service_flaw(const world_config *config, bool needs_read)
         flaw = needs_read && find_request(a, "READ", 0) == 0 && found.committed == 0
                    ? flaw_of(a, &plain_read, false)
                    : NULL;
+        flaw = flaw ? flaw : unlisted_answer(a, &found);
         return !flaw && strcmp(found.name, "WRITE") == 0 ? flaw_of(a, &cas, false) : flaw;
     }
     for (uint32_t i = config->stack_size; i-- > 0 && !flaw;) {

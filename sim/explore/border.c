@@ -90,10 +90,11 @@ bool border_find(const border_search *s, int64_t start, border_verdict verdict, 
     }
     const int64_t fine = round_step(s->coarse);
     found->is_done = narrow(s, verdict, s->coarse, &r) && narrow(s, verdict, fine, &r);
-    for (int64_t step = fine / 10;
-         found->is_done && step > 0 && !is_close(&r) && s->is_fast(s->context); step /= 10) {
+    int64_t step = fine / 10;
+    for (; found->is_done && step > 0 && !is_close(&r) && s->is_fast(s->context); step /= 10) {
         found->is_done = narrow(s, verdict, step, &r);
     }
+    found->is_coarse = found->is_done && step > 0 && !is_close(&r);
     found->safe = verdict == BORDER_SAFE ? r.same : r.other;
     found->violated = verdict == BORDER_SAFE ? r.other : r.same;
     return true;

@@ -23,7 +23,8 @@ typedef struct border_search {
 
 typedef struct border {
     int64_t safe, violated;
-    bool is_done; /* false: a search between them was inconclusive */
+    bool is_done;   /* false: a search between them was inconclusive */
+    bool is_coarse; /* closer values were not tried, because the searches are long */
 } border;
 
 /* `start`: above 0; `verdict`: that of `start`. Returns false if no border was found. */

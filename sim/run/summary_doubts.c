@@ -193,6 +193,15 @@ static void put_doubtful_functions(page *p, const scenario *s, const run_result 
                                        measure->name));
         }
     }
+    for (guint i = 0; i < s->cases->len; i++) {
+        const scenario_case *c = s->cases->pdata[i];
+        if (c->is_useless) {
+            put_remark(p, "missing_return", "no return",
+                       g_strdup_printf("the case \"%s\" is never reached, because its function has "
+                                       "no `return` with a value",
+                                       c->name));
+        }
+    }
 }
 
 void put_doubts(page *p, const scenario *s, const run_result *r)

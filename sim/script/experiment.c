@@ -99,7 +99,7 @@ static void times_read(const reader *r, scenario *out)
     } else if (out->workload.make ? !out->workload.ends : out->process_count == 0) {
         fail_at(r->L, r->line,
                 "scenario { ... } needs a duration, for example duration = \"60s\", or a workload "
-                "with a number of entries");
+                "with a number of `entries`, `accesses` or `requests`");
     }
     out->settle = -1;
     read_duration(r, "settle", &out->settle);

@@ -662,6 +662,11 @@ void properties_find_useless(lua_State *L)
             }
         }
     }
+    const GPtrArray *cases = script_of(L)->out->cases;
+    for (guint i = 0; i < cases->len; i++) {
+        script_case *c = cases->pdata[i];
+        c->head.is_useless = is_useless(L, c->function);
+    }
 }
 
 const char *const *property_names(lua_State *L)

@@ -51,6 +51,7 @@ typedef struct scenario_layer {
 typedef struct scenario_case {
     const char *name;
     bool has_read_time; /* of a node, which a search through all runs does not know */
+    bool is_useless;    /* its function has no `return` with a value */
 } scenario_case;
 
 /* The first link() that applies to no link, and a later one that applies instead. */

@@ -55,6 +55,7 @@ Test (border, stays_coarse_if_searches_are_slow) {
     cr_expect(found.is_done);
     cr_expect_eq(found.safe, 130000);
     cr_expect_eq(found.violated, 120000);
+    cr_expect(found.is_coarse);
 }
 
 Test (border, is_not_done_after_an_inconclusive_search) {

@@ -1482,3 +1482,20 @@ Test (explanations, clocks_are_named_although_the_algorithm_declares_no_timeout)
     expect_words(LEASE_IN_LUA("at('5ms', step_clock(all(), '1s'))"), "clock of node 2", false);
     expect_words(LEASE_IN_LUA("at(0, set_drift(all(), '50%'))"), "clock of node 2", false);
 }
+
+Test (explanations, a_case_without_a_return_gets_a_remark) {
+    expect_words("return scenario { nodes = 1, run = mutex.coordinator {}, duration = '1s', "
+                 "reach = { up = function(run) local is_up = run.nodes[0].up end } }",
+                 "is never reached, because its function", true);
+}
+
+Test (explanations, a_delivery_without_its_origin_is_called_so) {
+    expect_words(
+        "return scenario { nodes = 2, byzantine = { 1 }, duration = '1s', run = algorithm { "
+        "name = 'a', provides = 'broadcast', promises = { 'reliable_delivery' }, "
+        "requests = { BROADCAST = { value = 0 } }, "
+        "indications = { DELIVER = { origin = nobody, value = 0 } }, on_request = { "
+        "BROADCAST = function(me, m) me:indicate('DELIVER', m) end } } {}, "
+        "faults = { at('1ms', request(0, 'BROADCAST', { value = 7 })) } }",
+        "has delivered 7 without an origin", true);
+}

@@ -99,3 +99,32 @@ Test (services, an_answer_to_one_of_two_requests_is_no_violation_of_the_other) {
             WITH_FAULTS("at('1ms', request(0, 'SEND'), request(0, 'SEND', { value = 7 }))"),
         "polls_in_order", VERDICT_INCONCLUSIVE);
 }
+
+/* A correct register with CAS, but with other names for writing. */
+#define OTHER_NAMES(request, answer)                                                               \
+    "local a = algorithm { name = 'a', promises = { 'atomic_register' }, state = { v = 0 }, "      \
+    "requests = { READ = {}, " request " = { value = 0 }, CAS = { from = 0, to = 0 } }, "          \
+    "indications = { READ_OK = { value = 0 }, " answer " = {}, CAS_OK = {} }, on_request = { "     \
+    "READ = function(me) me:indicate('READ_OK', { value = me.v }) end, CAS = function() "          \
+    "end, " request " = function(me, m) me.v = m.value me:indicate('" answer                       \
+    "') end } } " WITH_FAULTS("at('1ms', request(0, '" request                                     \
+                              "', { value = 7 })), at('5ms', request(0, 'READ'))")
+
+Test (services, other_names_of_a_write_are_no_violation_although_the_register_has_cas) {
+    expect_verdict(OTHER_NAMES("WRITE", "WRITE_OK"), "atomic_register", VERDICT_HOLDS);
+    expect_verdict(OTHER_NAMES("WRITE", "WRITE_DONE"), "atomic_register", VERDICT_INCONCLUSIVE);
+    expect_verdict(OTHER_NAMES("PUT", "WRITE_OK"), "atomic_register", VERDICT_INCONCLUSIVE);
+}
+
+#define FIRST_OFFSET(offset)                                                                       \
+    "local a = algorithm { name = 'a', promises = { 'polls_in_order' }, "                          \
+    "requests = { SEND = { stream = 0, value = 0 }, POLL = { values = list(8, 0) } }, "            \
+    "indications = { SEND_OK = { value = 0 }, POLL_OK = { values = list(9, 0) } }, "               \
+    "on_request = { POLL = function() end, "                                                       \
+    "SEND = function(me) me:indicate('SEND_OK', { value = " offset                                 \
+    " }) end } } " WITH_FAULTS("at('1ms', request(0, 'SEND'))")
+
+Test (services, no_client_polls_a_negative_offset) {
+    expect_verdict(FIRST_OFFSET("0"), "polls_in_order", VERDICT_HOLDS);
+    expect_verdict(FIRST_OFFSET("-1"), "polls_in_order", VERDICT_VIOLATED);
+}

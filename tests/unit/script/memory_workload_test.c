@@ -46,7 +46,7 @@ Test (memory_workload, missing_keys_have_defaults) {
     refuses_text("return scenario { nodes = 2, run = memory.write_update {}, workload = "
                  "memory_clients { accesses = 0 } }",
                  "case.lua:1: scenario { ... } needs a duration, for example duration = \"60s\", "
-                 "or a workload with a number of entries");
+                 "or a workload with a number of `entries`, `accesses` or `requests`");
 }
 
 Test (memory_workload, programs_arrive_in_the_order_of_their_nodes) {

@@ -51,8 +51,9 @@ Test (workload, clients_without_a_limit_need_a_duration) {
         scenario_free(s);
         g_snprintf(text, sizeof text,
                    "return scenario { nodes = 5, run = mutex.coordinator {}, %s }", parts);
-        refuses_text(text, "case.lua:1: scenario { ... } needs a duration, for example duration = "
-                           "\"60s\", or a workload with a number of entries");
+        refuses_text(text,
+                     "case.lua:1: scenario { ... } needs a duration, for example duration = "
+                     "\"60s\", or a workload with a number of `entries`, `accesses` or `requests`");
     }
 }
 
