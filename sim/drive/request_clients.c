@@ -183,8 +183,8 @@ static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is
                : NULL;
 }
 
-/* An indication such as TXN_ABORTED that `answers` lacks would leave its client waiting. NULL: there
- * is none. */
+/* An indication such as TXN_ABORTED that `answers` lacks would leave its client waiting. NULL:
+ * there is none. */
 static char *unlisted_answer(const dasim_algorithm *a, const request_service *service)
 {
     static const char *const endings[] = {"_ABORTED", "_FAILED", "_UNCERTAIN", NULL};

@@ -1,8 +1,9 @@
 /*
  * The last fault is latent until a client needs the service; then it is open. All open faults close
- * when the service works again. A closed fault is unconfirmed until the next fault. Its time can
- * still grow during a trial, which lasts until as many new requests are answered as there are
- * nodes. If it is growing at the next fault, the fault is open again.
+ * when the service works again. A closed fault is unconfirmed while it lasts or is on trial, but
+ * not beyond the next fault. Its time can still grow during a trial, which lasts until as many new
+ * requests are answered as there are nodes. If it is growing at the next fault, the fault is open
+ * again.
  * In an election, it is unconfirmed until the next fault or disagreement, which can open it again.
  *
  * Each watch does this by itself. One follows the whole service. If a lock has several resources,
@@ -108,6 +109,8 @@ struct recovery {
     uint64_t trial;     /* the record at which its last trial began */
     map hit_types;      /* of the messages that faults have lost or delayed since it began */
     bool is_suspect;    /* no repair and no other loss has followed the last such message */
+    bool has_outage;    /* no repair has ended all faults since the last one */
+    bool has_repair;    /* since the last answer; `has_outage` does not know of it yet */
     bool is_cut;        /* see recovery_note_cut() */
     uint64_t origin;    /* of the running handler, and of the calls that follow from it */
     map own_messages;   /* the origins of messages of nodes to themselves, by their SEND */
@@ -242,11 +245,22 @@ static bool is_repair(const record *r)
                                         r->reason == REASON_PARTITION_ENDS));
 }
 
+static void note_outage(void *found, outage present)
+{
+    *(bool *)found |= present.kind != OUTAGE_DISK && present.kind != OUTAGE_QUALITY;
+}
+
 /* Only the first hit of a type begins a trial. Otherwise broadcasts to a crashed node would make
  * the longest of all later waits its time to recover. */
 static void follow_trials(recovery *y, const world *w, const record *r)
 {
     const uint64_t type = (uint64_t)r->component << 32 | r->type;
+    y->has_outage |= is_fault(r);
+    y->has_repair |= is_repair(r);
+    if (y->has_repair && is_answer(y, r)) { /* not at each of many repairs: this visits all nodes */
+        y->has_outage = y->has_repair = false;
+        world_each_outage(w, note_outage, &y->has_outage);
+    }
     if (r->number == y->latent.record) {
         y->trial = r->number;
         y->is_suspect = false;
@@ -394,6 +408,11 @@ static void on_answer(recovery *y, watch *v, const record *r, uint64_t waiting)
         closed->recent = MIN(y->nodes, before + (y->trial < y->of_node[r->node].request.record));
     }
     confirm_faults(y, v, y->latent.record);
+    /* Only the last fault can be left. To watch it for ever would make the run slower. */
+    if (v->unconfirmed->len > 0 && !y->has_outage && !y->is_suspect &&
+        !is_on_trial(y, &g_array_index(v->unconfirmed, closed_fault, 0))) {
+        confirm_faults(y, v, UINT64_MAX);
+    }
     v->stalled_since = r->at;
 }
 
@@ -464,11 +483,6 @@ static void forget_ended_faults(recovery *y, const world *w, const record *r)
 static bool ends_apparent_agreement(const recovery *y, const record *r)
 {
     return r->at == y->agreed.at || (y->origin != ORIGIN_LOCAL && y->origin < y->agreed.record);
-}
-
-static void note_outage(void *found, outage present)
-{
-    *(bool *)found |= present.kind != OUTAGE_DISK && present.kind != OUTAGE_QUALITY;
 }
 
 /* Before the first election, no client has needed a leader. So only the last fault counts, and not

@@ -126,7 +126,7 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     if (t.timeout > t.interval) {
         t.clock_slack = MIN(t.clock_slack, t.timeout - t.interval);
     }
-    /* The margin is not known if the timeout is meant for a whole round, or if messages are slow. */
+    /* The margin is unknown if the timeout is meant for a whole round, or if messages are slow. */
     const bool has_margin = t.interval > 0 || (t.slowest < half && !has_timeout_rule(c));
     t.drift_slack = has_margin ? t.clock_slack : MIN(t.clock_slack, t.timeout / UNKNOWN_MARGIN);
     const record *suspicion = &breaches_disturbances(r->breaches)->suspicion;
@@ -222,7 +222,7 @@ static bool adds_to_latest_losses(const timing *t, const breaches *b, uint32_t c
 }
 
 /* If the component has only timers, a clock matters only if one of them has expired on its node.
- * `step`: the record of a step of the clock, which that timer must have seen; 0: its rate counts. */
+ * `step`: the record of a step that must fall into the time of that timer; 0: the rate counts. */
 static bool clock_matters(const timing *t, const breaches *b, uint32_t node, uint64_t step)
 {
     const GArray *all = t->has_only_timers ? breaches_timeouts(b, t->component) : NULL;

@@ -1,6 +1,6 @@
 /* The first call that has opened each object of channel.shared_memory, or each named pipe. The
- * module answers later calls without an error, even if they expect another object or another value. A search makes the
- * calls of many runs, so no remark says which call has come first. */
+ * module answers later calls without an error, even if they expect another object or another value.
+ * A search makes the calls of many runs, so no remark says which call has come first. */
 #include "script/objects.h"
 
 #include "script/process_calls.h"

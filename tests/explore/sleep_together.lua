@@ -10,4 +10,6 @@ for i = 0, 4 do
     p:lock(left) p:lock(right) p:unlock(right) p:unlock(left)
   end)
 end
-return scenario { nodes = 1, run = channel.shared_memory {}, processes = philosophers, duration = "1s" }
+return scenario {
+  nodes = 1, run = channel.shared_memory {}, processes = philosophers, duration = "1s",
+}
