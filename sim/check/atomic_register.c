@@ -152,7 +152,8 @@ static const char *missing(const world_config *config)
         const dasim_algorithm *a = config->stack[change.component].algorithm;
         return operation_find(a, true, "READ") < OPERATIONS_MAX
                    ? "the answer to READ must have the name READ_OK"
-                   : NULL;
+               : read.indication ? "the request that READ_OK answers must have the name READ"
+                                 : NULL;
     }
     if (!operations_find_value(read.indication, &result)) {
         return "READ_OK has several fields, so one of them needs the name `value`";

@@ -78,6 +78,9 @@ typedef struct outcome {
     bool is_missing, is_deserted; /* only in evaluate() */
 } outcome;
 
+/* What has happened to messages since the last answer. */
+typedef enum stop_cause { CAUSE_NONE, CAUSE_FAULT, CAUSE_OTHER_LOSS } stop_cause;
+
 /* Known only after a fault. */
 typedef struct node_history {
     moment_of_run request; /* the last one */
@@ -109,11 +112,12 @@ struct recovery {
     uint64_t trial;     /* the record at which its last trial began */
     map hit_types;      /* of the messages that faults have lost or delayed since it began */
     bool is_suspect;    /* no repair and no other loss has followed the last such message */
-    bool has_outage;    /* no repair has ended all faults since the last one */
-    bool has_repair;    /* since the last answer; `has_outage` does not know of it yet */
-    bool is_cut;        /* see recovery_note_cut() */
-    uint64_t origin;    /* of the running handler, and of the calls that follow from it */
-    map own_messages;   /* the origins of messages of nodes to themselves, by their SEND */
+    stop_cause since_answer;
+    bool has_outage;  /* no repair has ended all faults since the last one */
+    bool has_repair;  /* since the last answer; `has_outage` does not know of it yet */
+    bool is_cut;      /* see recovery_note_cut() */
+    uint64_t origin;  /* of the running handler, and of the calls that follow from it */
+    map own_messages; /* the origins of messages of nodes to themselves, by their SEND */
     node_history *of_node;
     histogram *confirmed;
     histogram *all; /* room for recovery_time() */
@@ -269,9 +273,15 @@ static void follow_trials(recovery *y, const world *w, const record *r)
     } else if (is_hit(w, r)) {
         y->trial = map_find(&y->hit_types, type) ? y->trial : r->number;
         y->is_suspect = true;
+        y->since_answer = MAX(y->since_answer, CAUSE_FAULT);
         map_put(&y->hit_types, type, 0);
     } else if (r->kind == RECORD_LOST) {
+        /* Chance can also lose the repetitions of a request that the fault has stopped. */
+        const bool is_cause = r->reason == REASON_DROPPED || y->since_answer == CAUSE_NONE;
+        y->since_answer = is_cause ? CAUSE_OTHER_LOSS : y->since_answer;
         y->is_suspect = false;
+    } else if (is_answer(y, r)) {
+        y->since_answer = y->origin == ORIGIN_LOCAL ? y->since_answer : CAUSE_NONE;
     } else if (is_repair(r) && map_count(&y->hit_types) > 0) {
         y->trial = r->number;
         y->is_suspect = false;
@@ -294,7 +304,8 @@ static bool is_stalled(const watch *v)
  * request of the nodes that it still served, or if the clients wait for a holder. */
 static bool explains_stop(const recovery *y, const watch *v, const closed_fault *f)
 {
-    const bool has_stopped = v->has_request && is_stalled(v) && !y->is_cut;
+    const bool has_stopped =
+        v->has_request && is_stalled(v) && !y->is_cut && y->since_answer != CAUSE_OTHER_LOSS;
     return f->answers < y->nodes || (has_stopped && (is_on_trial(y, f) || y->is_suspect));
 }
 
@@ -362,9 +373,10 @@ static void count_wait(const recovery *y, watch *v, const record *r)
     const int64_t own = MAX(v->stalled_since, y->of_node[r->node].request.at);
     for (guint i = 0; i < v->unconfirmed->len; i++) {
         closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
-        if (is_on_trial(y, closed)) {
-            const int64_t since = closed->answers < y->nodes ? v->stalled_since : own;
-            closed->took = MAX(closed->took, r->at - since);
+        if (closed->answers < y->nodes) {
+            closed->took = MAX(closed->took, r->at - v->stalled_since);
+        } else if (is_on_trial(y, closed) && y->since_answer != CAUSE_OTHER_LOSS) {
+            closed->took = MAX(closed->took, r->at - own);
         }
     }
 }

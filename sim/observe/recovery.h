@@ -34,6 +34,8 @@
  * the next fault. If the wait never ends, the first fault has no time; it is also counted as
  * missing, unless such a request was answered.
  *
+ * Later trials ignore a wait in which a rule drops a message, or that begins with a random loss.
+ *
  * If faults overlap, each has its own time. A fault has none if no client needs the service before
  * the next fault or the end of the run. If the service is needed, but does not work again, the
  * fault is counted as missing. So is the last fault if clients still wait at the end, and fewer

@@ -447,7 +447,8 @@ static bool comes_from_end_of_input(const char *error)
 /* Python reports the exception of a task only when the program awaits or frees the task. */
 static void take_late_error(program *p)
 {
-    char **remarks = g_strsplit(p->remarks->str, "\n", -1);
+    const char *of_task = strstr(p->remarks->str, "exception was never retrieved");
+    char **remarks = g_strsplit(of_task ? of_task : p->remarks->str, "\n", -1);
     bool is_in_traceback = false;
     for (char **line = remarks; *line && p->lines->len == 0; line++) {
         const char *text = without_margin(*line);

@@ -941,9 +941,9 @@ char *external_buffered_line(const scenario *s, const world *w)
         }
         answer_text[a.size] = '\0';
         if (answer_text[0] == EXTERNAL_ERROR) {
-            return g_strdup_printf("the program of node %" PRIu32 " has written a stack trace "
-                                   "after the run, when its input ended, perhaps of a task that "
-                                   "had failed earlier: %s",
+            return g_strdup_printf("the program of node %" PRIu32
+                                   " has written a stack trace after the run; either the end of "
+                                   "its input has caused it, or a task had failed earlier: %s",
                                    node, quote(answer_text + 1, a.size - 1, shown));
         }
         if (json_is_object(answer_text) && json_member(answer_text, "dest")) {

@@ -87,3 +87,12 @@ Test (late_stops, are_not_the_waits_of_a_client_that_is_cut_off) {
     cr_expect(early.took == 2 * MS && early.missing == 0);
     cr_expect(late.took == 2 * MS && late.missing == 0);
 }
+
+Test (late_stops, after_a_dropped_token_are_not_those_of_a_harmless_pause) {
+    const recovered found = recovery_of(
+        "return scenario { nodes = 4, run = mutex.suzuki_kasami {}, duration = '2s', "
+        "workload = lock_clients { clients = { 0, 1, 3 }, think = '5ms', hold = '2ms' }, "
+        "faults = { at('50ms', pause(2, { lasts = '1s' })), drop('TOKEN', nth(60)) } }",
+        1);
+    cr_expect(found.took > 0 && found.took < 10 * MS && found.missing == 0);
+}

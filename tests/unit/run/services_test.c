@@ -128,3 +128,13 @@ Test (services, no_client_polls_a_negative_offset) {
     expect_verdict(FIRST_OFFSET("0"), "polls_in_order", VERDICT_HOLDS);
     expect_verdict(FIRST_OFFSET("-1"), "polls_in_order", VERDICT_VIOLATED);
 }
+
+Test (services, another_name_of_a_read_is_no_violation) {
+    expect_verdict(
+        "local a = algorithm { name = 'a', promises = { 'atomic_register' }, "
+        "requests = { GET = {}, WRITE = { value = 0 } }, "
+        "indications = { READ_OK = { value = 0 }, WRITE_OK = {} }, on_request = { "
+        "GET = function(me) me:indicate('READ_OK') end, WRITE = function() end } } " WITH_FAULTS(
+            "at('1ms', request(0, 'GET'))"),
+        "atomic_register", VERDICT_INCONCLUSIVE);
+}
