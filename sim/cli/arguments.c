@@ -83,7 +83,8 @@ static bool extend_list(arguments *a, const option *o, const char *value)
     return true;
 }
 
-/* Of other options, the last value counts. Here that would leave an old file without a word. */
+/* Such an option is refused if it is given twice. If the last value counted, as for other options,
+ * the first file would silently keep its old content. */
 static bool is_single_output(const option *o)
 {
     return takes_name(o) && !strstr(o->help, "may be repeated");

@@ -274,9 +274,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"time_to_recover_ns", "time to recover",
      "from a fault, or from the first request after it, until the service works again, or a "
      "longer stop that it causes later; a stop that never ends has no time; of an election: while "
-     "the "
-     "live nodes do not name the same live leader; of several services, only the lock counts, or "
-     "else the memory; no value if clients use no lock, memory, election or log",
+     "the live nodes do not name the same live leader; of several services, only the lock counts, "
+     "or else the memory; no value if clients use no lock, memory, election or log",
      DURATION, LESS, .read = time_to_recover},
     {"not_recovered", "faults without recovery",
      "faults after which the service was needed, but was not seen to work again; this includes a "

@@ -469,6 +469,7 @@ static bool compare(lua_State *L, time_relation relation)
     return time_relation_holds(relation, a.value, b.value);
 }
 
+/* Lua calls this only for two different handles. Equal descriptors share one handle. */
 static int is_equal(lua_State *L)
 {
     const bool has_descriptor =

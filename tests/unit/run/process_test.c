@@ -465,8 +465,7 @@ static const struct {
      "process 'b' cannot call p:sleep() for process 'a'; use its own p"},
     {LOCK, "scenario {}",
      "scenario() cannot be called during the run; call it outside of handlers and of the "
-     "functions for on(), "
-     "call() and process()"},
+     "functions for on(), call() and process()"},
     {LOCK ", workload = lock_clients { clients = { 1, 2 }, entries = 1 }", "p:lock(0)",
      "p:lock(): the workload already has a client on node 1; put the process on another node"},
     {LOCK, "coroutine.yield()",
