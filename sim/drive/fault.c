@@ -144,6 +144,16 @@ const fault *faults_endless(const faults *f)
     return f->endless;
 }
 
+bool rule_is_permanent(const message_rule *rule)
+{
+    return rule->event.times == UINT64_MAX && rule->until == 0 && rule->spares == 0;
+}
+
+bool rule_has_begun(const message_rule *rule, const fault_state *s, int64_t now)
+{
+    return rule->since <= (s->stopped ? s->stopped_at : now);
+}
+
 /* Counts the record for a fault or a rule (`i`: index in `progress`). Does it happen now? */
 static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
 {
@@ -151,7 +161,8 @@ static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
     fault_progress *p = &s->progress[i];
     uint64_t count = p->count;
     bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count, &p->matched_at);
-    bool is_permanent = i >= f->config.fault_count && f->matchers[i].event.times == UINT64_MAX;
+    bool is_permanent = i >= f->config.fault_count &&
+                        rule_is_permanent(&f->config.rules[i - f->config.fault_count]);
     if (s->stopped && !is_permanent) {
         p->is_left_out |= happens;
         return false;
@@ -222,42 +233,55 @@ static void change_body(const body_values *c, const record *send, interception *
     what->changed = send->size > 0 && memcmp(what->body, send->body, send->size) != 0;
 }
 
-/* Adds what rule number `i` does with a message. `n` counts the messages that match the rule. */
-static void add_rule(const faults *f, world *w, uint32_t i, uint64_t n, interception *all)
+/* Rule number `i` has counted this message: adds what it does to `all`, unless chance spares it. */
+static void apply_rule(const faults *f, world *w, uint32_t i, const record *send, interception *all)
 {
     const message_rule *rule = &f->config.rules[i];
+    fault_progress *p = &fault_state_of(f, w)->progress[f->config.fault_count + i];
     interception what = rule->what;
+    what.is_random = what.drop && rule->spares > 0 && rule->spares < UINT64_MAX;
+    if (rule->spares > 0 && world_choose(w, PURPOSE_RULE_HIT, i, p->count, 0) <= rule->spares) {
+        p->spared++;
+        interception_add(all, &(interception){.is_random = what.is_random});
+        return;
+    }
+    p->hits++;
+    p->first_hit = p->first_hit > 0 ? p->first_hit : send->number;
+    p->last_hit = send->number;
+    fault_note_time(f, w);
     if (rule->random_delay.kind != DISTRIBUTION_FIXED) {
         *(what.duplicate ? &what.copy_delay[0] : &what.delay) =
-            distribution_sample(&rule->random_delay, world_choose(w, PURPOSE_RULE_DELAY, i, n, 0));
+            distribution_sample(&rule->random_delay,
+                                world_choose(w, PURPOSE_RULE_DELAY, i, p->count, 0));
     }
     interception_add(all, &what);
+    change_body(change_for(rule, send->component), send, all);
 }
 
 static void on_send(void *self, world *w, const record *send, interception *what)
 {
     faults *f = self;
+    fault_state *s = fault_state_of(f, w);
     world_allows_effort(w, f->config.rule_count);
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
         const body_values *change = change_for(rule, send->component);
         const uint32_t index = f->config.fault_count + i;
-        if (change && send->size < change->size_min) {
-            fault_state_of(f, w)->progress[index].has_seen_short |=
+        const bool is_over = rule->until > 0 && rule->until <= send->at;
+        if (change == NULL || is_over || !rule_has_begun(rule, s, send->at)) {
+            continue;
+        }
+        if (send->size < change->size_min) {
+            s->progress[index].has_seen_short |=
                 matcher_matches(&f->matchers[index], &f->config, w, send);
-        } else if (change && is_triggered(f, w, index, send)) {
-            fault_progress *p = &fault_state_of(f, w)->progress[index];
-            p->first_hit = p->first_hit > 0 ? p->first_hit : send->number;
-            p->last_hit = send->number;
-            fault_note_time(f, w);
-            add_rule(f, w, i, p->count, what);
-            change_body(change, send, what);
+        } else if (is_triggered(f, w, index, send)) {
+            apply_rule(f, w, i, send, what);
         }
     }
 }
 
 /* The message can have waited for a disk, so it need not be the last one that a rule has hit. But a
- * rule hits all matching messages from its first to its last one. */
+ * rule without a probability hits all matching messages from its first to its last one. */
 static void on_wasted(void *self, world *w, const record *send)
 {
     faults *f = self;
@@ -267,8 +291,9 @@ static void on_wasted(void *self, world *w, const record *send)
         const uint32_t index = f->config.fault_count + i;
         fault_progress *p = &fault_state_of(f, w)->progress[index];
         const body_values *change = change_for(rule, send->component);
-        p->wasted += !rule->what.drop && p->first_hit <= send->number &&
-                     send->number <= p->last_hit && change && send->size >= change->size_min &&
+        const uint64_t first_hit = rule->spares > 0 ? p->last_hit : p->first_hit;
+        p->wasted += !rule->what.drop && first_hit <= send->number && send->number <= p->last_hit &&
+                     change && send->size >= change->size_min &&
                      matcher_matches(&f->matchers[index], &f->config, w, send);
     }
 }
@@ -536,20 +561,34 @@ static int64_t last_end(const faults *f)
     return last > 0 ? last : -1;
 }
 
+/* The last time at which a rule begins or ends; -1: there is none. */
+static int64_t last_change_of_rules(const faults *f)
+{
+    const int64_t stop = f->config.stop_before > 0 ? f->config.stop_before : INT64_MAX;
+    int64_t last = 0;
+    for (uint32_t i = 0; i < f->config.rule_count; i++) {
+        const message_rule *rule = &f->config.rules[i];
+        last = rule->since < stop ? MAX(last, MAX(rule->since, rule->until)) : last;
+    }
+    return last > 0 && !fault_state_of(f, f->world)->stopped ? last : -1;
+}
+
+int64_t faults_last_planned(const faults *f)
+{
+    const int64_t of_faults = last_of(f, UINT32_MAX, last_end(f));
+    const int64_t of_rules = last_change_of_rules(f);
+    return MAX(of_faults, of_rules);
+}
+
 int64_t faults_last(const faults *f)
 {
-    int64_t over = last_end(f), last = last_of(f, UINT32_MAX, over);
-    return fault_state_of(f, f->world)->stopped ? -1 : MAX(last, over);
+    const int64_t over = last_end(f), planned = faults_last_planned(f);
+    return fault_state_of(f, f->world)->stopped ? -1 : MAX(planned, over);
 }
 
 int64_t faults_last_request(const faults *f)
 {
     return fault_state_of(f, f->world)->stopped ? -1 : last_of(f, 1u << ACTION_REQUEST, -1);
-}
-
-int64_t faults_last_planned(const faults *f)
-{
-    return last_of(f, UINT32_MAX, last_end(f));
 }
 
 static bool is_endless(const fault *t)
@@ -639,7 +678,8 @@ bool faults_follow(const faults *f, int64_t from, int64_t recently)
             begins_after(f, i, from, recently) && !(others >> f->config.faults[i].action.kind & 1);
     }
     for (uint32_t i = 0; i < f->config.rule_count && !follow; i++) {
-        follow = fault_comes_nearer(f, f->config.fault_count + i, recently);
+        follow = f->config.rules[i].since > from ||
+                 fault_comes_nearer(f, f->config.fault_count + i, recently);
     }
     for (uint32_t node = 0; node < world_nodes(f->world) && all_up; node++) {
         all_up = world_is_up(f->world, node);
@@ -669,10 +709,8 @@ uint64_t faults_series_hits(const faults *f)
     const fault_progress *p = &fault_state_of(f, f->world)->progress[f->config.fault_count];
     uint64_t hits = 0;
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
-        const event_pattern *e = &f->config.rules[i].event;
-        if (e->times > 1 && e->times < UINT64_MAX && p[i].count >= e->nth) {
-            hits += MIN(p[i].count - e->nth + 1, e->times);
-        }
+        const message_rule *rule = &f->config.rules[i];
+        hits += rule->event.times > 1 && !rule_is_permanent(rule) ? p[i].hits : 0;
     }
     return hits;
 }
@@ -702,8 +740,8 @@ unrecorded_faults faults_unrecorded(const faults *f)
     world_each_outage(f->world, note_total_loss, &fail);
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
         const message_rule *rule = &f->config.rules[i];
-        fail |= (rule->what.drop || rule->what.delay > 0) && rule->event.times == UINT64_MAX &&
-                p[i].count >= rule->event.nth;
+        fail |=
+            (rule->what.drop || rule->what.delay > 0) && rule_is_permanent(rule) && p[i].hits > 0;
     }
     return (unrecorded_faults){f->last_prolonging, fail};
 }

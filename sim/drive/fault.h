@@ -173,9 +173,16 @@ typedef struct message_rule {
      * this delay is 1. */
     distribution random_delay;
     body_values change;
+    /* The rule sees only messages that are sent from `since` on, and before `until` (0: no end). */
+    int64_t since, until;
+    /* It spares each message that it counts with this probability, in units of 2^-64. */
+    uint64_t spares;
     int line;
     uint32_t faults_before; /* the scenario lists so many of faults_config.faults before it */
 } message_rule;
+
+/* Once it has begun, does the rule hit all matching messages for ever? */
+bool rule_is_permanent(const message_rule *rule);
 
 typedef struct faults_config {
     const fault *faults;
@@ -211,8 +218,8 @@ void faults_continue(faults *f, const faults *before);
 void faults_free(faults *f);
 
 /* From now on there are no new faults. Present faults whose end is planned, by `lasts` or by a
- * later repair at a given time, end now. Those without an end are permanent, and stay, as do rules
- * for each() message. See also world_calm().
+ * later repair at a given time, end now. Those without an end are permanent, and stay, as do
+ * permanent rules that have begun. See also world_calm().
  * Returns the last time at which a fault has acted that would have gone on or happened again, apart
  * from the random losses of links and disks; -1: there is none. */
 int64_t faults_stop(faults *f, world *w);
@@ -267,7 +274,7 @@ GArray *faults_permanent(const faults *f, bool is_cut);
 /* Number of records that faults and rules have counted while they wait for a later one, as in
  * nth(1000). It rises as long as such a fault comes nearer. */
 uint64_t faults_awaited(const faults *f);
-/* Number of messages so far that rules for a limited series of them have hit, as in nth(1, 1000).
+/* Number of messages so far that were hit by rules that are not permanent, as with nth(1, 1000).
  * While it rises, a later repetition can have another result. */
 uint64_t faults_series_hits(const faults *f);
 
@@ -294,6 +301,7 @@ typedef enum fault_effect {
     EFFECT_IS_PENDING, /* a crash waits for a handler that sends enough, a request for its node */
     EFFECT_REPLACED,   /* such a crash was replaced by another crash of its node */
     EFFECT_NO_SYNC,    /* it needs a disk, but no algorithm has used one */
+    EFFECT_SPARED,     /* a rule with a probability has spared all messages that it has counted */
     EFFECT_WASTED,     /* all messages that a rule has hit were lost anyway */
     EFFECT_DONE
 } fault_effect;
@@ -310,17 +318,17 @@ typedef struct missed_fault {
     int line;
     fault_effect effect;
     const event_pattern *event; /* that it waited for; NULL: it was planned for the time `at` */
-    uint64_t seen;              /* matching events; with EFFECT_WASTED: the lost messages */
-    uint64_t requests, made;    /* with EFFECT_DONE: it has made only a part of its requests, or it
+    uint64_t seen; /* matching events; with EFFECT_SPARED or EFFECT_WASTED: those messages */
+    uint64_t requests, made; /* with EFFECT_DONE: it has made only a part of its requests, or it
                                  * is a crash that could not lose the storage of a node */
-    uint32_t from, to;          /* the nodes of EFFECT_NO_LINK */
+    uint32_t from, to;       /* the nodes of EFFECT_NO_LINK */
     int64_t at;
     bool has_no_time;          /* its first period ends after `until` */
     bool is_triggered_by_stop; /* its event was the end of a fault that faults_stop() has ended */
     bool is_after_failure;     /* a module has failed between its event and its action */
-    bool is_change;            /* it has seen only the messages that it fits, see body_values */
-    bool has_seen_short;       /* ... and has left out one that was too short for its fields */
+    bool has_seen_short;       /* a change() has left out a message that was too short for it */
     const action *action;      /* NULL: a message rule */
+    const message_rule *rule;  /* NULL: an action */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */
 } missed_fault;
 

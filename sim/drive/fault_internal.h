@@ -16,7 +16,8 @@ enum {
     PURPOSE_HANDLER,
     PURPOSE_AFTER,
     PURPOSE_LASTS,
-    PURPOSE_RULE_DELAY
+    PURPOSE_RULE_DELAY,
+    PURPOSE_RULE_HIT
 };
 
 /* The nodes of the event that triggered a fault; NOBODY: there is no such node. */
@@ -74,6 +75,7 @@ typedef struct fault_progress {
     int64_t early_repair;    /* planned time of its first occurrence, if that was at the stop */
     planned_end end;         /* the same of its last occurrence */
     uint64_t first_hit, last_hit; /* of a message rule: SEND records; 0: none */
+    uint64_t hits, spared;        /* of the messages that the rule counts from its `nth` on */
     uint64_t wasted;              /* messages that the rule has hit, and that were lost anyway */
     uint64_t has_missed_loss; /* of a crash that loses stable storage: a node was down already */
     uint64_t has_seen_short;  /* of change(): a matching message has lacked one of its fields */
@@ -109,6 +111,7 @@ typedef struct fault_state {
     uint64_t first;             /* 1 + faults_first(); 0: nothing has happened yet */
     int64_t last_end;           /* time of the last end so far */
     uint64_t stop_record;       /* the last record before the end of the first faults_stop() */
+    int64_t stopped_at;         /* the time of that call */
     uint32_t last;              /* TARGET_LAST: ID + 1; 0: there was none yet */
     uint32_t stopping, stopped; /* see faults_stop() */
     /* Faults, rules, faults_act(). Then the node_mark of each node. Then, for each node and
@@ -180,6 +183,8 @@ int64_t fault_repeats_at(const faults *f, world *w, uint32_t i, int64_t from, ui
 /* A when() or a rule waits for a later record, and one has matched after the time `recently`.
  * `i`: index in `progress`. */
 bool fault_comes_nearer(const faults *f, uint32_t i, int64_t recently);
+/* Has its time `since` come, and before faults_stop()? */
+bool rule_has_begun(const message_rule *rule, const fault_state *s, int64_t now);
 /* The time in ns that the action adds to each step of a node or to each sync. */
 int64_t action_slowness(const action *a);
 /* Is it recover(), resume(), mend() or heal()? */

@@ -4,22 +4,20 @@
 
 #include "base/map.h"
 
-static bool rule_is_missed(const message_rule *rule, const fault_progress *p, missed_fault *out)
+static bool rule_is_missed(const message_rule *rule, const fault_progress *p, bool has_begun,
+                           missed_fault *out)
 {
     *out = (missed_fault){.line = rule->line,
-                          .event = &rule->event,
+                          .event = has_begun ? &rule->event : NULL,
                           .seen = p->count,
-                          .is_change = rule->change.value != NULL,
-                          .has_seen_short = p->has_seen_short};
-    if (p->count < rule->event.nth) {
-        return true;
+                          .at = rule->since,
+                          .has_seen_short = p->has_seen_short,
+                          .rule = rule};
+    if (p->hits + p->spared > 0) {
+        out->effect = p->hits > 0 ? EFFECT_WASTED : EFFECT_SPARED;
+        out->seen = p->hits > 0 ? p->wasted : p->spared;
     }
-    if (p->wasted < MIN(p->count - rule->event.nth + 1, rule->event.times)) {
-        return false;
-    }
-    out->effect = EFFECT_WASTED;
-    out->seen = p->wasted;
-    return true;
+    return p->wasted >= p->hits;
 }
 
 static bool needs_disk(const action *a)
@@ -80,7 +78,9 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
     }
     const fault_progress *p = &fault_state_of(f, w)->progress[i];
     if (i >= c->fault_count) {
-        return rule_is_missed(&c->rules[i - c->fault_count], p, out);
+        const message_rule *rule = &c->rules[i - c->fault_count];
+        const bool has_begun = rule_has_begun(rule, fault_state_of(f, w), world_now(w));
+        return rule_is_missed(rule, p, has_begun, out);
     }
     const fault *t = &c->faults[i];
     bool is = fault_is_missed(w, t, p, out);

@@ -272,14 +272,18 @@ static void postpone(GArray *alarms, guint index, planned_end later)
     all[index] = later;
 }
 
-/* Has a rule such as drop("GRANT", nth(30, 100)) hit some of its messages, but not all? */
+/* Has a rule such as drop("GRANT", nth(30, 100)) hit some of its messages, but not all? A drop()
+ * with a probability counts as a random loss of the links. */
 static bool has_unfinished_rule(const faults *f, const fault_state *s)
 {
     bool has = false;
     for (uint32_t i = 0; i < f->config.rule_count; i++) {
-        const event_pattern *e = &f->config.rules[i].event;
-        const uint64_t count = s->progress[f->config.fault_count + i].count;
-        has |= e->times != UINT64_MAX && count >= e->nth && count - e->nth + 1 < e->times;
+        const message_rule *rule = &f->config.rules[i];
+        const fault_progress *p = &s->progress[f->config.fault_count + i];
+        const bool is_loss = rule->what.drop && rule->spares > 0;
+        const bool is_over = p->hits + p->spared == rule->event.times ||
+                             (rule->until > 0 && rule->until <= s->stopped_at);
+        has |= p->hits > 0 && !is_over && !is_loss && !rule_is_permanent(rule);
     }
     return has;
 }
@@ -336,6 +340,7 @@ int64_t faults_stop(faults *f, world *w)
     g_array_free(alarms, TRUE);
     g_array_free(rules, TRUE);
     s->stop_record = s->stopped ? s->stop_record : world_records(w);
+    s->stopped_at = s->stopped ? s->stopped_at : world_now(w);
     s->stopped = true;
     GArray *shortened = faults_shortened(f, world_now(w)); /* the end of some has no record */
     const bool has_ended =

@@ -46,7 +46,12 @@ static bool is_shortened(const faults *f, uint32_t i, int64_t at, shortened_faul
 {
     const fault *t = fault_at(f, i);
     const fault_progress *p = fault_progress_at(f, f->world, i);
-    if (t == NULL || t->line == 0 || p->effect != EFFECT_DONE) {
+    if (t == NULL) {
+        const message_rule *rule = &f->config.rules[i - f->config.fault_count];
+        *out = (shortened_fault){.line = rule->line, .is_rule = true};
+        return rule->until > at && p->hits > 0 && p->hits + p->spared < rule->event.times;
+    }
+    if (t->line == 0 || p->effect != EFFECT_DONE) {
         return false;
     }
     if (p->early_repair > at) {

@@ -6,7 +6,8 @@
 
 typedef struct shortened_fault {
     int line;
-    bool is_repair;  /* such as recover(), which has happened earlier; else a fault with `lasts` */
+    bool is_repair;  /* such as recover(), which has happened earlier; else a fault with an end */
+    bool is_rule;    /* this end is the `until` of a message rule, and not a `lasts` */
     int64_t planned; /* time of the repair */
 } shortened_fault;
 

@@ -317,8 +317,9 @@ typedef struct pair_state {
 typedef struct held_message {
     int64_t sent_at;
     uint64_t n;
-    int64_t delay, copy_delay[COPIES_MAX]; /* these four as in `interception` */
-    uint32_t drop, duplicate;
+    int64_t delay, copy_delay[COPIES_MAX]; /* these five as in `interception` */
+    uint16_t drop, is_random;
+    uint32_t duplicate;
 } held_message;
 
 /* See transmitters.c. Its waiting messages have the indexes from `first` to `end` - 1. */

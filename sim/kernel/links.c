@@ -267,14 +267,19 @@ static bool leave(const transmission *t, uint32_t size, int64_t *leaves)
 }
 
 /* Decides whether the message is lost, and why. At the queues, sets the time as leave() does. */
-static record_reason try_to_send(transmission *t, uint32_t size, bool is_dropped, int64_t *leaves)
+static record_reason try_to_send(transmission *t, uint32_t size, const interception *by_drivers,
+                                 int64_t *leaves)
 {
     record_reason blocked = link_block(t->w, t->from, t->to);
     if (blocked != REASON_NONE) {
         return blocked;
     }
-    if (is_dropped) {
-        return REASON_DROPPED;
+    if (by_drivers->is_random) {
+        t->w->g.luck.sent++;
+        t->w->g.luck.lost += by_drivers->drop;
+    }
+    if (by_drivers->drop) {
+        return by_drivers->is_random ? REASON_LOSS : REASON_DROPPED;
     }
     if (t->rule->features & features_with_state) {
         t->pair = map_at(&t->w->pairs, pair_key(t->from, t->to));
@@ -418,6 +423,8 @@ void link_lose(world *w, const event *head, const void *body, record_reason reas
 
 void interception_add(interception *all, const interception *more)
 {
+    const bool is_certain = (all->drop && !all->is_random) || (more->drop && !more->is_random);
+    all->is_random = !is_certain && (all->is_random || more->is_random);
     all->drop |= more->drop;
     all->changed |= more->changed;
     all->delay = duration_after(all->delay, more->delay);
@@ -472,7 +479,7 @@ static void pass_link(transmission *t, const event *head, const void *body, cons
                       const interception *by_drivers)
 {
     int64_t leaves = 0;
-    record_reason reason = try_to_send(t, head->size, by_drivers->drop, &leaves);
+    record_reason reason = try_to_send(t, head->size, by_drivers, &leaves);
     if (reason != REASON_NONE &&
         (by_drivers->delay > 0 || by_drivers->duplicate || by_drivers->changed)) {
         report_wasted(t->w, head, unchanged);
@@ -542,6 +549,7 @@ static NOINLINE bool hold_for_sync(const transmission *t, event head, const void
                            .n = t->n,
                            .delay = by_drivers->delay,
                            .drop = by_drivers->drop,
+                           .is_random = by_drivers->is_random,
                            .duplicate = by_drivers->duplicate};
     memcpy(held->copy_delay, by_drivers->copy_delay, sizeof held->copy_delay);
     event_new(w, at, &head, body, (uint64_t)at); /* equal tie draws keep the order of a pair */
@@ -560,6 +568,7 @@ static void depart(world *w, event head, const void *body)
     held_message held;
     ALWAYS(map_take(&w->held, pair_key(head.peer, head.number), &held));
     interception by_drivers = {.drop = held.drop,
+                               .is_random = held.is_random,
                                .duplicate = (uint8_t)held.duplicate,
                                .delay = held.delay,
                                .changed = (head.kind & EVENT_CHANGED) != 0};

@@ -51,6 +51,7 @@ enum { COPIES_MAX = 4 };
 /* What a driver does with a message that is being sent. */
 typedef struct interception {
     bool drop;
+    bool is_random;                 /* a random draw has decided `drop`, as `loss` of a link does */
     uint8_t duplicate;              /* number of additional copies */
     int64_t delay;                  /* additional delay, ns, not negative */
     int64_t copy_delay[COPIES_MAX]; /* the same, of each copy */

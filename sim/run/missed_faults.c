@@ -87,6 +87,7 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, con
     const int64_t worked_until = r->status == RUN_DONE ? r->worked_until : -1;
     const int64_t stopped_at = r->stopped_at < r->ended_at || r->stop_from > 0 ? r->stopped_at : -1;
     const int64_t duration = r->session->scenario->duration;
+    const int64_t until = missed->rule ? missed->rule->until : 0;
     if (missed->is_triggered_by_stop) {
         g_string_append(text, ": it waited for ");
         append_pattern(text, missed->event);
@@ -103,7 +104,14 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, con
         if (missed->seen > 0) {
             append_grouped(text, missed->seen);
         }
-        if (stopped_at >= 0) {
+        if (missed->rule && missed->rule->since > 0) {
+            g_string_append(text, " since ");
+            append_duration(text, missed->rule->since);
+        }
+        if (until > 0 && until <= (stopped_at >= 0 ? stopped_at : r->ended_at)) {
+            g_string_append(text, " until ");
+            append_duration(text, until);
+        } else if (stopped_at >= 0) {
             g_string_append(text, " before faults stopped at ");
             append_duration(text, stopped_at);
         }
@@ -166,6 +174,14 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         g_string_append(text,
                         "no algorithm with stable storage has called me:sync() or dasim_sync()");
         break;
+    case EFFECT_SPARED:
+        g_string_append(text, ": its `probability` spared ");
+        g_string_append(text, missed->seen == 1 ? "the message" : "all ");
+        if (missed->seen > 1) {
+            append_grouped(text, missed->seen);
+            g_string_append(text, " messages");
+        }
+        break;
     case EFFECT_WASTED:
         g_string_append(text, missed->seen == 1 ? ": the message was lost anyway"
                                                 : ": all of its messages were lost anyway");
@@ -190,7 +206,8 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
             g_string_append(
                 text, "; it does not count messages that are sent without one of its fields, or "
                       "without room for its list");
-        } else if (missed->is_change && world_config_of(r->world)->stack_size > 1) {
+        } else if (missed->rule && missed->rule->change.value &&
+                   world_config_of(r->world)->stack_size > 1) {
             g_string_append(text, "; it counts only messages whose fields can hold its values");
         }
     }

@@ -502,7 +502,8 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
             g_string_append_printf(details, " instead of %s",
                                    duration_format_beside(f->planned, at).text);
         } else {
-            g_string_append(details, ", before `lasts` had passed");
+            g_string_append(details,
+                            f->is_rule ? ", before `until_`" : ", before `lasts` had passed");
         }
         g_string_append(details,
                         is_by_duration ? "; increase `duration`" : "; the workload had ended");

@@ -165,9 +165,26 @@ static int make_when(lua_State *L)
 
 /* ------------------------------------------------------------------------------ message rules */
 
+/* { probability = "10%", since = "1s", until_ = "2s" } */
+static void limits_read(const reader *r, message_rule *rule)
+{
+    uint64_t probability = UINT64_MAX;
+    int64_t until = -1;
+    read_probability(r, "probability", &probability);
+    read_duration(r, "since", &rule->since);
+    read_duration(r, "until_", &until);
+    if (until >= 0 && until <= rule->since) {
+        fail_at(r->L, r->line, "%s: until_ must be later than %s", r->name,
+                rule->since > 0 ? "since" : "0");
+    }
+    rule->until = MAX(until, 0);
+    rule->spares = UINT64_MAX - probability;
+}
+
 static rule_plan *make_rule(lua_State *L, const char *name, int min)
 {
-    static const char *const keys[] = {"from", "to", "type", "body", NULL};
+    static const char *const keys[] = {"from",        "to",    "type",   "body",
+                                       "probability", "since", "until_", NULL};
     int given = lua_gettop(L);
     fault_handle *h = new_fault(L, 0, 1);
     location p = argument_of(L, name, 1);
@@ -179,18 +196,19 @@ static rule_plan *make_rule(lua_State *L, const char *name, int min)
     if (given > min) {
         reader r = reader_of_argument(L, given, name, keys, false);
         pattern_narrow(&r, &h->rules->pattern);
+        limits_read(&r, &h->rules->rule);
     }
     return h->rules;
 }
 
 static int make_drop(lua_State *L)
 {
-    make_rule(L, "drop", 2)->what.drop = true;
+    make_rule(L, "drop", 2)->rule.what.drop = true;
     return 1;
 }
 
 /* Argument 3 of delay() or duplicate(). Returns the delay for `what`, see message_rule. */
-static int64_t take_delay(lua_State *L, const char *name, rule_plan *rule)
+static int64_t take_delay(lua_State *L, const char *name, message_rule *rule)
 {
     location p = argument_of(L, name, 3);
     if (handle_at(L, 3, HANDLE_DISTRIBUTION) == NULL) {
@@ -205,16 +223,16 @@ static int64_t take_delay(lua_State *L, const char *name, rule_plan *rule)
 static int make_duplicate(lua_State *L)
 {
     bool has_delay = lua_gettop(L) > 3 || (lua_gettop(L) == 3 && lua_type(L, 3) != LUA_TTABLE);
-    rule_plan *rule = make_rule(L, "duplicate", has_delay ? 3 : 2);
-    rule->what.duplicate = 1;
-    rule->what.copy_delay[0] = has_delay ? take_delay(L, "duplicate", rule) : 0;
+    rule_plan *plan = make_rule(L, "duplicate", has_delay ? 3 : 2);
+    plan->rule.what.duplicate = 1;
+    plan->rule.what.copy_delay[0] = has_delay ? take_delay(L, "duplicate", &plan->rule) : 0;
     return 1;
 }
 
 static int make_delay(lua_State *L)
 {
-    rule_plan *rule = make_rule(L, "delay", 3);
-    rule->what.delay = take_delay(L, "delay", rule);
+    rule_plan *plan = make_rule(L, "delay", 3);
+    plan->rule.what.delay = take_delay(L, "delay", &plan->rule);
     return 1;
 }
 
@@ -230,11 +248,11 @@ static int make_change(lua_State *L)
         fail_at(L, p.line, "change() needs a field to change, for example { attack = false }");
     }
     lua_pop(L, 2);
-    rule_plan *rule = make_rule(L, "change", 3);
-    if (rule->pattern.type[0] == '\0') {
+    rule_plan *plan = make_rule(L, "change", 3);
+    if (plan->pattern.type[0] == '\0') {
         fail_at(L, p.line, "change() needs the name of a message");
     }
-    rule->changes = table_keep_copy(L, 3);
+    plan->changes = table_keep_copy(L, 3);
     return 1;
 }
 
@@ -367,10 +385,9 @@ static void append(lua_State *L, const fault_handle *h, scenario *out)
         g_array_append_val(out->faults, f);
     }
     for (uint32_t i = 0; i < h->rule_count; i++) {
-        message_rule rule = {.what = h->rules[i].what,
-                             .random_delay = h->rules[i].random_delay,
-                             .line = h->head.line,
-                             .faults_before = out->faults->len};
+        message_rule rule = h->rules[i].rule;
+        rule.line = h->head.line;
+        rule.faults_before = out->faults->len;
         pattern_resolve(L, &h->rules[i].pattern, &rule.event);
         refuse_service(L, out, &rule);
         if (h->rules[i].changes) {

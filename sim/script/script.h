@@ -110,9 +110,8 @@ typedef struct fault_plan {
 
 typedef struct rule_plan {
     pattern_plan pattern;
-    interception what;
-    distribution random_delay;
-    int changes; /* the table of change(), as a reference in Lua's registry; 0: none */
+    message_rule rule; /* without what `pattern` and `changes` give */
+    int changes;       /* the table of change(), as a reference in Lua's registry; 0: none */
 } rule_plan;
 
 typedef struct fault_handle {

@@ -405,6 +405,15 @@ bool write_rule(GString *out, const message_rule *rule)
         write_quantity(out, DIMENSION_DURATION, delay);
     }
     write_narrowing(&o, &rule->event);
+    if (rule->spares > 0) {
+        write_probability(key(&o, "probability"), UINT64_MAX - rule->spares);
+    }
+    if (rule->since > 0) {
+        write_quantity(key(&o, "since"), DIMENSION_DURATION, rule->since);
+    }
+    if (rule->until > 0) {
+        write_quantity(key(&o, "until_"), DIMENSION_DURATION, rule->until);
+    }
     options_end(&o);
     return fine;
 }

@@ -52,7 +52,7 @@ run_observer losses_observer(losses *l)
 static bool drops_each(const message_rule *rule, lossy_link link)
 {
     const event_pattern *e = &rule->event;
-    return rule->what.drop && e->times == UINT64_MAX && e->body == NULL &&
+    return rule->what.drop && rule_is_permanent(rule) && e->body == NULL &&
            (e->from.kind == TARGET_ANY || e->from.number == link.from) &&
            (e->to.kind == TARGET_ANY || e->to.number == link.to);
 }

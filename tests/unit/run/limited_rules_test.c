@@ -1,0 +1,105 @@
+/* Message rules that are limited to a period, or that hit messages only with a probability. */
+#include "test_run.h"
+
+#include "run/missed_faults.h"
+#include "run/session.h"
+
+#include <criterion/criterion.h>
+
+/* Node 0 sends 10,000 messages M to node 1, one in each ms from 1 ms on. */
+#define STREAM(faults)                                                                             \
+    "local a = algorithm { name = 'a', messages = { M = {} }, state = { sent = 0 }, "              \
+    "on_boot = function(me) if me.id == 0 then me:arm('tick', '1ms') end end, "                    \
+    "on_timer = { tick = function(me) me:send(1, 'M') me.sent = me.sent + 1 "                      \
+    "if me.sent < 10000 then me:arm('tick', '1ms') end end }, "                                    \
+    "on_message = { M = function() end } } "                                                       \
+    "return scenario { nodes = 2, run = a {}, duration = '11s', faults = { " faults " } }"
+
+/* A client that repeats its request every 20 ms. */
+#define LOCK(keys)                                                                                 \
+    "return scenario { nodes = 2, run = mutex.coordinator { request_timeout = '20ms' }, "          \
+    "workload = lock_clients { clients = { 1 }, think = '10ms', entries = 20 }, " keys " }"
+
+static uint64_t lost(const char *text, record_reason reason)
+{
+    outcome o = perform(text, 1, NULL);
+    const uint64_t count = o.result->metrics->lost_by[reason];
+    cr_expect_eq(count, o.result->metrics->lost, "%s", text);
+    outcome_clear(&o);
+    return count;
+}
+
+Test (limited_rules, a_period_includes_its_beginning_but_not_its_end) {
+    const record_reason by_rule = REASON_DROPPED;
+    cr_expect_eq(lost(STREAM("drop('M', each(), { since = '1s', until_ = '2s' })"), by_rule), 1000);
+    cr_expect_eq(lost(STREAM("drop('M', each(), { since = '10s' })"), by_rule), 1);
+    cr_expect_eq(lost(STREAM("drop('M', each(), { until_ = '3ms' })"), by_rule), 2);
+    cr_expect_eq(lost(STREAM("drop('M', nth(999, 5), { since = '9s' })"), by_rule), 3);
+}
+
+/* The bounds are four standard deviations of the binomial distribution. */
+Test (limited_rules, a_drop_with_a_probability_loses_messages_by_chance) {
+    const uint64_t of_one = lost(STREAM("drop('M', each(), { probability = '10%' })"), REASON_LOSS);
+    const uint64_t of_two = lost(STREAM("drop('M', each(), { probability = '50%' }), "
+                                        "drop('M', each(), { probability = '50%' })"),
+                                 REASON_LOSS);
+    cr_expect(880 <= of_one && of_one <= 1120);
+    cr_expect(7327 <= of_two && of_two <= 7673);
+    cr_expect_eq(lost(STREAM("drop('M', each(), { probability = '0%' })"), REASON_LOSS), 0);
+    cr_expect_eq(lost(STREAM("drop('M', each(), { probability = '50%' }), "
+                             "drop('M', each(), { probability = '100%' })"),
+                      REASON_DROPPED),
+                 10000);
+}
+
+Test (limited_rules, only_a_rule_that_has_begun_and_has_no_limit_is_permanent) {
+    static const struct {
+        const char *text;
+        verdict expected;
+    } cases[] = {
+        {LOCK("faults = { drop('GRANT', each(), { since = '50ms' }) }"), VERDICT_VIOLATED},
+        {LOCK("faults = { drop('GRANT', each(), { until_ = '5min' }) }"), VERDICT_HOLDS},
+        {LOCK("faults = { drop('GRANT', each(), { probability = '99%' }) }"), VERDICT_HOLDS},
+        {LOCK("duration = '1s', faults = { drop('GRANT', each(), { until_ = '5min' }), "
+              "drop('GRANT', each(), { since = '1001ms' }) }"),
+         VERDICT_HOLDS},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i].text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, cases[i].expected,
+                     "%s", cases[i].text);
+        outcome_clear(&o);
+    }
+}
+
+Test (limited_rules, the_summary_says_why_a_rule_did_not_happen) {
+    static const char *const cases[][2] = {
+        {LOCK("faults = { drop('GRANT', each(), { since = '9s' }) }"),
+         "did not happen: it was planned for 9.00 s, but the workload ended at 240 ms"},
+        {LOCK("faults = { delay('GRANT', each(), '1ms', { probability = '1ppm' }) }"),
+         "did not happen: its `probability` spared all 20 messages"},
+        {LOCK("faults = { drop('GRANT', nth(3), { since = '20ms', until_ = '40ms' }) }"),
+         "did not happen: it waited for GRANT number 3, but saw only 2 since 20.0 ms until 40.0 "
+         "ms"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        outcome o = perform(cases[i][0], 1, NULL);
+        missed_fault missed;
+        uint32_t next = 0;
+        cr_assert(faults_missed(o.result->session->faults, o.result->world, &next, &missed));
+        char *words = missed_fault_words(&missed, o.result);
+        cr_expect_str_eq(words, cases[i][1]);
+        g_free(words);
+        outcome_clear(&o);
+    }
+}
+
+Test (limited_rules, a_restored_run_hits_the_same_messages) {
+    static const char text[] =
+        LOCK("faults = { drop('GRANT', each(), { probability = '30%', since = '30ms' }), "
+             "duplicate('REQUEST', each(), { probability = '30%' }) }");
+    char *plain = trace_of(text, TRACE_TEXT, 0), *restored = trace_of(text, TRACE_TEXT, 40);
+    cr_expect_str_eq(plain, restored);
+    g_free(plain);
+    g_free(restored);
+}
