@@ -251,11 +251,21 @@ function usualOnLink(run, m) {
 /* Other links say nothing about this one, so a message is never called delayed if its usual latency is unknown. */
 const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usualOnLink(run, m) * LATE;
 
+const isDiskFault = (run, i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk has a fault');
+
+/* Was the disk of the sender slow when the message was sent? Then it can have waited there for a sync. */
+function hasSlowSender(run, m) {
+    const sent = run.messageSend[m], from = run.node[sent];
+    const note = run.events.subarray(run.eventStart[from], run.eventStart[from] + run.ordinal[sent])
+        .findLast((i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk '));
+    return note !== undefined && isDiskFault(run, note) && bodyOf(run, note).includes(' takes ');
+}
+
 /* Can the message have waited at its receiver before this record? No record says when a message arrives, and a part of a run
  * can lack those of a slow node or disk. */
 function canHaveWaited(run, m, index) {
     const sent = run.messageSend[m], to = run.peer[sent];
-    const slowsDown = (i) => run.kind[i] === KIND.SLOW || (run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk has a fault'));
+    const slowsDown = (i) => run.kind[i] === KIND.SLOW || isDiskFault(run, i);
     const isPlain = usualOnLink(run, m) > 0 || (hasPromptNodes(run) && run.number[index] === index + 1);
     return !isPlain || isPausedBetween(run, to, sent, index) || run.node.some((node, i) => node === to && i < index && slowsDown(i));
 }
@@ -272,7 +282,7 @@ function slowReceiver(run, m) {
     }
     const service = serviceTime(run, slow), fast = events.find((i) => i > slow && run.kind[i] === KIND.SLOW);
     let busy = (end < 0 ? run.about.ended : run.at[end]) - service;
-    for (const i of events.filter((event) => event > slow && run.kind[event] === KIND.RECEIVE).reverse()) {
+    for (const i of events.filter((event) => event > slow && [KIND.RECEIVE, KIND.TIMER].includes(run.kind[event])).reverse()) {
         busy = run.at[i] >= busy ? run.at[i] - service : busy;
     }
     return busy <= arrived && run.at[slow] <= arrived && (fast === undefined || busy <= run.at[fast]) ? slow : -1;
@@ -346,7 +356,7 @@ function oddMessages(run, scene) {
         } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
         } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
-            add('inFlight', scene.hasTimedOut ? 35 : 0);
+            add('inFlight', scene.hasTimedOut && !isPausedBetween(run, to, sent, index) ? 35 : 0); /* a pause says more */
         }
     }
     return withQueuesInOrder(run, found);
@@ -441,6 +451,10 @@ function movesTimeout(run, scene, node, drift) {
         2 * Math.abs(gainOf(run, drift, run.at[run.cause[i]], run.at[i])) >= run.usualLatency);
 }
 
+/* Does the run show that a node uses its clock? An algorithm can also read it without leaving a trace. */
+const usesClocks = (run) => run.kind.includes(KIND.TIMER) || run.processNames.size > 0 ||
+    run.about.stack.some(({ state, stable }) => [...state, ...stable].some(({ type }) => type === 'time'));
+
 /* The steps and drifts of a clock that can have influenced the violation. Each counts only by what the clock gains or loses
  * through it, not by an offset. A holder need not have had an event since its lease became longer. */
 function oddClock(run, scene, node) {
@@ -464,8 +478,10 @@ function oddFaults(run, violation, scene) {
     const { index } = scene, kinds = { down: 'crash', paused: 'pause' };
     const found = run.faults.filter((fault) => (fault.from <= index && matters(run, scene, fault)) || isNamedAsLasting(violation, fault))
         .map((fault) => ({ kind: kinds[fault.what] ?? fault.what, fault, index: fault.from, weight: weightOf(run, scene, fault), at: fault.fromAt }));
+    const weightMax = usesClocks(run) ? WEIGHTS.clock : WEIGHTS.usualDrift;
     for (let node = 0; node < run.nodes; node++) {
-        oddClock(run, scene, node).forEach((reason) => found.push(reason));
+        const hasLease = leaseGrant(run, scene, node) !== undefined;
+        oddClock(run, scene, node).forEach((reason) => found.push(hasLease ? reason : { ...reason, weight: Math.min(reason.weight, weightMax) }));
     }
     const before = run.violations.find((v) => v.index < index && v.property === 'one_leader_per_term');
     if (before && !scene.isElection) {
@@ -476,7 +492,7 @@ function oddFaults(run, violation, scene) {
     return found;
 }
 
-/* A node has acted while it suspected another node of the violation, which was up. If one of the `faults` can have
+/* A node has acted, or has waited for its grant, while it suspected another node of the violation, which was up. If one of the `faults` can have
  * caused the suspicion, that fault says more. A later fault cannot, and neither can one of a third node. */
 function wrongSuspicions(run, scene, faults) {
     const canCause = ({ kind, index }, suspicion, parties) => index < suspicion && (!['crash', 'pause', 'clock'].includes(kind) || parties.includes(run.node[index]));
@@ -485,12 +501,15 @@ function wrongSuspicions(run, scene, faults) {
     }
     return scene.anchors.filter((anchor) => isEvent(run, anchor)).flatMap((anchor) => {
         const node = run.node[anchor], events = run.events.subarray(run.eventStart[node], run.eventStart[node] + run.ordinal[anchor]);
+        const request = events.findLast((i) => run.kind[i] === KIND.REQUEST && run.what[run.whatOf[i]].label.startsWith('ACQUIRE'));
         return scene.nodes.flatMap((peer) => {
-            const index = events.findLast((i) => run.kind[i] === KIND.BOOT ||
+            const reports = events.filter((i) => run.kind[i] === KIND.BOOT ||
                 (run.kind[i] === KIND.INDICATION && serviceOf(run, i) === 'failure_detector' && fieldOf(run, i, 'peer') === `n${peer}`));
+            const hasEnded = scene.hasHolders && reports.at(-1) > request && run.what[run.whatOf[reports.at(-1)]].label === 'RESTORE';
+            const index = reports.at(hasEnded ? -2 : -1);
             const isWrong = index !== undefined && run.what[run.whatOf[index]].label === 'SUSPECT' &&
                 !run.faults.some((fault) => fault.what === 'down' && fault.node === peer && fault.from < anchor);
-            return isWrong && !faults.some((fault) => canCause(fault, index, [node, peer])) ? [{ kind: 'suspicion', peer, index, weight: WEIGHTS.suspicion + (anchor === Math.max(...scene.anchors) ? 1 : 0), at: run.at[index] }] : [];
+            return isWrong && !faults.some((fault) => canCause(fault, index, [node, peer])) ? [{ kind: 'suspicion', peer, index, weight: WEIGHTS[hasEnded ? 'crash' : 'suspicion'] + (anchor === Math.max(...scene.anchors) ? 1 : 0), at: run.at[index] }] : [];
         });
     });
 }
@@ -542,6 +561,13 @@ function withLossFirst(run, scene, reasons) {
     return loss ? [loss, { ...reasons[0], isAlternative: true }, ...reasons.slice(1).filter((reason) => reason !== loss)] : reasons;
 }
 
+/* A slow message must not hide a cut or a partition that has kept another message away. That fault gets `isAlternative`. */
+function withCut(run, scene, reasons) {
+    const isHidden = reasons.length > 0 && isSlowMessage(reasons[0]);
+    const cut = isHidden && reasons.find(({ kind, fault }) => ['cut', 'partition'].includes(kind) && keepsAway(run, scene, fault));
+    return reasons.map((reason) => (reason === cut ? { ...reason, isAlternative: true } : reason));
+}
+
 /* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message or a pause, unless the property
  * names it, the message was lost after the recovery, or a timeout has expired during the pause of a holder.
  * Correct algorithms survive slow messages, so the recovery comes
@@ -562,7 +588,7 @@ function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    const ordered = withLongerFirst(run, scene, withLossFirst(run, scene, sorted));
+    const ordered = withCut(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted)));
     return withRecovery(run, scene, ordered).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
@@ -588,7 +614,7 @@ function roleInWords(run, node, index) {
 
 /* The word after the name of the message on the stage, or ''. It says no more than the sentence. */
 function markOfReason(run, { kind, m, latency }) {
-    return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0) ? kind : '';
+    return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0 && !hasSlowSender(run, m)) ? kind : '';
 }
 
 function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
@@ -603,7 +629,10 @@ function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
         if (slow >= 0) {
             return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${missing}` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
-        if (usual === 0 && canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {
+        if (hasSlowSender(run, m)) {
+            return `the disk of node ${run.node[sent]} was slow, and ${end < 0 ? `${missing} has not reached ${to}` : `${message} reached ${receiver} only after ${formatDuration(latency)}`}`;
+        }
+        if ((usual === 0 || end < 0) && canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {
             return end < 0 ? pending : `${message} needed ${formatDuration(latency)} to reach ${receiver} and to be handled${afterwards}`;
         }
         return end < 0 ? `${missing} has not reached ${to}`

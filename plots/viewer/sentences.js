@@ -96,7 +96,10 @@ function linksInWords(run, index) {
     if (reason === 'mend') { /* a partition or another cut can still block the link */
         return { who: `The cut of ${linkInWords(from, to, nameOfNode)}`, text: 'ends', tone: 'good' };
     }
-    const text = agree(reason === 'heal' ? 'works again' : reason === 'cut' ? 'is cut' : reason === 'still_cut' ? 'is still cut' : 'changes', isMany);
+    if (reason === 'heal' && isNetwork) { /* links can still lose every message */
+        return { who: 'The network', text: 'has no cut or partition any more', tone: 'good' };
+    }
+    const text = agree(reason === 'heal' ? 'is no longer cut' : reason === 'cut' ? 'is cut' : reason === 'still_cut' ? 'is still cut' : 'changes', isMany);
     return { who: isNetwork ? 'The network' : capitalised(linkInWords(from, to, nameOfNode)), text, tone: reason === 'heal' ? 'good' : 'lost' };
 }
 
@@ -145,7 +148,8 @@ const serviceTime = (run, index) => Math.round(parseFloat(fieldOf(run, index, 's
 
 function speedInWords(run, index) {
     const time = serviceTime(run, index);
-    return time > 0 ? `becomes slow: each message takes ${formatDuration(time)}` : 'is as fast as before';
+    const before = previousOfKind(run, index), isSlower = hasPromptNodes(run) && (before < 0 || serviceTime(run, before) < time);
+    return time > 0 ? `${isSlower ? 'becomes slow' : 'changes its speed'}: each message takes ${formatDuration(time)}` : 'is as fast as before';
 }
 
 /* "all" need not include the sender. */

@@ -396,6 +396,33 @@ function slowNodesAreNamed() {
     claim(/Before that, TOKEN .* was delayed by /.test(delayed), 'a node that is a little slow does not explain a long delay', delayed);
 }
 
+/* As in lesson 27: the coordinator takes the resource from a holder that does not answer within 5 ms. */
+const impatientLock = (faults, more = '') => runOfText('impatient', `return scenario { nodes = 3, links = { latency = "1ms" }, ${more}
+    run = mutex.coordinator { request_timeout = "10ms", alive_timeout = "5ms" }, faults = { ${faults} },
+    workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "50ms", entries = 1 } }`);
+
+function symptomsHideNoFault() {
+    const told = (run) => viewer.explanationInWords(viewer.explain(run, viewer.mainViolation(run)));
+    const expect = (run, expected, name) => claim(expected.test(told(run)), name, told(run));
+    expect(impatientLock('at("15ms", slow(1, "20ms"))'), /node 1 became slow at 15\.0 ms, and handled QUERY/, 'a timer keeps a slow node busy, too');
+    expect(impatientLock('at("15ms", cut(0, 1, { lasts = "20ms" })), delay("REQUEST", nth(2), "2ms")'),
+        /the link from node 0 to node 1 was cut at 15\.0 ms/, 'a short delay does not hide a cut that has lost a message');
+    expect(runOfText('drift', `return scenario { nodes = 2, run = mutex.lamport {}, links = { latency = "1ms", fifo = true },
+        workload = lock_clients { think = "10ms", hold = "30ms", entries = 1 }, faults = { at("1ms", set_drift(1, "10%")), at("15ms", crash(1, { lasts = "2ms" })) } }`),
+    /Before that, node 1 crashed [^.]*\.0 ms[^.]*\.0 ms without its state\.$/, 'a clock that no node uses does not hide a crash');
+    expect(runOfText('restored', `return scenario { nodes = 3, links = { latency = "1ms" }, workload = lock_clients { think = "10ms", hold = "50ms", entries = 1 },
+        run = mutex.ricart_agrawala { failure_detector = failure_detector.heartbeat { interval = "5ms", timeout = "15ms" } },
+        faults = { drop("HEARTBEAT", nth(4, 4), { from = 1, to = 2 }) } }`), /node 2 began to suspect node 1 at 26\.0 ms/, 'a wrong suspicion counts after its end');
+    expect(runOfText('slow_disk', `local store = algorithm { name = "store", requests = { WRITE = {}, READ = {} }, indications = { HAS = { value = 0 } },
+            messages = { COPY = {} }, stable = { value = 0 }, on_message = { COPY = function(me) me.value = me.value + 1 end },
+            on_request = { WRITE = function(me) me:sync() me:send(1, "COPY") end, READ = function(me) me:indicate("HAS", { value = me.value }) end } }
+        property("fresh", "the backup has all writes", function(run) if run.HAS[1].value < 3 then return "node 1 lacks one" end end)
+        return scenario { nodes = 2, duration = "100ms", run = store {}, faults = { at("1ms", request(0, "WRITE")), at("2ms", request(0, "WRITE")),
+            at("5ms", disk(0, { slow = "30ms" })), at("10ms", request(0, "WRITE")), at("20ms", request(1, "READ")) } }`),
+    /the disk of node 0 was slow, and COPY from node 0 reached node 1 only after 31\.0 ms/, 'a message that waits for a sync was not delayed');
+    claim(sentencesOf(impatientLock('at("5ms", slow(0, "1ns"))', 'service_time = "2ms",')).includes('n0 changes its speed: each message takes 1 ns'), 'a faster node is not called slow');
+}
+
 /* The lock grants every request, and no run has a fault unless it names one. */
 function noDelayIsInvented() {
     const before = (clients, keys) => explanationOf(runOfText('no_delay', `local lock = algorithm { name = "lock", provides = "mutex", promises = { "mutual_exclusion" },
@@ -489,6 +516,6 @@ function timesAreRoundedAsInTheSummary() {
 
 module.exports = { lastRecordsAreNotBlamed, recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
-    childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, faultsWithoutEffectAreToldTruly,
+    childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, symptomsHideNoFault, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
     violationsAreExplained, surprisesComeFirst, storyIsComplete, operationsAreToldTruly, callsAreToldTruly, processesHaveTheirNames, effectsAreToldTruly, locksAreFollowed, objectsAreFollowed, lateMessagesAreShown };
