@@ -45,7 +45,9 @@ static void append_ways(const verify_result *v, GString *text)
         g_string_append_printf(text, "the run fails (%s): ", v->failed_way);
         append_visible(text, v->failure);
         g_string_append_c(text, '\n');
-        g_string_append(text, v->same ? "all digests are equal\n" : "so the digests differ\n");
+    }
+    if (v->failure && v->first == NULL) {
+        g_string_append(text, v->same ? "all digests are equal\n" : "the digests differ\n");
         return;
     }
     if (v->same) {

@@ -277,6 +277,9 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
         crash(f, w, a, node, p);
         break;
     case ACTION_RECOVER:
+        if (!world_is_up(w, node)) { /* now, because on_boot can fail and never return */
+            fault_had_effect(p, EFFECT_DONE);
+        }
         end_now(f, w, END_CRASH, node);
         break;
     case ACTION_PAUSE:

@@ -280,10 +280,15 @@ static void *allocate(size_t requested)
     if (h == NULL) {
         look_at_all_blocks(); /* damage can be the reason */
         char text[128];
-        snprintf(text, sizeof text,
-                 "it needs %zu more bytes, but its heap of %zu bytes is full; "
-                 "set .heap_size",
-                 requested, FOREIGN_WINDOW->heap_size);
+        if (requested > UINT32_MAX) {
+            snprintf(text, sizeof text,
+                     "it needs %zu bytes, more than any heap has; is the size negative?",
+                     requested);
+        } else {
+            snprintf(text, sizeof text,
+                     "it needs %zu more bytes, but its heap of %zu bytes is full; set .heap_size",
+                     requested, FOREIGN_WINDOW->heap_size);
+        }
         dasim_leave(self, text);
     }
     *h = (head){.mark = USED, .index = index, .size = requested ^ SIZE_PATTERN};

@@ -15,6 +15,7 @@
 
 #include "base/cut_text.h"
 #include "base/exit_status.h"
+#include "kernel/stack_barrier.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -70,7 +71,9 @@ static bool note_failure(world *w, module_error error, const char *text, uint32_
     if (w->g.failed || h->crashes) { /* the node has already crashed */
         return false;
     }
-    const bool is_of_cause = error == MODULE_WRITE && h->function != EARLIER_HANDLER;
+    /* `accepts` has no record of its own: its cause is the SEND, long before. */
+    const bool is_of_cause =
+        error == MODULE_WRITE && h->function != EARLIER_HANDLER && h->function != ACCEPTS;
     w->g.failed = w->g.stopped = 1;
     w->g.failure = (module_failure){.error = error,
                                     .function = h->function,
@@ -237,6 +240,10 @@ const char *module_null_reason(void)
 
 const char *module_address_reason(const void *address)
 {
+    if (stack_barrier_has(address)) {
+        return "it wrote far past the end of a local variable; is a loop endless, or a length "
+               "negative?";
+    }
     return running ? guard_explain_address(running, address) : NULL;
 }
 
@@ -292,7 +299,7 @@ typedef struct job {
 
 /* A module that writes past the end of a local variable changes the stack of its callers. After
  * module_abandon(), modules_run() and its callers continue. So unused bytes separate them from the
- * modules. If even the last of these bytes have changed, the process cannot continue. */
+ * modules, and a barrier among them stops an endless write. If even the last of these bytes have changed, the process cannot continue. */
 __attribute__((noinline)) static void do_job(void *context, void *data)
 {
     world *w = context;
@@ -301,6 +308,7 @@ __attribute__((noinline)) static void do_job(void *context, void *data)
     unsigned char *end = unused + sizeof unused - GUARD_AFTER;
     guard_set(end);
     w->stack_guard = end;
+    stack_barrier_place(unused, sizeof unused);
 #ifndef __wasm__
     __builtin_unwind_init(); /* saves the registers of the callers above these bytes, too */
 #endif

@@ -6,6 +6,7 @@
 #include "base/processor.h"
 #include "base/transfer.h"
 #include "confine/confine.h"
+#include "kernel/stack_barrier.h"
 #include "kernel/world.h"
 #include "plugin/canary.h"
 #include "plugin/overwritten.h"
@@ -253,6 +254,10 @@ static void on_crash(int number, siginfo_t *info, void *context)
         (number == SIGTRAP && module_steps())) {
         return;
     }
+    if (number == SIGSEGV && stack_barrier_has(info->si_addr) && !module_is_running(&step)) {
+        stack_barrier_remove();
+        return;
+    }
     end_if_overwritten();
     if (module_is_running(&step)) {
         char text[168];
@@ -338,6 +343,7 @@ void crashes_suspect(const scenario *s, uint64_t seed)
         }
     }
     *suspicion = '\0';
+    stack_barrier_want(*names != '\0');
     if (*names) {
         snprintf(suspicion, sizeof suspicion,
                  "dasim: the module %s may have written outside of its state; `dasim verify` with "

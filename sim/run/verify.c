@@ -201,6 +201,12 @@ static char *line_with_other_bytes(const char *trace, const GArray *bodies, cons
     return NULL;
 }
 
+static bool is_last_line(const char *text)
+{
+    const char *end = strchr(text, '\n');
+    return end == NULL || end[1] == '\0';
+}
+
 static void find_difference(verification *v)
 {
     verify_result *result = v->result;
@@ -211,10 +217,14 @@ static void find_difference(verification *v)
     for (size_t i = 0; first && other && first[i] && first[i] == other[i]; i++) {
         line = first[i] == '\n' ? i + 1 : line;
     }
-    if (first && other && strcmp(first + line, other + line) != 0) {
+    /* If the runs fail, a difference in the last record is only one of the failures. */
+    const bool counts =
+        first && other &&
+        !(result->failure && (is_last_line(first + line) || is_last_line(other + line)));
+    if (counts && strcmp(first + line, other + line) != 0) {
         result->first = line_at(first + line);
         result->other = line_at(other + line);
-    } else if (first && other) {
+    } else if (counts) {
         result->hidden = line_with_other_bytes(first, bodies, other_bodies);
     }
     g_array_free(bodies, TRUE);
@@ -256,7 +266,7 @@ bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t s
         }
     }
     result->same = result->differing < 0;
-    if (!result->same && !result->failure) {
+    if (!result->same && !result->has_wrong_write) {
         find_difference(&v);
     }
     return true;

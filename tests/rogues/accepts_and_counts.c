@@ -1,6 +1,7 @@
 /* Changes its state while it only says whether it accepts a message.
  *
- * page: it changed its state, but may only look at it
+ * page: in accepts on node 1 at 2.00 ms, after record 12: it changed its state,
+ *   but may only look at it
  * status: 1
  */
 #include <dasim.h>

@@ -1,8 +1,8 @@
-/* Writes past the end of a local array until there is no more memory. Nothing can continue after
- * that, but dasim still names the handler.
+/* Writes past the end of a local array until there is no more memory. dasim stops it before
+ * it reaches the data of its callers, so the run has a result.
  *
- * last_words: array_without_end crashed in on_request on node 0 at 1.00 ms, after record 4: it
- *   wrote past the end of a local variable, over the whole stack, so this run has no result
+ * page: array_without_end crashed in on_request on node 0 at 1.00 ms, after record 4: it
+ *   wrote far past the end of a local variable; is a loop endless, or a length negative?
  * status: 1
  * instrumented: the stack is different
  */

@@ -2,6 +2,7 @@
 #include "test_run.h"
 
 #include "observe/responses.h"
+#include "run/session.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
@@ -245,4 +246,16 @@ Test (lasting_faults, a_node_runs_again_at_the_end_of_the_duration_even_if_no_cl
     cr_expect_eq(status_after("at('950ms', pause(0)), at('5s', resume(0))"), RUN_CHECK);
     cr_expect_eq(status_after("at('950ms', crash(0))"), RUN_DONE);
     cr_expect_eq(status_after("at('950ms', pause(0))"), RUN_DONE);
+}
+
+Test (lasting_faults, a_recovery_has_happened_even_if_the_node_fails_in_it) {
+    outcome o = perform("return scenario { nodes = 2, duration = '1s', run = algorithm { name = "
+                        "'a', on_boot = function(me, again) me:check(not again, 'again') end } {}, "
+                        "faults = { at('1ms', crash(1)), at('2ms', recover(1)) } }",
+                        1, NULL);
+    missed_fault missed;
+    uint32_t next = 0;
+    cr_expect_eq(o.result->status, RUN_CHECK);
+    cr_expect_not(faults_missed(o.result->session->faults, o.result->world, &next, &missed));
+    outcome_clear(&o);
 }
