@@ -99,6 +99,10 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
         gsize from = text->len;
         g_string_append(text, hidden);
         mark_false_verdicts(text, from);
+    } else if (is_final && x->options.keeps && !e->may_repeat && x->config.nodes > 1) {
+        g_string_append(text, "holds if each message arrives again and again\n"
+                              "      it can be false if a message arrives only once: also search "
+                              "without --keep");
     } else {
         g_string_append(
             text, e->may_repeat && is_final
@@ -454,6 +458,10 @@ static void append_cause_of_limit(const exploration *x, const scenario *s, GStri
             text, "  Nearly all steps of the longest runs only let time pass, and stored times "
                   "or timers make each\n  tick a new state. A latency has no maximum: give it "
                   "one, as in uniform(\"0ms\", \"5ms\").\n");
+    } else if (x->result.own_messages_wait) {
+        g_string_append(text, "  In the longest runs, messages of a node to itself wait, and no "
+                              "bound applies to them.\n  With --own-first, a node handles them "
+                              "before anything else.\n");
     } else if (x->options.judge && scenario_operations_read(s) > 0) {
         g_string_append(text,
                         "  A property of the scenario reads past operations, as in run.history, so "

@@ -947,6 +947,9 @@ static const char *why_not_repeated(const exploration *x)
            : sleeps_too_long(x)
                ? "to repeat these steps, dasim lets the processes sleep one after the other, which "
                  "takes longer than the `duration`; remove it, or set a longer one"
+           : x->options.is_anonymous && x->result.end == SEARCH_FAILED
+               ? "in a run, messages have a sender, and no run that was tried fails in this way; "
+                 "search without --anonymous"
            : x->result.needs_draws
                ? "these steps repeat only as long as the algorithm draws the same random numbers "
                  "again, and no run that was tried has the violation; the search does not decide "

@@ -711,12 +711,28 @@ static bool mostly_waits(const found_states *f)
     return waits >= LONG_RUN && waits >= 9 * events;
 }
 
+static bool own_messages_wait(const search *x)
+{
+    enum { LONG_RUN = 100 };
+    const found_states *f = &x->found;
+    const uint32_t rows = f->now->len / f->row_size;
+    bool waits = x->depth >= LONG_RUN && rows > 0;
+    for (uint32_t i = 0; i < rows && waits; i++) {
+        waits = false;
+        for (uint32_t node = 0; node < x->steps.row.n; node++) {
+            waits |= node_steps_view(x->steps.nodes, found_states_row(f, i)[node])->has_own;
+        }
+    }
+    return waits;
+}
+
 static void count(const search *x, search_result *result)
 {
     const found_states *f = &x->found;
     result->may_repeat = f->may_repeat;
     result->is_bounded = f->is_bounded;
     result->is_idle = f->is_bounded && !has_event(x);
+    result->own_messages_wait = own_messages_wait(x);
     result->mostly_waits = mostly_waits(f);
     result->states = found_states_count(f) - x->begun;
     result->transitions = f->steps;

@@ -179,9 +179,10 @@ typedef struct search_result {
     step_problem failure_doubt; /* see node_steps_failure_doubt() */
     int64_t need;               /* see node_steps_problem() */
     char text[160];
-    bool may_repeat;   /* some runs may never end: SEARCH_COMPLETE does not say who waits in them */
-    bool is_bounded;   /* states beyond a bound were left out */
-    bool is_idle;      /* within this bound, only time passes and faults happen */
+    bool may_repeat; /* some runs may never end: SEARCH_COMPLETE does not say who waits in them */
+    bool is_bounded; /* states beyond a bound were left out */
+    bool is_idle;    /* within this bound, only time passes and faults happen */
+    bool own_messages_wait; /* of a node to itself, in all of the deepest states of a deep search */
     bool mostly_waits; /* nearly all steps of the long run to the last state only let time pass */
     uint32_t readers_in_c; /* see node_steps_readers_in_c() */
     bool is_sampled;       /* only a few values of some random numbers were tried */
