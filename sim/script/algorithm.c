@@ -489,6 +489,17 @@ const language_function algorithm_functions[] = {
     {NULL},
 };
 
+const algorithm_declaration *declaration_providing(const script *s, const char *service)
+{
+    for (guint i = 0; i < s->algorithms->len; i++) {
+        const algorithm_declaration *d = s->algorithms->pdata[i];
+        if (g_strcmp0(d->algorithm.provides, service) == 0) {
+            return d;
+        }
+    }
+    return NULL;
+}
+
 const algorithm_declaration *declaration_of(const script *s, const dasim_algorithm *a)
 {
     for (guint i = 0; i < s->algorithms->len; i++) {

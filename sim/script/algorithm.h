@@ -82,6 +82,15 @@ typedef struct lua_component {
     GByteArray *bytes;
 } lua_component;
 
+bool me_has_method(const char *name);
+/* Does a process wait with a method of this name? */
+bool is_way_to_wait(const char *name);
+#define HANDLER_CANNOT_WAIT                                                                        \
+    "a handler cannot wait; start a timer with me:arm(\"name\", \"5ms\"), or continue in the "     \
+    "handler of the answer"
+
+/* The first algorithm in Lua that provides the service; NULL: none does. */
+const algorithm_declaration *declaration_providing(const script *s, const char *service);
 /* The declaration, if the algorithm is in Lua; else NULL. */
 const algorithm_declaration *declaration_of(const script *s, const dasim_algorithm *a);
 /* Makes an algorithm for the stack. `lower`: the algorithms that provide the services of `uses`.

@@ -215,6 +215,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
         return;
     }
     c->self = self;
+    c->script->is_in_handler = true;
     c->current.of[BLOCK_STATE] = self->state;
     c->current.of[BLOCK_STABLE] = self->stable;
     c->current.of[BLOCK_INPUT] = (unsigned char *)(uintptr_t)input;
@@ -238,6 +239,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     sandbox_use_stream(box, NULL);
     script_stop_at_limit(context.world);
     c->self = NULL;
+    c->script->is_in_handler = false;
     memset(c->current.of, 0, sizeof c->current.of);
     carry_out(&what, self); /* also the effects before an error: they help to find its cause */
     if (!fine) {

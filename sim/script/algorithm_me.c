@@ -118,35 +118,64 @@ static bool calls_own_function(lua_State *L, const char *name)
            (is_global || source_has_local(text, source_line_start(text, line_of_caller(L)), name));
 }
 
+bool is_way_to_wait(const char *name)
+{
+    static const char *const names[] = {"sleep", "lock", "receive", "wait", "await", "ask", NULL};
+    return g_strv_contains(names, name);
+}
+
+G_GNUC_NORETURN static void fail_method(lua_State *L, const char *name)
+{
+    name_set all = {0};
+    char words[200], hint[96];
+    for (const luaL_Reg *method = me_methods; method->name; method++) {
+        name_set_add(&all, method->name);
+    }
+    if (did_you_mean(name, all.list, hint)[0] != '\0') {
+        fail_at(L, line_of_caller(L), "`me` has no method %.60s%s", name, hint);
+    }
+    fail_at(L, line_of_caller(L), "`me` has no method %.60s; its methods are %s", name,
+            name_set_words(&all, words));
+}
+
+/* Argument 2 is neither a field nor a method. */
+G_GNUC_NORETURN static void fail_member(lua_State *L)
+{
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
+    const source *text = &script_of(L)->text;
+    const int line = line_of_caller(L);
+    if (is_way_to_wait(name)) {
+        fail_at(L, line, "me:%s(): " HANDLER_CANNOT_WAIT, name);
+    }
+    if (strcmp(name, "now") == 0) {
+        fail_at(L, line, "me:now(): a node knows only its local time; write me:clock()");
+    }
+    if (strcmp(name, "from") == 0) {
+        fail_at(L, line, "me.from: the sender is a field of the message; write m.from");
+    }
+    if (calls_own_function(L, name)) {
+        fail_at(L, line,
+                "%.60s is a function of the scenario, not a method of `me`; write %.60s(me, ...)",
+                name, name);
+    }
+    if (strcmp(name, "state") == 0 || strcmp(name, "stable") == 0) {
+        fail_at(L, line, "the fields of `%s` are fields of `me`: write me.NAME, not me.%s.NAME",
+                name, name);
+    }
+    if (name[0] != '\0' && source_calls(text, line, name)) {
+        fail_method(L, name);
+    }
+    fail_field(L, lua_upvalueindex(1), "is not a field of `me`");
+}
+
 /* Upvalue 1: the table of names. It has a number for a field, and the methods as they are. */
 static int me_get(lua_State *L)
 {
     lua_component *c = component_of_fields(L);
     lua_pushvalue(L, 2);
     int type = lua_rawget(L, lua_upvalueindex(1));
-    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
-    if (type == LUA_TNIL && (strcmp(name, "sleep") == 0 || strcmp(name, "lock") == 0 ||
-                             strcmp(name, "receive") == 0 || strcmp(name, "wait") == 0)) {
-        fail_at(L, line_of_caller(L),
-                "me:%s(): a handler cannot wait; start a timer with me:arm(\"name\", \"5ms\"), or "
-                "continue in the handler of the answer",
-                name);
-    }
-    if (type == LUA_TNIL && strcmp(name, "now") == 0) {
-        fail_at(L, line_of_caller(L),
-                "me:now(): a node knows only its local time; write me:clock()");
-    }
-    if (type == LUA_TNIL && strcmp(name, "from") == 0) {
-        fail_at(L, line_of_caller(L),
-                "me.from: the sender is a field of the message; write m.from");
-    }
-    if (type == LUA_TNIL && calls_own_function(L, name)) {
-        fail_at(L, line_of_caller(L),
-                "%.60s is a function of the scenario, not a method of `me`; write %.60s(me, ...)",
-                name, name);
-    }
     if (type == LUA_TNIL) {
-        fail_field(L, lua_upvalueindex(1), "is not a field of `me`");
+        fail_member(L);
     }
     if (type != LUA_TNUMBER) {
         return 1;

@@ -444,6 +444,10 @@ static int me_random(lua_State *L)
         lua_pushinteger(L, (lua_Integer)draw(L, c, (uint64_t)bound) + 1);
         return 1;
     }
+    if (handle_at(L, 2, HANDLE_QUANTITY) || handle_at(L, 2, HANDLE_DISTRIBUTION)) {
+        fail_value(L, 2, &p, "; for a random timeout, write me:arm(\"name\", uniform(0, \"10ms\"))",
+                   "a number or a list");
+    }
     if (lua_type(L, 2) != LUA_TTABLE && lua_type(L, 2) != LUA_TUSERDATA) {
         fail_value(L, 2, &p, "", "a number or a list");
     }

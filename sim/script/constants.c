@@ -139,6 +139,10 @@ static void on_fact(data_search *data, const fact *f)
         comparison_check_global(data, s->component, f);
     } else if (f->kind == FACT_CALLS_METHOD && field_of_node(s->component, f->name) &&
                variable_is_me(L, f->object, f->line)) {
+        if (!me_has_method(f->name)) {
+            fail_at(L, f->line, "me:%s(): %s is a field of the state, and `me` has no such method",
+                    f->name, f->name);
+        }
         fail_at(L, f->line,
                 "the state has a field %s, which hides the method me:%s(); choose another name "
                 "for the field",

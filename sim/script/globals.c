@@ -170,6 +170,22 @@ static bool is_module(const script *s, const char *name)
     return exists;
 }
 
+/* For an unknown name, in the place of advice that only a process can follow. */
+static void refuse_in_handler(lua_State *L, const char *name)
+{
+    const int line = line_of_caller(L);
+    if (strcmp(name, "p") == 0) {
+        fail_at(
+            L, line,
+            "unknown name \"p\"; only a process has it, and the first parameter of a handler is "
+            "`me`");
+    }
+    if (is_way_to_wait(name) && source_calls(&script_of(L)->text, line, name) &&
+        !source_defines(&script_of(L)->text, name)) {
+        fail_at(L, line, "%s(): " HANDLER_CANNOT_WAIT, name);
+    }
+}
+
 /* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
 static int find_global(lua_State *L)
 {
@@ -188,6 +204,9 @@ static int find_global(lua_State *L)
         return 1;
     }
     char function[64];
+    if (script_of(L)->is_in_handler) {
+        refuse_in_handler(L, name);
+    }
     if (strcmp(name, "p") == 0 &&
         source_finds_call(&script_of(L)->text, line_of_caller(L), name, function)) {
         fail_at(L, line_of_caller(L),
@@ -238,6 +257,13 @@ static int find_global(lua_State *L)
     if (!has_hint && source_has_member(&script_of(L)->text, line_of_caller(L), name)) {
         if (stack_push_unknown_service(L, name)) {
             return 1;
+        }
+        const algorithm_declaration *own = declaration_providing(script_of(L), name);
+        if (is_called && own) {
+            fail_at(L, line_of_caller(L),
+                    "only the algorithm %s in line %d provides the service %s; write its variable "
+                    "and {}, without \"%.60s.\"",
+                    own->algorithm.name, own->line, quote(name, lua_rawlen(L, 2), found), name);
         }
         if (is_called && hint[0] == '\0') {
             fail_at(L, line_of_caller(L), "no algorithm provides the service %s. %s",

@@ -233,6 +233,11 @@ static quantity operand(lua_State *L, int index)
                 "me:clock() or p:now()",
                 describe(L, 3 - index, found));
     }
+    if (handle_at(L, index, HANDLE_DISTRIBUTION)) {
+        fail_at(L, line_of_caller(L),
+                "attempt to calculate or compare with a distribution; calculate its arguments "
+                "instead, as in uniform(10 * ms, 10 * ms + spread)");
+    }
     if (!(lua_type(L, index) == LUA_TNUMBER && lua_tonumber(L, index) == 0)) {
         fail_at(L, line_of_caller(L), "%s %s; write for example %s", describe(L, index, found),
                 mistakes[error], example_like(L, 3 - index));

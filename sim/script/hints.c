@@ -5,16 +5,20 @@
 #include <glib.h>
 #include <string.h>
 
+const char *hint_for_value(const char *message)
+{
+    return strstr(message, "attempt to perform arithmetic on a string value")
+               ? "; to calculate with a unit, write 5 * ms instead of \"5ms\""
+               : "";
+}
+
 const char *hint_for(const char *message)
 {
     static const char end[] = " value (local 'p')";
-    if (strstr(message, "attempt to perform arithmetic on a string value")) {
-        return "; to calculate with a unit, write 5 * ms instead of \"5ms\"";
-    }
     /* process(0, f()) calls the function without a process, before the run. */
     return strstr(message, "attempt to index a ") && g_str_has_suffix(message, end)
                ? "; dasim calls the function of a process: write process(0, f), without ()"
-               : "";
+               : hint_for_value(message);
 }
 
 char *hint_for_hidden_function(const source *text, int line, const char *const *names)

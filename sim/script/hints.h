@@ -8,6 +8,8 @@
 
 /* What to do after an error of Lua itself: "; " and the advice, or "". */
 const char *hint_for(const char *message);
+/* The part of this advice that also fits an error during the run. */
+const char *hint_for_value(const char *message);
 
 /* The same if `line` calls a variable that has one of the `names` of dasim's functions, as after
  * `local crash = 2`. A function that the source defines does not count. NULL: there is no such

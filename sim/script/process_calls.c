@@ -272,7 +272,8 @@ static bool is_wrong_call(const call_asked *a, int64_t error)
     return error == -DASIM_EPERM || error == -DASIM_EBADF || error == -DASIM_EFAULT ||
            error == -DASIM_EAFNOSUPPORT || error == -DASIM_ENOTSOCK || error == -DASIM_EOPNOTSUPP ||
            error == -DASIM_ENETUNREACH || error == -DASIM_ENAMETOOLONG || error == -DASIM_EDEADLK ||
-           error == -DASIM_EOVERFLOW || error == -DASIM_ENOTRECOVERABLE || error == -DASIM_EMSGSIZE;
+           error == -DASIM_EOVERFLOW || error == -DASIM_ENOTRECOVERABLE ||
+           error == -DASIM_EMSGSIZE || (error == -DASIM_ENOSYS && a->descriptor);
 }
 
 /* A table or the memory of the module is full. A real system has far more room. */
@@ -296,8 +297,8 @@ static const char *words_on(const script *s, const process_handle *h, char buffe
         return ": it reads and writes, so it needs the mode \"rw\"";
     }
     if (a->form->call == DASIM_ACCEPT && error == -DASIM_EINVAL) {
-        return ": the socket does not listen; p:listen() is missing, or p:shutdown() has stopped "
-               "it";
+        return ": the socket does not listen; p:listen() is missing or has failed, or "
+               "p:shutdown() has stopped it";
     }
     if (lacks_connection(a, error)) {
         return error == -DASIM_EDESTADDRREQ
@@ -319,6 +320,9 @@ static const char *words_on(const script *s, const process_handle *h, char buffe
     if (a->descriptor && error == -DASIM_EMSGSIZE) {
         return ": a datagram must fit into the `buffer` of a socket, and an \"internet\" datagram "
                "into one packet";
+    }
+    if (a->descriptor && error == -DASIM_ENOSYS) {
+        return ": the channel of this descriptor does not have this call";
     }
     if (error == -DASIM_ENETUNREACH) {
         return ": another node must exist, and needs channel.socket { transport = "
@@ -403,6 +407,8 @@ void process_add_failure(process_handle *h, process_failure failure)
                 clear_failure(known);
                 *known = failure;
             } else {
+                known->has_socket = failure.has_socket;
+                known->socket = failure.socket;
                 clear_failure(&failure);
             }
             return;
@@ -421,6 +427,28 @@ static bool has_failed_call(const process_handle *h)
         has |= error != 0 && error != -DASIM_ECHILD && error != -DASIM_ESRCH;
     }
     return has;
+}
+
+static bool gives_address(const call_asked *a)
+{
+    return a->form->call == DASIM_BIND || a->form->call == DASIM_CONNECT;
+}
+
+/* A program can expect that p:bind() or p:connect() fails. That becomes a mistake only if it then
+ * uses the socket as if the call had succeeded. */
+static void find_ignored_failure(process_handle *h, const call_asked *a)
+{
+    const uint32_t call = a->form->call;
+    const bool uses = call == DASIM_LISTEN || call == DASIM_INPUT || call == DASIM_OUTPUT;
+    const bool ends = uses || gives_address(a) || call == DASIM_CLOSE;
+    for (guint i = 0; ends && a->descriptor && h->failures && i < h->failures->len; i++) {
+        process_failure *f = &g_array_index(h->failures, process_failure, i);
+        if (f->has_socket && f->component == a->descriptor->component &&
+            f->socket == a->descriptor->number) {
+            f->is_mistake |= uses;
+            f->has_socket = false;
+        }
+    }
 }
 
 /* EPIPE often follows from a call that failed before. */
@@ -442,6 +470,11 @@ static void remember_failure(lua_State *L, process_handle *h)
                          .error = error,
                          .is_mistake = is_wrong_call(asked, error) || is_full(error) ||
                                        limit == &too_many_processes};
+    if (asked->descriptor && gives_address(asked) && error != -DASIM_EISCONN) {
+        f.has_socket = true;
+        f.component = asked->descriptor->component;
+        f.socket = asked->descriptor->number;
+    }
     f.words = g_strdup_printf("%s (line %d): %s failed with %s%s", h->name, f.line, call,
                               name_of_error(error, unknown), advice);
     process_add_failure(h, f);
@@ -596,6 +629,7 @@ static int call_stop(lua_State *L, const call_asked *asked)
         refuse(L, asked->form, module ? module : "pipe");
     }
     sandbox_charge(L, asked->size / CHARGE_BYTES);
+    find_ignored_failure(h, asked);
     h->call = h->call ? h->call : g_new0(call_state, 1);
     h->call->asked = *asked;
     h->call->component = first;

@@ -92,9 +92,14 @@ static bool has_method(const luaL_Reg *table, const char *name)
     return table->name != NULL;
 }
 
+bool me_has_method(const char *name)
+{
+    return has_method(me_methods, name);
+}
+
 const char *did_you_mean_method(const char *name, char buffer[96])
 {
-    bool process = false, node = has_method(me_methods, name);
+    bool process = false, node = me_has_method(name);
     for (size_t i = 0; i < G_N_ELEMENTS(tables) && !process; i++) {
         process = has_method(tables[i], name);
     }

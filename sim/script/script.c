@@ -487,7 +487,7 @@ void script_fail(script *s, const GError *error, const char *where)
                              is_limit       ? SCENARIO_ERROR_LIMIT
                              : is_assertion ? SCENARIO_ERROR_ASSERTION
                                             : SCENARIO_ERROR_CALLBACK,
-                             "%s%s", error->message, where);
+                             "%s%s%s", error->message, hint_for_value(error->message), where);
 }
 
 void scenario_label_prints(const char *label)

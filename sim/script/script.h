@@ -169,6 +169,11 @@ typedef struct process_failure {
     int64_t error;
     bool is_mistake; /* the call was wrong, or has reached a limit of a module */
     char *words;     /* about the first of them */
+    /* Of the last p:bind() or p:connect(): the socket, until the process closes it or tries again.
+     * If the process uses it before that, it has ignored the error. */
+    bool has_socket;
+    uint32_t component;
+    int32_t socket;
 } process_failure;
 
 /* A process, and the argument `p` of its function. */
@@ -275,6 +280,7 @@ struct script {
     uint32_t link_keys_given; /* LINK_BIT() of the keys in `links`, link() and set_links() */
     uint32_t history_users, own_properties; /* own_properties: number of calls of property() */
     bool checks_during_run;                 /* a property has the option `at` */
+    bool is_in_handler;                     /* a handler of an algorithm in Lua runs */
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
     bool has_acted;                         /* see cases_note_acting() */

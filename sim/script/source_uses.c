@@ -266,6 +266,19 @@ bool source_counts_to(const source *s, unsigned number)
     return false;
 }
 
+bool source_has_loop_with_values(const source *s, const char *name)
+{
+    source_token t, last = {0}, after;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &last, "for") && token_is(s, &t, name) &&
+            next_token(s, t.at + t.size, &after) && token_is(s, &after, ",")) {
+            return true;
+        }
+        last = t;
+    }
+    return source_is_spent(s);
+}
+
 enum { TEXT_COMPARED = 1, TEXT_RETURNED = 2, TEXT_ELSEWHERE = 4 };
 
 static bool has_text(const source *s, const char *text, unsigned places)

@@ -164,6 +164,13 @@ static void read_lower(const reader *r, component *c)
             if (module && !algorithm_provides(module, use->service)) {
                 fail_at(r->L, c->line, USES_SERVICES, module->name, module->provides);
             }
+            const algorithm_declaration *own = declaration_providing(script_of(r->L), use->service);
+            if (own && &own->algorithm != a) {
+                fail_at(r->L, c->line,
+                        "%s.%s needs %s = NAME {}; NAME can be the variable of the algorithm %s in "
+                        "line %d",
+                        a->provides, a->name, use->service, own->algorithm.name, own->line);
+            }
             fail_at(r->L, c->line, "%s.%s needs %s = %s.NAME { ... }", a->provides, a->name,
                     use->service, use->service);
         }

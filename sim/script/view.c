@@ -66,7 +66,12 @@ void refuse_in_accepts(lua_State *L, const blocks *current, const char *attempt)
 unsigned char *view_bytes_to_change(lua_State *L, const view *v)
 {
     if (v->block == BLOCK_INPUT) {
-        fail_at(L, line_of_caller(L), "a message cannot be changed; copy the value to a variable");
+        fail_at(L, line_of_caller(L), "a message cannot be changed; %s",
+                v->shape->kind == SHAPE_LIST
+                    ? "copy its list with :sub(1), and change the copy, as in table.insert(copy, 7)"
+                : v->shape->kind == SHAPE_ROW
+                    ? "assign its per_node() to a field of the state, and change this field"
+                    : "copy the value to a variable");
     }
     if (v->block != BLOCK_OWN) {
         refuse_in_accepts(L, v->current, "change the state");

@@ -647,6 +647,9 @@ Test (comparisons, an_index_is_no_node) {
     check("for i in ipairs(me.neighbours) do me:send(me.neighbours[i], 'M') end", "", NULL);
     check("for n in ipairs(me.neighbours) do n = me.neighbours[n] me:send(n, 'M') end", "", NULL);
     check("for n in pairs(me.votes) do me:send(n, 'M') end", "", NULL);
+    check("for n in pairs(me.queue) do me:send(n, 'M') end", "", "not one of its nodes");
+    check("for n, via in pairs(me.queue) do me:send(n, 'M', { who = via }) end", "", NULL);
+    check("for n in pairs(me.log) do me:send(n, 'M') end", "", NULL);
     check("me.queue:remove(m.from)", "", "but m.from is a node");
     check("table.remove(me.log, m.from)", "", "but m.from is a node");
     check("me.queue:remove(me.id)", "", "but me.id is a node");

@@ -56,7 +56,7 @@ static const char *const texts[] = {
     "delay(\"RELEASE\", nth(2), \"30ms\", { from = 1 })",
     "delay(\"RELEASE\", each(), exponential(\"30ms\"), { from = 1 })",
     "drop(\"GRANT\", each(), { probability = \"12.5%\", since = \"1s\", until_ = \"2s\" })",
-    "delay(\"GRANT\", nth(2), \"1ms\", { probability = \"0%\" })",
+    "delay(\"GRANT\", nth(2), \"1ms\", { probability = 0 })",
     "duplicate(\"RELEASE\", each(), uniform(\"1ms\", \"30ms\"))",
 };
 
