@@ -299,6 +299,18 @@ record followups_deferred(const followups *f, uint32_t node, uint64_t arrival)
                : (record){0};
 }
 
+record followups_final_message(const followups *f)
+{
+    const uint64_t added = f->backlog.added;
+    for (uint64_t i = added; i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
+        const record r = backlog_at(f, i);
+        if ((RECORDS(r.kind) & MESSAGE_RECORDS) && f->components >> r.component & 1) {
+            return r.kind == RECORD_RECEIVE ? r : (record){0};
+        }
+    }
+    return (record){0};
+}
+
 message_delays followups_delays(const followups *f, int64_t now, int64_t since,
                                 const bool *is_paused)
 {

@@ -71,6 +71,10 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
  * there, after which `node` sent nothing either. Number 0: none. */
 record followups_deferred(const followups *f, uint32_t node, uint64_t arrival);
 
+/* The RECEIVE of a message of the components that count, if no message of them was sent, received
+ * or lost after it. It has no body. Number 0: none. */
+record followups_final_message(const followups *f);
+
 /* How long messages take, at the end of a run. */
 typedef struct message_delays {
     record oldest;   /* the oldest message in flight, without its body; number 0: none */

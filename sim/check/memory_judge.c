@@ -342,6 +342,10 @@ void memory_history_judge(const memory_history *h, const world *w, memory_model 
 {
     judgement j = {.h = h, .world = w, .model = model, .effort = effort, .result = result};
     *result = (finding){.verdict = VERDICT_HOLDS};
+    if (!world_allows_check(w, (uint64_t)EFFORT_PER_ACCESS * h->accesses->len)) {
+        finding_interrupt(result); /* even sorting them would take too long */
+        return;
+    }
     judge(&j);
     result->is_empty = !j.has_read || !has_write(h);
     result->given_up = has_only_uncertain_writes(h) ? "write" : NULL;

@@ -298,11 +298,14 @@ static void lock_file(race_node *n, const process *p, const object *o, open_file
     }
 }
 
-static void on_wait(race_node *n, process *p, descriptor *d)
+static void on_wait(race_node *n, process *p, descriptor *d, int64_t result)
 {
     object *o = object_at(n, d->object - 1);
-    acquire(n, p, o->released);
     acquire(n, p, p->signals);
+    if (result == -DASIM_ENOTRECOVERABLE) { /* the process has not received the mutex */
+        return;
+    }
+    acquire(n, p, o->released);
     if (o->kind == DASIM_ATTACH_MUTEX) {
         o->owner = p->id;
     } else if (o->kind == DASIM_ATTACH_FILE) {
@@ -508,7 +511,7 @@ static bool on_answer(race_node *n, process *p, const record *r, race_access *ou
     } else if (d && (r->type == DASIM_DETACH || r->type == DASIM_CLOSE)) {
         detach(n, p, d);
     } else if (d && r->type == DASIM_WAIT && !(call->flags & DASIM_WAIT_UNLOCKED)) {
-        on_wait(n, p, d);
+        on_wait(n, p, d, call->value);
     } else if (d && r->type == DASIM_POST) {
         on_post(n, p, d, call->value);
     } else if (d && dasim_is_access(r->type)) {

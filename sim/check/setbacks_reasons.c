@@ -309,6 +309,21 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
     }
 }
 
+/* A token that circulates follows from no request, so no request leads to the step that kept it. */
+static void prepend_kept_token(const setbacks *s, const world *w, GString *text)
+{
+    const record last = followups_final_message(s->followups);
+    const dasim_algorithm *a = world_config_of(w)->stack[last.component].algorithm;
+    if (last.number > 0 && a->messages[last.type].token) {
+        char *words =
+            g_strdup_printf("node %" PRIu32 " has received the %s at %s, and has not "
+                            "passed it on; ",
+                            last.node, record_type_name(w, &last), duration_format(last.at).text);
+        g_string_prepend(text, words);
+        g_free(words);
+    }
+}
+
 moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wait *wait,
                             GString *text)
 {
@@ -324,6 +339,8 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
             prepend(s, w, &deferred, text);
         }
         prepend(s, w, &found.silence, text);
+    } else if (found.count == 0 && !wait->is_common) {
+        prepend_kept_token(s, w, text);
     }
     prepend_suspects(s, w, wait, &found, text);
     return found.since;

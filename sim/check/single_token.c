@@ -73,16 +73,19 @@ static role_field find_holder(const world_config *config)
 
 static const char *missing(const world_config *config)
 {
-    role_field holder = find_holder(config);
-    if (holder.field && holder.values >= config->resources) {
-        return NULL;
+    const role_field holder = find_holder(config);
+    const uint32_t component = property_component(config, &single_token);
+    if (component == STACK_MAX || !role_sends_token(config->stack[component].algorithm)) {
+        return "no message is declared as a token; in Lua: tokens = { \"TOKEN\" }; in C: .token = "
+               "true";
     }
-    uint32_t component = property_component(config, &single_token);
-    bool has_tokens = component < STACK_MAX && role_sends_token(config->stack[component].algorithm);
-    return !has_tokens ? "no message is declared as a token; in Lua: tokens = { \"TOKEN\" }"
-           : holder.field
+    if (holder.field == NULL) {
+        return "no field of `state` says which node has the token; in Lua: token_holder = false; "
+               "in C: .role = \"token_holder\"";
+    }
+    return holder.values < config->resources
                ? "the field token_holder needs a value for each resource"
-               : "no field of `state` says which node has the token; in Lua: token_holder = false";
+               : NULL;
 }
 
 static void start(void *state, const world *w)

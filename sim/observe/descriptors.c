@@ -463,7 +463,7 @@ static void set_address(descriptors *d, caller *c, const open_end *end)
 static void on_wait(descriptors *d, caller *c, const open_end *end, const dasim_call *answer,
                     int64_t now)
 {
-    if (answer->flags & DASIM_WAIT_UNLOCKED) {
+    if (answer->flags & DASIM_WAIT_UNLOCKED || answer->value == -DASIM_ENOTRECOVERABLE) {
         return;
     }
     bool has_waited_for_condition = c->call.size > 0;

@@ -143,17 +143,29 @@ static char *busy_words(const session *s)
                                             scenario_process_line(s->scenario, busy));
 }
 
-/* Where the short time of a timer can come from; "" if nothing is known. The caller frees it. */
-static char *short_time_source(const scenario_layer *layer, int64_t time)
+/* NULL: no parameter has this value. */
+static const char *parameter_with_time(const scenario_layer *layer, int64_t time)
 {
     const dasim_param *params = layer->algorithm->params;
     for (uint32_t i = 0; params && params[i].name; i++) {
         if (params[i].unit == DASIM_DURATION && layer->params[i] == time && time > 0) {
-            return g_strdup_printf("; its parameter `%s` has this value", params[i].name);
+            return params[i].name;
         }
     }
-    bool is_c_of_user = layer->is_of_user && layer->file[0] != '\0';
-    return g_strdup(is_c_of_user ? "; is a unit such as DASIM_MS missing in dasim_arm()?" : "");
+    return NULL;
+}
+
+bool short_time_can_lack_unit(const scenario_layer *layer, int64_t time)
+{
+    return layer->is_of_user && layer->file[0] != '\0' && !parameter_with_time(layer, time);
+}
+
+/* Where the short time of a timer can come from; "" if nothing is known. The caller frees it. */
+static char *short_time_source(const scenario_layer *layer, int64_t time)
+{
+    const char *parameter = parameter_with_time(layer, time);
+    return parameter ? g_strdup_printf("; its parameter `%s` has this value", parameter)
+                     : g_strdup(short_time_can_lack_unit(layer, time) ? MISSING_UNIT : "");
 }
 
 /* NULL: no short timer repeats now. */

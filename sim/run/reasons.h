@@ -5,6 +5,10 @@
 
 #include "run/session.h"
 
+#define MISSING_UNIT "; is a unit such as DASIM_MS missing in dasim_arm()?"
+/* Is the component a module of the user in C, none of whose parameters has this time (ns)? */
+bool short_time_can_lack_unit(const scenario_layer *layer, int64_t time);
+
 char *end_of_time_words(const session *s);
 char *stuck_words(const session *s); /* ten million events at the same time */
 char *flood_words(const session *s); /* too many events are pending */

@@ -1,6 +1,9 @@
 /* Remarks about parts of a scenario or a module that are allowed, but probably not meant. */
 #include "run/summary_internal.h"
 
+#include "kernel/short_timers.h"
+#include "run/reasons.h"
+
 #include "base/duration.h"
 #include "base/exit_status.h"
 #include "kernel/backlogs.h"
@@ -70,6 +73,25 @@ static void put_no_bytes(page *p, const run_result *r)
         put_remark(p, "no_bytes", "rate without effect",
                    g_strdup("all messages on links with `bandwidth`, `uplink` or `downlink` had 0 "
                             "bytes; add `header` to `links`, for example \"40B\""));
+    }
+}
+
+/* In C, a time is a plain number. A timer of 50 instead of 50 * DASIM_MS expires before any answer
+ * can arrive, and the run can still look correct. */
+static void put_timer_without_unit(page *p, const scenario *s, const run_result *r)
+{
+    enum { RATIO_MIN = 100 };
+    const int64_t fastest = r->metrics ? metrics_all_delays(r->metrics).min : 0;
+    for (uint32_t i = 0; i < s->world.stack_size && r->status == RUN_DONE; i++) {
+        const int64_t time = world_shortest_timer(r->world, i);
+        if (time > 1 && time <= SHORT_TIMER_MAX && time <= fastest / RATIO_MIN &&
+            short_time_can_lack_unit(&s->stack[i], time)) {
+            put_remark(p, "short_timeout", "check the timeout",
+                       g_strdup_printf("%s has armed a timer for only %s, but the fastest message "
+                                       "took %s" MISSING_UNIT,
+                                       s->stack[i].algorithm->name, duration_format(time).text,
+                                       duration_format(fastest).text));
+        }
     }
 }
 
@@ -212,6 +234,7 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_counted_set(p, s);
     put_replaced_link(p, s);
     put_no_bytes(p, r);
+    put_timer_without_unit(p, s, r);
     put_growing_queue(p, r);
     put_deadline(p, s, r);
     put_cut_safety(p, r);

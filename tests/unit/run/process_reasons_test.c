@@ -221,3 +221,42 @@ Test (process_reasons, of_many_processes_in_the_way_ten_are_named) {
                           "function(c) c:wait(c:semaphore('s', 0)) end) end p:close(w) p:read(r)"));
     expect_reason(text, "every_process_ends", "w9, w10 and 3 more have open");
 }
+
+#define TWO_SOCKETS                                                                                \
+    "local s, t = p:socket('internet', 'stream'), p:socket('internet', 'stream') p:bind(t, 80) "
+
+Test (process_reasons, a_failed_bind_or_connect_is_a_mistake_if_the_socket_is_used_anyway) {
+    expect_mistake(TWO_SOCKETS "p:bind(s, 80) p:listen(s)",
+                   "p:bind(socket 3) failed with EADDRINUSE");
+    expect_mistake(TWO_SOCKETS "p:connect(s, 0, 81) p:read(s)", "failed with ECONNREFUSED");
+    outcome o = perform(SCENARIO("run = channel.socket {}",
+                                 ON(0, TWO_SOCKETS "p:bind(s, 80) p:bind(s, 81) p:listen(s)")),
+                        1, NULL);
+    cr_expect_null(scenario_process_failure(o.scenario, 0, true, 0));
+    outcome_clear(&o);
+}
+
+Test (process_reasons, a_call_that_a_channel_lacks_is_a_mistake) {
+    expect_mistake("p:dup(p:attach('f', 'rw', { file = true }))", "does not have this call");
+}
+
+#define WRITES_AFTER_LOCK(time)                                                                    \
+    "p:sleep('" time "') p:lock(p:mutex('m')) p:write(p:attach('d', 'rw'), 0, 1) "
+
+Test (process_reasons, a_mutex_that_cannot_be_recovered_orders_no_accesses) {
+    expect_reason(SCENARIO("run = channel.shared_memory {}",
+                           ON(0, "p:lock(p:mutex('m', { robust = true }))")
+                               ON(0, "p:sleep('1ms') local m = p:mutex('m') p:lock(m) p:unlock(m)")
+                                   ON(0, WRITES_AFTER_LOCK("2ms")) ON(0, WRITES_AFTER_LOCK("3ms"))),
+                  "race_free", "happened-before does not order the two accesses");
+}
+
+Test (process_reasons, a_token_that_stays_at_a_node_is_named) {
+    expect_reason(SCENARIO("run = algorithm { name = 'a', provides = 'mutex', tokens = { 'T' }, "
+                           "messages = { T = {} }, on_message = { T = function() end }, "
+                           "on_boot = function(me) if me.id == 0 then me:send(1, 'T') end end, "
+                           "on_request = { ACQUIRE = function() end, RELEASE = print } } {}",
+                           ON(2, "p:sleep('5ms') p:lock(0)")),
+                  "every_request_granted",
+                  "node 1 has received the T at 1.00 ms, and has not passed it on");
+}
