@@ -2,6 +2,7 @@
 #include "drive/fault_internal.h"
 
 #include "base/service.h"
+#include "plugin/plugin.h"
 
 #include <string.h>
 
@@ -24,6 +25,20 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
     if (mark->tags.pending > 0 && is_access(w, component, op, size)) {
         access_tags_answer(&mark->tags, usual_tag(f), op, arg);
     }
+    fault_state *s = fault_state_of(f, w);
+    if (s->answers < s->questions && op >= DASIM_OWN) {
+        const dasim_algorithm *a = world_config_of(w)->stack[component].algorithm;
+        const dasim_message *indication = operation_of(a, false, op);
+        s->answers += indication && indication->answers;
+    }
+}
+
+bool faults_are_being_answered(const faults *f, uint64_t *answers)
+{
+    const fault_state *s = fault_state_of(f, f->world);
+    const bool are = *answers < s->answers && s->answers < s->questions;
+    *answers = s->answers;
+    return are;
 }
 
 void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
@@ -34,6 +49,8 @@ void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
     fault_progress *p = fault_progress_at(f, w, kept->fault);
     p->effect = EFFECT_DONE;
     p->made++;
+    const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
+    fault_state_of(f, w)->questions += r->op >= DASIM_OWN && operation_answers(a, r->op) > 0;
     dasim_access access;
     const void *argument = r->argument;
     if (is_access(w, r->component, r->op, r->size)) {

@@ -444,7 +444,9 @@ faults *faults_new(world *w, const faults_config *config)
                 .on_start = on_start,
                 .on_crash = on_crash,
                 .on_indication =
-                    world_component(w, DASIM_MEMORY) < STACK_MAX ? fault_indicated : NULL,
+                    world_component(w, DASIM_MEMORY) < STACK_MAX || faults_can_request(f)
+                        ? fault_indicated
+                        : NULL,
                 .on_alarm = on_alarm,
                 .is_stale = is_stale,
                 .on_post = on_post,

@@ -244,6 +244,9 @@ int64_t faults_last_beside_endless(const faults *f);
 /* Can a request of a fault be pending? It waits until its paused node continues, or it has an
  * answer. */
 bool faults_request_waits(const faults *f, world *w);
+/* Does a service of the user still owe answers to request()s, and has it given one since the last
+ * call? `answers` is its count between the calls, and 0 at first. */
+bool faults_are_being_answered(const faults *f, uint64_t *answers);
 /* Can the scenario make a request(), in `faults` or with act()? */
 bool faults_can_request(const faults *f);
 /* For observers: the line of the request() that writes the present record; 0: there is none. */

@@ -106,14 +106,15 @@ typedef struct node_mark {
 
 typedef struct fault_state {
     uint64_t done;
-    uint64_t groupings;         /* n of the random draws of groups */
-    uint64_t qualities;         /* number of changes of links so far that have an end */
-    uint64_t first;             /* 1 + faults_first(); 0: nothing has happened yet */
-    int64_t last_end;           /* time of the last end so far */
-    uint64_t stop_record;       /* the last record before the end of the first faults_stop() */
-    int64_t stopped_at;         /* the time of that call */
-    uint32_t last;              /* TARGET_LAST: ID + 1; 0: there was none yet */
-    uint32_t stopping, stopped; /* see faults_stop() */
+    uint64_t groupings;          /* n of the random draws of groups */
+    uint64_t qualities;          /* number of changes of links so far that have an end */
+    uint64_t first;              /* 1 + faults_first(); 0: nothing has happened yet */
+    int64_t last_end;            /* time of the last end so far */
+    uint64_t questions, answers; /* requests for which a service of the user has an answer */
+    uint64_t stop_record;        /* the last record before the end of the first faults_stop() */
+    int64_t stopped_at;          /* the time of that call */
+    uint32_t last;               /* TARGET_LAST: ID + 1; 0: there was none yet */
+    uint32_t stopping, stopped;  /* see faults_stop() */
     /* Faults, rules, faults_act(). Then the node_mark of each node. Then, for each node and
      * election, the term of its last indication LEADER. */
     fault_progress progress[];

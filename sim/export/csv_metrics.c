@@ -86,6 +86,9 @@ static void end(void *self, const world *w, const export_end *how)
     if (how->has_fault) {
         metrics_note_fault(t->metrics, how->first_fault_at);
     }
+    if (how->faults_stop.first > 0) {
+        metrics_note_stop(t->metrics);
+    }
     metrics_end(t->metrics, how->worked_until);
     if (export_last_status(how) != RUN_DONE && how->epilogue.record == 0) {
         recovery_note_cut(t->metrics->recovery);

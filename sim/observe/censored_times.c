@@ -16,6 +16,7 @@ const char *const censored_metrics[TIME_KINDS] = {
 struct censoring {
     int64_t stopped_at;
     int64_t last_fault;           /* see censored_times_note_fault() */
+    bool has_recent_fault;        /* the time from the last one to the stop is not long */
     int64_t ordinary[TIME_KINDS]; /* ns: a part before the stop is long if it is more than this */
     int64_t longest[TIME_KINDS];  /* ns: the longest of these parts */
 };
@@ -42,6 +43,7 @@ void censored_times_stop(metrics *m, int64_t now)
                                  times ? histogram_mean(times) : 0);
     }
     c->longest[TIME_TO_RECOVER] = recovery_longest_pending(m->recovery, now);
+    c->has_recent_fault = now - recovery_last_fault(m->recovery) <= c->ordinary[TIME_TO_RECOVER];
 }
 
 void censored_times_note_fault(metrics *m, int64_t at)
@@ -59,14 +61,26 @@ void censored_times_note_late(metrics *m, time_kind kind, int64_t since, int64_t
     }
 }
 
+/* A run has far fewer faults than requests, so a single short part can change their mean. */
+static bool is_one_of_few_recoveries(const struct censoring *c, const histogram *times)
+{
+    enum { FEW = 10 };
+    return c->has_recent_fault && c->last_fault == c->stopped_at && times &&
+           histogram_count(times) < FEW;
+}
+
 int64_t censored_times_longest(const metrics *m, time_kind kind)
 {
     const struct censoring *c = m->censoring;
-    if (c == NULL || c->longest[kind] <= c->ordinary[kind]) {
+    if (c == NULL || c->longest[kind] == 0) {
         return 0;
     }
     const int64_t part = c->longest[kind];
     const histogram *times = times_of(m, kind);
+    if (part <= c->ordinary[kind] &&
+        !(kind == TIME_TO_RECOVER && is_one_of_few_recoveries(c, times))) {
+        return 0;
+    }
     bool is_counted = times && histogram_max(times) >= part; /* a recovery need not have ended */
     bool is_disturbed = MAX(c->last_fault, m->lost_by_chance_at) >= c->stopped_at - part;
     return is_counted && is_disturbed ? part : 0;

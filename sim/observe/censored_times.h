@@ -7,7 +7,8 @@
  *  - after the time had begun, a message was lost by chance, or a fault has acted that would have
  *    gone on or happened again, and
  *  - its part before the stop is long, as early_waits.h defines it, compared with the times of the
- *    same metric that have ended before.
+ *    same metric that have ended before. A short time to recover is also censored if the stop has
+ *    cut a fault short, and the run has only a few such times.
  */
 #ifndef DASIM_OBSERVE_CENSORED_TIMES_H
 #define DASIM_OBSERVE_CENSORED_TIMES_H

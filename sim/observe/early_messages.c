@@ -5,15 +5,19 @@
 #include "observe/paused_requests.h"
 
 #include <glib.h>
+#include <stdlib.h>
 
 /* Enough for a release, its announcement to all nodes, their answers, and a confirmation. */
 enum { LATE_HOPS_MAX = 4 };
+/* A deferred answer is sought among so many of the oldest requests of its receiver. A node with an
+ * overloaded server can have millions. */
+enum { QUESTIONERS_MAX = 256 };
 
 /* The request for which a message is sent, or a handler runs. All 0: none. */
 typedef struct purpose {
     uint64_t request; /* number of its record */
     uint32_t node;
-    uint32_t late_hops; /* since the request has ended */
+    uint32_t late_hops; /* since the request has ended; with `is_of_user`, since it has begun */
     message_owner owner;
     bool is_question;
 } purpose;
@@ -34,6 +38,7 @@ struct early_messages {
     uint64_t early_count; /* of `open` and `in_flight` */
     uint32_t uncertain;
     bool is_over;
+    bool is_of_user; /* the service, see rule 4 */
     purpose handler; /* that runs now */
 };
 
@@ -57,16 +62,18 @@ static guint index_of(const early_messages *e, uint32_t node, uint32_t component
     return index;
 }
 
+static int by_record(const void *a, const void *b)
+{
+    const open_request *x = a, *y = b;
+    return (x->purpose.request > y->purpose.request) - (x->purpose.request < y->purpose.request);
+}
+
 /* NULL: it has ended. */
 static open_request *request_of(const early_messages *e, purpose p)
 {
-    open_request *each;
-    for (guint i = 0; (each = request_at(e, p.node, i)); i++) {
-        if (each->purpose.request == p.request) {
-            return each;
-        }
-    }
-    return NULL;
+    const open_request wanted = {.purpose = p};
+    const open_request *oldest = request_at(e, p.node, 0);
+    return oldest ? bsearch(&wanted, oldest, e->open[p.node]->len, sizeof wanted, by_record) : NULL;
 }
 
 static void remove_request(early_messages *e, uint32_t node, guint index)
@@ -92,6 +99,12 @@ void early_messages_request(early_messages *e, const record *r, uint64_t key, in
     e->early_count += owner == OWNER_EARLY;
     e->handler = made.purpose;
     e->handler.is_question = true;
+}
+
+void early_messages_request_of_user(early_messages *e, const record *r, int64_t made_at)
+{
+    e->is_of_user = true;
+    early_messages_request(e, r, r->number, made_at);
 }
 
 void early_messages_release(early_messages *e, const record *r, uint64_t key)
@@ -133,7 +146,7 @@ static purpose purpose_of(early_messages *e, const record *r, uint32_t requester
     if (request && take_question(request, r)) {
         return request->purpose;
     }
-    for (guint i = 0; (request = request_at(e, r->peer, i)); i++) {
+    for (guint i = 0; i < QUESTIONERS_MAX && (request = request_at(e, r->peer, i)); i++) {
         if (take_question(request, r)) {
             return request->purpose;
         }
@@ -177,14 +190,15 @@ static void on_receive(early_messages *e, const record *r)
         map_put(&request->asked, r->node, r->type);
     }
     p.is_question = false;
-    p.late_hops += request == NULL;
+    p.late_hops += request == NULL || e->is_of_user;
     e->handler = p.late_hops < LATE_HOPS_MAX ? p : (purpose){0};
 }
 
 static void on_timer(early_messages *e, const record *r)
 {
     const open_request *oldest = request_at(e, r->node, 0);
-    e->handler = oldest && oldest->component == r->component ? oldest->purpose : (purpose){0};
+    const bool has_purpose = oldest && oldest->component == r->component && !e->is_of_user;
+    e->handler = has_purpose ? oldest->purpose : (purpose){0};
 }
 
 bool early_messages_record(early_messages *e, const record *r)

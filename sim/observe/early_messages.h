@@ -1,6 +1,6 @@
 /*
- * Which messages belong to early requests, that is, to entries and accesses that were requested
- * during the warm-up? Metrics leave out these requests, so costs must leave out their messages.
+ * Which messages belong to early requests, that is, to entries, accesses and answers that were
+ * requested during the warm-up? Metrics leave out these requests, so costs must leave out their messages.
  *
  * Each message belongs to one request. The first rule that applies decides:
  *
@@ -11,6 +11,8 @@
  * 4. A message belongs to the same request as the message or the release that causes it, until a
  *    few hops after the end of this request. A timer of the service acts for the oldest request of
  *    its node.
+ *    With a service of the user, any later request can join such messages, as in a batch. So they
+ *    belong to a request only for its first few hops, and timers act for none.
  * 5. Other messages, such as heartbeats or a token that circulates, have no owner. metrics.c adds
  *    them to the next request that is completed.
  */
@@ -37,6 +39,8 @@ uint32_t early_messages_uncertain(const early_messages *e);
 
 /* `key` distinguishes the requests of one node to one component. */
 void early_messages_request(early_messages *e, const record *r, uint64_t key, int64_t made_at);
+/* The same for a service of the user. The key is the number of the record. */
+void early_messages_request_of_user(early_messages *e, const record *r, int64_t made_at);
 void early_messages_release(early_messages *e, const record *r, uint64_t key);
 void early_messages_end(early_messages *e, uint32_t node, uint32_t component, uint64_t key);
 

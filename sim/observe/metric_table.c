@@ -56,10 +56,21 @@ static uint64_t results_of(const metrics *m)
     return m->answers.of[RESPONSE_RESULT] + m->answers.early_results + m->answers.final_results;
 }
 
+/* If clients hang in a run without a `duration`, dasim decides when it ends. */
+static bool answers_have_end(const metrics *m)
+{
+    return m->worked_until >= 0 && (m->duration >= 0 || !responses_are_stuck(m->responses));
+}
+
 static metric_value result_rate_of(const metrics *m)
 {
-    int64_t end = MAX(m->worked_until, m->answers.last_at);
+    int64_t end = MAX(answers_have_end(m) ? m->worked_until : 0, m->answers.last_at);
     return end > m->warm_up ? per_second(results_of(m), end - m->warm_up) : no_value;
+}
+
+static metric_value messages_per_result(const metrics *m)
+{
+    return fraction(m->sent - m->answers.early_messages, results_of(m) - m->answers.early_results);
 }
 
 static metric_value messages_for(const metrics *m, const costs *c)
@@ -144,8 +155,8 @@ READ_OF_ANSWERS(requests_given_up, count_of(m->answers.of[RESPONSE_UNCERTAIN]))
 READ_OF_ANSWERS(requests_aborted, count_of(m->answers.of[RESPONSE_ABORTED]))
 READ_OF_ANSWERS(requests_failed, count_of(m->answers.of[RESPONSE_FAILED]))
 READ_OF_ANSWERS(answers_per_second, result_rate_of(m))
-READ(messages_per_answer, m->responses && !m->has_lock && !m->accesses && m->worked_until >= 0,
-     fraction(m->sent, results_of(m)))
+READ(messages_per_answer, m->responses && !m->has_lock && !m->accesses && answers_have_end(m),
+     messages_per_result(m))
 READ(long_early_waits, m->warm_up > 0 && (m->has_lock || m->accesses || m->responses),
      count_of(early_waits_long(m)))
 READ(time_to_recover, recovery_is_measured(m->recovery), times_of(recovery_time(m->recovery)))
@@ -171,10 +182,7 @@ READ_OF_ELECTION(not_agreed, count_of(lacks_leader(m->election)))
     "`duration`; with one, it also counts those that were requested in the warm-up and end after " \
     "it"
 
-#define RESULTS                                                                                    \
-    "; answers that count as given up, aborted or failed are left out; with a `warm_up`, answers " \
-    "after it to requests from before it count, so the value can be wrong by one request of each " \
-    "client"
+#define RESULTS "; answers that count as given up, aborted or failed are left out"
 
 /* See measured_work.h. */
 #define WORK_TIME                                                                                  \
@@ -301,7 +309,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "with the time in which the request waits at its node",
      DURATION, LESS, .read = response},
     {"unanswered", "unanswered requests",
-     "requests that have no answer at the end of the run; the response time counts only answers",
+     "requests that have no answer at the end of the run, without the final reads of "
+     "request_clients; the response time counts only answers",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
     {"long_early_waits", "long waits from the warm-up",
      "waits that began before `warm_up`, so that the times leave them out, but went on for more "
@@ -319,11 +328,15 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = requests_failed},
     {"answers_per_second", "answers per second",
      "answered requests per second of simulated time, until the clients have finished or the "
-     "`duration` has ended, or until the last answer to a request that is in progress then" RESULTS,
+     "`duration` has ended, or until the last answer to a request that is in progress then; if "
+     "clients do not finish and there is no `duration`, until the last answer" RESULTS
+     "; with a `warm_up`, answers after it to requests from before it count",
      PER_SECOND, .line = LINE_WITH_OTHERS, .read = answers_per_second},
     {"messages_per_answer", "messages per answer",
      "`messages_sent`, of all components, per answered request; no value if clients also use a "
-     "lock or a memory, or if they do not finish and there is no `duration`" RESULTS,
+     "lock or a memory, or if they do not finish and there is no `duration`" RESULTS
+     "; with a `warm_up`, requests from before it and their messages are left out, and the value "
+     "is an estimate if nodes send heartbeats or serve several requests with one message",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_answer},
 };
 

@@ -50,9 +50,10 @@ static HOT NOINLINE void on_send(metrics *m, const record *r)
     if (UNLIKELY(m->owner == OWNER_EARLY)) {
         count->early++;
         count->measured_early += r->at <= m->end;
+        m->answers.early_messages++;
     } else {
         count->unowned += m->owner == OWNER_NONE;
-        count->measured += r->at <= m->end;
+        count->measured += r->at <= m->end && (r->at <= m->duration || r->at != m->requested_at);
         if (r->at > m->completed_at) {
             count_since_completion(m, count);
         }
@@ -78,10 +79,17 @@ static void measure_all(message_count *count)
     count->measured_early = count->early;
 }
 
+void metrics_begin_request(metrics *m, int64_t at)
+{
+    m->is_of_timer = false;
+    m->requested_at = at;
+}
+
 void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early)
 {
     costs_complete(c, at, is_early);
-    for (uint32_t i = 0; (at > m->end || m->follows_early) && i < m->message_total; i++) {
+    const bool lacks_messages = at > m->end || at == m->requested_at || m->follows_early;
+    for (uint32_t i = 0; lacks_messages && i < m->message_total; i++) {
         message_count *count = &m->messages[i];
         count->early += is_early ? count->unowned : 0;
         count->unowned = 0;
@@ -89,6 +97,7 @@ void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early)
     }
     m->end = MAX(m->end, at);
     m->completed_at = at;
+    m->requested_at = -1;
     m->completions++;
     m->cut_short_at = m->disturbed_at = 0;
     measured_work_completed(m, 0, at);
@@ -303,7 +312,7 @@ static void on_access(metrics *m, const record *r)
 {
     switch (accesses_on_record(m->accesses, r)) {
     case ACCESS_REQUESTED:
-        m->is_of_timer = false;
+        metrics_begin_request(m, r->at);
         costs_request(&m->memory_costs, r->node, r->at, accesses_open(m->accesses) - 1,
                       m->messages);
         break;
@@ -325,10 +334,31 @@ static void on_access(metrics *m, const record *r)
 
 /* ----------------------------------------------------------------------------------- answers */
 
+/* `answered_since`: the time of the request that this record answers; -1: it answers none. */
+static void follow_early_requests(metrics *m, const record *r, int64_t answered_since)
+{
+    const uint64_t ended = responses_last_ended(m->responses);
+    int64_t since;
+    if (ended > 0) {
+        early_messages_end(m->early, r->node, r->component, ended);
+    }
+    if (responses_has_begun(m->responses, r, &since)) {
+        early_messages_request_of_user(m->early, r, since);
+    }
+    for (uint32_t i = 0; answered_since >= 0 && i < m->message_total; i++) {
+        m->answers.early_messages += answered_since < m->warm_up ? m->messages[i].unowned : 0;
+        m->messages[i].unowned = 0;
+    }
+}
+
 static void on_response(metrics *m, const record *r)
 {
     int64_t since;
-    if (!responses_on_record(m->responses, r, &since)) {
+    const bool is_answer = responses_on_record(m->responses, r, &since);
+    if (m->follows_early && !m->has_lock && !m->accesses) {
+        follow_early_requests(m, r, is_answer ? since : -1);
+    }
+    if (!is_answer) {
         return;
     }
     const response_kind kind = responses_last_kind(m->responses);
@@ -407,6 +437,11 @@ static NOINLINE void pass_part(metrics *m, int64_t now)
 void metrics_note_fault(metrics *m, int64_t at)
 {
     m->first_fault_at = MIN(m->first_fault_at, at);
+}
+
+void metrics_note_stop(metrics *m)
+{
+    recovery_note_stop(m->recovery, m->duration);
 }
 
 void metrics_begin_final_reads(metrics *m, int64_t at)
@@ -518,7 +553,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     metrics *m = g_new0(metrics, 1);
     m->warm_up = warm_up > 0 ? warm_up : 0;
     m->end = m->duration = duration;
-    m->completed_at = m->lost_by_chance_at = -1;
+    m->completed_at = m->requested_at = m->lost_by_chance_at = -1;
     m->first_fault_at = m->final_reads_after = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);
@@ -547,7 +582,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     if (lock < STACK_MAX && world_is_heard(w, lock)) {
         metrics_lock_begin(m, w, lock);
     }
-    m->follows_early = m->warm_up > 0 && (m->has_lock || m->accesses);
+    m->follows_early = m->warm_up > 0 && (m->has_lock || m->accesses || m->responses);
     m->service_records = service_records(m);
     m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
     return m;

@@ -42,6 +42,7 @@ typedef struct delay_range {
 typedef struct answer_counts {
     uint64_t of[RESPONSE_KINDS]; /* the answers in `response` */
     uint64_t early_results;      /* results after the warm-up for requests from it */
+    uint64_t early_messages;     /* those of `sent` that belong to such requests */
     uint64_t final_results;      /* of final reads, see metrics_begin_final_reads() */
     int64_t last_at;             /* ns */
 } answer_counts;
@@ -95,6 +96,7 @@ typedef struct metrics {
     int64_t part_ends_at;      /* costs_next() */
     int64_t first_fault_at;    /* INT64_MAX: there was none */
     int64_t completed_at;      /* the last entry or access; -1: none */
+    int64_t requested_at;      /* of a request that has followed it; -1: none */
     int64_t worked_until;      /* of metrics_end() */
     bool has_ended;            /* metrics_end() was called */
     int64_t final_reads_after; /* INT64_MAX: there are none yet */
@@ -156,6 +158,8 @@ observer metrics_observer(metrics *m);
 /* A fault has happened at this time. Records do not show all faults, for example not a delay(). To
  * be called before metrics_end(), at least for the first fault. */
 void metrics_note_fault(metrics *m, int64_t at);
+/* dasim has ended faults early, so that clients can finish; see recovery_note_stop(). */
+void metrics_note_stop(metrics *m);
 /* Requests after this time are the final reads of request_clients. They have no response time, and
  * do not prolong the measured work. Only the first call counts. */
 void metrics_begin_final_reads(metrics *m, int64_t at);

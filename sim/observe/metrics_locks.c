@@ -412,7 +412,7 @@ static void on_lock(metrics *m, const record *r, int64_t made_at)
             on_lost(m, r, resource);
         }
     } else if (request_acquires(r->type)) {
-        m->is_of_timer = false;
+        metrics_begin_request(m, r->at);
         on_acquire(m, r, resource, made_at);
     } else if (r->type == DASIM_RELEASE) {
         m->is_of_timer = false;

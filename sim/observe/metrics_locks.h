@@ -10,6 +10,9 @@ void metrics_lock_record(metrics *m, const record *r);
 void metrics_lock_end(metrics *m);
 void metrics_lock_free(metrics *m); /* also without metrics_lock_begin() */
 
+/* A client requests an entry or an access. After the `duration` or without one, its messages are
+ * not measured before the next completion, even if the last one has the same time. */
+void metrics_begin_request(metrics *m, int64_t at);
 /* An entry or an access is completed: everything until now belongs to the measured part. */
 void metrics_complete(metrics *m, costs *c, int64_t at, bool is_early);
 

@@ -113,11 +113,12 @@ struct recovery {
     map hit_types;      /* of the messages that faults have lost or delayed since it began */
     bool is_suspect;    /* no repair and no other loss has followed the last such message */
     stop_cause since_answer;
-    bool has_outage;  /* no repair has ended all faults since the last one */
-    bool has_repair;  /* since the last answer; `has_outage` does not know of it yet */
-    bool is_cut;      /* see recovery_note_cut() */
-    uint64_t origin;  /* of the running handler, and of the calls that follow from it */
-    map own_messages; /* the origins of messages of nodes to themselves, by their SEND */
+    bool has_outage;    /* no repair has ended all faults since the last one */
+    bool has_repair;    /* since the last answer; `has_outage` does not know of it yet */
+    bool is_cut;        /* see recovery_note_cut() */
+    int64_t stopped_at; /* see recovery_note_stop(); -1: never */
+    uint64_t origin;    /* of the running handler, and of the calls that follow from it */
+    map own_messages;   /* the origins of messages of nodes to themselves, by their SEND */
     node_history *of_node;
     histogram *confirmed;
     histogram *all; /* room for recovery_time() */
@@ -727,7 +728,7 @@ recovery *recovery_new(const world *w, int64_t warm_up, const lock_demand *deman
     };
     recovery *y = g_new0(recovery, 1);
     y->warm_up = warm_up;
-    y->last_fault = -1;
+    y->last_fault = y->stopped_at = -1;
     map_init(&y->stopped, sizeof(int64_t));
     map_init(&y->own_messages, sizeof(uint64_t));
     map_init(&y->hit_types, sizeof(int64_t));
@@ -819,7 +820,9 @@ static void count_outcome(void *context, uint64_t number, int64_t unused)
     evaluation *e = context;
     const outcome *known = map_find(&e->outcomes, number);
     e->missing += known->is_missing || (known->is_deserted && known->took < 0);
-    if (known->watches == 0 && known->took >= 0) {
+    const bool had_no_time =
+        number == e->of->latent.record && e->of->last_fault == e->of->stopped_at;
+    if (known->watches == 0 && known->took >= 0 && !had_no_time) {
         histogram_add(e->of->all, known->took);
     }
 }
@@ -841,6 +844,16 @@ static uint64_t evaluate(const recovery *y)
     map_each(&e.outcomes, count_outcome, &e);
     map_clear(&e.outcomes);
     return e.missing;
+}
+
+void recovery_note_stop(recovery *y, int64_t at)
+{
+    y->stopped_at = at;
+}
+
+int64_t recovery_last_fault(const recovery *y)
+{
+    return y->last_fault;
 }
 
 void recovery_note_cut(recovery *y)

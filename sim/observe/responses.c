@@ -1,5 +1,6 @@
 #include "observe/responses.h"
 
+#include "base/duration.h"
 #include "base/map.h"
 #include "observe/early_waits.h"
 #include "observe/old_answers.h"
@@ -109,6 +110,11 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     return false;
 }
 
+bool responses_has_begun(const responses *x, const record *r, int64_t *since)
+{
+    return r->kind == RECORD_REQUEST && map_get(&x->unanswered, r->number, since);
+}
+
 uint64_t responses_last_ended(const responses *x)
 {
     return x->last_ended;
@@ -180,6 +186,13 @@ static void count_waiting(void *context, uint64_t number, int64_t at)
     (void)number;
     waiting_count *waiting = context;
     waiting->count += at >= waiting->from && at <= waiting->until;
+}
+
+bool responses_are_stuck(const responses *x)
+{
+    waiting_count later = {duration_after(x->work_ends_at, 1), INT64_MAX, 0};
+    map_each(&x->unanswered, count_waiting, &later);
+    return x->open_count > later.count;
 }
 
 uint64_t responses_unanswered(const responses *x, int64_t from)

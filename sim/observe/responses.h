@@ -26,6 +26,8 @@ responses *responses_new(const world *w); /* NULL: clients use no service with a
 void responses_free(responses *x);        /* NULL is allowed */
 /* Returns true if the record answers a request; *since is the time of the request. */
 bool responses_on_record(responses *x, const record *r, int64_t *since);
+/* Is the last record a request that needs an answer? *since is then the time of the request. */
+bool responses_has_begun(const responses *x, const record *r, int64_t *since);
 /* The request that the last record has answered or replaced; 0: none. */
 uint64_t responses_last_ended(const responses *x);
 /* The kind of the answer for which responses_on_record() has just returned true. */
@@ -33,6 +35,8 @@ response_kind responses_last_kind(const responses *x);
 /* Returns true if the node has a request in progress. */
 bool responses_node_waits(const responses *x, uint32_t node);
 uint64_t responses_open(const responses *x); /* requests in progress, of all nodes */
+/* Is one of them from before the end of the work? */
+bool responses_are_stuck(const responses *x);
 /* Number of answers that belong to no request in progress. */
 uint64_t responses_stray_answers(const responses *x);
 /* Since this time, has an answer ended a request only because it was the oldest of several? */

@@ -1,6 +1,7 @@
 /* A run: its first phase, its epilogue and its results. The second phase is in settling.c. */
 #include "run/run.h"
 
+#include "kernel/stack_barrier.h"
 #include "run/crashes.h"
 #include "run/module_watch.h"
 #include "run/execution.h"
@@ -367,6 +368,9 @@ static void run_both_phases(execution *x)
         if (r->has_fault) {
             metrics_note_fault(r->metrics, r->first_fault_at);
         }
+        if (r->stop_from > 0) {
+            metrics_note_stop(r->metrics);
+        }
         metrics_end(r->metrics, r->worked_until);
     }
     report_processes(x->session, &x->unseen, x->is_at_rest);
@@ -636,6 +640,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.session = session_new(s, seed, x.options->chaos, &message);
     if (x.session == NULL) {
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD, "%s: %s", s->file, message);
+        stack_barrier_want(false);
         return NULL;
     }
     faults_log(x.session->faults, x.options->faults_log);
@@ -655,6 +660,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     if (needs_epilogue(&x)) {
         run_epilogue(&x);
     }
+    stack_barrier_want(false);
     finish(&x);
     observers_end(&x);
     return x.result;

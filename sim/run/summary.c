@@ -492,6 +492,12 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
         return;
     }
     GArray *all = faults_shortened(r->session->faults, at);
+    for (guint i = all->len;
+         r->no_events_left && i-- > 0;) { /* a rule had no more messages to hit */
+        if (g_array_index(all, shortened_fault, i).is_rule) {
+            g_array_remove_index(all, i);
+        }
+    }
     for (guint i = 0; i < MIN(all->len, MISSED_MAX); i++) {
         const shortened_fault *f = &g_array_index(all, shortened_fault, i);
         GString *details = g_string_new(f->is_repair         ? ": at "

@@ -5,6 +5,7 @@
 #include "run/session.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 /* Node 0 sends 10,000 messages M to node 1, one in each ms from 1 ms on. */
 #define STREAM(faults)                                                                             \
@@ -102,4 +103,24 @@ Test (limited_rules, a_restored_run_hits_the_same_messages) {
     cr_expect_str_eq(plain, restored);
     g_free(plain);
     g_free(restored);
+}
+
+static bool is_called_cut_short(const char *text)
+{
+    outcome o = perform(text, 1, NULL);
+    GString *summary = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, summary);
+    const bool is = strstr(summary->str, "was cut short") != NULL;
+    g_string_free(summary, TRUE);
+    outcome_clear(&o);
+    return is;
+}
+
+Test (limited_rules, a_rule_is_cut_short_only_if_it_could_have_hit_more_messages) {
+    cr_expect(is_called_cut_short(
+        LOCK("duration = '1s', faults = { drop('GRANT', each(), { until_ = '2s' }) }")));
+    cr_expect_not(is_called_cut_short(
+        "return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { think "
+        "= "
+        "'1ms' }, duration = '1s', faults = { drop('GRANT', each(), { until_ = '300ms' }) } }"));
 }

@@ -1,0 +1,111 @@
+/* The beginning and the end of the measured time do not change what a request or a fault costs. */
+#include "test_run.h"
+
+#include "observe/censored_times.h"
+#include "observe/metric_table.h"
+
+#include <criterion/criterion.h>
+
+#define MS INT64_C(1000000)
+
+/* Each answer costs two messages. */
+#define ECHO(keys)                                                                                 \
+    "return scenario { nodes = 3, run = algorithm { name = 'a', provides = 'echo', "               \
+    "requests = { ECHO = { value = 0 } }, indications = { ECHO_OK = { value = 0 } }, "             \
+    "answers = { ECHO = 'ECHO_OK' }, messages = { Q = { value = 0 }, A = { value = 0 } }, "        \
+    "on_request = { ECHO = function(me, m) me:send(0, 'Q', m) end }, on_message = { "              \
+    "Q = function(me, m) me:send(m.from, 'A', m) end, "                                            \
+    "A = function(me, m) me:indicate('ECHO_OK', m) end } } {}, " keys " }"
+
+/* In thousandths; -1: the run has no value. */
+static int64_t metric_of(const char *text, uint64_t seed, const char *name)
+{
+    outcome o = perform(text, seed, NULL);
+    const metric_value value = metric_find(name)->read(o.result->metrics);
+    outcome_clear(&o);
+    return value.denominator > 0 ? value.numerator * 1000 / value.denominator : -1;
+}
+
+Test (edges_of_metrics, requests_from_the_warm_up_do_not_make_answers_cheaper) {
+    static const char *const texts[] = {
+        ECHO("duration = '2s', warm_up = '1s', links = { latency = '400ms' }, "
+             "faults = { every('10ms', request(1, 'ECHO')) }"),
+        ECHO("duration = '10s', warm_up = '5s', "
+             "faults = { at(0, slow(0, '20ms')), every('10ms', request(1, 'ECHO')) }"),
+        ECHO("warm_up = '15ms', links = { latency = '4ms' }, "
+             "workload = request_clients { clients = { 1, 2 }, requests = 5 }"),
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
+        cr_expect_eq(metric_of(texts[i], 1, "messages_per_answer"), 2000, "text %zu", i);
+    }
+}
+
+Test (edges_of_metrics, the_time_in_which_clients_hang_is_not_part_of_their_rate) {
+    const char *text =
+        ECHO("workload = request_clients { clients = { 1, 2 }, think = '8ms', requests = 100 }, "
+             "faults = { at('505ms', crash(0)), at('10s', slow(1, '1ms')) }");
+    cr_expect_eq(metric_of(text, 1, "answers_per_second"), 200000);
+    cr_expect_eq(metric_of(text, 1, "messages_per_answer"), -1);
+}
+
+Test (edges_of_metrics, a_request_that_is_never_granted_is_no_cost_of_the_entry_before_it) {
+    cr_expect_eq(metric_of("return scenario { nodes = 4, run = mutex.ricart_agrawala {}, "
+                           "workload = lock_clients { clients = { 0 }, hold = '5ms', entries = 9 },"
+                           "faults = { at('10ms', crash(3)) } }",
+                           1, "messages_per_entry"),
+                 6000);
+}
+
+#define PAUSES(duration)                                                                           \
+    "return scenario { nodes = 3, run = mutex.ricart_agrawala {}, duration = '" duration "', "     \
+    "workload = lock_clients { clients = { 0, 1 }, hold = '5ms', think = exponential('5ms') }, "   \
+    "faults = { every('5s', pause(2, { lasts = '500ms' })) } }"
+
+static bool recovery_is_censored(const char *text)
+{
+    outcome o = perform(text, 1, NULL);
+    const bool is = censored_times_longest(o.result->metrics, TIME_TO_RECOVER) > 0;
+    outcome_clear(&o);
+    return is;
+}
+
+Test (edges_of_metrics, a_pause_at_the_very_end_has_no_time_to_recover) {
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        cr_expect_gt(metric_of(PAUSES("10s"), seed, "time_to_recover_ns") / 1000, 480 * MS);
+    }
+}
+
+Test (edges_of_metrics, the_time_to_recover_of_a_pause_that_is_cut_short_is_censored) {
+    cr_expect_not(recovery_is_censored(PAUSES("10s")));
+    cr_expect(recovery_is_censored(PAUSES("10200ms")));
+    cr_expect_not(recovery_is_censored(PAUSES("10600ms")));
+}
+
+/* The server needs 10 ms for each request, so half of them wait at the end of the `duration`. */
+Test (edges_of_metrics, an_overloaded_service_has_time_for_all_its_answers) {
+    const char *text =
+        "return scenario { nodes = 1, run = algorithm { name = 'a', requests = { JOB = {} }, "
+        "indications = { DONE = {} }, answers = { JOB = 'DONE' }, state = { queue = 0 }, "
+        "on_request = { JOB = function(me) me.queue = me.queue + 1 "
+        "if me.queue == 1 then me:arm('work', '10ms') end end }, "
+        "on_timer = { work = function(me) me.queue = me.queue - 1 me:indicate('DONE') "
+        "if me.queue > 0 then me:arm('work', '10ms') end end } } {}, duration = '2s', "
+        "faults = { every('5ms', request(0, 'JOB')) } }";
+    cr_expect_eq(metric_of(text, 1, "unanswered"), 0);
+}
+
+/* The first request starts an endless exchange of two messages in each 2 ms, and has no answer.
+ * Another client gets an answer for two more messages every 10 ms. */
+Test (edges_of_metrics, a_request_that_hangs_does_not_take_the_messages_of_later_ones) {
+    const char *text =
+        "return scenario { nodes = 3, run = algorithm { name = 'a', requests = { GET = {}, GO = {} "
+        "}, indications = { GOT = {}, GONE = {} }, answers = { GET = 'GOT', GO = 'GONE' }, "
+        "messages = { Q = {}, A = {}, BATCH = {} }, on_request = { "
+        "GET = function(me) me:send(0, 'Q') end, GO = function(me) me:send(0, 'BATCH') end }, "
+        "on_message = { Q = function(me, m) me:send(m.from, 'A') end, "
+        "A = function(me) me:indicate('GOT') end, "
+        "BATCH = function(me, m) me:send(m.from, 'BATCH') end } } {}, duration = '2s', "
+        "warm_up = '1s', faults = { at(0, request(2, 'GO')), every('10ms', request(1, 'GET')) } }";
+    const int64_t cost = metric_of(text, 1, "messages_per_answer");
+    cr_expect(11800 < cost && cost < 12200, "%d", (int)cost);
+}
