@@ -49,6 +49,12 @@ bool operation_completes(const dasim_algorithm *a, uint32_t indication, uint32_t
     return r && i && i->answers && strcmp(i->answers, r->name) == 0;
 }
 
+bool operation_is_answer(const dasim_algorithm *a, uint32_t indication)
+{
+    const dasim_message *i = find_declared(a->indications, indication);
+    return i && i->answers;
+}
+
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request)
 {
     const dasim_message *r = find_declared(a->requests, request);

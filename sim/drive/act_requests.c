@@ -2,7 +2,6 @@
 #include "drive/fault_internal.h"
 
 #include "base/service.h"
-#include "plugin/plugin.h"
 
 #include <string.h>
 
@@ -26,11 +25,8 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
         access_tags_answer(&mark->tags, usual_tag(f), op, arg);
     }
     fault_state *s = fault_state_of(f, w);
-    if (s->answers < s->questions && op >= DASIM_OWN) {
-        const dasim_algorithm *a = world_config_of(w)->stack[component].algorithm;
-        const dasim_message *indication = operation_of(a, false, op);
-        s->answers += indication && indication->answers;
-    }
+    s->answers += s->answers < s->questions &&
+                  operation_is_answer(world_config_of(w)->stack[component].algorithm, op);
 }
 
 bool faults_are_being_answered(const faults *f, uint64_t *answers)
@@ -50,7 +46,7 @@ void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
     p->effect = EFFECT_DONE;
     p->made++;
     const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
-    fault_state_of(f, w)->questions += r->op >= DASIM_OWN && operation_answers(a, r->op) > 0;
+    fault_state_of(f, w)->questions += operation_answers(a, r->op) > 0;
     dasim_access access;
     const void *argument = r->argument;
     if (is_access(w, r->component, r->op, r->size)) {

@@ -299,7 +299,8 @@ typedef struct job {
 
 /* A module that writes past the end of a local variable changes the stack of its callers. After
  * module_abandon(), modules_run() and its callers continue. So unused bytes separate them from the
- * modules, and a barrier among them stops an endless write. If even the last of these bytes have changed, the process cannot continue. */
+ * modules, and a barrier among them stops an endless write. If even the last of these bytes have
+ * changed, the process cannot continue. */
 __attribute__((noinline)) static void do_job(void *context, void *data)
 {
     world *w = context;

@@ -1,6 +1,7 @@
 /*
  * Which messages belong to early requests, that is, to entries, accesses and answers that were
- * requested during the warm-up? Metrics leave out these requests, so costs must leave out their messages.
+ * requested during the warm-up? Metrics leave out these requests, so costs must leave out their
+ * messages.
  *
  * Each message belongs to one request. The first rule that applies decides:
  *

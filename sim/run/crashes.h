@@ -28,8 +28,8 @@ enum { CRASHES_HANDLER_MS = 5000 };
 void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms);
 
 /* Before a run. If dasim itself crashes or fails an assertion from now on, it names the modules of
- * the user in this scenario: one of them can have damaged its data. With such a module, the run also gets
- * a barrier (kernel/stack_barrier.h), which its caller must remove. */
+ * the user in this scenario: one of them can have damaged its data. With such a module, the run
+ * also gets a barrier (kernel/stack_barrier.h), which its caller must remove. */
 void crashes_suspect(const scenario *s, uint64_t seed);
 
 /* An output has stated this exit status. If dasim crashes from now on, for example in exit(), it

@@ -11,9 +11,14 @@ local a = algorithm {
   messages = { ORD = {}, ACK = {} }, state = { acked = per_node(false), done = false },
   on_request = { GO = push }, on_timer = { retry = push },
   on_message = {
-    ORD = function(me, m) if not me.done then me.done = true me:indicate("DONE") end me:send(0, "ACK") end,
+    ORD = function(me)
+      if not me.done then me.done = true me:indicate("DONE") end
+      me:send(0, "ACK")
+    end,
     ACK = function(me, m) me.acked[m.from] = true end,
   },
 }
-property("twice", "at most two DONE", function(run) if #run.DONE > 2 then return "more", run.DONE[3] end end)
+property("twice", "at most two DONE", function(run)
+  if #run.DONE > 2 then return "more", run.DONE[3] end
+end)
 return scenario { nodes = 2, run = a {}, duration = "1s", faults = { at("1ms", request(0, "GO")) } }
