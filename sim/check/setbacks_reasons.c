@@ -309,12 +309,13 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
     }
 }
 
-/* A token that circulates follows from no request, so no request leads to the step that kept it. */
+/* A token that circulates follows from no request, so no request leads to the step that kept it.
+ * With several resources, the last token can be that of another one. */
 static void prepend_kept_token(const setbacks *s, const world *w, GString *text)
 {
     const record last = followups_final_message(s->followups);
     const dasim_algorithm *a = world_config_of(w)->stack[last.component].algorithm;
-    if (last.number > 0 && a->messages[last.type].token) {
+    if (last.number > 0 && a->messages[last.type].token && world_config_of(w)->resources == 1) {
         char *words =
             g_strdup_printf("node %" PRIu32 " has received the %s at %s, and has not "
                             "passed it on; ",

@@ -16,7 +16,6 @@ const char *const censored_metrics[TIME_KINDS] = {
 struct censoring {
     int64_t stopped_at;
     int64_t last_fault;           /* see censored_times_note_fault() */
-    bool has_recent_fault;        /* the time from the last one to the stop is not long */
     int64_t ordinary[TIME_KINDS]; /* ns: a part before the stop is long if it is more than this */
     int64_t longest[TIME_KINDS];  /* ns: the longest of these parts */
 };
@@ -43,7 +42,6 @@ void censored_times_stop(metrics *m, int64_t now)
                                  times ? histogram_mean(times) : 0);
     }
     c->longest[TIME_TO_RECOVER] = recovery_longest_pending(m->recovery, now);
-    c->has_recent_fault = now - recovery_last_fault(m->recovery) <= c->ordinary[TIME_TO_RECOVER];
 }
 
 void censored_times_note_fault(metrics *m, int64_t at)
@@ -65,8 +63,7 @@ void censored_times_note_late(metrics *m, time_kind kind, int64_t since, int64_t
 static bool is_one_of_few_recoveries(const struct censoring *c, const histogram *times)
 {
     enum { FEW = 10 };
-    return c->has_recent_fault && c->last_fault == c->stopped_at && times &&
-           histogram_count(times) < FEW;
+    return c->last_fault == c->stopped_at && times && histogram_count(times) < FEW;
 }
 
 int64_t censored_times_longest(const metrics *m, time_kind kind)

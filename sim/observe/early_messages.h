@@ -13,7 +13,7 @@
  *    few hops after the end of this request. A timer of the service acts for the oldest request of
  *    its node.
  *    With a service of the user, any later request can join such messages, as in a batch. So they
- *    belong to a request only for its first few hops, and timers act for none.
+ *    belong to a request only for its first few hops and until its answer, and timers act for none.
  * 5. Other messages, such as heartbeats or a token that circulates, have no owner. metrics.c adds
  *    them to the next request that is completed.
  */
@@ -24,7 +24,7 @@
 
 typedef struct early_messages early_messages;
 
-typedef enum message_owner { OWNER_NONE, OWNER_EARLY, OWNER_MEASURED } message_owner;
+typedef enum message_owner { OWNER_NONE, OWNER_EARLY, OWNER_MEASURED, OWNER_KINDS } message_owner;
 
 early_messages *early_messages_new(uint32_t nodes, int64_t warm_up);
 void early_messages_free(early_messages *e);

@@ -68,9 +68,19 @@ static metric_value result_rate_of(const metrics *m)
     return end > m->warm_up ? per_second(results_of(m), end - m->warm_up) : no_value;
 }
 
+/* Requests from the warm-up are left out, and so are their messages. But some messages have no known
+ * owner. For their share of all messages, the answers to these requests count, too. */
 static metric_value messages_per_result(const metrics *m)
 {
-    return fraction(m->sent - m->answers.early_messages, results_of(m) - m->answers.early_results);
+    const uint64_t *by_owner = m->answers.messages, early = m->answers.early_results;
+    const uint64_t results = results_of(m) - early, messages = m->sent - by_owner[OWNER_EARLY];
+    const uint64_t followed = by_owner[OWNER_NONE] + by_owner[OWNER_MEASURED];
+    if (results == 0 || by_owner[OWNER_NONE] == 0) {
+        return fraction(messages, results);
+    }
+    const uint64_t sharing =
+        (uint64_t)(((unsigned __int128)early * by_owner[OWNER_NONE] + followed / 2) / followed);
+    return fraction(messages, results + sharing);
 }
 
 static metric_value messages_for(const metrics *m, const costs *c)
@@ -336,7 +346,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "`messages_sent`, of all components, per answered request; no value if clients also use a "
      "lock or a memory, or if they do not finish and there is no `duration`" RESULTS
      "; with a `warm_up`, requests from before it and their messages are left out, and the value "
-     "is an estimate if nodes send heartbeats or serve several requests with one message",
+     "is an estimate if timers send messages or nodes serve several requests with one message",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_answer},
 };
 

@@ -50,7 +50,6 @@ static HOT NOINLINE void on_send(metrics *m, const record *r)
     if (UNLIKELY(m->owner == OWNER_EARLY)) {
         count->early++;
         count->measured_early += r->at <= m->end;
-        m->answers.early_messages++;
     } else {
         count->unowned += m->owner == OWNER_NONE;
         count->measured += r->at <= m->end && (r->at <= m->duration || r->at != m->requested_at);
@@ -69,6 +68,7 @@ static void follow_early(metrics *m, const record *r)
     if (m->follows_early && r->kind == RECORD_SEND) {
         uint32_t requester = m->accesses ? accesses_requester(m->accesses, r) : NOBODY;
         m->owner = early_messages_send(m->early, r, requester);
+        m->answers.messages[m->owner] += r->node != r->peer && r->at >= m->warm_up;
     }
 }
 
@@ -334,8 +334,7 @@ static void on_access(metrics *m, const record *r)
 
 /* ----------------------------------------------------------------------------------- answers */
 
-/* `answered_since`: the time of the request that this record answers; -1: it answers none. */
-static void follow_early_requests(metrics *m, const record *r, int64_t answered_since)
+static void follow_early_requests(metrics *m, const record *r)
 {
     const uint64_t ended = responses_last_ended(m->responses);
     int64_t since;
@@ -345,10 +344,6 @@ static void follow_early_requests(metrics *m, const record *r, int64_t answered_
     if (responses_has_begun(m->responses, r, &since)) {
         early_messages_request_of_user(m->early, r, since);
     }
-    for (uint32_t i = 0; answered_since >= 0 && i < m->message_total; i++) {
-        m->answers.early_messages += answered_since < m->warm_up ? m->messages[i].unowned : 0;
-        m->messages[i].unowned = 0;
-    }
 }
 
 static void on_response(metrics *m, const record *r)
@@ -356,7 +351,7 @@ static void on_response(metrics *m, const record *r)
     int64_t since;
     const bool is_answer = responses_on_record(m->responses, r, &since);
     if (m->follows_early && !m->has_lock && !m->accesses) {
-        follow_early_requests(m, r, is_answer ? since : -1);
+        follow_early_requests(m, r);
     }
     if (!is_answer) {
         return;

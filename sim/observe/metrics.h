@@ -42,9 +42,10 @@ typedef struct delay_range {
 typedef struct answer_counts {
     uint64_t of[RESPONSE_KINDS]; /* the answers in `response` */
     uint64_t early_results;      /* results after the warm-up for requests from it */
-    uint64_t early_messages;     /* those of `sent` that belong to such requests */
-    uint64_t final_results;      /* of final reads, see metrics_begin_final_reads() */
-    int64_t last_at;             /* ns */
+    /* Of `sent`, by message_owner, as long as a message can belong to such a request. */
+    uint64_t messages[OWNER_KINDS];
+    uint64_t final_results; /* of final reads, see metrics_begin_final_reads() */
+    int64_t last_at;        /* ns */
 } answer_counts;
 
 typedef struct metrics {

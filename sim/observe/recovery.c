@@ -851,11 +851,6 @@ void recovery_note_stop(recovery *y, int64_t at)
     y->stopped_at = at;
 }
 
-int64_t recovery_last_fault(const recovery *y)
-{
-    return y->last_fault;
-}
-
 void recovery_note_cut(recovery *y)
 {
     y->is_cut = true;
@@ -882,7 +877,8 @@ static int64_t longest_pending(const recovery *y, const watch *v, int64_t now)
     int64_t since = now;
     for (guint i = 0; i < v->unconfirmed->len && is_stalled(v); i++) {
         const closed_fault *closed = &g_array_index(v->unconfirmed, closed_fault, i);
-        since = explains_stop(y, v, closed) ? v->stalled_since : since;
+        const bool grows = now - v->stalled_since > closed->took && explains_stop(y, v, closed);
+        since = grows ? v->stalled_since : since;
     }
     for (guint i = 0; i < v->open->len && is_needed(y, v); i++) {
         const fault *open = &g_array_index(v->open, fault, i);

@@ -91,7 +91,6 @@ void recovery_note_cut(recovery *y);
 /* dasim has ended faults early at this time; -1: at no known time. A fault that has begun at the
  * same instant has no time to recover. */
 void recovery_note_stop(recovery *y, int64_t at);
-int64_t recovery_last_fault(const recovery *y); /* when it began, ns; -1: there was none */
 
 const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */
 uint64_t recovery_missing(const recovery *y);      /* up to now */

@@ -595,9 +595,9 @@ void comparison_check_list_use(const data_search *s, const lua_component *c, con
                 "ipairs(me.neighbours)",
                 f->name, f->name);
     }
-    /* With a second variable, the index can be meant as a node: for to, via in pairs(me.routes). */
+    /* The index can be meant as a node: for to, via in pairs(me.routes). */
     if (f->kind == FACT_SENDS_TO_KEY && entry && entry->kind == SHAPE_NODE &&
-        !source_has_loop_with_values(&script_of(L)->text, f->name) &&
+        !source_uses_as_index(&script_of(L)->text, f->name, list) &&
         variable_is_me(L, "me", f->line)) {
         fail_at(L, f->line,
                 "%s is an index in the list me.%s, not one of its nodes; write for _, %s in "

@@ -519,6 +519,7 @@ static const char *module_of(uint32_t call)
     switch (call) {
     case DASIM_PIPE:
     case DASIM_MKFIFO:
+    case DASIM_OPEN:
         return "pipe";
     case DASIM_SOCKET:
     case DASIM_CLOSE: /* p:unlink() */

@@ -70,8 +70,8 @@ bool source_assigns_field(const source *s, const char *table, const char *field)
 /* Returns true if it can give this field of a table other than `me` a text that is not written in
  * the source: { field = f(x) }, t.field = a .. b. */
 bool source_computes_field(const source *s, const char *field);
-/* Returns true if it contains `for name,`: a loop with this key and a value. */
-bool source_has_loop_with_values(const source *s, const char *name);
+/* Returns true if it contains `list[name`, or `for name,`: a loop with this key and a value. */
+bool source_uses_as_index(const source *s, const char *name, const char *list);
 /* Returns true if the source compares a value with this number, or a loop ends at it. */
 bool source_counts_to(const source *s, unsigned number);
 /* Returns true if this string is in the source at another place than after ==, ~= or find. */

@@ -266,15 +266,17 @@ bool source_counts_to(const source *s, unsigned number)
     return false;
 }
 
-bool source_has_loop_with_values(const source *s, const char *name)
+bool source_uses_as_index(const source *s, const char *name, const char *list)
 {
-    source_token t, last = {0}, after;
+    source_token t, before[2] = {0}, after;
     for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
-        if (token_is(s, &last, "for") && token_is(s, &t, name) &&
-            next_token(s, t.at + t.size, &after) && token_is(s, &after, ",")) {
+        if (token_is(s, &t, name) && next_token(s, t.at + t.size, &after) &&
+            ((token_is(s, &before[0], "for") && token_is(s, &after, ",")) ||
+             (token_is(s, &before[1], list) && token_is(s, &before[0], "[")))) {
             return true;
         }
-        last = t;
+        before[1] = before[0];
+        before[0] = t;
     }
     return source_is_spent(s);
 }

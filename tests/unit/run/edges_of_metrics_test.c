@@ -109,3 +109,17 @@ Test (edges_of_metrics, a_request_that_hangs_does_not_take_the_messages_of_later
     const int64_t cost = metric_of(text, 1, "messages_per_answer");
     cr_expect(11800 < cost && cost < 12200, "%d", (int)cost);
 }
+
+/* A timer sends the two messages of each request, so dasim does not see to which one they belong. */
+Test (edges_of_metrics, messages_without_an_owner_are_shared_by_all_answers) {
+    const char *text =
+        "return scenario { nodes = 2, run = algorithm { name = 'a', requests = { GET = {} }, "
+        "indications = { GOT = {} }, answers = { GET = 'GOT' }, messages = { Q = {}, A = {} }, "
+        "on_request = { GET = function(me) me:arm('t', '1ms') end }, "
+        "on_timer = { t = function(me) me:send(0, 'Q') end }, on_message = { "
+        "Q = function(me, m) me:send(m.from, 'A') end, A = function(me) me:indicate('GOT') end } } "
+        "{}, duration = '2s', warm_up = '1s', links = { latency = '20ms' }, "
+        "faults = { every('10ms', request(1, 'GET')) } }";
+    const int64_t cost = metric_of(text, 1, "messages_per_answer");
+    cr_expect(1930 < cost && cost < 2070, "%d", (int)cost);
+}

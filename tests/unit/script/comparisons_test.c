@@ -649,6 +649,7 @@ Test (comparisons, an_index_is_no_node) {
     check("for n in pairs(me.votes) do me:send(n, 'M') end", "", NULL);
     check("for n in pairs(me.queue) do me:send(n, 'M') end", "", "not one of its nodes");
     check("for n, via in pairs(me.queue) do me:send(n, 'M', { who = via }) end", "", NULL);
+    check("for n in pairs(me.queue) do me:send(n, 'M', { who = me.queue[n] }) end", "", NULL);
     check("for n in pairs(me.log) do me:send(n, 'M') end", "", NULL);
     check("me.queue:remove(m.from)", "", "but m.from is a node");
     check("table.remove(me.log, m.from)", "", "but m.from is a node");
