@@ -13,7 +13,7 @@ const UNIT_OF_KEY = new Map([
     ...['loss', 'duplicate', 'corrupt', 'reorder', 'probability', 'enter', 'leave', 'reads', 'writes', 'drift', 'wander', 'shared', 'fails', 'slew']
         .map((key) => [key, '%']),
     ...['latency', 'base', 'think', 'hold', 'start', 'offset', 'service_time', 'settle', 'warm_up', 'duration', 'final_read', 'timeout',
-        'lasts', 'every', 'down', 'until_', 'slow', 'step', 'error'].map((key) => [key, 'ms']),
+        'lasts', 'every', 'down', 'since', 'until_', 'slow', 'step', 'error'].map((key) => [key, 'ms']),
     ...['header', 'queue'].map((key) => [key, 'B']),
     ...['bandwidth', 'uplink', 'downlink'].map((key) => [key, 'kbit/s']),
 ]);

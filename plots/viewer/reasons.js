@@ -253,12 +253,14 @@ const isDelayed = (run, m, latency) => usualOnLink(run, m) > 0 && latency > usua
 
 const isDiskFault = (run, i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk has a fault');
 
-/* Was the disk of the sender slow when the message was sent? Then it can have waited there for a sync. */
-function hasSlowSender(run, m) {
-    const sent = run.messageSend[m], from = run.node[sent];
+/* Was the disk of the sender so slow when the message was sent that a few syncs explain its latency? */
+function hasSlowSender(run, m, latency) {
+    const SYNCS_MAX = 4, sent = run.messageSend[m], from = run.node[sent];
     const note = run.events.subarray(run.eventStart[from], run.eventStart[from] + run.ordinal[sent])
         .findLast((i) => run.kind[i] === KIND.NOTE && bodyOf(run, i).startsWith('the disk '));
-    return note !== undefined && isDiskFault(run, note) && bodyOf(run, note).includes(' takes ');
+    const [, time, unit] = (note !== undefined && /each sync takes ([\d.]+) (\w+)/.exec(bodyOf(run, note))) || [];
+    const isUnused = run.about.missedFaults.some(({ text }) => text.includes('has called me:sync()'));
+    return !isUnused && SYNCS_MAX * time * { ns: 1, us: 1e3, ms: 1e6, s: 1e9 }[unit] >= latency - usualOnLink(run, m);
 }
 
 /* Can the message have waited at its receiver before this record? No record says when a message arrives, and a part of a run
@@ -282,10 +284,13 @@ function slowReceiver(run, m) {
     }
     const service = serviceTime(run, slow), fast = events.find((i) => i > slow && run.kind[i] === KIND.SLOW);
     let busy = (end < 0 ? run.about.ended : run.at[end]) - service;
+    if (fast !== undefined && busy > run.at[fast]) {
+        return -1;
+    }
     for (const i of events.filter((event) => event > slow && [KIND.RECEIVE, KIND.TIMER].includes(run.kind[event])).reverse()) {
         busy = run.at[i] >= busy ? run.at[i] - service : busy;
     }
-    return busy <= arrived && run.at[slow] <= arrived && (fast === undefined || busy <= run.at[fast]) ? slow : -1;
+    return busy <= arrived && run.at[slow] <= arrived ? slow : -1;
 }
 
 /* The message that was sent later on the same link, but arrived earlier; -1: there is none. Only for algorithms that
@@ -333,7 +338,8 @@ function oddMessages(run, scene) {
         const add = (kind, weight = 0) => found.push({ kind, m, latency, index: sent, weight: WEIGHTS[kind] + own + weight + (isForgotten(run, scene, m) ? FORGOTTEN : 0), at: run.at[sent] });
         if (end >= 0 && run.kind[end] === KIND.LOST) {
             if (['dropped', 'loss', 'queue full', 'corrupt', 'relay down', 'no link'].includes(what.reason) && isOver) {
-                add('dropped', end === named ? WEIGHTS.named : isReplaced(run, scene, m) ? FORGOTTEN : 0);
+                const isForAnchor = scene.anchors.some((anchor) => run.node[anchor] === to);
+                add('dropped', end === named ? WEIGHTS.named : isReplaced(run, scene, m) ? FORGOTTEN : isForAnchor ? 0.5 : 0);
             }
             continue;
         }
@@ -432,10 +438,13 @@ function leaseGrant(run, scene, node) {
     return hasLease && scene.hasHolders ? scene.anchors.find((anchor) => run.node[anchor] === node) : undefined;
 }
 
-/* Can this step of a clock have influenced the violation? Processes see steps, but a monotonic clock does not. */
+/* Does the scenario contain p:clock() or me:clock()? True if the page lacks its text. */
+const callsClock = ({ about: { files } }) => !files?.length || files.some(({ text }) => /[:.]\s*clock\b/.test(text ?? ''));
+
+/* Can this step of a clock have influenced the violation? Processes can see steps, but a monotonic clock does not. */
 function stepMatters(run, scene, i) {
     const node = run.node[i], last = scene.reach[node], step = clockStep(run, i);
-    const seesSteps = run.processNames.size > 0 || !run.about.stack.every(({ monotonic }) => monotonic);
+    const seesSteps = (run.processNames.size > 0 && callsClock(run)) || !run.about.stack.every(({ monotonic }) => monotonic);
     if (!seesSteps || step === 0 || Math.abs(step) < run.usualLatency) {
         return false;
     }
@@ -452,7 +461,7 @@ function movesTimeout(run, scene, node, drift) {
 }
 
 /* Does the run show that a node uses its clock? An algorithm can also read it without leaving a trace. */
-const usesClocks = (run) => run.kind.includes(KIND.TIMER) || run.processNames.size > 0 ||
+const usesClocks = (run) => run.kind.includes(KIND.TIMER) || callsClock(run) ||
     run.about.stack.some(({ state, stable }) => [...state, ...stable].some(({ type }) => type === 'time'));
 
 /* The steps and drifts of a clock that can have influenced the violation. Each counts only by what the clock gains or loses
@@ -493,9 +502,13 @@ function oddFaults(run, violation, scene) {
 }
 
 /* A node has acted, or has waited for its grant, while it suspected another node of the violation, which was up. If one of the `faults` can have
- * caused the suspicion, that fault says more. A later fault cannot, and neither can one of a third node. */
+ * caused the suspicion, that fault says more. A later fault cannot, and neither can one of a third node, or one that has
+ * ended more than two timeouts before. */
 function wrongSuspicions(run, scene, faults) {
-    const canCause = ({ kind, index }, suspicion, parties) => index < suspicion && (!['crash', 'pause', 'clock'].includes(kind) || parties.includes(run.node[index]));
+    const timeout = run.about.stack.find(({ service }) => service === 'failure_detector')?.params?.find(({ name }) => name === 'timeout')?.value ?? Infinity;
+    const isOld = (fault, suspicion) => fault && !fault.lasts && fault.what !== 'down' && run.at[suspicion] - fault.toAt > 2 * timeout;
+    const canCause = ({ kind, index, fault }, suspicion, parties) => index < suspicion && !isOld(fault, suspicion) &&
+        (!['crash', 'pause', 'clock'].includes(kind) || parties.includes(run.node[index]));
     if (scene.isLasting) {
         return [];
     }
@@ -553,19 +566,23 @@ function withLongerFirst(run, scene, reasons) {
 }
 
 /* At the end of the run, a slow message has had its effect, but a lost one has not. The order of arrival can still have decided, so
- * the slow message gets `isAlternative`. A loss that the run has made up for weighs less than any fault. */
+ * the slow message gets `isAlternative`. */
 function withLossFirst(run, scene, reasons) {
     const hasArrived = ({ kind, m }) => kind === 'late' && run.messageEnd[m] >= 0;
-    const isLoss = ({ kind, fault, weight }) => (fault ? keepsAway(run, scene, fault) : kind === 'dropped' && weight >= WEIGHTS.crash);
-    const loss = scene.named < 0 && reasons.length > 0 && hasArrived(reasons[0]) && reasons.find(isLoss);
+    const loss = scene.named < 0 && reasons.length > 0 && hasArrived(reasons[0]) && reasons.find((reason) => isLoss(run, scene, reason));
     return loss ? [loss, { ...reasons[0], isAlternative: true }, ...reasons.slice(1).filter((reason) => reason !== loss)] : reasons;
 }
 
-/* A slow message must not hide a cut or a partition that has kept another message away. That fault gets `isAlternative`. */
-function withCut(run, scene, reasons) {
-    const isHidden = reasons.length > 0 && isSlowMessage(reasons[0]);
-    const cut = isHidden && reasons.find(({ kind, fault }) => ['cut', 'partition'].includes(kind) && keepsAway(run, scene, fault));
-    return reasons.map((reason) => (reason === cut ? { ...reason, isAlternative: true } : reason));
+/* Has the fault lost a message that matters? A loss that the run has made up for weighs less than any fault. */
+const isLoss = (run, scene, { kind, fault, weight }) => (fault ? keepsAway(run, scene, fault) : kind === 'dropped' && weight >= WEIGHTS.crash);
+
+/* Many algorithms survive a slow message, a copy or a pause. So these must not hide a lost message, a cut or a
+ * partition. The first such reason gets `isAlternative`. */
+function withLossBeside(run, scene, reasons) {
+    const [best] = reasons, canHide = best && best.weight < WEIGHTS.named && !isHolderTimedOut(run, scene, best) &&
+        (isSlowMessage(best) || ['twice', 'pause'].includes(best.kind));
+    const loss = canHide && reasons.find((reason) => ['dropped', 'cut', 'partition'].includes(reason.kind) && isLoss(run, scene, reason));
+    return reasons.map((reason) => (reason === loss ? { ...reason, isAlternative: true } : reason));
 }
 
 /* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message or a pause, unless the property
@@ -588,7 +605,7 @@ function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    const ordered = withCut(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted)));
+    const ordered = withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted)));
     return withRecovery(run, scene, ordered).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
@@ -614,7 +631,7 @@ function roleInWords(run, node, index) {
 
 /* The word after the name of the message on the stage, or ''. It says no more than the sentence. */
 function markOfReason(run, { kind, m, latency }) {
-    return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0 && !hasSlowSender(run, m)) ? kind : '';
+    return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0 && !hasSlowSender(run, m, latency)) ? kind : '';
 }
 
 function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
@@ -629,7 +646,7 @@ function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
         if (slow >= 0) {
             return `${receiver} became slow ${timeInWords(run.at[slow])}, and ${end < 0 ? `has not handled ${missing}` : `handled ${message} only after ${formatDuration(latency)}`}`;
         }
-        if (hasSlowSender(run, m)) {
+        if (hasSlowSender(run, m, latency)) {
             return `the disk of node ${run.node[sent]} was slow, and ${end < 0 ? `${missing} has not reached ${to}` : `${message} reached ${receiver} only after ${formatDuration(latency)}`}`;
         }
         if ((usual === 0 || end < 0) && canHaveWaited(run, m, end < 0 ? run.count - 1 : end)) {

@@ -407,6 +407,11 @@ function symptomsHideNoFault() {
     expect(impatientLock('at("15ms", slow(1, "20ms"))'), /node 1 became slow at 15\.0 ms, and handled QUERY/, 'a timer keeps a slow node busy, too');
     expect(impatientLock('at("15ms", cut(0, 1, { lasts = "20ms" })), delay("REQUEST", nth(2), "2ms")'),
         /the link from node 0 to node 1 was cut at 15\.0 ms/, 'a short delay does not hide a cut that has lost a message');
+    expect(impatientLock('at("1ms", disk(0, { slow = "30ms" })), delay("QUERY", nth(1), "40ms")'), /QUERY .* was delayed by 40\.0 ms/, 'a disk that nothing uses delays no message');
+    expect(impatientLock('duplicate("REQUEST", nth(1)), drop("QUERY", nth(1))'), /QUERY .* was lost at 21\.0 ms/, 'a copy does not hide a loss');
+    expect(runOfText('reader', `return scenario { nodes = 3, run = memory.write_update {}, duration = "100ms", expect = { linearizable = "holds" },
+        workload = programs { [0] = { write(0, 1) }, [1] = { wait("10ms"), write(0, 2) }, [2] = { wait("20ms"), read(0) } },
+        faults = { drop("UPDATE", each(), { since = "5ms" }) } }`), /UPDATE .* to node 2 was lost/, 'the loss to the reader comes first');
     expect(runOfText('drift', `return scenario { nodes = 2, run = mutex.lamport {}, links = { latency = "1ms", fifo = true },
         workload = lock_clients { think = "10ms", hold = "30ms", entries = 1 }, faults = { at("1ms", set_drift(1, "10%")), at("15ms", crash(1, { lasts = "2ms" })) } }`),
     /Before that, node 1 crashed [^.]*\.0 ms[^.]*\.0 ms without its state\.$/, 'a clock that no node uses does not hide a crash');
