@@ -677,6 +677,8 @@ DASIM_ALGORITHM(
             "coordinator needs `epochs`. A lease needs clocks that drift by at most `drift`.\n"
             "`alive_timeout` is wrong if all messages of a live holder are lost for this time;\n"
             "then there can be two holders. One lost QUERY or HOLD can be enough.\n"
+            "With an election, a partition that lasts longer than the lease can lead to two\n"
+            "coordinators, and so to two holders.\n"
             "Clients call an election only with `request_timeout`.\n"
             "Without `request_timeout` and `fencing`, messages leave out all fields except\n"
             "`resource`, and have 4 bytes.",

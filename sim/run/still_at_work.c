@@ -155,6 +155,23 @@ static bool log_lacks_leader(const world *w)
     return false;
 }
 
+/* If a log serves only as the election of another component, no client waits for its entries. */
+static bool log_only_elects(const world *w)
+{
+    const world_config *config = world_config_of(w);
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        bool needs_entries = algorithm_provides(a, "log") && world_is_heard(w, i);
+        for (const dasim_use *use = a->uses; use && use->service; use++) {
+            needs_entries |= service_is(use->service, "log");
+        }
+        if (needs_entries) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Do the answers of some node arrive within `timeout` (ns on the clock of `node`) only by luck?
  * `in_order`: see round_trip_in_order(). */
 static bool needs_luck(const world *w, uint32_t node, int64_t timeout, int64_t in_order)
@@ -362,7 +379,7 @@ char *execution_why_still_at_work(const execution *x)
                          "random timeouts still expire and can start an election, and a majority "
                          "is connected: set `settle` to the time that elections may take");
     }
-    if (can_catch_up(x)) {
+    if (can_catch_up(x) && (log_lacks_leader(s->world) || !log_only_elects(s->world))) {
         return g_strdup(log_lacks_leader(s->world)
                             ? "clients wait, and the log has no leader: set `settle` to the time "
                               "that its elections may take"

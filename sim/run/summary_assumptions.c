@@ -275,6 +275,11 @@ static char *relevant_breach(const scenario *s, const run_result *r, uint32_t co
                              const assumption *kind)
 {
     uint32_t flag = component_assumes(&s->world.stack[component]) & kind->flag;
+    if (flag == DASIM_EVENTUALLY_TIMELY &&
+        algorithm_provides(s->world.stack[component].algorithm, "log") &&
+        !has_connected_majority(r->world)) {
+        return NULL; /* no timing lets this log go on */
+    }
     moment_of_run until = relevant_until(s, r, component, flag);
     return until.record > 0 ? breach_words(r, component, flag, until) : NULL;
 }

@@ -170,3 +170,29 @@ Test (raft, clients_with_equal_timeouts_do_not_end_each_term) {
         outcome_clear(&o);
     }
 }
+
+Test (raft, as_an_election_it_does_not_excuse_a_lock_that_is_blocked) {
+    for (uint64_t seed = 1; seed <= 6; seed++) {
+        outcome o =
+            perform("return scenario { nodes = 5, run = mutex.coordinator { request_timeout "
+                    "= '50ms', epochs = true, election = log.raft {} }, duration = '2s', "
+                    "faults = { at('1s', crash(0)) }, workload = lock_clients { hold = "
+                    "'5ms' } }",
+                    seed, NULL);
+        cr_expect_neq(verdict_of(&o, "every_request_granted")->finding.verdict,
+                      VERDICT_INCONCLUSIVE);
+        outcome_clear(&o);
+    }
+}
+
+Test (raft, an_old_pause_is_not_blamed_if_the_majority_is_down) {
+    outcome o = perform("return scenario { nodes = 3, run = memory.replicated { log = log.raft {} "
+                        "}, workload = memory_clients { think = '10ms' }, duration = '4s', faults "
+                        "= { at('500ms', pause(1, { lasts = '300ms' })), at('3s', crash(0), "
+                        "crash(2)) } }",
+                        1, NULL);
+    char *remarks = summary_remarks_json(o.scenario, o.result);
+    cr_expect(remarks == NULL || !strstr(remarks, "was paused"), "%s", remarks);
+    g_free(remarks);
+    outcome_clear(&o);
+}
