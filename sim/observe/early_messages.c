@@ -190,7 +190,11 @@ static void on_receive(early_messages *e, const record *r)
         map_put(&request->asked, r->node, r->type);
     }
     p.is_question = false;
-    p.late_hops += !e->is_of_user ? request == NULL : request ? 1 : LATE_HOPS_MAX;
+    if (e->is_of_user) {
+        p.late_hops = request ? p.late_hops + 1 : LATE_HOPS_MAX;
+    } else {
+        p.late_hops += request == NULL;
+    }
     e->handler = p.late_hops < LATE_HOPS_MAX ? p : (purpose){0};
 }
 

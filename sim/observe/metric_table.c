@@ -68,8 +68,8 @@ static metric_value result_rate_of(const metrics *m)
     return end > m->warm_up ? per_second(results_of(m), end - m->warm_up) : no_value;
 }
 
-/* Requests from the warm-up are left out, and so are their messages. But some messages have no known
- * owner. For their share of all messages, the answers to these requests count, too. */
+/* Requests from the warm-up are left out, and so are their messages. But some messages have no
+ * known owner. For their share of all messages, the answers to these requests count, too. */
 static metric_value messages_per_result(const metrics *m)
 {
     const uint64_t *by_owner = m->answers.messages, early = m->answers.early_results;

@@ -492,8 +492,8 @@ static void put_shortened_faults(page *p, const scenario *s, const run_result *r
         return;
     }
     GArray *all = faults_shortened(r->session->faults, at);
-    for (guint i = all->len;
-         r->no_events_left && i-- > 0;) { /* a rule had no more messages to hit */
+    /* Without further events, a rule had no more messages to hit. */
+    for (guint i = all->len; r->no_events_left && i-- > 0;) {
         if (g_array_index(all, shortened_fault, i).is_rule) {
             g_array_remove_index(all, i);
         }

@@ -110,7 +110,7 @@ Test (edges_of_metrics, a_request_that_hangs_does_not_take_the_messages_of_later
     cr_expect(11800 < cost && cost < 12200, "%d", (int)cost);
 }
 
-/* A timer sends the two messages of each request, so dasim does not see to which one they belong. */
+/* A timer begins the exchange of each request, so dasim does not see whose messages they are. */
 Test (edges_of_metrics, messages_without_an_owner_are_shared_by_all_answers) {
     const char *text =
         "return scenario { nodes = 2, run = algorithm { name = 'a', requests = { GET = {} }, "
