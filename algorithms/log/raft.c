@@ -170,17 +170,22 @@ static void apply(dasim_node *self)
     complete_reads(self);
 }
 
+/* An APPEND repeats the entries that are not acknowledged. If they fill it, and it was sent before,
+ * the follower is down or far behind: then an APPEND without entries asks whether they arrived. */
 static void send_append(dasim_node *self, uint32_t to)
 {
     state *my = self->state;
     const stable *kept = self->stable;
     peer *p = &my->peers[to];
+    bool only_asks = p->sent == p->next - 1 + PART;
     append m = {.term = kept->term,
-                .previous = p->next - 1,
+                .previous = only_asks ? p->sent : p->next - 1,
                 .committed = my->committed,
                 .round = my->round};
     m.previous_term = term_at(kept, m.previous);
-    m.count = kept->length - m.previous < PART ? kept->length - m.previous : PART;
+    if (!only_asks) {
+        m.count = kept->length - m.previous < PART ? kept->length - m.previous : PART;
+    }
     memcpy(m.entries, &kept->log[m.previous], m.count * sizeof(entry));
     p->sent = m.previous + m.count;
     send(self, to, APPEND, &m, offsetof(append, entries) + m.count * sizeof(entry));
@@ -447,6 +452,9 @@ static void on_ack(dasim_node *self, uint32_t from, const ack *m)
     if (!m->stored) {
         if (m->index < p->next && m->index > p->stored) { /* otherwise the ACK is old */
             p->next = m->index;
+            send_append(self, from);
+        } else if (m->index == p->sent && m->index == p->next - 1 + PART) { /* a lost part */
+            p->sent = p->next - 1;
             send_append(self, from);
         }
     } else if (m->index > p->stored) {

@@ -15,6 +15,7 @@ typedef struct story {
     GString *indications;
     int64_t since; /* messages are counted from this time on */
     int ask, vote, append, ack, others, refusals;
+    int entries;         /* in all APPENDs to node 2 */
     int64_t last_stored; /* when the last ACK of node 2 was sent */
 } story;
 
@@ -39,6 +40,9 @@ static void on_record(void *self, const world *w, const record *r)
                                s->indications->len > 0 ? " " : "", r->node, name, r->at / ms);
     } else if (r->kind == RECORD_SEND && r->peer != r->node) {
         ++*counter_of(s, name);
+        if (strcmp(name, "APPEND") == 0 && r->peer == 2) {
+            s->entries += (int)((const uint32_t *)r->body)[5]; /* its field `count` */
+        }
         if (strcmp(name, "ACK") == 0) {
             bool stored = ((const bool *)r->body)[12]; /* after three numbers */
             s->refusals += !stored;
@@ -122,6 +126,21 @@ Test (raft, a_follower_that_lacks_d_entries_refuses_d_times_and_is_complete_afte
                      NULL); /* one more for the client of node 0 */
         g_free(script);
     }
+}
+
+/* Node 2 misses 200 commands. After the repair it refuses one APPEND, and then receives all 201
+ * commands in four parts. */
+Test (raft, a_full_append_is_repeated_only_if_the_follower_asks_for_it) {
+    const char *script = "at('10ms', crash(2)), at('700ms', recover(2)), "
+                         "every('3ms', request(0, 'APPEND'), { from = '20ms', times = 200 }), "
+                         "at('710ms', request(0, 'APPEND'))";
+    story all = story_of(3, 10, script), later = story_of(3, 700, script);
+    cr_expect_eq(all.entries - later.entries, 64 * 65 / 2, "%d", all.entries - later.entries);
+    cr_expect_eq(later.entries, 201, "%d", later.entries);
+    cr_expect_eq(later.refusals, 1);
+    cr_expect_eq(later.last_stored, 719 * ms, "%" PRId64, later.last_stored);
+    g_string_free(all.indications, TRUE);
+    g_string_free(later.indications, TRUE);
 }
 
 /* Only a majority that has heard of no later leader can confirm a read. */
