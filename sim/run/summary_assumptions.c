@@ -147,6 +147,21 @@ static char *order_words(const run_result *result, uint32_t component, const rec
     return words;
 }
 
+/* A component that counts its tries survives a single loss. Finds the first loss of a series that
+ * has lasted for half of its timeout. */
+static bool find_long_series(const run_result *r, uint32_t component, moment_of_run until,
+                             record *first)
+{
+    const series_log *log = breaches_loss_series(r->breaches, component);
+    const int64_t timeout = component_timeout(&world_config_of(r->world)->stack[component]);
+    loss_series series;
+    if (log == NULL || series_log_find(log, until.record, timeout / 2, &series, 1) == 0) {
+        return false;
+    }
+    *first = series.first;
+    return true;
+}
+
 /* How the run has broken the assumption. NULL: it has not. To be freed. */
 static char *breach_words(const run_result *r, uint32_t component, uint32_t flag,
                           moment_of_run until)
@@ -156,6 +171,9 @@ static char *breach_words(const run_result *r, uint32_t component, uint32_t flag
         char *words = timing_words(component, r, until);
         if (words || !component_counts_tries(&world_config_of(r->world)->stack[component])) {
             return words;
+        }
+        if (find_long_series(r, component, until, &first)) {
+            return loss_words(r->world, &first);
         }
         flag = DASIM_RELIABLE;
     }

@@ -24,6 +24,7 @@ enum { UNKNOWN_MARGIN = 10 };
 
 typedef struct timing {
     uint32_t component;
+    const component_config *config;
     int64_t timeout;     /* 0: the declaration of the component shows none */
     int64_t interval;    /* between two heartbeats of a failure detector; 0: there is none */
     int64_t slowest;     /* delay of a message */
@@ -110,6 +111,7 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     const component_config *c = &world_config_of(r->world)->stack[component];
     const slow_message slowest = metrics_slowest_until(r->metrics, until);
     timing t = {.component = component,
+                .config = c,
                 .timeout = component_timeout(c),
                 .interval = timing_interval(c),
                 .drift = allowed_drift(c),
@@ -331,10 +333,30 @@ static bool is_possible(const timing *t, const timing_fault *f)
     return t->sees_steps && !(f->was_idle && t->is_monotonic) && ABS(f->amount) >= t->clock_slack;
 }
 
+/* Any of several timeouts can have expired. Returns false, and appends nothing, unless one of them
+ * is longer than the shortest. */
+static bool append_all_timeouts(GString *text, const timing *t, int64_t other)
+{
+    const dasim_param *params = t->config->algorithm->params;
+    const gsize start = text->len;
+    bool differ = false;
+    for (uint32_t i = 0; params && t->config->params && params[i].name; i++) {
+        const int64_t timeout = params[i].timely ? param_duration(t->config, i) : 0;
+        if (timeout > 0) {
+            g_string_append_printf(text, "%s%s (`%s`)",
+                                   text->len == start ? ", and the timeouts are " : " and ",
+                                   duration_format_beside(timeout, other).text, params[i].name);
+            differ |= timeout != t->timeout;
+        }
+    }
+    g_string_truncate(text, differ ? text->len : start);
+    return differ;
+}
+
 /* `other`: the duration that the reader compares with the timeout; 0: none. */
 static void append_timeout(GString *text, const timing *t, int64_t other)
 {
-    if (t->timeout > 0) {
+    if (t->timeout > 0 && !append_all_timeouts(text, t, other)) {
         g_string_append_printf(text, ", and a timeout is %s",
                                duration_format_beside(t->timeout, other).text);
     }

@@ -746,6 +746,16 @@ static bool is_message(const script *of, const char *name)
     return is;
 }
 
+static bool names_a_crash(const char *name)
+{
+    static const char *const words[] = {"crash", "crashed", "recover", "recovered", "boot"};
+    bool names = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
+        names |= strcasecmp(words[i], name) == 0;
+    }
+    return names;
+}
+
 /* e.name == "done", e.name == "DONNE". A property can serve several algorithms. So a name is right
  * if the file declares it, or compares values with both spellings. */
 static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
@@ -771,6 +781,13 @@ static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
         (is_of_run || !source_computes_field(&of->text, "name"))) {
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
                 similar);
+    }
+    if (is_of_run && names_a_crash(f->text) && !is_message(of, f->text) &&
+        !source_mentions(&of->text, f->text) && !source_makes_text(&of->text, f->text)) {
+        fail_at(L, f->line,
+                "no operation has the name \"%s\", because `run` contains only requests and "
+                "indications; run.nodes[i].crashes says how often a node has crashed",
+                f->text);
     }
     if (is_of_run && !has_same_letters && is_message(of, f->text) &&
         of->record_callbacks->len == 0) {

@@ -20,6 +20,7 @@ enum { CASES_MAX = 100, CASE_NAME_MAX = 80 /* bytes */ };
 /* A part of a block of a node, or only whether the node is up: then `size` is 0. */
 typedef struct case_read {
     uint32_t node, component, offset, size;
+    uint32_t incarnation; /* if `size` is 0: a node can crash and recover between two calls */
     bool is_stable, was_up;
 } case_read;
 
@@ -134,7 +135,9 @@ bool is_seen_up(const script *s, uint32_t node)
 void case_reads_node(const script *s, uint32_t node)
 {
     if (s->asked) {
-        case_read r = {.node = node, .was_up = has_started(s->world, node)};
+        case_read r = {.node = node,
+                       .incarnation = world_incarnation(s->world, node),
+                       .was_up = has_started(s->world, node)};
         g_array_append_val(s->asked->reads, r);
     }
 }
@@ -194,7 +197,8 @@ bool case_sees_the_same(const script_case *c, const world *w)
     for (guint i = 0; i < c->reads->len; i++) {
         const case_read *r = &g_array_index(c->reads, case_read, i);
         if (has_started(w, r->node) != r->was_up ||
-            (r->size > 0 && memcmp(block_of(w, r) + r->offset, bytes, r->size) != 0)) {
+            (r->size > 0 ? memcmp(block_of(w, r) + r->offset, bytes, r->size) != 0
+                         : world_incarnation(w, r->node) != r->incarnation)) {
             return false;
         }
         bytes += r->size;

@@ -369,13 +369,24 @@ static void refuse_field_up(lua_State *L, const dasim_algorithm *a, const dasim_
     }
 }
 
+/* The state of a search does not say how often a node has crashed. */
+static int push_crashes(lua_State *L, uint32_t node)
+{
+    const world *w = script_of(L)->world;
+    searched_reads_time(L, "the number of crashes of a node");
+    run_reads_up(L, node);
+    lua_pushinteger(L, world_incarnation(w, node) - world_is_up(w, node));
+    return 1;
+}
+
 /* Without its stable storage, the state of a node that is down is nil. */
 static int node_get(lua_State *L, uint32_t node)
 {
     script *s = script_of(L);
     const world_config *config = world_config_of(s->world);
-    const char *names[NAMES_MAX + 1] = {"up"};
-    if (lua_type(L, 2) == LUA_TSTRING && strcmp(string_at(L, 2), "up") == 0) {
+    const char *names[NAMES_MAX + 1] = {"up", "crashes"};
+    const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
+    if (strcmp(name, "up") == 0) {
         for (uint32_t i = 0; i < config->stack_size; i++) {
             const dasim_algorithm *a = config->stack[i].algorithm;
             refuse_field_up(L, a, a->state);
@@ -385,12 +396,14 @@ static int node_get(lua_State *L, uint32_t node)
         lua_pushboolean(L, is_seen_up(s, node));
         return 1;
     }
-    state_field found =
-        state_field_find(L, config, lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "");
+    state_field found = state_field_find(L, config, name);
     if (found.fields) {
         return state_get(L, s, node, found);
     }
-    for (uint32_t i = config->stack_size, count = 1; i-- > 0;) {
+    if (strcmp(name, "crashes") == 0) {
+        return push_crashes(L, node);
+    }
+    for (uint32_t i = config->stack_size, count = 2; i-- > 0;) {
         const dasim_algorithm *a = config->stack[i].algorithm;
         const dasim_field *const lists[] = {a->state, a->stable};
         for (int k = 0; k < 2; k++) {

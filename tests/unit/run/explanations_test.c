@@ -37,6 +37,21 @@ static void expect_words(const char *scenario_text, const char *words, bool pres
     outcome_clear(&o);
 }
 
+Test (explanations, a_loss_that_one_more_try_repairs_breaks_no_assumption) {
+    expect_words("return scenario { nodes = 3, run = memory.write_invalidate { retransmit = "
+                 "'20ms', give_up_after = 4 }, faults = { drop('PAGE', nth(1)), at('500ms', "
+                 "partition({ 2 }, { lasts = '500ms' })) }, workload = programs { [2] = { read(0), "
+                 "wait('800ms'), read(0) }, [1] = { wait('600ms'), write(0, 1) } } }",
+                 "than the timeouts; INVALIDATE from node 0 to node 2 was lost at 601 ms", true);
+}
+
+Test (explanations, all_timeouts_are_named_if_they_differ) {
+    expect_words(LOCK("coordinator { request_timeout = '5ms', alive_timeout = '20ms', "
+                      "lease = '80ms' }",
+                      "at('70ms', pause(1, { lasts = '100ms' }))"),
+                 "the timeouts are 20.0 ms (`alive_timeout`) and 80.0 ms (`lease`)", true);
+}
+
 Test (explanations, a_fault_that_lasts_is_named_even_if_another_one_came_first) {
     expect_words(LOCK(REPEATING, "at('1ms', pause(2)), at('6ms', crash(1, { lasts = '1ms' }))"),
                  "node 1 crashed at 6.00 ms; node 2 is still paused; ", true);

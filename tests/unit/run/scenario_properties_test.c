@@ -73,6 +73,20 @@ Test (scenario_properties, the_function_sees_the_states_of_nodes) {
             "3truenobody");
 }
 
+/* Node 1 is up after each event. */
+Test (scenario_properties, the_function_sees_how_often_a_node_has_crashed) {
+    outcome o = lock_with("property('last', 'x', function(run) return run.nodes[0].crashes .. "
+                          "run.nodes[1].crashes .. run.nodes[2].crashes end) "
+                          "property('once', 'x', function(run) if run.nodes[1].crashes > 1 then "
+                          "return 'twice' end end, { at = 'any' })",
+                          ", faults = { at('1ms', crash(1), recover(1)), at('2ms', crash(2)), "
+                          "at('3ms', crash(1), recover(1)) }",
+                          NULL);
+    cr_expect(g_str_has_suffix(verdict_of(&o, "last")->finding.reason, ": 021"));
+    cr_expect(g_str_has_suffix(verdict_of(&o, "once")->finding.reason, "3.00 ms: twice"));
+    outcome_clear(&o);
+}
+
 Test (scenario_properties, a_violation_has_the_record_that_the_function_returns) {
     outcome o = lock_with("property('short', 'there are few entries', function(run) "
                           "if #run.GRANTED > 4 then return 'too many', run.GRANTED[5] end end)",
