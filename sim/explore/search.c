@@ -699,9 +699,10 @@ static bool has_event(const search *x)
     return has;
 }
 
+enum { LONG_RUN = 100 }; /* steps; a search that gets this deep can be endless */
+
 static bool mostly_waits(const found_states *f)
 {
-    enum { LONG_RUN = 100 };
     uint64_t waits = 0, events = 0;
     for (uint32_t state = found_states_count(f); state > 1;) {
         const origin *o = &g_array_index(f->origins, origin, state);
@@ -713,7 +714,6 @@ static bool mostly_waits(const found_states *f)
 
 static bool own_messages_wait(const search *x)
 {
-    enum { LONG_RUN = 100 };
     const found_states *f = &x->found;
     const uint32_t rows = f->now->len / f->row_size;
     bool waits = x->depth >= LONG_RUN && rows > 0;

@@ -122,7 +122,8 @@ static void need_nth(lua_State *L, const char *name, pattern_plan *pattern)
     const nth_handle *nth = handle_at(L, 2, HANDLE_NTH);
     location p = argument_of(L, name, 2);
     if (nth == NULL) {
-        fail_value(L, 2, &p, "", "nth(1), nth(3), ... or each()");
+        fail_value(L, 2, &p, lua_istable(L, 2) ? "; the options come after it" : "",
+                   "nth(1), nth(3), ... or each()");
     }
     pattern->event.nth = nth->nth;
     pattern->event.times = nth->times;
