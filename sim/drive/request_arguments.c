@@ -52,12 +52,17 @@ static bool reads_by_transaction(const request_service *service)
     return service->read == service->change;
 }
 
+int64_t request_next_key(int64_t keys, request_memory *m)
+{
+    m->has_keys_left = m->next_key + 1 < keys;
+    return m->next_key++;
+}
+
 /* Only one list: the answer to several complete lists would be longer than all other answers. */
 static next_request read_next_list(const request_service *service, int64_t keys, request_memory *m)
 {
     next_request r = {.op = service->read, .size = service->size};
-    r.argument.list = (number_list){.count = 2, .values = {m->next_key++, 0}};
-    m->has_lists_left = m->next_key < keys;
+    r.argument.list = (number_list){.count = 2, .values = {request_next_key(keys, m), 0}};
     return r;
 }
 
@@ -68,6 +73,28 @@ static bool draw_is_read(const request_service *service, const requests_config *
     return service->read > 0 && probability > 0 &&
            (probability == UINT64_MAX ||
             world_choose(w, PURPOSE_READ, node, turn, 0) < probability);
+}
+
+/* -------------------------------------------------------------------------- key-value stores */
+
+int64_t request_draw_key(const requests_config *config, world *w, uint32_t node, uint64_t turn)
+{
+    return (int64_t)world_choose(w, PURPOSE_KEY, node, turn, (uint64_t)config->keys);
+}
+
+void request_add_key(const request_service *service, const world *w, int64_t key, next_request *r)
+{
+    const world_config *config = world_config_of(w);
+    const dasim_algorithm *a = config->stack[service->component].algorithm;
+    const dasim_field *fields = a->requests[r->op - DASIM_OWN].fields;
+    const uint32_t index = (uint32_t)(field_named(fields, "key") - fields);
+    const size_t offset = field_offset(fields, index, config->nodes, config->resources);
+    size_t at = r->size / sizeof key;
+    for (; at * sizeof key > offset; at--) {
+        r->argument.numbers[at] = r->argument.numbers[at - 1];
+    }
+    r->argument.numbers[at] = key;
+    r->size += sizeof key;
 }
 
 /* ----------------------------------------------------------------------------------- streams */

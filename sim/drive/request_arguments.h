@@ -13,15 +13,16 @@
 
 /* For world_choose(); README.md says which numbers are in use. */
 enum { PURPOSE_START = PURPOSE_DRIVER + 12, PURPOSE_THINK, PURPOSE_READ, PURPOSE_VALUE };
+enum { PURPOSE_KEY = PURPOSE_DRIVER + 40 };
 
 /* Part of the state of the driver. All is 0 at the start of the run. */
 typedef struct request_memory {
-    uint64_t changes;        /* values that the client has used */
-    int64_t next[STREAMS];   /* offset of the next message to poll */
-    uint32_t knows_next;     /* 0: it asks for the committed offsets first */
-    uint32_t has_news;       /* its last poll has returned messages */
-    uint32_t next_key;       /* of the next list to read at the end */
-    uint32_t has_lists_left; /* its last transaction has not read the last list */
+    uint64_t changes;       /* values that the client has used */
+    int64_t next[STREAMS];  /* offset of the next message to poll */
+    uint32_t knows_next;    /* 0: it asks for the committed offsets first */
+    uint32_t has_news;      /* its last poll has returned messages */
+    uint32_t next_key;      /* of the next list or register to read at the end */
+    uint32_t has_keys_left; /* its last read was not that of the last key */
 } request_memory;
 
 typedef struct next_request {
@@ -33,6 +34,7 @@ typedef struct next_request {
         value_pair pair;
         stream_message message;
         number_list list;
+        int64_t numbers[3]; /* a value or a pair, and a key among them */
     } argument;
 } next_request;
 
@@ -41,6 +43,13 @@ next_request request_draw(const request_service *service, const requests_config 
                           uint32_t node, uint64_t turn, request_memory *memory);
 /* The READ, POLL or TXN at the end. Transactions read the lists from 0 to `keys` - 1. */
 next_request request_last(const request_service *service, int64_t keys, request_memory *memory);
+
+/* The key of a request to a key-value store: a random one, or the next one of the reads at the end,
+ * from 0 to `keys` - 1. */
+int64_t request_draw_key(const requests_config *config, world *w, uint32_t node, uint64_t turn);
+int64_t request_next_key(int64_t keys, request_memory *memory);
+/* Inserts the key where the algorithm declares it. */
+void request_add_key(const request_service *service, const world *w, int64_t key, next_request *r);
 
 /* The answer to the request `op`. */
 void request_learn(const request_service *service, const world *w, uint32_t op, uint32_t indication,

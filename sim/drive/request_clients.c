@@ -78,6 +78,7 @@ typedef struct request_form {
     const char *name;
     size_t size;
     const char *fields; /* as a scenario declares them */
+    bool has_key;
 } request_form;
 
 static const request_form changes[] = {
@@ -97,6 +98,34 @@ static const request_form of_streams[] = {
 };
 static const request_form plain_read = {"READ", 0, "{}"};
 static const request_form cas = {"CAS", sizeof(value_pair), "{ from = 0, to = 0 }"};
+static const request_form write_of_key = {"WRITE", 2 * sizeof(int64_t), "{ key = 0, value = 0 }",
+                                          true};
+static const request_form read_of_key = {"READ", sizeof(int64_t), "{ key = 0 }", true};
+static const request_form cas_of_key = {"CAS", 3 * sizeof(int64_t), "{ key = 0, from = 0, to = 0 }",
+                                        true};
+
+static bool fits(const dasim_message *r, const request_form *form)
+{
+    return takes_numbers(r, form->size) && (!form->has_key || field_named(r->fields, "key"));
+}
+
+/* The same as find_request(), but the request needs a key if the form has one. */
+static uint32_t find_form(const dasim_algorithm *a, const request_form *form)
+{
+    uint32_t op = find_request(a, form->name, form->size);
+    return op != 0 && fits(&a->requests[op - DASIM_OWN], form) ? op : 0;
+}
+
+static bool find_store(const dasim_algorithm *a, request_service *found)
+{
+    found->name = write_of_key.name;
+    found->size = sizeof(int64_t);
+    found->change = find_form(a, &write_of_key);
+    found->read = find_form(a, &read_of_key);
+    found->cas = find_form(a, &cas_of_key);
+    found->has_keys = true;
+    return found->change != 0;
+}
 
 static bool find_service(const dasim_algorithm *a, request_service *found)
 {
@@ -105,7 +134,7 @@ static bool find_service(const dasim_algorithm *a, request_service *found)
         k++;
     }
     if (k == G_N_ELEMENTS(changes)) {
-        return false;
+        return find_store(a, found);
     }
     found->name = changes[k].name;
     found->size = changes[k].size;
@@ -165,14 +194,17 @@ static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is
         r++;
     }
     bool is_declared = r && r->name;
-    if (is_declared ? !takes_numbers(r, form->size) : is_needed) {
-        bool has_key = is_declared && field_named(r->fields, "key");
+    const bool has_key = is_declared && field_named(r->fields, "key");
+    form = has_key && strcmp(form->name, write_of_key.name) == 0 ? &write_of_key : form;
+    if (is_declared ? !fits(r, form) : is_needed) {
         return g_strdup_printf("the request %s = %s in %s%s", form->name, form->fields, a->name,
-                               has_key ? ", without `key`; for keys, write processes with p:ask"
-                                       : "");
+                               has_key && !form->has_key
+                                   ? ", without `key`; only WRITE, READ and CAS can have one, and "
+                                     "then all of them need it"
+                                   : "");
     }
     uint32_t op = find_request(a, form->name, form->size);
-    if (is_declared && form == &cas && lacks_failed_cas(a, op)) {
+    if (is_declared && strcmp(form->name, cas.name) == 0 && lacks_failed_cas(a, op)) {
         return g_strdup_printf(
             "both answers to CAS in %s: answers = { CAS = { \"CAS_OK\", \"CAS_FAILED\" } }",
             a->name);
@@ -208,11 +240,15 @@ char *request_service_flaw(const world_config *config, bool needs_read)
     char *flaw = NULL;
     if (request_service_find(config, &found)) {
         const dasim_algorithm *a = config->stack[found.component].algorithm;
-        flaw = needs_read && find_request(a, "READ", 0) == 0 && found.committed == 0
-                   ? flaw_of(a, &plain_read, false)
-                   : NULL;
+        if (found.has_keys) {
+            flaw = flaw_of(a, &read_of_key, false);
+        } else if (needs_read && found.committed == 0) {
+            flaw = flaw_of(a, &plain_read, false);
+        }
         flaw = flaw ? flaw : unlisted_answer(a, &found);
-        return !flaw && strcmp(found.name, "WRITE") == 0 ? flaw_of(a, &cas, false) : flaw;
+        return !flaw && strcmp(found.name, "WRITE") == 0
+                   ? flaw_of(a, found.has_keys ? &cas_of_key : &cas, false)
+                   : flaw;
     }
     for (uint32_t i = config->stack_size; i-- > 0 && !flaw;) {
         if (!stack_is_heard(config, i)) {
@@ -240,6 +276,7 @@ char *request_service_unsent(const world_config *config)
     GString *names = g_string_new(NULL);
     for (size_t k = 0; k < G_N_ELEMENTS(changes); k++) {
         uint32_t op = find_request(a, changes[k].name, changes[k].size);
+        op = op == 0 && strcmp(changes[k].name, "WRITE") == 0 ? find_form(a, &write_of_key) : op;
         if (op != 0 && op != found.change) {
             g_string_append_printf(names, "%s%s", names->len > 0 ? " or " : "", changes[k].name);
         }
@@ -351,9 +388,14 @@ static void send(request_clients *self, world *w, uint32_t node)
 {
     clients_state *s = state_of(self, w);
     client *c = &s->clients[node];
-    const next_request r =
+    next_request r =
         c->is_last ? request_last(&self->service, s->keys, &c->memory)
                    : request_draw(&self->service, &self->config, w, node, c->turns, &c->memory);
+    if (self->service.has_keys) {
+        const int64_t key = c->is_last ? request_next_key(self->config.keys, &c->memory)
+                                       : request_draw_key(&self->config, w, node, c->turns);
+        request_add_key(&self->service, w, key, &r);
+    }
     s->keys = MAX(s->keys, r.keys);
     if (c->is_last && !c->memory.has_news) {
         s->last_read_at = world_now(w);
@@ -426,7 +468,7 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     s->counts.unfinished -= !had_finished && has_finished(self, c);
     if (c->is_last && c->is_outdated) {
         prepare_last_read(self, w, node);
-    } else if (c->is_last && c->memory.has_lists_left) {
+    } else if (c->is_last && c->memory.has_keys_left) {
         c->phase = PHASE_THINKING;
         load_wake(&self->load, w, node, 0, ++c->turns);
     } else if (c->is_last && c->memory.has_news) { /* there can be more messages */
@@ -534,6 +576,7 @@ client_load *request_clients_make(world *w, const void *config)
     self->config = *(const requests_config *)config;
     bool exists = request_service_find(world_config_of(w), &self->service);
     g_assert(exists); /* the scenario language has checked it */
+    self->config.keys = self->config.keys > 0 ? self->config.keys : USUAL_KEYS;
     driver d = {.self = self,
                 .state_bytes = sizeof(clients_state) + world_nodes(w) * sizeof(client),
                 .on_boot = on_boot,

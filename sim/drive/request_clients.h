@@ -2,11 +2,12 @@
  * Request clients: the client on each client node thinks, sends a request to a service that dasim
  * does not know, waits for the answer, and thinks again. The service has one of the requests ECHO,
  * BROADCAST, INSERT, ADD and WRITE with a value, GENERATE without one, TXN or SEND, and perhaps
- * READ and CAS. The values are different, except those of ADD, WRITE and CAS.
+ * READ and CAS. The values are different, except those of ADD, WRITE and CAS. If WRITE has a field
+ * `key`, the service is a key-value store, and READ and CAS have this field, too.
  *
  * At the end, when no client sends such requests and all faults have stopped, each client waits and
  * then reads once more: properties judge what it reads (check/final_reads.h). With TXN, it reads
- * all lists, each in a transaction of its own.
+ * all lists, each in a transaction of its own; of a key-value store, it reads all keys.
  */
 #ifndef DASIM_DRIVE_REQUEST_CLIENTS_H
 #define DASIM_DRIVE_REQUEST_CLIENTS_H
@@ -37,6 +38,8 @@ typedef struct stream_message {
     int64_t stream, value;
 } stream_message;
 
+enum { USUAL_KEYS = 3 }; /* so few that requests meet */
+
 typedef struct requests_config {
     const uint32_t *clients; /* IDs of nodes, ascending; NULL: all nodes */
     uint32_t client_count;
@@ -46,6 +49,7 @@ typedef struct requests_config {
     uint64_t reads;     /* probability that a request is READ, out of 2^64 */
     int64_t final_read; /* from the end of the other requests to the last READ */
     int64_t timeout;    /* from a request until the client gives it up (give_up.h); 0: never */
+    int64_t keys;       /* of a key-value store: they are 0 to `keys` - 1; 0: USUAL_KEYS */
     bool negative;      /* ADD has negative values, too */
 } requests_config;
 
@@ -55,7 +59,8 @@ typedef struct request_service {
     /* TXN without READ: `read` is `change`, with a transaction that only reads. */
     uint32_t commit, committed; /* of streams, whose `read` is POLL; otherwise 0 */
     const char *name;           /* of `change` */
-    size_t size;                /* of its argument */
+    size_t size;                /* of its argument, without a key */
+    bool has_keys;              /* it is a key-value store */
 } request_service;
 
 /* One bit for each of the highest components that have such requests. */

@@ -7,6 +7,8 @@
 
 static const int64_t usual_final_read = INT64_C(10000000000); /* ns, as Maelstrom does it */
 
+enum { KEYS_MAX = 1000000 };
+
 static void check_request_clients(lua_State *L, const workload_handle *h, const scenario *out)
 {
     const requests_config *config = h->plan.config;
@@ -41,6 +43,12 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
                 "INSERT, ADD, WRITE, TXN or SEND, and with an answer to it, for example run = "
                 "broadcast.external { ... }");
     }
+    if (config->keys > 0 && !found.has_keys) {
+        fail_at(L, h->head.line,
+                "request_clients.keys is for a key-value store, but %s has no request WRITE = "
+                "{ key = 0, value = 0 }",
+                stack_component_name(&out->world, found.component).text);
+    }
     if (config->timeout > 0 && give_up_find(out->world.stack[found.component].algorithm) == 0) {
         fail_at(L, h->head.line,
                 "request_clients.timeout is only for programs (external), because a late answer "
@@ -53,7 +61,7 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
 static int make_request_clients(lua_State *L)
 {
     static const char *const keys[] = {"think",    "start",   "requests", "reads", "final_read",
-                                       "negative", "clients", "timeout",  NULL};
+                                       "negative", "clients", "timeout",  "keys",  NULL};
     lua_settop(L, 1);
     workload_handle *h = workload_new_handle(L, "request_clients", NULL);
     reader r = reader_of_argument(L, 1, "request_clients", keys, false);
@@ -67,6 +75,7 @@ static int make_request_clients(lua_State *L)
     read_probability(&r, "reads", &config->reads);
     read_duration(&r, "final_read", &config->final_read);
     read_duration(&r, "timeout", &config->timeout);
+    read_integer(&r, "keys", 1, KEYS_MAX, &config->keys);
     read_switch(&r, "negative", &config->negative);
     clients_read(&r, &config->clients, &config->client_count);
     h->plan =

@@ -1,0 +1,62 @@
+/* request_clients of a key-value store. */
+#include "test_run.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+/* A store with three keys needs three slots. `cas`: the fields of CAS. To be freed. */
+static char *store(int slots, const char *cas, const char *clients)
+{
+    return g_strdup_printf(
+        "local function slot(r) return r.key %% %d + 1 end\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'atomic_register' },\n"
+        "  requests = { WRITE = { value = 0, key = 0 }, READ = { key = 0 }, CAS = { %s } },\n"
+        "  indications = { WRITE_OK = {}, READ_OK = { value = 0 }, CAS_OK = {}, CAS_FAILED = {} },"
+        "  answers = { WRITE = 'WRITE_OK', READ = 'READ_OK', CAS = { 'CAS_OK', 'CAS_FAILED' } },\n"
+        "  state = { all = list(8, 0) },\n"
+        "  on_boot = function(me) for i = 1, 8 do me.all[i] = 0 end end, on_request = {\n"
+        "  WRITE = function(me, r) me:check(r.value >= 1 and r.value <= 5)\n"
+        "    me.all[slot(r)] = r.value me:indicate('WRITE_OK') end,\n"
+        "  READ = function(me, r) me:indicate('READ_OK', { value = me.all[slot(r)] }) end,\n"
+        "  CAS = function(me, r) me:check(r.from >= 1 and r.to >= 1)\n"
+        "    if me.all[slot(r)] ~= r.from then me:indicate('CAS_FAILED') return end\n"
+        "    me.all[slot(r)] = r.to me:indicate('CAS_OK') end } }\n"
+        "return scenario { nodes = 1, run = a {},\n"
+        "  workload = request_clients { think = '1ms', %s } }",
+        slots, cas, clients);
+}
+
+static void expect_store(int slots, const char *cas, const char *clients, verdict expected)
+{
+    char *text = store(slots, cas, clients);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "atomic_register")->finding;
+    cr_expect_eq(f->verdict, expected, "%d slots, %s: %s", slots, clients, f->reason);
+    cr_expect_eq(o.result->status, RUN_DONE);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define CAS "key = 0, from = 0, to = 0"
+#define BUSY "requests = 100, reads = '40%'"
+
+Test (key_value, clients_use_all_keys_and_no_others) {
+    expect_store(3, CAS, BUSY, VERDICT_HOLDS);
+    expect_store(2, CAS, BUSY, VERDICT_VIOLATED);
+    expect_store(2, CAS, BUSY ", keys = 2", VERDICT_HOLDS);
+    expect_store(7, CAS, BUSY ", keys = 8", VERDICT_VIOLATED);
+    expect_store(3, "to = 0, from = 0, key = 0", BUSY, VERDICT_HOLDS);
+}
+
+Test (key_value, the_final_read_is_one_read_of_each_key) {
+    char *text = store(8, CAS, "requests = 5, keys = 4");
+    char *trace = trace_of(text, TRACE_TEXT, 0);
+    char **reads = g_strsplit(trace, "READ{key=", 0);
+    cr_assert_eq(g_strv_length(reads), 5, "%s", trace);
+    for (int key = 0; key < 4; key++) {
+        cr_expect_eq(reads[key + 1][0], '0' + key);
+    }
+    g_strfreev(reads);
+    free(trace);
+    g_free(text);
+}
