@@ -369,6 +369,12 @@ static void append_mistakes(const exploration *x, const scenario *s, GString *te
         g_string_insert(text, (gssize)from,
                         "\n  In some runs of the search, not necessarily in the run below:\n");
     }
+    for (uint32_t i = 0, all = s->process_count + s->child_count; all > 1 && i < all; i++) {
+        if (scenario_process_global(s, i)) {
+            append_mistake(scenario_process_global(s, i), text);
+            break; /* other processes mostly have the same code */
+        }
+    }
 }
 
 /* The cases of `reach`: none of them is a mistake. */
@@ -469,6 +475,11 @@ static void append_cause_of_limit(const exploration *x, const scenario *s, GStri
                         "spin loop, the search has no end either:\n  limit the loop or the "
                         "requests, or use assert() instead of the property.\n");
     }
+    if (x->result.has_crowded_link) {
+        g_string_append(text, "  In some states, four or more messages are in flight on one link. "
+                              "If they can multiply\n  without end, limit them with an option "
+                              "such as --in-flight 2.\n");
+    }
 }
 
 void explore_append_result(const exploration *x, const scenario *s, GString *text)
@@ -492,6 +503,7 @@ void explore_append_result(const exploration *x, const scenario *s, GString *tex
     g_string_append(text, "\n\n");
     explore_append_properties(x, text);
     append_cases(x, text);
+    summary_append_doubts(s, text);
     append_mistakes(x, s, text);
     g_string_append_printf(text, "\n  %" PRIu64 " state%s, ", r->states, plural_s(r->states));
     append_end(x, text);

@@ -352,6 +352,10 @@ static int replace_old_result(const arguments *a, const char *scenario_file)
         fprintf(json.file, "{\"status\":\"invalid\",\"exit_status\":%d}\n", EXIT_USAGE);
         status = output_close(&json) ? EXIT_AS_EXPECTED : EXIT_FILE;
     }
+    /* These calls need no room on the disk. */
+    if (status != EXIT_AS_EXPECTED && unlink(name) != 0 && truncate(name, 0) != 0) {
+        fputs("dasim: the file of --json still has the result of an earlier run\n", stderr);
+    }
     return status;
 }
 

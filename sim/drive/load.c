@@ -52,6 +52,20 @@ void load_wake(const client_load *self, world *w, uint32_t node, int64_t after, 
     world_alarm(w, self->driver, duration_after(world_now(w), after), node, data);
 }
 
+const client_times *client_exception(const client_exceptions *all, uint32_t node)
+{
+    uint32_t low = 0, high = all->count;
+    while (low < high) {
+        const uint32_t middle = low + (high - low) / 2;
+        if (all->times[middle].node < node) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low < all->count && all->times[low].node == node ? &all->times[low] : NULL;
+}
+
 int64_t load_draw(world *w, const distribution *d, uint32_t purpose, uint64_t who, uint64_t n)
 {
     uint64_t u = d->kind == DISTRIBUTION_FIXED ? 0 : world_choose(w, purpose, who, n, 0);

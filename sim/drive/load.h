@@ -24,6 +24,26 @@ typedef enum load_pick {
     PICK_FIXED        /* always the same one */
 } load_pick;
 
+/* The times of one client, if they differ from those of the others. */
+typedef struct client_times {
+    uint32_t node;
+    distribution start, think, hold;
+} client_times;
+
+typedef struct client_exceptions {
+    const client_times *times; /* by ascending node */
+    uint32_t count;
+} client_exceptions;
+
+/* Returns NULL if the client on this node has the usual times. */
+const client_times *client_exception(const client_exceptions *all, uint32_t node);
+
+/* The distribution `start`, `think` or `hold` of a client. `config` has it, and `except`. */
+#define CLIENT_TIME(config, node, name)                                                            \
+    ((config)->except.count > 0 && client_exception(&(config)->except, node)                       \
+         ? &client_exception(&(config)->except, node)->name                                        \
+         : &(config)->name)
+
 /* A value that a client has read: part of the outcome of a program. */
 typedef struct reading {
     uint32_t node, object;

@@ -169,7 +169,8 @@ static void think(lock_clients *self, world *w, uint32_t node, clients_state *s,
 {
     client *c = &s->clients[node];
     c->turns++;
-    after = duration_after(after, load_draw(w, &self->config.think, PURPOSE_THINK, node, c->turns));
+    after = duration_after(after, load_draw(w, CLIENT_TIME(&self->config, node, think),
+                                            PURPOSE_THINK, node, c->turns));
     if (s->counts.draining) {
         c->phase = PHASE_RESTING;
     } else if (after == 0 && c->phase == PHASE_HOLDING) {
@@ -306,7 +307,8 @@ static void on_granted(lock_clients *self, world *w, uint32_t node, clients_stat
         acquire_next(self, w, node, s);
     } else {
         c->phase = PHASE_HOLDING;
-        int64_t hold = load_draw(w, &self->config.hold, PURPOSE_HOLD, node, c->turns);
+        int64_t hold =
+            load_draw(w, CLIENT_TIME(&self->config, node, hold), PURPOSE_HOLD, node, c->turns);
         load_wake(&self->load, w, node, hold, c->turns);
     }
 }
@@ -362,7 +364,9 @@ static void on_boot(void *context, world *w, uint32_t node, bool recovering)
     } else if (!has_finished(self, s, c)) {
         s->counts.unfinished++;
         think(self, w, node, s,
-              recovering ? 0 : load_draw(w, &self->config.start, PURPOSE_START, node, 0));
+              recovering
+                  ? 0
+                  : load_draw(w, CLIENT_TIME(&self->config, node, start), PURPOSE_START, node, 0));
     }
 }
 

@@ -28,7 +28,8 @@ typedef struct lock_clients_config {
     distribution think; /* from boot or release to the next request */
     distribution hold;  /* from grant to release */
     distribution start; /* before a client thinks for the first time; FIXED 0 for none */
-    uint64_t entries;   /* for each client; 0: no limit */
+    client_exceptions except;
+    uint64_t entries; /* for each client; 0: no limit */
     /* Only one request at a time in the whole system. After `think`, a random client requests; if
      * its node is down, the client on the next higher live node does. `entries` is the total. */
     bool isolated;

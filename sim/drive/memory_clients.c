@@ -56,7 +56,8 @@ static void think(memory_clients *self, world *w, uint32_t node, clients_state *
     }
     c->turns++;
     c->phase = PHASE_THINKING;
-    after = duration_after(after, load_draw(w, &self->config.think, PURPOSE_THINK, node, c->turns));
+    after = duration_after(after, load_draw(w, CLIENT_TIME(&self->config, node, think),
+                                            PURPOSE_THINK, node, c->turns));
     load_wake(&self->load, w, node, after, c->turns);
 }
 
@@ -126,7 +127,9 @@ static void on_boot(void *context, world *w, uint32_t node, bool recovering)
     if (!has_finished(self, c)) {
         s->counts.unfinished++;
         think(self, w, node, s,
-              recovering ? 0 : load_draw(w, &self->config.start, PURPOSE_START, node, 0));
+              recovering
+                  ? 0
+                  : load_draw(w, CLIENT_TIME(&self->config, node, start), PURPOSE_START, node, 0));
     }
 }
 

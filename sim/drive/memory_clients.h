@@ -16,8 +16,9 @@ typedef struct memory_config {
     uint32_t client_count;
     distribution think; /* from boot, or the end of an access, to the next access */
     distribution start; /* before a client thinks for the first time; FIXED 0 for none */
-    uint64_t accesses;  /* for each client; 0: no limit */
-    uint64_t writes;    /* probability that an access is a write, out of 2^64 */
+    client_exceptions except;
+    uint64_t accesses; /* for each client; 0: no limit */
+    uint64_t writes;   /* probability that an access is a write, out of 2^64 */
     load_pick pick;
     uint32_t object; /* for PICK_FIXED */
 } memory_config;

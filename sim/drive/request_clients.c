@@ -311,7 +311,8 @@ static void think(request_clients *self, world *w, uint32_t node, int64_t after)
     client *c = &state_of(self, w)->clients[node];
     c->turns++;
     c->phase = PHASE_THINKING;
-    after = duration_after(after, load_draw(w, &self->config.think, PURPOSE_THINK, node, c->turns));
+    after = duration_after(after, load_draw(w, CLIENT_TIME(&self->config, node, think),
+                                            PURPOSE_THINK, node, c->turns));
     load_wake(&self->load, w, node, after, c->turns);
 }
 
@@ -501,7 +502,9 @@ static void on_boot(void *context, world *w, uint32_t node, bool recovering)
         prepare_last_read(self, w, node);
     } else if (!has_finished(self, c)) {
         think(self, w, node,
-              recovering ? 0 : load_draw(w, &self->config.start, PURPOSE_START, node, 0));
+              recovering
+                  ? 0
+                  : load_draw(w, CLIENT_TIME(&self->config, node, start), PURPOSE_START, node, 0));
     }
 }
 

@@ -45,6 +45,7 @@ typedef struct requests_config {
     uint32_t client_count;
     distribution think; /* from boot, or from an answer, to the next request */
     distribution start; /* before a client thinks for the first time; FIXED 0 for none */
+    client_exceptions except;
     uint64_t requests;  /* for each client; 0: no limit */
     uint64_t reads;     /* probability that a request is READ, out of 2^64 */
     int64_t final_read; /* from the end of the other requests to the last READ */

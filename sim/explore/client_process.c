@@ -17,6 +17,7 @@ typedef struct recording {
     bool loses;          /* each p:unlock() returns false */
     uint64_t token;      /* each p:lock() returns this fencing token; 0: true */
     uint64_t *variables; /* of each process, see scenario_process_variables() */
+    bool has_failed;     /* the last step has raised an error */
     char error[200];
 } recording;
 
@@ -133,6 +134,9 @@ static bool record_process(recording *r, client_program *program)
         next = (operation){OPERATION_END, .timeout = -1};
         scenario_resume(r->scenario, r->world, r->process, &last, &next, ignored);
         shares = shares || changes_variables(r);
+        r->has_failed = next.kind == OPERATION_FAIL;
+        program->serves |= !r->has_failed && next.kind != OPERATION_END &&
+                           scenario_process_serves(r->scenario, r->process);
         if (next.kind == OPERATION_END) {
             break;
         }
@@ -232,6 +236,22 @@ static void find_reactions(scenario *s, const world *w, uint32_t process, client
     }
 }
 
+/* The process has failed when p:lock() returned true. Does it work with a number? */
+static bool needs_token(scenario *s, const world *w, uint32_t process, uint64_t *variables)
+{
+    GError *error = scenario_take_error(s);
+    g_clear_error(&error);
+    recording r = recording_new(s, w, process, variables);
+    client_program other;
+    r.token = 1;
+    record_process(&r, &other);
+    error = scenario_take_error(s);
+    g_clear_error(&error);
+    g_free(other.actions);
+    g_array_unref(r.positions);
+    return !r.has_failed;
+}
+
 const char *client_processes_read(scenario *s, const world *w, client_program *programs)
 {
     static char error[200];
@@ -244,7 +264,8 @@ const char *client_processes_read(scenario *s, const world *w, client_program *p
         recording r = recording_new(s, w, i, variables);
         read_process(&r, programs);
         g_array_free(r.positions, TRUE);
-        g_strlcpy(error, r.error, sizeof error);
+        g_strlcpy(error, r.has_failed && needs_token(s, w, i, variables) ? USES_TOKEN : r.error,
+                  sizeof error);
     }
     for (uint32_t i = 0; i < s->process_count && error[0] == '\0'; i++) {
         find_reactions(s, w, i, &programs[s->processes[i].node], variables);

@@ -50,6 +50,9 @@ typedef enum client_return {
     RETURN_APART     /* it is not a part of the node: its requests are lost until the node is up */
 } client_return;
 
+/* Why a search refuses a process with `reads_token`. */
+#define USES_TOKEN "a process uses the fencing token that p:lock() returns"
+
 typedef struct client_program {
     client_action *actions; /* NULL: the node has no client */
     uint32_t count;
@@ -57,6 +60,7 @@ typedef struct client_program {
     uint32_t rounds;  /* and does so until it has come to the end this often; UINT32_MAX: always */
     bool has_entries; /* if it loses a resource, it begins the entry again; else it continues */
     bool stops_early; /* it has a limit, but can think until the `duration` is over */
+    bool serves;      /* it is a process that is meant to go on for ever */
     bool reacts_to_loss;       /* then it does something else than `actions` */
     bool reads_token;          /* a fencing token changes its variables, or what it does */
     bool remembers_reads;      /* `reads` of its client lasts until the next request */

@@ -130,11 +130,12 @@ static const char *fault_of(const scenario *s, const lock_clients_config *c)
 }
 
 /* One entry: as a writer or as a reader, as far as the scenario allows both. */
-static GArray *entry_actions(const world *w, const lock_clients_config *c)
+static GArray *entry_actions(const world *w, const lock_clients_config *c, uint32_t node)
 {
     GArray *actions = new_actions();
-    client_action a = lock_action(w, resource_of(c), false, bounds_of(&c->think), "think");
-    a.is_often_immediate = is_often_zero(&c->think);
+    const distribution *think = CLIENT_TIME(c, node, think), *hold = CLIENT_TIME(c, node, hold);
+    client_action a = lock_action(w, resource_of(c), false, bounds_of(think), "think");
+    a.is_often_immediate = is_often_zero(think);
     if (c->shared < UINT64_MAX) {
         g_array_append_val(actions, a);
     }
@@ -143,8 +144,8 @@ static GArray *entry_actions(const world *w, const lock_clients_config *c)
         a.is_other = actions->len > 0;
         g_array_append_val(actions, a);
     }
-    a = lock_action(w, resource_of(c), true, bounds_of(&c->hold), "hold");
-    a.is_often_immediate = is_often_zero(&c->hold);
+    a = lock_action(w, resource_of(c), true, bounds_of(hold), "hold");
+    a.is_often_immediate = is_often_zero(hold);
     return g_array_append_val(actions, a);
 }
 
@@ -160,11 +161,12 @@ static const char *read_lock_clients(const scenario *s, const world *w, uint32_t
     uint32_t rounds = entries ? entries : is_endless ? UINT32_MAX : (uint32_t)c->entries;
     for (uint32_t i = 0; i < s->world.nodes; i++) {
         if (lock_clients_has_client(c, i)) {
-            set_program(&programs[i], entry_actions(w, c), rounds);
-            programs[i].start = bounds_of(&c->start);
-            programs[i].starts_often_at_zero = is_often_zero(&c->start);
+            set_program(&programs[i], entry_actions(w, c, i), rounds);
+            programs[i].start = bounds_of(CLIENT_TIME(c, i, start));
+            programs[i].starts_often_at_zero = is_often_zero(CLIENT_TIME(c, i, start));
             programs[i].has_entries = true;
-            programs[i].stops_early = !is_endless && can_think_to_the_end(s, &c->think, entries);
+            programs[i].stops_early =
+                !is_endless && can_think_to_the_end(s, CLIENT_TIME(c, i, think), entries);
             programs[i].returns = RETURN_TO_ENTRY;
         }
     }
@@ -183,14 +185,15 @@ static void add_access(GArray *actions, const world *w, const memory_config *c, 
                      : c->pick == PICK_ROUND_ROBIN ? (uint32_t)((node + access) % objects)
                                                    : 0;
     uint32_t last = c->pick == PICK_RANDOM ? objects - 1 : first;
+    const distribution *think = CLIENT_TIME(c, node, think);
     bool is_other = false;
     for (uint32_t i = 0; i < (last - first + 1) * 2 && actions->len <= ACTIONS_MAX; i++) {
         bool writes = i % 2 == 1;
         if (writes ? c->writes > 0 : c->writes < UINT64_MAX) {
             client_action a = access_action(w, writes ? DASIM_WRITE : DASIM_READ, first + i / 2,
                                             writes ? memory_clients_value(node, written + 1) : 0,
-                                            bounds_of(&c->think));
-            a.is_often_immediate = is_often_zero(&c->think);
+                                            bounds_of(think));
+            a.is_often_immediate = is_often_zero(think);
             a.is_other = is_other;
             is_other = true;
             g_array_append_val(actions, a);
@@ -232,9 +235,9 @@ static const char *read_memory_clients(const scenario *s, const world *w, uint32
                 }
             }
             set_program(&programs[i], actions, 1);
-            programs[i].stops_early = can_think_to_the_end(s, &c->think, accesses);
-            programs[i].start = bounds_of(&c->start);
-            programs[i].starts_often_at_zero = is_often_zero(&c->start);
+            programs[i].stops_early = can_think_to_the_end(s, CLIENT_TIME(c, i, think), accesses);
+            programs[i].start = bounds_of(CLIENT_TIME(c, i, start));
+            programs[i].starts_often_at_zero = is_often_zero(CLIENT_TIME(c, i, start));
         }
     }
     return NULL;

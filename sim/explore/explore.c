@@ -113,6 +113,9 @@ static client_kind kind_of(const exploration *x)
 /* Returns NULL, or why the clients cannot be explored. */
 static const char *read_clients(exploration *x)
 {
+    if (x->entries > 0 && x->scenario->process_count > 0) {
+        return "--entries is for a `workload`; change the loops of the processes instead";
+    }
     if (sharing_is_possible(x->scenario)) {
         x->client_kind = CLIENTS_OF_CHANNELS;
         return sharing_read_processes(x);
@@ -325,6 +328,24 @@ static bool has_foreign_module(const exploration *x)
     return has;
 }
 
+static bool refuse_timed_processes(exploration *x, GError **error)
+{
+    bool has_sockets = false;
+    for (uint32_t i = 0; i < x->config.stack_size; i++) {
+        has_sockets |= strcmp(x->config.stack[i].algorithm->name, "socket") == 0;
+    }
+    char text[240];
+    g_snprintf(
+        text, sizeof text, "what a node does depends on the time, %s%s",
+        x->options.times.is_free
+            ? "which a search of such processes does not know; "
+            : "and what the processes do depends on the answers that they get; try --untimed",
+        x->options.times.is_free
+            ? (has_sockets ? "for sockets, try time_wait = 0" : "use dasim sweep")
+            : (has_sockets ? ", and for sockets time_wait = 0" : ", or use dasim sweep"));
+    return refuse(x->scenario, error, "processes", text);
+}
+
 /* Changes the times as the search needs it. Returns false and an error if that is not possible. */
 static bool adapt_times(exploration *x, GError **error)
 {
@@ -337,13 +358,7 @@ static bool adapt_times(exploration *x, GError **error)
     switch (r->problem) {
     case STEP_NEEDS_TIME:
         if (x->options.processes) {
-            return refuse(
-                x->scenario, error, "processes",
-                x->options.times.is_free
-                    ? "what a node does depends on the time, which a search of such processes does "
-                      "not know; for sockets, try time_wait = 0"
-                    : "what a node does depends on the time, and what the processes do depends on "
-                      "the answers that they get; use --untimed, and for sockets time_wait = 0");
+            return refuse_timed_processes(x, error);
         }
         if (x->options.times.is_free) {
             bool is_implied = x->options.keeps || x->options.is_anonymous;
@@ -404,8 +419,7 @@ static bool adapt_times(exploration *x, GError **error)
                       "a process can lose a resource that it holds, and what it does depends on "
                       "the result of p:unlock(), or it locks re-entrantly");
     case STEP_READS_TOKEN:
-        return refuse(x->scenario, error, "processes",
-                      "a process uses the fencing token that p:lock() returns");
+        return refuse(x->scenario, error, "processes", USES_TOKEN);
     case STEP_ENDLESS:
         return refuse(x->scenario, error, "run", "a node sends messages to itself without end");
     default:

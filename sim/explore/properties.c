@@ -40,6 +40,16 @@ static bool has_endless_client(const exploration *x)
     return has;
 }
 
+/* The same, but a process that has called p:serve() need not end. */
+static bool has_endless_process(const exploration *x)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < x->config.nodes; i++) {
+        has |= x->clients[i].rounds == UINT32_MAX && !x->clients[i].serves;
+    }
+    return has;
+}
+
 /* Can a client enter so often that it overtakes another one too often? */
 static bool can_bypass(const exploration *x)
 {
@@ -192,7 +202,7 @@ static bool follows_from_ends(const exploration *x, const property *p)
 bool explore_decides(const exploration *x, const property *p)
 {
     return explore_extent(x, p) || follows_from_ends(x, p) ||
-           (p == &every_process_ends && x->scenario->process_count > 0 && !has_endless_client(x) &&
+           (p == &every_process_ends && x->scenario->process_count > 0 && !has_endless_process(x) &&
             !(x->client_kind == CLIENTS_OF_LOCK && x->options.may_wait));
 }
 
@@ -216,9 +226,9 @@ const char *properties_obstacle(const exploration *x, const property *p)
         return "a search checks this only with one process on each node, and without channels or a "
                "memory";
     }
-    if (p == &every_process_ends && has_endless_client(x)) {
-        return "a process locks and unlocks in an endless loop; if that is intended, write expect "
-               "= { every_process_ends = \"any\" }";
+    if (p == &every_process_ends && has_endless_process(x)) {
+        return "a process locks and unlocks in an endless loop; if that is intended, let it call "
+               "p:serve()";
     }
     if (p == &every_process_ends && x->options.may_wait) {
         return "with every_request_granted = \"any\", a search lets processes wait for ever";

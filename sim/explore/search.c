@@ -726,6 +726,20 @@ static bool own_messages_wait(const search *x)
     return waits;
 }
 
+static bool has_crowded_link(const search *x)
+{
+    enum { CROWDED = 4 }; /* messages */
+    const found_states *f = &x->found;
+    const uint32_t rows = f->now->len / f->row_size;
+    bool has = false;
+    for (uint32_t i = 0; i < rows && !has && x->options->in_flight == 0; i++) {
+        for (uint32_t k = x->steps.row.n; k < row_processes(&x->steps.row); k++) {
+            has |= channels_count(x->steps.channels, found_states_row(f, i)[k]) >= CROWDED;
+        }
+    }
+    return has;
+}
+
 static void count(const search *x, search_result *result)
 {
     const found_states *f = &x->found;
@@ -733,6 +747,7 @@ static void count(const search *x, search_result *result)
     result->is_bounded = f->is_bounded;
     result->is_idle = f->is_bounded && !has_event(x);
     result->own_messages_wait = own_messages_wait(x);
+    result->has_crowded_link = has_crowded_link(x);
     result->mostly_waits = mostly_waits(f);
     result->states = found_states_count(f) - x->begun;
     result->transitions = f->steps;

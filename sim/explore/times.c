@@ -313,6 +313,23 @@ static void append_bounds(const time_bounds *b, const char *name, GString *text)
     }
 }
 
+/* "think 0, hold 5.00 ms", to be freed. */
+static char *client_time_words(const client_program *client)
+{
+    GString *text = g_string_new(NULL);
+    if (client->start.max > 0) {
+        append_bounds(&client->start, "start", text);
+    }
+    for (uint32_t k = 0; k < client->count; k++) {
+        const client_action *a = &client->actions[k];
+        if (!a->is_other) {
+            g_string_append(text, text->len > 0 ? ", " : "");
+            append_bounds(&a->time, a->name, text);
+        }
+    }
+    return g_string_free(text, FALSE);
+}
+
 void times_append(const times *t, const client_program *clients, GString *text)
 {
     time_bounds latency = {INT64_MAX, 0};
@@ -326,7 +343,6 @@ void times_append(const times *t, const client_program *clients, GString *text)
         g_string_append_printf(text, " (all links have %s `base`)",
                                t->allowed == SHORTEST_BASE ? "their shortest" : "a long");
     }
-    uint32_t first = 0;
     if (t->gap > 0) {
         g_string_append(text, ", processes continue ");
         g_string_append_printf(text,
@@ -334,18 +350,16 @@ void times_append(const times *t, const client_program *clients, GString *text)
                                                    : "up to %s after a step",
                                duration_format(t->gap).text);
     }
-    while (first < t->nodes && !clients[first].has_entries) {
-        first++;
-    }
-    if (first < t->nodes && clients[first].start.max > 0) {
-        g_string_append(text, ", ");
-        append_bounds(&clients[first].start, "start", text);
-    }
-    for (uint32_t k = 0; first < t->nodes && k < clients[first].count; k++) {
-        const client_action *a = &clients[first].actions[k];
-        if (!a->is_other) {
-            g_string_append(text, ", ");
-            append_bounds(&a->time, a->name, text);
+    char *usual = NULL;
+    for (uint32_t node = 0; node < t->nodes; node++) {
+        char *own = clients[node].has_entries ? client_time_words(&clients[node]) : NULL;
+        if (own && usual == NULL) {
+            usual = g_steal_pointer(&own);
+            g_string_append_printf(text, ", %s", usual);
+        } else if (own && strcmp(own, usual) != 0) {
+            g_string_append_printf(text, " (node %" PRIu32 ": %s)", node, own);
         }
+        g_free(own);
     }
+    g_free(usual);
 }

@@ -7,7 +7,7 @@
  *   stable        the stable storages
  *   clocks        exists only if a clock can differ from simulated time
  *   events        slab of pending events; `pending` orders their slots by time
- *   long_bodies   slab of message bodies that do not fit into an event
+ *   long_bodies   slabs of message bodies that do not fit into an event, one for each size class
  *   pairs, cuts, qualities: links; driver_state
  */
 #ifndef DASIM_KERNEL_DATA_H
@@ -38,6 +38,8 @@ _Noreturn void kernel_abort(const char *condition, int line);
  * why the process ends. */
 #define NEED_MEMORY(condition) (LIKELY(condition) ? (void)0 : abort())
 
+/* Bytes of a slot in the first size class. Each further class has twice as many. */
+enum { FIRST_CLASS_SIZE = 64, BODY_CLASSES = 26 };
 enum { STUCK_AFTER = 10000000, INLINE_MIN = 32, INLINE_MAX = 224, ARGUMENT_INLINE = 64 };
 enum { TIMERS_MAX = 1 << 16 }; /* of a component: event.type has 16 bits */
 
@@ -372,7 +374,6 @@ struct world {
     node_clock *clocks;
     queue *pending;
     slab events;
-    slab long_bodies; /* bodies that are longer than inline_size */
     uint32_t node_stride, stable_stride, draws_offset, timers_offset, timer_count;
     uint32_t inline_size;
     uint32_t node_count;
@@ -386,8 +387,11 @@ struct world {
     bool steps_are_timed;  /* the times at which timers expire matter */
     struct time_field *time_fields; /* of a node, for single steps; NULL: there are no steps */
     bool halted, flooded;           /* see halt.c; flooded: it was halted by events_overflow() */
-    uint32_t events_max, long_bodies_max; /* of `events` and `long_bodies` that can be pending */
-    uint64_t long_bytes_max;              /* for `long_bodies` and the lines of services together */
+    uint32_t events_max;            /* that can be pending */
+    uint64_t long_bytes_max;        /* for `long_bodies` and `service_bytes` together */
+    uint64_t service_bytes;         /* see world_set_service_bytes() */
+    uint32_t body_classes;          /* slabs of `long_bodies` that are in use */
+    slab long_bodies[BODY_CLASSES]; /* bodies that are longer than inline_size, see body_class() */
     uint64_t records_at_halt;
     uint64_t last_crash; /* see world_last_crash() */
     short_timers short_timers;

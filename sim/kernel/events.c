@@ -18,18 +18,30 @@ static uint32_t tie_of(world *w, const event *head, int64_t at, uint64_t n)
     return (uint32_t)choose(w, PURPOSE_TIE, pair_key(head->node, source), n, UINT64_C(1) << 32);
 }
 
+void events_check_bytes(world *w)
+{
+    uint64_t bytes = w->service_bytes;
+    for (uint32_t i = 0; i < w->body_classes; i++) {
+        bytes += (uint64_t)w->long_bodies[i].live * w->long_bodies[i].stride;
+    }
+    if (bytes > w->long_bytes_max) {
+        events_overflow(w);
+    }
+}
+
 uint32_t event_complete(world *w, uint32_t slot, int64_t at, const void *body, uint64_t n,
                         uint32_t min_tie)
 {
     event *e = event_at(w, slot);
     if (e->size > w->inline_size) {
-        uint32_t long_body = slab_take(&w->long_bodies);
+        uint32_t long_body = slab_take(&w->long_bodies[body_class(e->size)]);
         memcpy(e + 1, &long_body, sizeof long_body);
+        events_check_bytes(w);
     }
     if (e->size > 0) {
         memcpy(event_body(w, slot), body, e->size);
     }
-    if (w->events.live > w->events_max || w->long_bodies.live > w->long_bodies_max) {
+    if (w->events.live > w->events_max) {
         events_overflow(w);
     }
     uint32_t tie = w->config.shuffle_ties ? tie_of(w, e, at, n) : 0;
@@ -42,7 +54,7 @@ void event_drop(world *w, uint32_t slot)
 {
     const event *e = event_at(w, slot);
     if (e->size > w->inline_size) {
-        slab_give(&w->long_bodies, long_body_of(e));
+        slab_give(&w->long_bodies[body_class(e->size)], long_body_of(e));
     }
     slab_give(&w->events, slot);
 }

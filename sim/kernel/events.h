@@ -11,6 +11,13 @@
 
 _Static_assert((int)SHORT_COPY_MAX <= INLINE_MIN, "a short body fits into its event");
 
+/* The index in `long_bodies` for a body of this size, from 1 to 2^31. */
+static inline uint32_t body_class(uint32_t size)
+{
+    return size <= FIRST_CLASS_SIZE ? 0
+                                    : 32 - (uint32_t)__builtin_clz((size - 1) / FIRST_CLASS_SIZE);
+}
+
 /* The slot in `long_bodies` of an event whose body is longer than `inline_size`. */
 static inline uint32_t long_body_of(const event *e)
 {
@@ -22,8 +29,13 @@ static inline uint32_t long_body_of(const event *e)
 static inline void *event_body(const world *w, uint32_t slot)
 {
     event *e = event_at(w, slot);
-    return LIKELY(e->size <= w->inline_size) ? e + 1 : slab_at(&w->long_bodies, long_body_of(e));
+    return LIKELY(e->size <= w->inline_size)
+               ? e + 1
+               : slab_at(&w->long_bodies[body_class(e->size)], long_body_of(e));
 }
+
+/* Halts the world if long bodies and the lines of services need more than its limit. */
+void events_check_bytes(world *w);
 
 /* Private to the functions that add an event: gives it its body and its place in the queue.
  * Returns its tie, which is at least `min_tie`. */

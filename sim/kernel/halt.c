@@ -5,7 +5,7 @@
  * added, and no message is sent. So every observer has seen the same records, and the run ends
  * after a record that depends only on what is counted.
  */
-#include "kernel/internal.h"
+#include "kernel/events.h"
 
 void world_halt(const world *observed)
 {
@@ -45,26 +45,17 @@ void world_begin_check(const world *observed)
     ((world *)(uintptr_t)observed)->late_check = 0;
 }
 
-static void limit_long_bodies(world *w, uint64_t bytes)
-{
-    uint64_t bodies = bytes / w->long_bodies.stride;
-    w->long_bodies_max = (uint32_t)(bodies < UINT32_MAX ? bodies : UINT32_MAX);
-}
-
 void world_limit_pending(world *w, uint64_t events, uint64_t bytes)
 {
     w->events_max = (uint32_t)(events < UINT32_MAX ? events : UINT32_MAX);
     w->long_bytes_max = bytes;
-    limit_long_bodies(w, bytes);
 }
 
 void world_set_service_bytes(const world *observed, uint64_t bytes)
 {
     world *w = (world *)(uintptr_t)observed;
-    limit_long_bodies(w, bytes < w->long_bytes_max ? w->long_bytes_max - bytes : 0);
-    if (bytes > w->long_bytes_max || w->long_bodies.live > w->long_bodies_max) {
-        events_overflow(w);
-    }
+    w->service_bytes = bytes;
+    events_check_bytes(w);
 }
 
 void events_overflow(world *w)
@@ -92,4 +83,16 @@ message_flood world_flood(const world *w)
     }
     free(counts);
     return flood;
+}
+
+uint32_t world_message_to_itself(const world *w, uint32_t node, uint32_t component)
+{
+    for (uint32_t slot = 0; slot < w->events.used; slot++) {
+        const event *e = event_at(w, slot);
+        if (slab_is_live(&w->events, slot) && event_carries_message(e) && e->node == node &&
+            e->peer == node && e->component == component) {
+            return e->type;
+        }
+    }
+    return NOBODY;
 }

@@ -130,7 +130,9 @@ static void walk(world *w, cursor *c)
     part_queue(c, w->pending);
     bytes(c, &w->compact_at, sizeof w->compact_at); /* stale events count as events */
     part_slab(c, &w->events);
-    part_slab(c, &w->long_bodies);
+    for (uint32_t i = 0; i < w->body_classes; i++) {
+        part_slab(c, &w->long_bodies[i]);
+    }
     part_map(c, &w->quality_index);
     part_map(c, &w->pairs);
     part_map(c, &w->held);

@@ -4,7 +4,7 @@
  * The memory of a node: | core | draw counters | timers | state of component 0 | 1 | ... |
  */
 #include "base/service.h"
-#include "kernel/handler.h"
+#include "kernel/events.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -395,8 +395,12 @@ static void allocate_blocks(world *w)
     w->inline_size = longest <= INLINE_MAX ? (uint32_t)align16(longest) : INLINE_MIN;
     w->inline_size = w->inline_size < INLINE_MIN ? INLINE_MIN : w->inline_size;
     slab_init(&w->events, sizeof(event) + w->inline_size);
-    slab_init(&w->long_bodies, longest > w->inline_size ? longest : 16);
-    w->events_max = w->long_bodies_max = UINT32_MAX;
+    w->body_classes = longest > w->inline_size ? body_class(longest) + 1 : 0;
+    for (uint32_t i = 0; i < w->body_classes; i++) {
+        const uint32_t size = (uint32_t)FIRST_CLASS_SIZE << i;
+        slab_init(&w->long_bodies[i], size < longest ? size : longest);
+    }
+    w->events_max = UINT32_MAX;
     w->long_bytes_max = UINT64_MAX;
     view_reserve(w, longest);
     w->changed_body = kernel_allocate(longest);

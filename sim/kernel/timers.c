@@ -374,10 +374,11 @@ static void renumber_waiting(world *w, const uint32_t *moved)
     }
 }
 
-static void renumber_long_bodies(world *w, const uint32_t *moved)
+static void renumber_long_bodies(world *w, uint32_t size_class, const uint32_t *moved)
 {
     for (uint32_t slot = 0; slot < w->events.used; slot++) {
-        if (slab_is_live(&w->events, slot) && event_at(w, slot)->size > w->inline_size) {
+        const uint32_t size = slab_is_live(&w->events, slot) ? event_at(w, slot)->size : 0;
+        if (size > w->inline_size && body_class(size) == size_class) {
             uint32_t *long_body = (uint32_t *)(void *)(event_at(w, slot) + 1);
             *long_body = moved[*long_body];
         }
@@ -394,10 +395,11 @@ void events_compact(world *w)
             free(moved);
         }
     }
-    if (w->long_bodies.stride > 0 && w->long_bodies.capacity >= SWEEP_MIN) {
-        uint32_t *moved = slab_compact(&w->long_bodies);
+    for (uint32_t i = 0; i < w->body_classes; i++) {
+        slab *bodies = &w->long_bodies[i];
+        uint32_t *moved = bodies->capacity >= SWEEP_MIN ? slab_compact(bodies) : NULL;
         if (moved) {
-            renumber_long_bodies(w, moved);
+            renumber_long_bodies(w, i, moved);
             free(moved);
         }
     }

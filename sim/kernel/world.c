@@ -154,7 +154,9 @@ void world_free(world *w)
     if (w->pending) {
         queue_free(w->pending);
         slab_clear(&w->events);
-        slab_clear(&w->long_bodies);
+    }
+    for (uint32_t i = 0; i < w->body_classes; i++) {
+        slab_clear(&w->long_bodies[i]);
     }
     for (uint32_t i = 0; i < w->driver_count; i++) {
         free(w->driver_state[i]);
@@ -430,7 +432,9 @@ size_t world_bytes(const world *w)
     size_t bytes = sizeof *w + (size_t)w->node_count * (w->node_stride + (size_t)w->stable_stride);
     bytes += w->clocks ? w->node_count * sizeof *w->clocks : 0;
     bytes += queue_bytes(w->pending) + (size_t)w->events.capacity * (w->events.stride + 4u);
-    bytes += (size_t)w->long_bodies.capacity * (w->long_bodies.stride + 4u);
+    for (uint32_t i = 0; i < w->body_classes; i++) {
+        bytes += (size_t)w->long_bodies[i].capacity * (w->long_bodies[i].stride + 4u);
+    }
     bytes += (size_t)w->pairs.capacity * w->pairs.stride;
     bytes += (size_t)w->held.capacity * w->held.stride;
     bytes += w->neighbours ? (w->node_count + 2u + w->neighbour_first[w->node_count]) * 4u : 0;

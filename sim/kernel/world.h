@@ -327,6 +327,9 @@ typedef struct message_flood {
     uint32_t component, type;
 } message_flood;
 message_flood world_flood(const world *w);
+/* The type of a pending message that the component has sent from this node to itself; NOBODY: there
+ * is none. */
+uint32_t world_message_to_itself(const world *w, uint32_t node, uint32_t component);
 
 /* ----------------------------------------------------------------- reading (observers, drivers) */
 

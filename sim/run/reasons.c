@@ -27,9 +27,16 @@ static char *with_last_handler(const session *s, const char *words)
     if (!world_last_handler(s->world, &last)) {
         return g_strdup(words);
     }
-    return g_strdup_printf("%s; the last handler was %s of %s on node %" PRIu32, words,
-                           module_function_name(last.function),
-                           s->scenario->world.stack[last.component].algorithm->name, last.node);
+    const dasim_algorithm *a = s->scenario->world.stack[last.component].algorithm;
+    GString *text = g_string_new(words);
+    g_string_append_printf(text, "; the last handler was %s of %s on node %" PRIu32,
+                           module_function_name(last.function), a->name, last.node);
+    const uint32_t own = world_message_to_itself(s->world, last.node, last.component);
+    if (own != NOBODY) {
+        g_string_append_printf(text, "; this node has sent %s to itself, which takes no time",
+                               a->messages[own].name);
+    }
+    return g_string_free(text, FALSE);
 }
 
 char *stuck_words(const session *s)

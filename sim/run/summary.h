@@ -16,6 +16,9 @@ void summary_append(const scenario *s, const run_result *r, bool colour, GString
 void summary_append_verdicts(const GArray *verdicts, run_status status, const char *explanation,
                              bool colour, GString *text);
 
+/* Appends the remarks about mistakes that the text of the scenario shows without a run. */
+void summary_append_doubts(const scenario *s, GString *text);
+
 /* Appends "dasim run FILE --seed 4 --set n=3", with the options that find the modules, quoted for a
  * shell. */
 void summary_append_command(const scenario *s, uint64_t seed, bool is_untrusted, GString *text);

@@ -3,6 +3,7 @@
 
 #include "kernel/short_timers.h"
 #include "run/reasons.h"
+#include "run/summary.h"
 
 #include "base/duration.h"
 #include "base/exit_status.h"
@@ -185,17 +186,35 @@ static void put_replaced_properties(page *p, const run_result *r)
     }
 }
 
+static void put_useless_property(page *p, const property *checked)
+{
+    if (scenario_is_useless(checked)) {
+        put_remark(p, "missing_return", "no return",
+                   g_strdup_printf("%s can never be violated, because its function has no "
+                                   "`return` with a reason",
+                                   checked->name));
+    }
+}
+
+static void put_useless_cases(page *p, const scenario *s)
+{
+    for (guint i = 0; i < s->cases->len; i++) {
+        const scenario_case *c = s->cases->pdata[i];
+        if (c->is_useless) {
+            put_remark(p, "missing_return", "no return",
+                       g_strdup_printf("the case \"%s\" is never reached, because its function has "
+                                       "no `return` with a value",
+                                       c->name));
+        }
+    }
+}
+
 /* Without these lines, the verdicts of such functions would seem to be about the algorithm. */
 static void put_doubtful_functions(page *p, const scenario *s, const run_result *r)
 {
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        if (scenario_is_useless(v->property)) {
-            put_remark(p, "missing_return", "no return",
-                       g_strdup_printf("%s can never be violated, because its function has no "
-                                       "`return` with a reason",
-                                       v->property->name));
-        }
+        put_useless_property(p, v->property);
         if (v->finding.verdict == VERDICT_VIOLATED && scenario_has_remembered(v->property)) {
             put_remark(
                 p, "remembering_property", "check the function",
@@ -215,15 +234,7 @@ static void put_doubtful_functions(page *p, const scenario *s, const run_result 
                                        measure->name));
         }
     }
-    for (guint i = 0; i < s->cases->len; i++) {
-        const scenario_case *c = s->cases->pdata[i];
-        if (c->is_useless) {
-            put_remark(p, "missing_return", "no return",
-                       g_strdup_printf("the case \"%s\" is never reached, because its function has "
-                                       "no `return` with a value",
-                                       c->name));
-        }
-    }
+    put_useless_cases(p, s);
 }
 
 void put_doubts(page *p, const scenario *s, const run_result *r)
@@ -238,4 +249,16 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_growing_queue(p, r);
     put_deadline(p, s, r);
     put_cut_safety(p, r);
+}
+
+void summary_append_doubts(const scenario *s, GString *text)
+{
+    page p = {.text = text};
+    for (guint i = 0; s->properties->pdata[i]; i++) {
+        put_useless_property(&p, s->properties->pdata[i]);
+    }
+    put_useless_cases(&p, s);
+    put_unused_variable(&p, s);
+    put_counted_set(&p, s);
+    put_replaced_link(&p, s);
 }

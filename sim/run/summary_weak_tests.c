@@ -2,6 +2,7 @@
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
+#include "base/exit_status.h"
 #include "base/plural.h"
 #include "base/service.h"
 #include "drive/request_clients.h"
@@ -84,13 +85,17 @@ static void put_no_requests(page *p, const scenario *s, const run_result *r, uin
         has_clients ? ""
         : algorithm_provides(a, DASIM_MUTEX)
             ? "; add clients, for example workload = lock_clients { entries = 5, hold = \"1ms\" }"
+        : lacks_election && r->has_fault
+            ? "; it needs elect() in `faults`, on a node that is up, after the other faults and "
+              "before the `duration`"
         : lacks_election ? "; it needs a fault such as at(\"1ms\", elect(0)) before the `duration`"
         : plans_request(s) ? ""
                            : "; add a workload, processes, or a request in `faults`";
-    put_remark(
-        p, "no_requests", "no requests",
-        g_strdup_printf("%s has not received any request, so \"holds\" says little about it%s",
-                        a->name, advice));
+    put_remark(p, "no_requests", "no requests",
+               g_strdup_printf("%s has not received any request, so %s little about it%s", a->name,
+                               r->exit_status == EXIT_AS_EXPECTED ? "\"holds\" says"
+                                                                  : "the verdicts say",
+                               advice));
 }
 
 /* Does the property hold for an algorithm of the user? */

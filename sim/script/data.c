@@ -1,5 +1,5 @@
-/* Rows end with a line feed, cells with a comma. A carriage return before the line feed and spaces
- * around a cell are ignored. A cell in double quotes can contain commas. */
+/* Rows end with a line feed, a carriage return or both, and cells with a comma. Spaces around a
+ * cell are ignored. A cell in double quotes can contain commas. */
 #include "base/transfer.h"
 #include "script/external.h"
 #include "script/data.h"
@@ -211,21 +211,42 @@ void data_keep_program(lua_State *L, int index, const location *p)
     }
 }
 
+/* The size of the comma or the line end at `at`; 0 at the end of the file. */
+static size_t separator_size(const char *at)
+{
+    return at[0] == '\r' && at[1] == '\n' ? 2 : at[0] != '\0';
+}
+
 /* Moves to the next row that is not empty. */
 static void skip_rows(data *d)
 {
     for (;;) {
-        size_t blank = strspn(d->at, " \t\r");
+        size_t blank = strspn(d->at, " \t");
         if (d->at[blank] == '#') {
-            blank += strcspn(d->at + blank, "\n");
+            blank += strcspn(d->at + blank, "\r\n");
         }
-        if (d->at[blank] != '\n') {
+        if (d->at[blank] != '\n' && d->at[blank] != '\r') {
             d->at += d->at[blank] == '\0' ? blank : 0;
             return;
         }
-        d->at += blank + 1;
+        d->at += blank + separator_size(d->at + blank);
         d->line++;
     }
+}
+
+/* Returns false unless the whole cell is in quotes. Otherwise its quotes are part of its text, so
+ * that "1";"500" is no number. */
+static bool take_quoted(data *d, cell *c)
+{
+    const char *end = *d->at == '"' ? d->at + 1 + strcspn(d->at + 1, "\"\r\n") : NULL;
+    const char *next = end && *end == '"' ? end + 1 + strspn(end + 1, " \t") : NULL;
+    if (next == NULL || strcspn(next, ",\r\n") > 0) {
+        return false;
+    }
+    c->text = d->at + 1;
+    c->size = (size_t)(end - c->text);
+    d->at = next;
+    return true;
 }
 
 bool data_next(data *d, cell *c)
@@ -241,21 +262,16 @@ bool data_next(data *d, cell *c)
         return false;
     }
     d->at += strspn(d->at, " \t");
-    if (*d->at == '"') {
-        c->text = ++d->at;
-        c->size = strcspn(d->at, "\"\n");
-        d->at += c->size + (d->at[c->size] == '"');
-        d->at += strcspn(d->at, ",\n");
-    } else {
+    if (!take_quoted(d, c)) {
         c->text = d->at;
-        c->size = strcspn(d->at, ",\n");
+        c->size = strcspn(d->at, ",\r\n");
         d->at += c->size;
-        while (c->size > 0 && strchr(" \t\r", c->text[c->size - 1])) {
+        while (c->size > 0 && strchr(" \t", c->text[c->size - 1])) {
             c->size--;
         }
     }
     d->row_ended = *d->at != ',';
-    d->at += *d->at != '\0';
+    d->at += separator_size(d->at);
     return true;
 }
 

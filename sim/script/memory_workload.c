@@ -6,21 +6,19 @@
 #include "drive/memory_clients.h"
 #include "drive/programs.h"
 
-enum { NODE_MAX = (1 << 30) - 1 };
-
 /* ------------------------------------------------------------------------------ memory_clients */
 
 static void check_memory_clients(lua_State *L, const workload_handle *h, const scenario *out)
 {
     const memory_config *config = h->plan.config;
-    clients_check(L, h, config->clients, config->client_count);
+    clients_check(L, h, config->clients, config->client_count, &config->except);
     pick_check(L, h, config->pick, config->object, "an object", out);
 }
 
 static int make_memory_clients(lua_State *L)
 {
     static const char *const keys[] = {"think", "start",   "accesses", "writes",
-                                       "pick",  "clients", NULL};
+                                       "pick",  "clients", "except",   NULL};
     lua_settop(L, 1);
     workload_handle *h = workload_new_handle(L, "memory_clients", DASIM_MEMORY);
     reader r = reader_of_argument(L, 1, "memory_clients", keys, false);
@@ -29,6 +27,7 @@ static int make_memory_clients(lua_State *L)
     config->pick = PICK_RANDOM;
     read_distribution(&r, "think", DIMENSION_DURATION, false, &config->think);
     read_distribution(&r, "start", DIMENSION_DURATION, false, &config->start);
+    config->except = exceptions_read(&r, &config->start, &config->think, NULL);
     read_integer(&r, "accesses", 0, INT64_C(1) << 53, &accesses);
     config->accesses = (uint64_t)accesses;
     read_probability(&r, "writes", &config->writes);
@@ -61,7 +60,7 @@ static int make_read(lua_State *L)
 {
     step_handle *h = new_step(L, STEP_READ);
     location p = argument_of(L, "read", 1);
-    h->step.object = (uint32_t)take_integer(L, 1, &p, 0, NODE_MAX);
+    h->step.object = (uint32_t)take_integer(L, 1, &p, 0, NUMBER_MAX);
     return 1;
 }
 
@@ -70,7 +69,7 @@ static int make_write(lua_State *L)
 {
     step_handle *h = new_step(L, STEP_WRITE);
     location object = argument_of(L, "write", 1), value = argument_of(L, "write", 2);
-    h->step.object = (uint32_t)take_integer(L, 1, &object, 0, NODE_MAX);
+    h->step.object = (uint32_t)take_integer(L, 1, &object, 0, NUMBER_MAX);
     h->step.value = (uint64_t)take_integer(L, 2, &value, INT64_MIN, INT64_MAX);
     return 1;
 }
@@ -101,18 +100,6 @@ static void check_programs(lua_State *L, const workload_handle *h, const scenari
             }
         }
     }
-}
-
-/* The key on top of the stack. */
-static uint32_t take_node(lua_State *L, const reader *r)
-{
-    char found[128];
-    lua_Integer node = lua_isinteger(L, -1) ? lua_tointeger(L, -1) : -1;
-    if (node < 0 || node > NODE_MAX) {
-        fail_at(L, r->line, "key %s in programs { ... } is not a node; write for example %s",
-                describe(L, -1, found), programs_example);
-    }
-    return (uint32_t)node;
 }
 
 /* Reads the list of steps on top of the stack. `key`: its node as in the source. */
@@ -149,7 +136,7 @@ static int make_programs(lua_State *L)
     for (size_t i = 0; i < count; i++) {
         char key[24];
         lua_rawgeti(L, 2, (lua_Integer)i + 1);
-        all[i].node = take_node(L, &r);
+        all[i].node = node_key_take(&r, programs_example);
         lua_rawget(L, 1);
         g_snprintf(key, sizeof key, "[%u]", all[i].node);
         take_steps(L, &r, key, &all[i]);

@@ -168,7 +168,7 @@ static int ask_wait(lua_State *L)
     if (lua_gettop(L) > 1) {
         const process_handle *child = handle_at(L, 2, HANDLE_PROCESS);
         if (child == NULL) {
-            fail_value(L, 2, &p, "", "a child that p:fork() returned");
+            fail_value(L, 2, &p, "", "a semaphore, a monitor or a child that p:fork() returned");
         }
         const script *s = script_of(L);
         bool is_there = s->processes[child->number] == child;

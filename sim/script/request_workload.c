@@ -13,7 +13,7 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
 {
     const requests_config *config = h->plan.config;
     request_service found;
-    clients_check(L, h, config->clients, config->client_count);
+    clients_check(L, h, config->clients, config->client_count, &config->except);
     uint32_t candidates = request_service_candidates(&out->world);
     uint32_t first = candidates != 0 ? (uint32_t)__builtin_ctz(candidates) : STACK_MAX;
     if (stack_are_several(candidates) && stack_is_heard(&out->world, first)) {
@@ -60,8 +60,9 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
 
 static int make_request_clients(lua_State *L)
 {
-    static const char *const keys[] = {"think",    "start",   "requests", "reads", "final_read",
-                                       "negative", "clients", "timeout",  "keys",  NULL};
+    static const char *const keys[] = {"think",      "start",    "requests", "reads",
+                                       "final_read", "negative", "clients",  "timeout",
+                                       "keys",       "except",   NULL};
     lua_settop(L, 1);
     workload_handle *h = workload_new_handle(L, "request_clients", NULL);
     reader r = reader_of_argument(L, 1, "request_clients", keys, false);
@@ -70,6 +71,7 @@ static int make_request_clients(lua_State *L)
     config->final_read = usual_final_read;
     read_distribution(&r, "think", DIMENSION_DURATION, false, &config->think);
     read_distribution(&r, "start", DIMENSION_DURATION, false, &config->start);
+    config->except = exceptions_read(&r, &config->start, &config->think, NULL);
     read_integer(&r, "requests", 0, INT64_C(1) << 53, &requests);
     config->requests = (uint64_t)requests;
     read_probability(&r, "reads", &config->reads);

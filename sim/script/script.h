@@ -501,9 +501,16 @@ struct workload_handle {
 workload_handle *workload_new_handle(lua_State *L, const char *name, const char *service);
 /* The service that the workload of scenario { ... } uses; NULL: any, or there is no workload. */
 const char *workload_service(const reader *r);
+/* Reads the key `except`. The arguments are the usual times; `hold` can be NULL. */
+client_exceptions exceptions_read(const reader *r, const distribution *start,
+                                  const distribution *think, const distribution *hold);
+enum { NUMBER_MAX = (1 << 30) - 1 }; /* of a node or an object, before their counts are known */
+/* The key on top of the stack, of a table whose keys are nodes. */
+uint32_t node_key_take(const reader *r, const char *example);
 /* Read and check the keys `clients` and `pick`. `number` is set if `pick` is a number. */
 void clients_read(const reader *r, const uint32_t **clients, uint32_t *count);
-void clients_check(lua_State *L, const workload_handle *h, const uint32_t *clients, uint32_t count);
+void clients_check(lua_State *L, const workload_handle *h, const uint32_t *clients, uint32_t count,
+                   const client_exceptions *except);
 void pick_read(const reader *r, load_pick *pick, uint32_t *number);
 void pick_check(lua_State *L, const workload_handle *h, load_pick pick, uint32_t number,
                 const char *what, const scenario *out);

@@ -74,6 +74,57 @@ void clients_read(const reader *r, const uint32_t **clients, uint32_t *count)
     lua_pop(r->L, 1);
 }
 
+/* Reads the table on top of the stack into `times`, which has the usual ones. */
+static void take_own_times(const reader *clients, int line, bool holds, client_times *times)
+{
+    static const char *const keys[] = {"hold", "start", "think", NULL};
+    char name[24];
+    g_snprintf(name, sizeof name, "except[%u]", times->node);
+    const location p = {.table = clients, .name = name, .line = line};
+    const reader r = reader_of_value(clients->L, -1, &p, holds ? keys : keys + 1, false);
+    read_distribution(&r, "start", DIMENSION_DURATION, false, &times->start);
+    read_distribution(&r, "think", DIMENSION_DURATION, false, &times->think);
+    read_distribution(&r, "hold", DIMENSION_DURATION, false, &times->hold);
+}
+
+client_exceptions exceptions_read(const reader *r, const distribution *start,
+                                  const distribution *think, const distribution *hold)
+{
+    static const char example[] = "except = { [2] = { think = \"50ms\" } }";
+    lua_State *L = r->L;
+    location p;
+    if (!reader_get(r, "except", &p)) {
+        return (client_exceptions){0};
+    }
+    if (lua_type(L, -1) != LUA_TTABLE) {
+        fail_value(L, -1, &p, "", "a table, for example %s", example);
+    }
+    const reader except = {L, lua_gettop(L), location_line(L, &p), SOURCE_NOWHERE, "except"};
+    const size_t count = sandbox_keys(L, except.table);
+    client_times *all = script_allocate(L, (count + 1) * sizeof *all);
+    for (size_t i = 0; i < count; i++) {
+        lua_rawgeti(L, except.table + 1, (lua_Integer)i + 1);
+        all[i] = (client_times){node_key_take(&except, example), *start, *think,
+                                hold ? *hold : (distribution){0}};
+        lua_rawget(L, except.table);
+        take_own_times(r, except.line, hold != NULL, &all[i]);
+        lua_pop(L, 1);
+    }
+    lua_pop(L, 2);
+    return (client_exceptions){all, (uint32_t)count};
+}
+
+uint32_t node_key_take(const reader *r, const char *example)
+{
+    char found[128];
+    lua_Integer node = lua_isinteger(r->L, -1) ? lua_tointeger(r->L, -1) : -1;
+    if (node < 0 || node > NUMBER_MAX) {
+        fail_at(r->L, r->line, "key %s in %s { ... } is not a node; write for example %s",
+                describe(r->L, -1, found), r->name, example);
+    }
+    return (uint32_t)node;
+}
+
 void pick_read(const reader *r, load_pick *pick, uint32_t *number)
 {
     static const char *const ways[] = {"round_robin", "random", NULL};
@@ -84,6 +135,8 @@ void pick_read(const reader *r, load_pick *pick, uint32_t *number)
     if (lua_type(r->L, -1) == LUA_TNUMBER) {
         *pick = PICK_FIXED;
         *number = (uint32_t)take_integer(r->L, -1, &p, 0, UINT32_MAX - 1);
+    } else if (lua_type(r->L, -1) != LUA_TSTRING || g_ascii_isdigit(string_at(r->L, -1)[0])) {
+        fail_value(r->L, -1, &p, "", "a number without quotes, \"round_robin\" or \"random\"");
     } else {
         size_t way = take_choice(r->L, -1, &p, ways);
         *pick = way == 0 ? PICK_ROUND_ROBIN : PICK_RANDOM;
@@ -91,9 +144,18 @@ void pick_read(const reader *r, load_pick *pick, uint32_t *number)
     lua_pop(r->L, 1);
 }
 
-void clients_check(lua_State *L, const workload_handle *h, const uint32_t *clients, uint32_t count)
+void clients_check(lua_State *L, const workload_handle *h, const uint32_t *clients, uint32_t count,
+                   const client_exceptions *except)
 {
     check_node(L, h->head.line, h->name, clients ? clients[count - 1] : 0);
+    for (uint32_t i = 0; i < except->count; i++) {
+        const uint32_t node = except->times[i].node;
+        check_node(L, h->head.line, "except", node);
+        if (!load_has_client(clients, count, node)) {
+            fail_at(L, h->head.line, "%s.except names node %u, which is not among its `clients`",
+                    h->name, node);
+        }
+    }
 }
 
 void pick_check(lua_State *L, const workload_handle *h, load_pick pick, uint32_t number,
@@ -116,6 +178,17 @@ const char *workload_service(const reader *r)
     return h ? h->service : NULL;
 }
 
+static const char *fitting_workloads(const scenario *s)
+{
+    const bool has_locks = scenario_offers(s, DASIM_MUTEX);
+    if (scenario_offers(s, DASIM_MEMORY)) {
+        return has_locks ? "lock_clients { ... }, memory_clients { ... } or programs { ... }"
+                         : "memory_clients { ... } or programs { ... }";
+    }
+    return !has_locks && request_service_candidates(&s->world) != 0 ? "request_clients { ... }"
+                                                                    : "lock_clients { ... }";
+}
+
 void workload_read(const reader *r, scenario *out)
 {
     location p;
@@ -125,9 +198,10 @@ void workload_read(const reader *r, scenario *out)
     const workload_handle *h = handle_at(r->L, -1, HANDLE_WORKLOAD);
     const dasim_algorithm *top = out->world.stack[out->world.stack_size - 1].algorithm;
     if (h == NULL) {
-        bool memory = scenario_offers(out, DASIM_MEMORY);
-        fail_value(r->L, -1, &p, "", "%s",
-                   memory ? "memory_clients { ... } or programs { ... }" : "lock_clients { ... }");
+        static const char several[] = "; for clients with different times, use its key `except`, "
+                                      "and for clients of several services, write processes";
+        const bool is_list = lua_istable(r->L, -1) && lua_rawlen(r->L, -1) > 1;
+        fail_value(r->L, -1, &p, is_list ? several : "", "%s", fitting_workloads(out));
     }
     if (h->service && !scenario_offers(out, h->service)) {
         fail_at(r->L, h->head.line,
@@ -171,11 +245,16 @@ void check_shared(lua_State *L, int line, const char *what, const scenario *out)
 static void check_lock_clients(lua_State *L, const workload_handle *h, const scenario *out)
 {
     const lock_clients_config *config = h->plan.config;
-    clients_check(L, h, config->clients, config->client_count);
+    clients_check(L, h, config->clients, config->client_count, &config->except);
     pick_check(L, h, config->pick, config->resource, "a resource", out);
     if (config->together > out->world.resources) {
         fail_at(L, h->head.line, "%s.together is %u, but the scenario has resources = %u", h->name,
                 config->together, out->world.resources);
+    }
+    if (config->isolated && config->except.count > 0) {
+        fail_at(L, h->head.line,
+                "lock_clients cannot have both `isolated` and `except`, because isolated clients "
+                "share their times");
     }
     if (config->shared > 0) {
         check_shared(L, h->head.line, "lock_clients.shared", out);
@@ -184,9 +263,9 @@ static void check_lock_clients(lua_State *L, const workload_handle *h, const sce
 
 static int make_lock_clients(lua_State *L)
 {
-    static const char *const keys[] = {"think",   "hold",     "start", "entries",
-                                       "clients", "isolated", "pick",  "together",
-                                       "ordered", "shared",   NULL};
+    static const char *const keys[] = {"think",   "hold",     "start",  "entries",
+                                       "clients", "isolated", "pick",   "together",
+                                       "ordered", "shared",   "except", NULL};
     lua_settop(L, 1);
     workload_handle *h = workload_new_handle(L, "lock_clients", DASIM_MUTEX);
     reader r = reader_of_argument(L, 1, "lock_clients", keys, false);
@@ -195,6 +274,7 @@ static int make_lock_clients(lua_State *L)
     read_distribution(&r, "think", DIMENSION_DURATION, false, &config->think);
     read_distribution(&r, "hold", DIMENSION_DURATION, false, &config->hold);
     read_distribution(&r, "start", DIMENSION_DURATION, false, &config->start);
+    config->except = exceptions_read(&r, &config->start, &config->think, &config->hold);
     read_integer(&r, "entries", 0, INT64_C(1) << 53, &entries);
     config->entries = (uint64_t)entries;
     read_switch(&r, "isolated", &config->isolated);

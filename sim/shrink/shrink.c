@@ -82,22 +82,28 @@ static bool keeps_cause(search *s, const candidate *c)
            (!works_with_all_nodes(s, &s->best) || works_with_all_nodes(s, c));
 }
 
-/* Does the scenario work with one of the first seeds? */
-static bool works_with_a_seed(search *s, const candidate *c, uint64_t seeds)
+/* Does the scenario work with one of the first seeds? `must_end`: and does no process hang? */
+static bool passes_with_a_seed(search *s, const candidate *c, uint64_t seeds, bool must_end)
 {
     char *text = candidate_text(c);
     bool works = false;
     for (uint64_t seed = 1; text && seed <= seeds && !works; seed++) {
-        works = !fails_anyhow(s, text, seed);
+        works = !fails_anyhow(s, text, seed) && !(must_end && s->trial.hangs);
     }
     g_free(text);
     return works;
 }
 
+static bool works_with_a_seed(search *s, const candidate *c, uint64_t seeds)
+{
+    return passes_with_a_seed(s, c, seeds, false);
+}
+
+enum { FEW_SEEDS = 8 };
+
 static bool works_sometimes(search *s, const candidate *c)
 {
-    enum { SEEDS = 8 };
-    return works_with_a_seed(s, c, SEEDS);
+    return works_with_a_seed(s, c, FEW_SEEDS);
 }
 
 /* Without requests, some properties are violated because nothing happens: there is no leader if no
@@ -158,11 +164,12 @@ static bool keeps_timing(search *s, const candidate *c)
 
 /* Do the processes work in some order of their steps? With fixed priorities they rarely overlap, so
  * this finds such an order even if a race shows with every seed, or if `preempt` is a list. */
-static bool works_in_some_order(search *s, const candidate *c)
+static bool works_in_some_order(search *s, const candidate *c, bool must_end)
 {
     candidate calm = candidate_copy(c);
     bool works = strcmp(c->parts_path, "processes") == 0 &&
-                 search_set(&calm, "preempt", "{ changes = 0 }") && works_sometimes(s, &calm);
+                 search_set(&calm, "preempt", "{ changes = 0 }") &&
+                 passes_with_a_seed(s, &calm, FEW_SEEDS, must_end);
     candidate_clear(&calm);
     return works;
 }
@@ -172,7 +179,7 @@ static bool works_in_some_order(search *s, const candidate *c)
 static bool is_doubtful(search *s, const candidate *c)
 {
     return can_lack_work(s, c) && !s->needs_links && !s->needs_draws &&
-           !works_with_all_nodes(s, &s->best) && !(c->parts && works_in_some_order(s, c));
+           !works_with_all_nodes(s, &s->best) && !(c->parts && works_in_some_order(s, c, false));
 }
 
 static guint count_like(const GArray *outages, const outage *wanted, bool on_any_node)
@@ -429,13 +436,14 @@ static bool reduce_parts(search *s)
 {
     guint before = s->best.parts ? s->best.parts->len : 0;
     bool needs_no_fault = before > 1 && !works_without_faults(s, &s->best);
-    bool needs_order = needs_no_fault && works_in_some_order(s, &s->best);
+    bool needs_order = needs_no_fault && works_in_some_order(s, &s->best, false);
+    bool can_end = needs_order && works_in_some_order(s, &s->best, true);
     bool is_done = needs_no_fault && !needs_order && g_str_equal(s->best.parts_path, "processes") &&
                    reduce_partners(s);
     for (guint i = before; !is_done && i-- > 0 && s->best.parts->len > 1;) {
         candidate c = candidate_copy(&s->best);
         g_array_remove_index(c.parts, i);
-        bool is_other = needs_order && !works_in_some_order(s, &c);
+        bool is_other = needs_order && !works_in_some_order(s, &c, can_end);
         s->trial.same_words = needs_no_fault;
         if (is_other) {
             candidate_clear(&c);

@@ -333,6 +333,7 @@ typedef enum draft_outcome {
     DRAFT_UNKNOWN,
     DRAFT_FAILS,
     DRAFT_WORKS,
+    DRAFT_HANGS, /* it does not have the failure, but a process waits for ever */
     DRAFT_HAS_NEW_REASON
 } draft_outcome;
 
@@ -380,13 +381,26 @@ static bool has_failure(const trial *t, const run_result *result, const run_verd
     return false;
 }
 
+static bool has_hang(const run_result *result)
+{
+    bool has = false;
+    for (guint i = 0; i < result->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
+        has |= v->property == &every_process_ends && v->finding.verdict == VERDICT_VIOLATED;
+    }
+    return has;
+}
+
 static draft_outcome outcome_of(trial *t, const run_result *result)
 {
     const run_verdict *v = NULL;
     if (t->is_of_function && (result->status == RUN_CALLBACK || has_process_asserted(result))) {
         return DRAFT_FAILS;
     }
-    return has_failure(t, result, &v) ? take_unless_new(t, result, v) : DRAFT_WORKS;
+    if (has_failure(t, result, &v)) {
+        return take_unless_new(t, result, v);
+    }
+    return has_hang(result) ? DRAFT_HANGS : DRAFT_WORKS;
 }
 
 /* Most drafts work, and a short run is enough to refuse them. */
@@ -429,6 +443,7 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     bool needs_run = known == DRAFT_UNKNOWN || (known == DRAFT_FAILS && !t->any_reason);
     if (!needs_run || t->runs >= t->runs_max || interrupted) {
         g_free(key);
+        t->hangs = known == DRAFT_HANGS;
         return !needs_run && counts_as_failure(t, known);
     }
     scenario *s = trial_load(t, text, NULL);
@@ -445,6 +460,7 @@ bool trial_fails(trial *t, const char *text, const run_options *options)
     draft_outcome outcome = result ? outcome_of(t, result) : DRAFT_WORKS;
     bool fails = counts_as_failure(t, outcome);
     t->found = result ? failure_in(result) : (module_failure){0};
+    t->hangs = outcome == DRAFT_HANGS;
     t->runs += result != NULL;
     t->all_events += result ? result->events : 0;
     g_free(t->error);

@@ -67,6 +67,7 @@ typedef struct trial {
     int missed_requests; /* that no node has received, for example because it was down */
     act_count acts;
 
+    bool hangs; /* the last draft does not have the failure, but a process waits for ever */
     module_failure found; /* in the last run; all 0 if no module has failed */
     char *error; /* the last run was refused because a function of the scenario failed with this
                   * message; NULL: it was not */

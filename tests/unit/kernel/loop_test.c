@@ -213,7 +213,7 @@ Test (loop, a_flood_of_messages_ends_the_run_within_a_handler) {
     check_flood(150, UINT64_MAX, NUMBER, 151);
     use_blobs();
     algorithms[0].on_boot = send_blobs;
-    check_flood(UINT64_MAX, 150 * 65536, BLOB, 151);
+    check_flood(UINT64_MAX, 150 * 4096, BLOB, 151);
 }
 
 static void halt_at_50(void *self, world *w, const record *r)
@@ -506,6 +506,51 @@ Test (loop, memory_of_many_messages_is_released) {
     cr_assert_lt(world_bytes(w), idle + 1000000);
     world_run(w, INT64_MAX, 1000);
     cr_assert(world_events(w) == (1 << 20) + 1000);
+    world_free(w);
+}
+
+enum { MIXED_BLOBS = 40000, KEPT_EVERY = 101 };
+static int intact_blobs;
+
+/* Most of them go to node 1. All bytes of a blob have the low bits of its size. */
+static void send_mixed_blobs(dasim_node *self, bool recovering)
+{
+    static const size_t sizes[] = {33, 64, 65, 128, 129, 513, 1000};
+    unsigned char blob[1000];
+    (void)recovering;
+    for (int i = 0; self->id == 0 && i < MIXED_BLOBS; i++) {
+        const size_t size = sizes[i % 7];
+        dasim_send(self, i % KEPT_EVERY == 0 ? 2 : 1, BLOB, memset(blob, (int)size, size), size);
+    }
+    if (self->id == 0) {
+        send_number(self, 1, 1);
+    }
+}
+
+static void check_blob(dasim_node *self, const dasim_envelope *m)
+{
+    const unsigned char *bytes = m->body;
+    if (self->id == 2) {
+        intact_blobs += bytes[0] == (m->size & 0xff) && memcmp(bytes, bytes + 1, m->size - 1) == 0;
+    }
+    return_number(self, m);
+}
+
+Test (loop, long_messages_of_all_sizes_keep_their_bytes_when_memory_is_released) {
+    keep_records = false;
+    use_blobs();
+    world_config c = plain(3);
+    algorithms[0].on_boot = send_mixed_blobs;
+    algorithms[0].on_message = check_blob;
+    world *w = begin(&c);
+    world_pause(w, 2);
+    cr_assert_gt(world_bytes(w), 10000000);
+    cr_assert_lt(world_bytes(w), 40000000); /* with the longest size, they would need 2.6 GB */
+    world_run(w, INT64_MAX, (1 << 20) + 10);
+    cr_assert_lt(world_bytes(w), 6000000);
+    world_resume(w, 2);
+    world_run(w, INT64_MAX, 10000);
+    cr_assert_eq(intact_blobs, MIXED_BLOBS / KEPT_EVERY + 1);
     world_free(w);
 }
 

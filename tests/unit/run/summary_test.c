@@ -546,6 +546,19 @@ Test (summary, lost_requests_of_functions_are_named) {
         all_faults_happen(READS_OF_A_FUNCTION("1", "at('5ms', pause(1, { lasts = '99ms' }))")));
 }
 
+Test (summary, a_node_that_sends_to_itself_without_end_is_named) {
+    summary_has("return scenario { nodes = 2, duration = '1s', events = 200000, run = algorithm { "
+                "name = 'a', messages = { M = {} }, on_boot = function(me) me:send(0, 'M') end, "
+                "on_message = { M = function(me) me:send(0, 'M') end } } {} }",
+                "sent M to itself");
+}
+
+Test (summary, an_election_after_a_crash_is_not_advised_before_it) {
+    summary_has("return scenario { nodes = 4, run = election.bully {}, duration = '1s', "
+                "faults = { at('10ms', crash(3)) } }",
+                "so the verdicts say little about it");
+}
+
 Test (summary, faults_that_trigger_each_other_without_end_end_the_run) {
     summary_has(LOCK("faults = { at('1ms', pause(1)), when('pause', each(), resume(self())), "
                      "when('resume', each(), pause(self())) }"),

@@ -303,7 +303,9 @@ static const struct {
     {BOTH ", children = 1", "while true do p:fork(function(c) end) end",
      "p:fork(): there is already 1 child; call p:wait() for those that have ended, or set "
      "children = 2 in scenario { ... }"},
-    {BOTH, "p:wait(3)", "argument 1 of p:wait() is 3, but must be a child that p:fork() returned"},
+    {BOTH, "p:wait(3)",
+     "argument 1 of p:wait() is 3, but must be a semaphore, a monitor or a child that p:fork() "
+     "returned"},
     {BOTH, "p:exit(256)", "argument 1 of p:exit() is 256, but must be an integer from 0 to 255"},
     {BOTH, "p:signal(\"SIGPIP\", \"ignore\")",
      "argument 1 of p:signal() is \"SIGPIP\", but must be \"SIGPIPE\""},
