@@ -170,14 +170,14 @@ static void apply(dasim_node *self)
     complete_reads(self);
 }
 
-/* An APPEND repeats the entries that are not acknowledged. If they fill it, and it was sent before,
- * the follower is down or far behind: then an APPEND without entries asks whether they arrived. */
-static void send_append(dasim_node *self, uint32_t to)
+/* An APPEND repeats the entries that are not acknowledged. But if it has no new ones, and is for a
+ * read or would be full, it has no entries: it only asks whether they have arrived. */
+static void send_append_for(dasim_node *self, uint32_t to, bool is_for_read)
 {
     state *my = self->state;
     const stable *kept = self->stable;
     peer *p = &my->peers[to];
-    bool only_asks = p->sent == p->next - 1 + PART;
+    bool only_asks = p->sent == p->next - 1 + PART || (is_for_read && p->sent == kept->length);
     append m = {.term = kept->term,
                 .previous = only_asks ? p->sent : p->next - 1,
                 .committed = my->committed,
@@ -191,11 +191,16 @@ static void send_append(dasim_node *self, uint32_t to)
     send(self, to, APPEND, &m, offsetof(append, entries) + m.count * sizeof(entry));
 }
 
-static void send_append_to_all(dasim_node *self)
+static void send_append(dasim_node *self, uint32_t to)
+{
+    send_append_for(self, to, false);
+}
+
+static void send_append_to_all(dasim_node *self, bool is_for_read)
 {
     for (uint32_t to = 0; to < self->nodes; to++) {
         if (to != self->id) {
-            send_append(self, to);
+            send_append_for(self, to, is_for_read);
         }
     }
 }
@@ -275,7 +280,7 @@ static void become_leader(dasim_node *self)
         need_room(self, kept->length + 1);
         change(self)->log[kept->length++] = (entry){.term = kept->term, .origin = DASIM_NO_NODE};
     }
-    send_append_to_all(self);
+    send_append_to_all(self, false);
     advance_committed(self);
     submit_all(self);
 }
@@ -453,8 +458,9 @@ static void on_ack(dasim_node *self, uint32_t from, const ack *m)
         if (m->index < p->next && m->index > p->stored) { /* otherwise the ACK is old */
             p->next = m->index;
             send_append(self, from);
-        } else if (m->index == p->sent && m->index == p->next - 1 + PART) { /* a lost part */
-            p->sent = p->next - 1;
+        } else if (m->index == p->sent && m->index >= p->next && m->round >= p->repeated) {
+            p->sent = p->next - 1;     /* the entries were lost */
+            p->repeated = ++my->round; /* refusals of earlier APPENDs say nothing about the copy */
             send_append(self, from);
         }
     } else if (m->index > p->stored) {
@@ -487,7 +493,7 @@ static void on_command(dasim_node *self, uint32_t from, const command *m)
     }
     need_room(self, kept->length + 1);
     change(self)->log[kept->length++] = (entry){m->value, m->object, kept->term, from, m->serial};
-    send_append_to_all(self);
+    send_append_to_all(self, false);
     advance_committed(self);
 }
 
@@ -508,7 +514,7 @@ static void on_read(dasim_node *self, uint32_t from, const read_index *m)
         uint32_t index = my->committed > my->inherited ? my->committed : my->inherited;
         reads[my->reads++] = (pending_read){from, m->serial, index, ++my->round};
     }
-    send_append_to_all(self);
+    send_append_to_all(self, true);
     answer_reads(self);
 }
 
@@ -578,7 +584,7 @@ static void on_timer(dasim_node *self, uint32_t timer)
         break;
     case HEARTBEAT:
         if (my->role == LEADER) {
-            send_append_to_all(self);
+            send_append_to_all(self, false);
             advance_committed(self); /* a single node whose disk works again gets no ACK */
             dasim_arm(self, HEARTBEAT, self->params[HEARTBEAT_EVERY]);
         }

@@ -212,11 +212,12 @@ static const char *const roles[] = {"follower", "candidate", "leader", NULL};
 
 /* What a candidate or a leader knows about another node in this term. */
 typedef struct peer {
-    uint32_t next;   /* index of the entry that it needs next */
-    uint32_t stored; /* up to this index, its log is known to be the same */
-    uint32_t sent;   /* the last index that was sent to it */
-    uint32_t round;  /* of its latest ACK */
-    bool votes;      /* for this candidate */
+    uint32_t next;     /* index of the entry that it needs next */
+    uint32_t stored;   /* up to this index, its log is known to be the same */
+    uint32_t sent;     /* the last index that was sent to it */
+    uint32_t round;    /* of its latest ACK */
+    uint32_t repeated; /* the round in which the leader has last repeated lost entries */
+    bool votes;        /* for this candidate */
     uint8_t unused[3];
 } peer;
 
@@ -241,7 +242,7 @@ typedef struct state {
     uint32_t leader; /* of this term, as far as known */
     uint32_t committed, applied;
     uint32_t inherited; /* leader: length of the log at the election */
-    uint32_t round;     /* leader: increases with each read */
+    uint32_t round;     /* leader: increases with each read and each repetition */
     uint32_t requests, reads;
     uint8_t role;
     bool is_unsynced; /* the disk lacks changes of the stable storage */

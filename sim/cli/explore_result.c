@@ -394,8 +394,8 @@ static void append_cases(const exploration *x, GString *text)
         } else if (x->case_seeds && x->case_seeds[i] != 0) {
             g_string_append_printf(text, "reached in the run with seed %" PRIu64 "\n",
                                    x->case_seeds[i]);
-        } else if (c->has_read_time) {
-            g_string_append(text, "not checked: it reads a time of a node\n");
+        } else if (c->unsearchable) {
+            g_string_append_printf(text, "not checked: it reads %s\n", c->unsearchable);
         } else if (x->case_in_run && x->case_in_run[i]) {
             g_string_append(text, "reached in the run below\n");
         } else if (g_array_index(cases, uint32_t, i) > 0) {

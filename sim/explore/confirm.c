@@ -702,7 +702,7 @@ static bool repeats_case(const exploration *x, catalogue *modules, guint index)
 static bool is_open(const exploration *x, guint index)
 {
     const scenario_case *c = x->scenario->cases->pdata[index];
-    return g_array_index(x->result.cases, uint32_t, index) > 0 && !c->has_read_time &&
+    return g_array_index(x->result.cases, uint32_t, index) > 0 && c->unsearchable == NULL &&
            x->case_steps[index] == 0;
 }
 

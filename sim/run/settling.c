@@ -175,10 +175,9 @@ static char *why_cut_too_early(const execution *x, uint32_t rounds)
     bool is_over = world_now(s->world) >= x->settles_until;
     uint32_t components = is_over ? repetition_needed(s) : WHOLE_WORLD;
     bool is_cut_off = is_over ? (x->horizon >= HORIZON_QUIET || x->needs_whole_settle) &&
-                                    rounds <= ROUNDS_AFTER_CLIENTS && components != 0 &&
-                                    world_look_ahead(s->world).last_step >= 0
+                                    rounds <= ROUNDS_AFTER_CLIENTS && components != 0
                               : x->horizon >= HORIZON_QUIET && is_cut(x, rounds);
-    if (!is_cut_off || x->result->no_events_left ||
+    if (!is_cut_off || x->result->no_events_left || world_look_ahead(s->world).last_step < 0 ||
         repetition_is_shown(&x->repetition, s, components)) {
         return NULL;
     }

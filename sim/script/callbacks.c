@@ -282,9 +282,9 @@ static void push_state(lua_State *L, const world *w, const void *block, state_fi
 
 G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const location *p)
 {
-    const char *names[NAMES_MAX + 1] = {"up"};
+    const char *names[NAMES_MAX + 1] = {"up", "crashes"};
     const world_config *config = world_config_of(w);
-    size_t count = 1;
+    size_t count = 2;
     char hint[96];
     for (uint32_t c = config->stack_size; c-- > 0;) {
         const dasim_algorithm *a = config->stack[c].algorithm;
@@ -315,6 +315,9 @@ static int make_state(lua_State *L)
         }
         lua_pushboolean(L, is_seen_up(script_of(L), who));
         return 1;
+    }
+    if (found.fields == NULL && strcmp(string_at(L, 2), "crashes") == 0) {
+        return run_push_crashes(L, w, who);
     }
     if (found.fields == NULL) {
         fail_field(L, w, &field);

@@ -866,6 +866,23 @@ static void judge_operations(judgement *j, const char *list)
     }
 }
 
+/* not run.nodes[i].crashes: it is a number, also if the node is down. */
+static void check_crashes(lua_State *L, const fact *f)
+{
+    static const shape number = {.kind = SHAPE_NUMBER};
+    const value_path *path = f->path;
+    if (path->count != 3 || strcmp(path->steps[0], "nodes") != 0 ||
+        strcmp(path->steps[2], "crashes") != 0 ||
+        state_field_find(L, &script_of(L)->out->world, "crashes").fields) {
+        return;
+    }
+    const judgement j = {L, f, .is_copy = true, .exists = true,
+                         .is_nobody = compares_with_nobody(f)};
+    if (f->with == COMPARED_NIL || !can_be_right(&j, &number, false)) {
+        refuse(&j, &number);
+    }
+}
+
 /* run.nodes[i].term */
 static void judge_nodes(judgement *j)
 {
@@ -934,6 +951,7 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     } else if (is_run && path->count == 2) {
         check_entry(L, f);
     } else if (is_run && path->count > 2 && strcmp(path->steps[0], "nodes") == 0) {
+        check_crashes(L, f);
         judge_nodes(&j);
     } else if (is_run && path->count > 2) {
         judge_operations(&j, path->steps[0]);
@@ -956,6 +974,9 @@ void comparison_check_name(lua_State *L, const fact *f)
         strcmp(path->steps[0], "history") == 0 && strcmp(path->steps[2], "name") == 0) {
         luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
         check_operation_name(L, f, true);
+    } else if (strcmp(path->root, "run") == 0) {
+        luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
+        check_crashes(L, f);
     }
 }
 

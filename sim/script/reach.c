@@ -149,7 +149,9 @@ void case_reads_field(const script *s, uint32_t node, uint32_t component, bool i
         return;
     }
     const world_config *config = world_config_of(s->world);
-    s->asked->head.has_read_time |= field_is_from_clock(&fields[which]);
+    if (field_is_from_clock(&fields[which])) {
+        s->asked->head.unsearchable = "a time of a node";
+    }
     dasim_field alone[] = {fields[which], {.name = NULL}};
     case_read r = {.node = node,
                    .component = component,

@@ -370,11 +370,16 @@ static void refuse_field_up(lua_State *L, const dasim_algorithm *a, const dasim_
 }
 
 /* The state of a search does not say how often a node has crashed. */
-static int push_crashes(lua_State *L, uint32_t node)
+int run_push_crashes(lua_State *L, const world *w, uint32_t node)
 {
-    const world *w = script_of(L)->world;
-    searched_reads_time(L, "the number of crashes of a node");
-    run_reads_up(L, node);
+    const script *s = script_of(L);
+    if (s->is_judging) {
+        searched_reads_time(L, "the number of crashes of a node");
+        run_reads_up(L, node);
+    }
+    if (s->asked) {
+        s->asked->head.unsearchable = "the number of crashes of a node";
+    }
     lua_pushinteger(L, world_incarnation(w, node) - world_is_up(w, node));
     return 1;
 }
@@ -401,7 +406,7 @@ static int node_get(lua_State *L, uint32_t node)
         return state_get(L, s, node, found);
     }
     if (strcmp(name, "crashes") == 0) {
-        return push_crashes(L, node);
+        return run_push_crashes(L, s->world, node);
     }
     for (uint32_t i = config->stack_size, count = 2; i-- > 0;) {
         const dasim_algorithm *a = config->stack[i].algorithm;

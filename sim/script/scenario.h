@@ -50,8 +50,10 @@ typedef struct scenario_layer {
 /* A case that should be seen in some run. */
 typedef struct scenario_case {
     const char *name;
-    bool has_read_time; /* of a node, which a search through all runs does not know */
-    bool is_useless;    /* its function has no `return` with a value */
+    /* What its function has read, although a search through all runs does not know it, such as "a
+     * time of a node". NULL: nothing. */
+    const char *unsearchable;
+    bool is_useless; /* its function has no `return` with a value */
 } scenario_case;
 
 /* The first link() that applies to no link, and a later one that applies instead. */

@@ -645,6 +645,8 @@ state_field state_field_find(lua_State *L, const world_config *config, const cha
 void run_reads_field(lua_State *L, uint32_t node, state_field f);
 /* The same if it reads whether the node is up. */
 void run_reads_up(lua_State *L, uint32_t node);
+/* Pushes how often the node has crashed, and returns 1. */
+int run_push_crashes(lua_State *L, const world *w, uint32_t node);
 /* 0 for values of nodes or resources and for a single value, 1 for a list. */
 int field_first_index(const dasim_field *field);
 /* Pushes the value of a field of a message or a state. */

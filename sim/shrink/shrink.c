@@ -572,6 +572,19 @@ static void remove_keys(search *s, const char *const *keys)
     }
 }
 
+/* An entry of `except` keeps its node, and requests to many keys rarely meet. */
+static void simplify_clients(search *s)
+{
+    static const char *const except[] = {"workload.except", NULL};
+    remove_keys(s, except);
+    char *keys = draft_value(s->best.text, "workload.keys");
+    if (keys && !g_str_equal(keys, "1") && !try_value(s, "workload.keys", "1") &&
+        !g_str_equal(keys, "2")) {
+        try_value(s, "workload.keys", "2");
+    }
+    g_free(keys);
+}
+
 /* Takes one of the values in a distribution instead: "1ms" or "2ms" of uniform("1ms", "2ms"). */
 static void replace_distributions(search *s)
 {
@@ -741,12 +754,14 @@ static void shrink_all(search *s)
                                            "settle",       "events",   "links",
                                            "duration",     NULL};
     remove_keys(s, questions);
+    simplify_clients(s);
     remove_keys(s, candidate_chances);
     drop_later_faults(s);
     reduce_many_faults(s);
     search_small_worlds(s);
     reduce_all(s);
     remove_keys(s, optional);
+    simplify_clients(s);
     replace_distributions(s);
     search_constant_delays(s);
     candidate c = candidate_copy(&s->best);

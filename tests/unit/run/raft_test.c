@@ -143,6 +143,18 @@ Test (raft, a_full_append_is_repeated_only_if_the_follower_asks_for_it) {
     g_string_free(later.indications, TRUE);
 }
 
+/* Node 2 lacks 5 entries. It refuses the APPENDs of all 3 reads, but gets the entries once. */
+Test (raft, reads_repeat_no_entries_and_only_the_first_refusal_does) {
+    story s = story_of(3, 50,
+                       "at('10ms', crash(2)), at('70ms', recover(2)), "
+                       "every('3ms', request(0, 'APPEND'), { from = '20ms', times = 5 }), "
+                       "at('60ms', request(0, 'CONFIRM')), "
+                       "every('100us', request(0, 'CONFIRM'), { from = '80ms', times = 3 })");
+    cr_expect_eq(s.refusals, 3);
+    cr_expect_eq(s.entries, 5, "%d", s.entries);
+    g_string_free(s.indications, TRUE);
+}
+
 /* Only a majority that has heard of no later leader can confirm a read. */
 Test (raft, a_leader_that_was_replaced_confirms_no_read) {
     expect_story(story_of(3, 14,
