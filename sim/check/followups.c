@@ -311,6 +311,11 @@ record followups_final_message(const followups *f)
     return (record){0};
 }
 
+bool followups_has_forgotten(const followups *f)
+{
+    return f->backlog.added > BACKLOG_RECORDS;
+}
+
 message_delays followups_delays(const followups *f, int64_t now, int64_t since,
                                 const bool *is_paused)
 {

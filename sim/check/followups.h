@@ -75,6 +75,11 @@ record followups_deferred(const followups *f, uint32_t node, uint64_t arrival);
  * or lost after it. It has no body. Number 0: none. */
 record followups_final_message(const followups *f);
 
+/* Has the run had more than BACKLOG_RECORDS records of this kind? */
+bool followups_has_forgotten(const followups *f);
+
+#define NOT_DELIVERED "is not delivered yet" /* in a reason, after the name of a message */
+
 /* How long messages take, at the end of a run. */
 typedef struct message_delays {
     record oldest;   /* the oldest message in flight, without its body; number 0: none */

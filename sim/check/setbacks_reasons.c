@@ -99,7 +99,7 @@ static const char *fault_of(const world *w, const record *r)
     if (r->kind == RECORD_SEND && record_passes_service(w, r)) {
         return " and has no answer yet";
     }
-    return r->kind == RECORD_SEND           ? " and is not delivered yet"
+    return r->kind == RECORD_SEND           ? " and " NOT_DELIVERED
            : r->kind != RECORD_LOST         ? ""
            : r->reason == REASON_CUT        ? ", because the link was cut"
            : r->reason == REASON_PARTITION  ? ", because of a partition"
@@ -282,8 +282,12 @@ static bool is_doubtful(const suspects *found)
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                              const suspects *found, GString *text)
 {
+    /* A message that is older than the backlog can be undelivered, and the better explanation. */
+    const bool can_miss_message = followups_has_forgotten(s->followups) && found->count > 0 &&
+                                  found->closest[0].record.kind == RECORD_CRASH &&
+                                  !setback_lasts(w, &found->closest[0].record);
     bool is_uncertain = wait->is_election || wait->request > 0 || is_doubtful(found) ||
-                        found->closest[0].is_doubtful;
+                        found->closest[0].is_doubtful || can_miss_message;
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
     size_t before = text->len;

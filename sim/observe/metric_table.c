@@ -396,14 +396,31 @@ bool metric_can_learn(const char *name)
            strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == size;
 }
 
-/* Its texts are never freed: a name is in the table only once. */
-static void name_metric(metric_kind *kind, const char *name, const char *help)
+/* To be freed. */
+static char *title_of(const char *name)
 {
     char *title = g_strdup(name);
     for (char *letter = title; *letter; letter++) {
         *letter = *letter == '_' ? ' ' : *letter;
     }
-    *kind = (metric_kind){.name = g_strdup(name), .title = title, .help = g_strdup(help)};
+    return title;
+}
+
+const metric_kind *metric_with_title_of(const char *name)
+{
+    char *title = title_of(name);
+    const metric_kind *kind = kinds;
+    while (kind->name && (metric_is_own(kind) || strcmp(kind->title, title) != 0)) {
+        kind++;
+    }
+    g_free(title);
+    return kind->name ? kind : NULL;
+}
+
+/* Its texts are never freed: a name is in the table only once. */
+static void name_metric(metric_kind *kind, const char *name, const char *help)
+{
+    *kind = (metric_kind){.name = g_strdup(name), .title = title_of(name), .help = g_strdup(help)};
 }
 
 const metric_kind *metric_learn(const char *name, const char *help, const char *unit,

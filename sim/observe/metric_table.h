@@ -68,6 +68,8 @@ bool metric_has_taken_name(const char *name, const char *unit, bool less_is_bett
  * of dasim. */
 void metric_learn_stored(const char *name, const char *help, const char *unit, bool less_is_better);
 bool metric_can_learn(const char *name); /* small letters, digits and _ */
+/* The metric of dasim that has the title which a measure with this name would get; NULL: none. */
+const metric_kind *metric_with_title_of(const char *name);
 bool metric_is_own(const metric_kind *kind);
 /* Sets the value in this run. A histogram belongs to `m` from now on. */
 void metric_set_own(metrics *m, const metric_kind *kind, metric_value value);

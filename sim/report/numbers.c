@@ -78,13 +78,22 @@ char *number_text(double value, double half_width, number_unit unit)
     return half_width == 0 || isinf(half_width) ? without_zeros(text) : text;
 }
 
+/* A number of an interval that lies above 0 must not look like 0, even if the interval is wide. */
+static char *number_within(double value, estimate e, number_unit unit)
+{
+    const double half = estimate_half_width(e), size = value / unit.divisor;
+    const int needed = e.low > 0 ? decimals_of(size, 0.51) : 0;
+    return needed > decimals_for(value, half, unit) ? fixed(size, decimals_of(size, 0.95))
+                                                    : number_text(value, half, unit);
+}
+
 char *number_interval(estimate e, number_unit unit)
 {
     double half = estimate_half_width(e);
     if (isinf(half)) {
         return g_strdup("-");
     }
-    char *low = number_text(e.low, half, unit), *high = number_text(e.high, half, unit);
+    char *low = number_within(e.low, e, unit), *high = number_text(e.high, half, unit);
     char *text = half == 0 ? g_strdup("all equal") : g_strdup_printf("%s .. %s", low, high);
     g_free(low);
     g_free(high);
@@ -94,7 +103,7 @@ char *number_interval(estimate e, number_unit unit)
 char *number_with_interval(estimate e, number_unit unit)
 {
     double half = estimate_half_width(e);
-    char *value = number_text(e.value, half, unit);
+    char *value = number_within(e.value, e, unit);
     if (isinf(half) || half == 0) {
         return value;
     }

@@ -186,7 +186,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
         runs += c->seeds->len + c->failed;
         old += analysis_parameter(c, ANALYSIS_MODULES) ? c->seeds->len + c->failed : 0;
     }
-    append_share(text, old, runs, "used old modules");
+    append_share(text, old, runs, "used old modules or files");
     append_share(text, sum.stalled, runs,
                  "stalled: what never happened, such as a grant, is not in the values");
     append_share(text, sum.undecided, runs,

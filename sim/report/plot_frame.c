@@ -192,6 +192,18 @@ static bool choose_x(plot_frame *f, GError **error)
 
 /* ------------------------------------------------------------------------------------ series */
 
+/* A value such as "raymond" speaks for itself, but "5ms" or "off" beside it does not. */
+static bool needs_name(const plot_axis *axis, const char *value)
+{
+    static const char *const switches[] = {"true", "false", "on", "off", "yes", "no", NULL};
+    bool needs = axis->is_number || axis->name[0] == '-' /* as in --chaos=all */ ||
+                 g_strv_contains(switches, value);
+    for (guint i = 0; i < axis->values->len; i++) {
+        needs |= g_ascii_isdigit(*(const char *)axis->values->pdata[i]);
+    }
+    return needs;
+}
+
 char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_cell *c)
 {
     GString *name = g_string_new(NULL);
@@ -206,8 +218,7 @@ char *plot_series_name(const plot_frame *f, const plot_axis *y, const analysis_c
             absent = axis->name;
         } else {
             g_string_append(name, name->len > 0 ? " " : "");
-            const bool is_truth = strcmp(value, "true") == 0 || strcmp(value, "false") == 0;
-            if (axis->is_number || is_truth || axis->name[0] == '-') { /* as in --chaos=all */
+            if (needs_name(axis, value)) {
                 g_string_append_printf(name, "%s=", axis->name);
             }
             g_string_append(name, value);

@@ -74,14 +74,14 @@ static int digits_for(double min, double max)
     return digits;
 }
 
-/* Column, row, value, and the value as it is printed. */
-static void append_cell(plot *p, guint column, guint row, double value, int digits)
+/* Column, row, value, and the value as it is printed. Returns the length of this text. */
+static size_t append_cell(plot *p, guint column, guint row, double value, int digits)
 {
     char text[G_ASCII_DTOSTR_BUF_SIZE], format[8];
     g_string_append_printf(p->data, "%u %u ", column, row);
     if (isnan(value)) {
         g_string_append(p->data, "NaN -\n");
-        return;
+        return 1;
     }
     plot_append(p->data, value);
     g_snprintf(format, sizeof format, "%%.%dg", digits);
@@ -89,20 +89,40 @@ static void append_cell(plot *p, guint column, guint row, double value, int digi
         g_ascii_formatd(text, sizeof text, "%.0f", value);
     }
     g_string_append_printf(p->data, " %s\n", text);
+    return strlen(text);
 }
 
+/* Also sets the variable value_longest. */
+static void append_cells(plot *p, const double *values, guint columns, guint rows, int digits)
+{
+    size_t longest = 0;
+    for (guint row = 0; row < rows; row++) {
+        for (guint column = 0; column < columns; column++) {
+            const size_t length = append_cell(p, column, row, *values++, digits);
+            longest = MAX(longest, length);
+        }
+        g_string_append_c(p->data, '\n');
+    }
+    g_string_append_printf(p->settings, "value_longest = %zu\n", longest);
+}
+
+/* Also sets the variables NAME_count and NAME_longest, the characters of the longest label. */
 static void set_axis(plot *p, const char *name, const plot_axis *axis)
 {
+    gsize longest = 0;
     char *title = plot_axis_title(axis);
     g_string_append_printf(p->settings, "set %slabel ", name);
     append_gnuplot_text(p->settings, title);
     g_string_append_printf(p->settings, "\nset %stics (", name);
     for (guint i = 0; i < axis->values->len; i++) {
         g_string_append(p->settings, i > 0 ? ", '" : "'");
+        const gsize begin = p->settings->len;
         plot_append(p->settings, plot_axis_value(axis, axis->values->pdata[i]));
+        longest = MAX(longest, p->settings->len - begin);
         g_string_append_printf(p->settings, "' %u", i);
     }
-    g_string_append(p->settings, ")\n");
+    g_string_append_printf(p->settings, ")\n%s_longest = %zu\n%s_count = %u\n", name, longest, name,
+                           axis->values->len);
     plot_set_range(p, name, -0.5, axis->values->len - 0.5, false);
     g_free(title);
 }
@@ -144,12 +164,7 @@ static void add_map(const plot_frame *f, const analysis_metric *m, const plot_ax
         max = fmax(max, values[i]);
     }
     const int digits = digits_for(min, max);
-    for (guint row = 0; row < y->values->len; row++) {
-        for (guint column = 0; column < f->x->values->len; column++) {
-            append_cell(p, column, row, values[(gsize)row * f->x->values->len + column], digits);
-        }
-        g_string_append_c(p->data, '\n');
-    }
+    append_cells(p, values, f->x->values->len, y->values->len, digits);
     set_axis(p, "x", f->x);
     set_axis(p, "y", y);
     plot_set(p, "metric", title);

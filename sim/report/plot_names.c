@@ -6,9 +6,11 @@
 #include <math.h>
 #include <string.h>
 
-static const double character = 0.62;   /* width of a character, as text_width() in style.gp */
-static const double line_height = 1.35; /* both are multiples of the size of the text */
-static const double beside_max = 0.4;   /* part of the width that names beside the plot may have */
+static const double character = 0.62;    /* width of a character, as text_width() in style.gp */
+static const double line_height = 1.35;  /* both are multiples of the size of the text */
+static const double beside_max = 0.4;    /* part of the width that names beside the plot may have */
+static const double legend_width = 0.92; /* the same for the legend */
+enum { SYMBOL_WIDTH = 3 };               /* characters before a name in the legend */
 
 /* A line of the legend. A long name has several. */
 typedef struct legend_line {
@@ -64,12 +66,26 @@ static GArray *legend_lines(const char *const *names, guint count, size_t max, b
     return lines;
 }
 
-/* The lines of the legend. At least half of the usual height remains for the plot. */
-static GArray *make_legend(const plot_paper *paper, const char *const *names, guint count)
+static size_t characters_in_line(const plot_paper *paper)
 {
-    size_t max = (size_t)(0.92 * paper->width / centimetres(paper, character)) - 3;
-    guint room =
+    return (size_t)(legend_width * paper->width / centimetres(paper, character));
+}
+
+/* A slide cannot become higher, so its names stand side by side. */
+static guint count_columns(const plot_paper *paper, size_t longest)
+{
+    return paper->is_slide ? (guint)MAX(characters_in_line(paper) / (longest + SYMBOL_WIDTH), 1)
+                           : 1;
+}
+
+/* The lines of the legend. At least half of the usual height remains for the plot. */
+static GArray *make_legend(const plot_paper *paper, const char *const *names, guint count,
+                           guint columns)
+{
+    size_t max = characters_in_line(paper) / columns - SYMBOL_WIDTH;
+    guint rows =
         (guint)((paper->height_max - paper->height / 2) / centimetres(paper, line_height)) - 1;
+    guint room = rows * columns;
     GArray *lines = legend_lines(names, count, max, false);
     if (lines->len > room) {
         g_array_unref(lines);
@@ -83,20 +99,27 @@ static GArray *make_legend(const plot_paper *paper, const char *const *names, gu
     return lines;
 }
 
+static void append_position(plot *p, double left, double height)
+{
+    g_string_append(p->settings, " at screen ");
+    plot_append(p->settings, left);
+    g_string_append(p->settings, ", ");
+    plot_append(p->settings, height);
+}
+
 /* The text, and before its first line the symbol of the series. */
-static void append_line(plot *p, const legend_line *line, double height)
+static void append_line(plot *p, const legend_line *line, double left, double height)
 {
     g_string_append(p->settings, "set label ");
     append_gnuplot_text(p->settings, line->text);
-    g_string_append(p->settings, " at screen 0.04, ");
-    plot_append(p->settings, height);
+    append_position(p, left, height);
     g_string_append(p->settings, " left offset character 1, 0");
     if (line->series > 0) {
         g_string_append_printf(p->settings, " textcolor rgb series_colour(%u)", line->series);
     }
     if (line->is_first) {
-        g_string_append(p->settings, "\nset label '' at screen 0.04, ");
-        plot_append(p->settings, height);
+        g_string_append(p->settings, "\nset label ''");
+        append_position(p, left, height);
         g_string_append_printf(p->settings,
                                " point pointtype series_shape(%u) pointsize dot(0.7) "
                                "linecolor rgb series_colour(%u)",
@@ -106,13 +129,18 @@ static void append_line(plot *p, const legend_line *line, double height)
 }
 
 /* Returns the height of the legend, as a fraction of the figure, which becomes higher. */
-static double append_legend(plot *p, const plot_paper *paper, const char *const *names, guint count)
+static double append_legend(plot *p, const plot_paper *paper, const char *const *names, guint count,
+                            size_t longest)
 {
-    GArray *lines = make_legend(paper, names, count);
-    double line = centimetres(paper, line_height), all = line * (lines->len + 0.5);
+    const guint columns = count_columns(paper, longest);
+    GArray *lines = make_legend(paper, names, count, columns);
+    const guint rows = (lines->len + columns - 1) / columns;
+    double line = centimetres(paper, line_height), all = line * (rows + 0.5);
     p->height = fmin(paper->height + all, paper->height_max);
     for (guint i = 0; i < lines->len; i++) {
-        append_line(p, &g_array_index(lines, legend_line, i), line * (lines->len - i) / p->height);
+        append_line(p, &g_array_index(lines, legend_line, i),
+                    0.04 + legend_width * (i / rows) / columns,
+                    line * (rows - i % rows) / p->height);
     }
     g_array_unref(lines);
     return all / p->height;
@@ -135,7 +163,7 @@ void plot_set_names(plot *p, const plot_paper *paper, const char *const *names,
         append_gnuplot_text(p->settings, is_beside ? names[i] : "");
         g_string_append_c(p->settings, '\n');
     }
-    double legend = is_beside ? 0 : append_legend(p, paper, names, count);
+    double legend = is_beside ? 0 : append_legend(p, paper, names, count, (size_t)longest);
     g_string_append_printf(p->settings, "longest = %ld\nlegend = ", is_beside ? longest : 0);
     plot_append(p->settings, legend);
     g_string_append_c(p->settings, '\n');

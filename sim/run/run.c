@@ -470,35 +470,58 @@ static char *suffered(const execution *x)
     return g_string_free(text, FALSE);
 }
 
+/* The functions of the scenario can ask for anything about the end, so they get a remark. */
+static void doubt_own_functions(execution *x, const char *reason)
+{
+    run_result *r = x->result;
+    bool own_holds = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        own_holds |= scenario_owns(v->property) && v->finding.verdict == VERDICT_HOLDS;
+    }
+    if (*measures_of(x->scenario)) {
+        g_free(r->measure_remark);
+        r->measure_remark = g_strconcat("can have another value in a longer run; ", reason, NULL);
+    }
+    if (own_holds) {
+        r->property_remark = g_strconcat("can be false in a longer run; ", reason, NULL);
+    }
+}
+
 /* A second phase that was too short does not matter to the verdicts if nothing was missing at its
- * end. But the functions of the scenario can ask for anything about the end, so they get a remark.
- * `cuts_servers`: the explanation says why the first phase has ended, which remains true. */
+ * end. `cuts_servers`: the explanation says why the first phase has ended, which remains true. */
 static void forget_short_end(execution *x, bool cuts_servers)
 {
     run_result *r = x->result;
-    bool is_missing = false, own_holds = false;
+    bool is_missing = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         bool saw_end = r->epilogue.record == 0 || scenario_owns(v->property);
         is_missing |= saw_end && v->finding.verdict == VERDICT_INCONCLUSIVE &&
                       (v->property->liveness || v->expected != EXPECT_ANY);
-        own_holds |= scenario_owns(v->property) && v->finding.verdict == VERDICT_HOLDS;
     }
     if (r->status != RUN_SHORT || is_missing) {
         return;
     }
     r->status = RUN_DONE;
     if (!cuts_servers) {
-        if (*measures_of(x->scenario)) {
-            g_free(r->measure_remark);
-            r->measure_remark =
-                g_strconcat("can have another value in a longer run; ", r->explanation, NULL);
-        }
-        if (own_holds) {
-            r->property_remark =
-                g_strconcat("can be false in a longer run; ", r->explanation, NULL);
-        }
+        doubt_own_functions(x, r->explanation);
         execution_end_early(x, RUN_DONE, NULL);
+    }
+}
+
+/* Nodes that only repeat themselves still add to the operations, and to the counts of on(). */
+static void doubt_growing_inputs(execution *x)
+{
+    const run_result *r = x->result;
+    const world *w = x->session->world;
+    const int64_t last_input = scenario_take_last_input(x->scenario);
+    const int64_t since = MAX(r->stopped_at, session_last_progress(x->session));
+    if (r->status == RUN_DONE && !x->scenario->has_settle && !r->measure_remark &&
+        !r->property_remark && r->stopped_at >= 0 &&
+        last_input > since + (world_now(w) - since) / 2 && world_look_ahead(w).last_step >= 0) {
+        doubt_own_functions(x, "the nodes only repeat themselves, but operations or calls of on() "
+                               "go on: set `settle` to choose the end");
     }
 }
 
@@ -586,6 +609,7 @@ static void finish(execution *x)
         checker_free(x->measures);
         g_free(x->needed);
         forget_short_end(x, cuts_servers);
+        doubt_growing_inputs(x);
         const GError *error = scenario_callback_error(x->scenario);
         /* Perhaps of a property that was checked only now. If a module has failed, that is the
          * cause: for example, the nodes after it have not started and have no state. */
@@ -647,6 +671,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.result = g_new0(run_result, 1);
     x.result->seed = seed;
     x.result->stopped_at = x.result->safety_cut_at = -1;
+    scenario_take_last_input(s); /* an earlier run can have left it */
     x.result->verdicts = verdicts_new();
     x.result->chaos = x.options->chaos;
     x.stages = map_new();

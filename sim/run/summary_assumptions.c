@@ -6,6 +6,7 @@
 #include "base/duration.h"
 #include "base/plural.h"
 #include "base/service.h"
+#include "check/followups.h"
 #include "check/lasting_faults.h"
 #include "kernel/backlogs.h"
 #include "observe/breaches.h"
@@ -287,6 +288,21 @@ static moment_of_run relevant_until(const scenario *s, const run_result *r, uint
                                 is_about_time ? last_timeout(r, component) : whole_run);
 }
 
+/* Safety must also hold before the time from which messages are timely. Returns true if all
+ * unexpected violations are of safety properties that the component promises itself. */
+static bool breaks_only_own_safety(const scenario *s, const run_result *r, uint32_t component)
+{
+    const char *const *promises = s->world.stack[component].algorithm->promises;
+    guint own = 0, all = 0;
+    for (guint i = 0; promises && i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        all += is_surprise(v);
+        own += is_surprise(v) && !v->property->liveness &&
+               g_strv_contains(promises, v->property->name);
+    }
+    return own > 0 && own == all;
+}
+
 /* How the run has broken an assumption that can explain a violation or a failure. NULL: it has not.
  * To be freed. */
 static char *relevant_breach(const scenario *s, const run_result *r, uint32_t component,
@@ -297,6 +313,9 @@ static char *relevant_breach(const scenario *s, const run_result *r, uint32_t co
         algorithm_provides(s->world.stack[component].algorithm, "log") &&
         !has_connected_majority(r->world)) {
         return NULL; /* no timing lets this log go on */
+    }
+    if (flag == DASIM_EVENTUALLY_TIMELY && breaks_only_own_safety(s, r, component)) {
+        return NULL;
     }
     moment_of_run until = relevant_until(s, r, component, flag);
     return until.record > 0 ? breach_words(r, component, flag, until) : NULL;
@@ -672,6 +691,43 @@ static void put_rare_heartbeat(page *p, const scenario *s, const run_result *r, 
     }
 }
 
+typedef struct oldest_search {
+    const world *world;
+    record found; /* number 0: none yet */
+} oldest_search;
+
+static void keep_oldest(void *context, const record *send)
+{
+    oldest_search *s = context;
+    if ((s->found.number == 0 || send->number < s->found.number) &&
+        !world_is_paused(s->world, send->peer) && !record_passes_service(s->world, send)) {
+        s->found = *send;
+    }
+}
+
+/* The reason of a wait knows only the latest messages, but the world has all undelivered ones. */
+static void put_old_message(page *p, const run_result *r)
+{
+    bool waits = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        waits |= v->property->liveness && !v->as_expected && v->finding.reason &&
+                 !strstr(v->finding.reason, NOT_DELIVERED);
+    }
+    oldest_search s = {.world = r->world};
+    record refused;
+    if (waits && !world_refuses(r->world, &refused)) {
+        world_each_undelivered(r->world, keep_oldest, &s);
+    }
+    const record *m = &s.found;
+    if (m->number > 0 && world_records(r->world) - m->number > BACKLOG_RECORDS) {
+        put_remark(p, "old_message", "old message",
+                   g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32
+                                   " (record %" PRIu64 ") " NOT_DELIVERED,
+                                   record_type_name(r->world, m), m->node, m->peer, m->number));
+    }
+}
+
 /* Such a message looks as if it was lost: it has no RECEIVE. */
 static void put_refused(page *p, const run_result *r)
 {
@@ -983,6 +1039,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_weak_tests(p, s, r);
     put_changes(p, s, r);
     put_refused(p, r);
+    put_old_message(p, r);
     put_stray_answer(p, s, r);
     put_ignored_indication(p, s, r);
     for (size_t i = 0; i < G_N_ELEMENTS(needed_indications); i++) {

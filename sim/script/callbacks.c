@@ -408,6 +408,9 @@ static bool run_function(script *s, const world *w, int reference, int line, san
     lua_pushlightuserdata(s->L, (void *)r);
     lua_pushinteger(s->L, line);
     cases_note_acting(s);
+    if (r && s->watches_callbacks) {
+        s->last_input_at = r->at;
+    }
     return call_during_run(s, w, actions, 3, random, SANDBOX_CALLBACK_INSTRUCTIONS);
 }
 
@@ -488,6 +491,13 @@ bool scenario_call(scenario *of, const world *w, int function, GArray *actions)
     script *s = of->script;
     planned_call *call = &g_array_index(s->functions, planned_call, function);
     return run_function(s, w, call->function, 0, &call->random, NULL, actions);
+}
+
+int64_t scenario_take_last_input(scenario *s)
+{
+    const int64_t at = s->script->last_input_at;
+    s->script->last_input_at = 0;
+    return at;
 }
 
 const GError *scenario_callback_error(const scenario *s)

@@ -133,9 +133,26 @@ static const int *list_watching(lua_State *L, const scenario *of, bool with_last
     return all;
 }
 
+/* The functions of property() and measure(). */
+static const int *list_own(lua_State *L, const scenario *of)
+{
+    int *all = script_allocate(L, (of->properties->len + of->measures->len) * sizeof *all);
+    int *next = all;
+    for (guint i = 0; of->properties->pdata[i]; i++) {
+        if (scenario_owns(of->properties->pdata[i])) {
+            *next++ = property_function(of->properties->pdata[i]);
+        }
+    }
+    for (guint i = 0; of->measures->pdata[i]; i++) {
+        *next++ = property_function(of->measures->pdata[i]);
+    }
+    *next = LUA_NOREF;
+    return all;
+}
+
 int check_read_only(lua_State *L)
 {
-    const script *of = script_of(L);
+    script *of = script_of(L);
     sandbox_works_for(L, of->scenario_line);
     const int *acting = acting_functions(L, ACTING_PROCESS | ACTING_ON | ACTING_CALL);
     lua_settop(L, 0);
@@ -153,6 +170,9 @@ int check_read_only(lua_State *L)
     if (of->checks_during_run) {
         remembered_data_find(L, during_run);
     }
+    of->watches_callbacks =
+        of->own_properties > 0 && of->record_callbacks->len > 0 &&
+        shared_data_exists(L, list_own(L, of->out), acting_functions(L, ACTING_ON));
     properties_find_useless(L);
     return 0;
 }

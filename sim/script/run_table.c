@@ -175,6 +175,17 @@ static void push_field(lua_State *L, uint32_t list, const dasim_field *fields, u
 
 /* -------------------------------------------------------------------------------------- parts */
 
+static void push_list(lua_State *L, uint32_t list)
+{
+    script *s = script_of(L);
+    const uint32_t count = history_count(s->history, list);
+    if (count > 0) {
+        const int64_t at = history_at(s->history, history_entry(s->history, list, count - 1))->at;
+        s->last_input_at = MAX(s->last_input_at, at);
+    }
+    part_push(L, PART_LIST, list);
+}
+
 static int run_get(lua_State *L, const script *s)
 {
     const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
@@ -193,11 +204,11 @@ static int run_get(lua_State *L, const script *s)
     uint32_t list = history_find(s->history, name);
     if (list != HISTORY_NONE) {
         searched_reads_operation(script_of(L), history_names(s->history)[list - 1]);
-        part_push(L, PART_LIST, list);
+        push_list(L, list);
     } else if (strcmp(name, "history") == 0) {
         searched_reads_operation(script_of(L), NULL);
         script_of(L)->reads_history = true;
-        part_push(L, PART_LIST, HISTORY_ALL);
+        push_list(L, HISTORY_ALL);
     } else if (strcmp(name, "nodes") == 0) {
         part_push(L, PART_NODES, 0);
     } else if (lua_type(L, 2) == LUA_TNUMBER) {

@@ -286,17 +286,19 @@ struct script {
     bool has_acted;                         /* see cases_note_acting() */
     uint64_t shared_sum;                    /* see shared_data_can_differ() */
     bool cases_can_differ;                  /* see scenario_take_change_of_cases() */
-    uint64_t kept_values;  /* the size of the copies of this call, see run_table.c */
-    bool reads_nodes;      /* this call has read a node */
-    bool reads_history;    /* this call has read run.history */
-    int watching_line;     /* of the last such function that was called */
-    bool hides_states;     /* a trace does not contain them at this record */
-    bool lacks_states;     /* it needs states that the trace does not contain */
-    const char *nil_field; /* the last field that it has read of a node that is down; NULL: none */
-    uint32_t down_node;    /* this node */
-    int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
-    int64_t shared_credit; /* entries of tables that its checksums may still visit */
-    int remembered_data;   /* as `shared_data`: all that functions with `at` reach */
+    uint64_t kept_values;   /* the size of the copies of this call, see run_table.c */
+    bool reads_nodes;       /* this call has read a node */
+    bool reads_history;     /* this call has read run.history */
+    bool watches_callbacks; /* a property() or measure() shares data with a function for on() */
+    int64_t last_input_at;  /* see scenario_take_last_input() */
+    int watching_line;      /* of the last such function that was called */
+    bool hides_states;      /* a trace does not contain them at this record */
+    bool lacks_states;      /* it needs states that the trace does not contain */
+    const char *nil_field;  /* the last field that it has read of a node that is down; NULL: none */
+    uint32_t down_node;     /* this node */
+    int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
+    int64_t shared_credit;  /* entries of tables that its checksums may still visit */
+    int remembered_data;    /* as `shared_data`: all that functions with `at` reach */
     int64_t remembered_credit;
     int outer_data;         /* as `shared_data`: all that these functions reach, in a search */
     uint64_t outer_sum;     /* its checksum at the start */

@@ -39,6 +39,7 @@ Test (numbers, unknown_and_empty_intervals_are_marked) {
     expect_text(number_with_interval((estimate){20, 5, 4.8, 5.3}, plain), "5.00 ± 0.30");
     expect_text(number_with_interval((estimate){1, 5, -INFINITY, INFINITY}, plain), "5");
     expect_text(number_with_interval((estimate){20, 5, 4.8, 7.3}, plain), "5.0 (4.8 .. 7.3)");
+    expect_text(number_with_interval((estimate){20, 0.3, 0.02, 900}, plain), "0.3 (0.02 .. 900)");
     expect_text(number_with_interval((estimate){20, 5, 0, 9.5, true}, plain), "5.0 (0.0 .. 9.5)");
 }
 

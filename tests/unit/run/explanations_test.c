@@ -45,6 +45,64 @@ Test (explanations, a_loss_that_one_more_try_repairs_breaks_no_assumption) {
                  "than the timeouts; INVALIDATE from node 0 to node 2 was lost at 601 ms", true);
 }
 
+#define BEATS_AND(faults)                                                                          \
+    "return scenario { nodes = 4, duration = '1s', run = algorithm { name = 'a', "                 \
+    "provides = 'broadcast', promises = { 'reliable_delivery' }, "                                 \
+    "requests = { BROADCAST = { value = 0 } }, indications = { DELIVER = { value = 0 } }, "        \
+    "messages = { DATA = { value = 0 }, ALIVE = {} }, "                                            \
+    "on_boot = function(me) me:arm('beat', '50ms') end, "                                          \
+    "on_timer = { beat = function(me) me:broadcast('ALIVE') me:arm('beat', '50ms') end }, "        \
+    "on_request = { BROADCAST = function(me, m) me:send(all(), 'DATA', m) end }, on_message = { "  \
+    "DATA = function(me, m) me:indicate('DELIVER', m) end, ALIVE = function() end } } {}, "        \
+    "faults = { at('1ms', request(0, 'BROADCAST', { value = 7 })), " faults " } }"
+
+Test (explanations, a_message_that_is_older_than_thousands_of_others_is_still_named) {
+    const char *text =
+        BEATS_AND("delay('DATA', nth(1), '300s'), at('500ms', crash(2, { lasts = '1ms' }))");
+    expect_words(text, "old message the DATA from node 0 to node 1", true);
+    expect_words(text, "possible cause: node 2 crashed at 500 ms", true);
+    expect_words(BEATS_AND("drop('DATA', nth(1))"), "old message", false);
+}
+
+#define DECIDES_ALONE(assumption)                                                                  \
+    "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a', "                 \
+    "provides = 'consensus', promises = { 'agreement' }, assumes = { '" assumption "' }, "         \
+    "requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, "           \
+    "on_request = { PROPOSE = function(me) me:arm('wait', '100ms') end }, on_timer = { "           \
+    "wait = function(me) me:indicate('DECIDE', { value = me.id }) end } } {}, faults = { "         \
+    "at('1ms', request(0, 'PROPOSE'), request(1, 'PROPOSE')), "                                    \
+    "at('10ms', pause(0, { lasts = '290ms' })) } }"
+
+Test (explanations, partial_synchrony_excuses_no_violation_of_safety) {
+    expect_words(DECIDES_ALONE("timely"), "broken_assumption", true);
+    expect_words(DECIDES_ALONE("eventually_timely"), "broken_assumption", false);
+}
+
+#define RING_WITH(functions, keys)                                                                 \
+    "local n = 0 on({ sent = 'TOKEN' }, function() n = n + 1 end) " functions                      \
+    " return scenario { nodes = 4, run = mutex.token_ring {}, " keys                               \
+    " workload = lock_clients { think = '10ms', hold = '1ms', entries = 3 } }"
+#define BALL_WITH(functions)                                                                       \
+    functions " return scenario { nodes = 2, duration = '1s', links = { latency = '100ms' }, "     \
+              "faults = { at(0, request(0, 'GO')) }, run = algorithm { name = 'a', "               \
+              "provides = 'game', requests = { GO = {} }, indications = { BACK = {} }, "           \
+              "messages = { BALL = {} }, on_request = { GO = function(me) me:send(1, 'BALL') "     \
+              "end }, on_message = { BALL = function(me, m) me:indicate('BACK') "                  \
+              "me:send(m.from, 'BALL') end } } {} }"
+
+Test (explanations, counts_that_grow_while_the_nodes_repeat_themselves_depend_on_the_end) {
+    const char *doubt = "in a longer run";
+    expect_words(RING_WITH("measure('n', 'x', function() return n end)", ""), doubt, true);
+    expect_words(RING_WITH("measure('n', 'x', function() return n end)", "settle = '1s',"), doubt,
+                 false);
+    expect_words(RING_WITH("measure('n', 'x', function(run) return #run.GRANTED end)", ""), doubt,
+                 false);
+    expect_words(BALL_WITH("property('few', 'x', function(run) if run.BACK[999] then return 'no' "
+                           "end end)"),
+                 doubt, true);
+    expect_words(BALL_WITH("measure('n', 'x', function(run) return #run.GO end)"), doubt, false);
+}
+
 Test (explanations, all_timeouts_are_named_if_they_differ) {
     expect_words(LOCK("coordinator { request_timeout = '5ms', alive_timeout = '20ms', "
                       "lease = '80ms' }",
