@@ -198,9 +198,9 @@ static void append_commands(const analysis *a, GString *out)
     g_string_append(out, "```\n");
     if (has_old_modules) {
         g_string_append(
-            out, "\nThe commands use the modules, programs and data files as they are now. They "
-                 "repeat a cell with\n`" ANALYSIS_MODULES
-                 "=old` only if these are as they were then.\n");
+            out,
+            "\nThe commands use the modules, programs and data files as they are now.\nThey "
+            "repeat a cell with `" ANALYSIS_MODULES "=old` only if these are as they were then.\n");
     }
 }
 

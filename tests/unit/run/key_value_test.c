@@ -63,20 +63,20 @@ Test (key_value, the_final_read_is_one_read_of_each_key) {
 
 /* The final reads take more than 30 rounds, but nothing is pending after them. */
 Test (key_value, many_final_reads_leave_no_doubt_about_the_end) {
-    outcome o = perform(
-        "local a = algorithm { name = 'a', provides = 's', messages = { M = {} },\n"
-        "  requests = { WRITE = { key = 0, value = 0 }, READ = { key = 0 } },\n"
-        "  indications = { WRITE_OK = {}, READ_OK = { value = 0 } },\n"
-        "  answers = { WRITE = 'WRITE_OK', READ = 'READ_OK' }, on_request = {\n"
-        "    WRITE = function(me) me:indicate('WRITE_OK') end,\n"
-        "    READ = function(me) me:send(1, 'M') end },\n"
-        "  on_message = { M = function(me)\n"
-        "    if me.id == 1 then me:send(0, 'M') else me:indicate('READ_OK') end end } }\n"
-        "property('never', 'x', function() return 'not yet' end)\n"
-        "return scenario { nodes = 2, run = a {}, links = { latency = '100ms' },\n"
-        "  workload = request_clients { clients = { 0 }, requests = 1, keys = 200 },\n"
-        "  faults = { at('1s', request(1, 'WRITE', { key = 1, value = 9 })) } }",
-        1, NULL);
+    outcome o =
+        perform("local a = algorithm { name = 'a', provides = 's', messages = { M = {} },\n"
+                "  requests = { WRITE = { key = 0, value = 0 }, READ = { key = 0 } },\n"
+                "  indications = { WRITE_OK = {}, READ_OK = { value = 0 } },\n"
+                "  answers = { WRITE = 'WRITE_OK', READ = 'READ_OK' }, on_request = {\n"
+                "    WRITE = function(me) me:indicate('WRITE_OK') end,\n"
+                "    READ = function(me) me:send(1, 'M') end },\n"
+                "  on_message = { M = function(me)\n"
+                "    if me.id == 1 then me:send(0, 'M') else me:indicate('READ_OK') end end } }\n"
+                "property('never', 'x', function() return 'not yet' end)\n"
+                "return scenario { nodes = 2, run = a {}, links = { latency = '100ms' },\n"
+                "  workload = request_clients { clients = { 0 }, requests = 1, keys = 200 },\n"
+                "  faults = { at('1s', request(1, 'WRITE', { key = 1, value = 9 })) } }",
+                1, NULL);
     cr_expect_eq(verdict_of(&o, "never")->finding.verdict, VERDICT_VIOLATED, "%s",
                  o.result->explanation);
     outcome_clear(&o);
