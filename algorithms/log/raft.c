@@ -458,8 +458,10 @@ static void on_ack(dasim_node *self, uint32_t from, const ack *m)
         if (m->index < p->next && m->index > p->stored) { /* otherwise the ACK is old */
             p->next = m->index;
             send_append(self, from);
-        } else if (m->index == p->sent && m->index >= p->next && m->round >= p->repeated) {
-            p->sent = p->next - 1;     /* the entries were lost */
+        } else if (m->index == p->sent && m->round >= p->repeated) {
+            /* It has refused an APPEND that only asks. The entries were lost or overtaken; in both
+             * cases it has not learnt what is committed. */
+            p->sent = p->next - 1;
             p->repeated = ++my->round; /* refusals of earlier APPENDs say nothing about the copy */
             send_append(self, from);
         }

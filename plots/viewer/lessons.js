@@ -32,7 +32,7 @@ async function startLessons() {
         openLesson(wanted, { keepsVersion: true });
     } else {
         showLesson(own);
-        setAsking(!addressParts().has('v') && !addressParts().has('e'));
+        setAsking(!byId('answer').hidden && !addressParts().has('v') && !addressParts().has('e'));
         goTo(0);
     }
 }

@@ -205,6 +205,18 @@ function recordLimitFor({ about, count }) {
     return cutAt ? Math.min(Number(cutAt), count) : Math.max(RECORDS_MAX, 2 * count, Math.min(2 * about.records, RECORDS_OF_PART_MAX));
 }
 
+/* The simulator cannot start programs, and it would take its own algorithm for a module of the user with the
+ * same name. Then its run has another digest. Of a long run, this notices only an early end. */
+async function whyOtherRun({ status, records, digest }) {
+    const START_RECORDS = 1000, isLong = records > RECORDS_MAX;
+    if (status === 'limit' || status === 'interrupted' || status === 'callback') {
+        return ''; /* the limits of the page are different */
+    }
+    const reply = await simulate(requestOf(versions.now, { maxRecords: isLong ? START_RECORDS : records + 1, onlyVerdicts: true }));
+    const isSame = !reply?.about || (isLong ? reply.isCut : JSON.parse(reply.about).digest === digest);
+    return isSame ? '' : 'its simulator makes another run: it has no programs, no modules of your own, and only its own version of dasim';
+}
+
 async function startEditor() {
     const [run] = app.runs, { about } = run;
     if (app.runs.length > 1 || !about.files?.length || about.files[0].text === null) {
@@ -219,7 +231,8 @@ async function startEditor() {
     listenToEditor();
     showText();
     const tooLarge = about.files.find(({ text }) => text === null);
-    const reason = tooLarge ? `${tooLarge.name} is too large for it` : await whyNotRun(requestOf(versions.now));
+    const reason = tooLarge ? `${tooLarge.name} is too large for it`
+        : await whyNotRun(requestOf(versions.now)) || await whyOtherRun(about);
     if (reason === '') {
         const { textSeed = null, about: again } = await simulate(requestOf(versions.now, { maxRecords: 1, onlyVerdicts: true }));
         learnTopology(run, JSON.parse(again ?? '{}'));

@@ -363,7 +363,7 @@ static bool append_programs(GString *text, const char *name)
     g_string_append_printf(
         text,
         "  Each node is a program in any language: run = %s { command = \"python3 node.py\" }\n"
-        "  `dasim run` and `dasim sweep` need the option --programs. The services and their lines\n"
+        "  Commands such as `dasim run` need the option --programs. The services and their lines\n"
         "  are in algorithms/README.md, \"Your own program in any language\".\n",
         name);
     if (is_known) {

@@ -4,6 +4,7 @@
 #include "cli/memory_watch.h"
 #include "export/html.h"
 #include "run/about.h"
+#include "script/external.h"
 #include "script/source.h"
 
 #include <glib/gstdio.h>
@@ -152,6 +153,22 @@ static void run_collected(scenario *s, uint64_t seed, collection *c, int *status
     run_result_free(r);
 }
 
+/* The page itself runs a lesson when it is opened. Returns false after an error. */
+static bool can_be_lesson(const char *file, const scenario *s, const catalogue *modules)
+{
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        const dasim_algorithm *a = s->stack[i].algorithm;
+        const bool is_program = external_is_algorithm(a);
+        if (is_program || (s->stack[i].file[0] && catalogue_is_from_elsewhere(modules, a->name))) {
+            complain("%s: a page runs its lessons itself, and cannot run %s%s; use dasim view "
+                     "without --lessons for this scenario",
+                     file, is_program ? "programs" : "your module ", is_program ? "" : a->name);
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Returns false after an error. `lessons`: adds the scenario to this list, and runs only the first
  * one. */
 static bool run_file(const char *file, const arguments *a, GString *lessons, collection *c,
@@ -164,7 +181,9 @@ static bool run_file(const char *file, const arguments *a, GString *lessons, col
     }
     catalogue *modules = arguments_catalogue(a);
     scenario *s = cli_load_for_run(file, a, modules, &seed, status);
-    if (s) {
+    if (s && lessons && !can_be_lesson(file, s, modules)) {
+        *status = EXIT_USAGE;
+    } else if (s) {
         bool is_first = lessons == NULL || lessons->len == 0;
         *status = EXIT_USAGE;
         if (lessons) {
@@ -178,8 +197,8 @@ static bool run_file(const char *file, const arguments *a, GString *lessons, col
         } else if (!is_first) {
             *status = EXIT_AS_EXPECTED;
         }
-        scenario_free(s);
     }
+    scenario_free(s);
     catalogue_free(modules);
     return *status == EXIT_AS_EXPECTED;
 }

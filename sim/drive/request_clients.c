@@ -240,7 +240,10 @@ char *request_service_flaw(const world_config *config, bool needs_read)
     char *flaw = NULL;
     if (request_service_find(config, &found)) {
         const dasim_algorithm *a = config->stack[found.component].algorithm;
-        if (found.has_keys) {
+        const dasim_field *fields = a->requests[found.change - DASIM_OWN].fields;
+        if (!found.has_keys && strcmp(found.name, "WRITE") == 0 && field_named(fields, "key")) {
+            flaw = flaw_of(a, &write_of_key, true); /* its only field is the key */
+        } else if (found.has_keys) {
             flaw = flaw_of(a, &read_of_key, false);
         } else if (needs_read && found.committed == 0) {
             flaw = flaw_of(a, &plain_read, false);

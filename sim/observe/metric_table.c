@@ -396,25 +396,22 @@ bool metric_can_learn(const char *name)
            strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == size;
 }
 
-/* To be freed. */
+/* "own waiting time" for the measure waiting_time, because dasim has a metric with that title. To
+ * be freed. */
 static char *title_of(const char *name)
 {
     char *title = g_strdup(name);
     for (char *letter = title; *letter; letter++) {
         *letter = *letter == '_' ? ' ' : *letter;
     }
-    return title;
-}
-
-const metric_kind *metric_with_title_of(const char *name)
-{
-    char *title = title_of(name);
     const metric_kind *kind = kinds;
-    while (kind->name && (metric_is_own(kind) || strcmp(kind->title, title) != 0)) {
+    while (kind->name && (metric_is_own(kind) || strcmp(kind->name, name) == 0 ||
+                          strcmp(kind->title, title) != 0)) {
         kind++;
     }
+    char *distinct = g_strconcat(kind->name ? "own " : "", title, NULL);
     g_free(title);
-    return kind->name ? kind : NULL;
+    return distinct;
 }
 
 /* Its texts are never freed: a name is in the table only once. */

@@ -33,7 +33,7 @@ typedef enum metric_line {
 
 typedef struct metric_kind {
     const char *name;  /* "waiting_ns": for programs, databases and options */
-    const char *title; /* "waiting time": for people; at most METRIC_TITLE_MAX characters */
+    const char *title; /* "waiting time": for people; mostly up to METRIC_TITLE_MAX characters */
     const char *help;  /* the definition, in one sentence without a full stop */
     const char *unit;  /* "ns", "ppm", "per_second" or "": a plain number */
     int decimals;      /* that are printed */
@@ -68,8 +68,6 @@ bool metric_has_taken_name(const char *name, const char *unit, bool less_is_bett
  * of dasim. */
 void metric_learn_stored(const char *name, const char *help, const char *unit, bool less_is_better);
 bool metric_can_learn(const char *name); /* small letters, digits and _ */
-/* The metric of dasim that has the title which a measure with this name would get; NULL: none. */
-const metric_kind *metric_with_title_of(const char *name);
 bool metric_is_own(const metric_kind *kind);
 /* Sets the value in this run. A histogram belongs to `m` from now on. */
 void metric_set_own(metrics *m, const metric_kind *kind, metric_value value);

@@ -364,10 +364,15 @@ const char *catalogue_file(const catalogue *c, const char *name)
     return e && e->algorithm ? e->file : NULL;
 }
 
-bool catalogue_is_of_user(const catalogue *c, const char *name)
+bool catalogue_is_from_elsewhere(const catalogue *c, const char *name)
 {
     const char *loaded = catalogue_file(c, name);
-    bool is_of_user = loaded && c->own && !is_own(c, loaded);
+    return loaded && c->own && !is_own(c, loaded);
+}
+
+bool catalogue_is_of_user(const catalogue *c, const char *name)
+{
+    bool is_of_user = catalogue_is_from_elsewhere(c, name);
     for (guint i = 0; is_of_user && i < c->folders->len; i++) {
         char *file = g_strdup_printf("%s/%s.so", (const char *)c->folders->pdata[i], name);
         is_of_user = !is_own(c, file) || access(file, F_OK) != 0;

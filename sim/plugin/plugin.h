@@ -71,6 +71,8 @@ void catalogue_append_files(catalogue *c, GPtrArray *files);
 char *catalogue_source(catalogue *c, const char *name);
 /* Has catalogue_load() loaded it, although dasim itself has no algorithm of this name? */
 bool catalogue_is_of_user(const catalogue *c, const char *name);
+/* The same, but also if its module only replaces one of dasim. */
+bool catalogue_is_from_elsewhere(const catalogue *c, const char *name);
 /* The file of an algorithm that catalogue_load() has loaded; NULL if it has not. */
 const char *catalogue_file(const catalogue *c, const char *name);
 

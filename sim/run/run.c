@@ -474,17 +474,20 @@ static char *suffered(const execution *x)
 static void doubt_own_functions(execution *x, const char *reason)
 {
     run_result *r = x->result;
-    bool own_holds = false;
+    bool own_holds = false, own_lacks = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         own_holds |= scenario_owns(v->property) && v->finding.verdict == VERDICT_HOLDS;
+        own_lacks |= scenario_owns(v->property) && v->finding.verdict == VERDICT_VIOLATED &&
+                     !v->finding.is_final && v->finding.record >= r->records;
     }
     if (*measures_of(x->scenario)) {
         g_free(r->measure_remark);
         r->measure_remark = g_strconcat("can have another value in a longer run; ", reason, NULL);
     }
-    if (own_holds) {
-        r->property_remark = g_strconcat("can be false in a longer run; ", reason, NULL);
+    if (own_holds || own_lacks) {
+        r->property_remark = g_strconcat(own_lacks ? "can have another verdict" : "can be false",
+                                         " in a longer run; ", reason, NULL);
     }
 }
 

@@ -73,7 +73,7 @@ typedef struct run_result {
     /* Simulated time at which dasim, not `duration` or `settle`, has ended the run, although an
      * algorithm of the user could still change; -1: it has not. */
     int64_t safety_cut_at;
-    char *property_remark; /* why a property() that holds can be violated later; NULL: no reason */
+    char *property_remark; /* why a longer run can change a property(); NULL: no reason */
     char *growing_queue;   /* words about a queue that grew in a complete run; NULL: none did */
     int exit_status; /* of `dasim run`: 0 as expected, 1 a property is violated, or not violated as
                         * expected, 2 a callback failed, 3 inconclusive */

@@ -563,7 +563,7 @@ static void put_timeout_rules(page *p, const scenario *s, const run_result *r, u
     }
     const char *caveat =
         world_is_split(r->world) && breaches_disturbances(r->breaches)->changed_at <= until.at
-            ? "; but no timeout is long enough if the partition is the cause, since it never ends"
+            ? "; but no timeout is long enough if the partition is the cause and never ends"
             : "";
     for (uint32_t i = 0; params && c->params && params[i].name; i++) {
         const char *rule = timeout_rule(&params[i]);
@@ -716,14 +716,16 @@ static void put_old_message(page *p, const run_result *r)
     }
     oldest_search s = {.world = r->world};
     record refused;
-    if (waits && !world_refuses(r->world, &refused)) {
+    if (waits && !world_seems_stuck(r->world) && world_now(r->world) > 0 &&
+        !world_refuses(r->world, &refused)) {
         world_each_undelivered(r->world, keep_oldest, &s);
     }
     const record *m = &s.found;
     if (m->number > 0 && world_records(r->world) - m->number > BACKLOG_RECORDS) {
         put_remark(p, "old_message", "old message",
                    g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32
-                                   " (record %" PRIu64 ") " NOT_DELIVERED,
+                                   " (record %" PRIu64 ") " NOT_DELIVERED
+                                   "; it is the oldest such message, and need not be the cause",
                                    record_type_name(r->world, m), m->node, m->peer, m->number));
     }
 }

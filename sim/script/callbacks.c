@@ -408,9 +408,6 @@ static bool run_function(script *s, const world *w, int reference, int line, san
     lua_pushlightuserdata(s->L, (void *)r);
     lua_pushinteger(s->L, line);
     cases_note_acting(s);
-    if (r && s->watches_callbacks) {
-        s->last_input_at = r->at;
-    }
     return call_during_run(s, w, actions, 3, random, SANDBOX_CALLBACK_INSTRUCTIONS);
 }
 
@@ -477,8 +474,11 @@ bool scenario_show(scenario *of, const world *w, const record *r, GArray *action
     }
     for (guint i = 0; i < s->record_callbacks->len; i++) {
         record_callback *callback = &g_array_index(s->record_callbacks, record_callback, i);
-        if (pattern_matches(&callback->plan, w, r) &&
-            !run_function(s, w, callback->function, callback->plan.line, &callback->random, r,
+        if (!pattern_matches(&callback->plan, w, r)) {
+            continue;
+        }
+        s->last_input_at = callback->is_watched ? r->at : s->last_input_at;
+        if (!run_function(s, w, callback->function, callback->plan.line, &callback->random, r,
                           actions)) {
             return false;
         }

@@ -337,9 +337,10 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
     json_string(json_member(body, "type"), type, sizeof type);
     json_number(json_member(body, "in_reply_to"), &number);
     if (number == 0 || number > ((stable *)self->stable)->requests) {
-        complain_about_part(self, writer,
-                            "an answer whose in_reply_to is not the number of a request", body,
-                            "in_reply_to", NULL);
+        complain_about_part(
+            self, writer,
+            "an answer whose in_reply_to is not the number of a request of the client in `dest`",
+            body, "in_reply_to", NULL);
     }
     if ((number == my->init || number == my->topology) && strcmp(type, "error") == 0) {
         complain_about_part(self, writer,

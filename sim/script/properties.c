@@ -569,11 +569,6 @@ static int make_measure(lua_State *L)
     if ((known && !metric_is_own(known)) || g_strv_contains(others, text)) {
         fail_at(L, name.line, "dasim has a metric '%s' of its own; choose another name", text);
     }
-    const metric_kind *namesake = metric_with_title_of(text);
-    if (namesake) {
-        fail_at(L, name.line, "dasim shows its own metric '%s' as \"%s\", too; choose another name",
-                namesake->name, namesake->title);
-    }
     for (guint i = 0; s->out->measures->pdata[i]; i++) {
         if (strcmp(((const property *)s->out->measures->pdata[i])->name, text) == 0) {
             fail_at(L, name.line, "there are two measures '%s'", text);

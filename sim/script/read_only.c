@@ -150,9 +150,22 @@ static const int *list_own(lua_State *L, const scenario *of)
     return all;
 }
 
+/* Each search takes time, so after the first ones, all functions count as watched. */
+static void find_watched_callbacks(lua_State *L)
+{
+    enum { SEARCHED_MAX = 16 };
+    const script *of = script_of(L);
+    const int *own = list_own(L, of->out);
+    for (guint i = 0; *own != LUA_NOREF && i < of->record_callbacks->len; i++) {
+        record_callback *callback = &g_array_index(of->record_callbacks, record_callback, i);
+        const int alone[] = {callback->function, LUA_NOREF};
+        callback->is_watched = i >= SEARCHED_MAX || shared_data_can_change(L, own, alone);
+    }
+}
+
 int check_read_only(lua_State *L)
 {
-    script *of = script_of(L);
+    const script *of = script_of(L);
     sandbox_works_for(L, of->scenario_line);
     const int *acting = acting_functions(L, ACTING_PROCESS | ACTING_ON | ACTING_CALL);
     lua_settop(L, 0);
@@ -170,9 +183,7 @@ int check_read_only(lua_State *L)
     if (of->checks_during_run) {
         remembered_data_find(L, during_run);
     }
-    of->watches_callbacks =
-        of->own_properties > 0 && of->record_callbacks->len > 0 &&
-        shared_data_exists(L, list_own(L, of->out), acting_functions(L, ACTING_ON));
+    find_watched_callbacks(L);
     properties_find_useless(L);
     return 0;
 }

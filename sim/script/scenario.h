@@ -189,7 +189,7 @@ bool scenario_watches(const scenario *s);
 bool scenario_show(scenario *s, const world *w, const record *r, GArray *actions);
 bool scenario_call(scenario *s, const world *w, int function, GArray *actions);
 /* At the end of a run: the time of the last operation in the lists that a property() or measure()
- * has read, or of the last call by on() of a function that shares data with them; 0: none. */
+ * has read, or of the last call by on() of a function that changes their data; 0: none. */
 int64_t scenario_take_last_input(scenario *s);
 const GError *scenario_callback_error(const scenario *s);
 /* Returns the error, for g_error_free(), and forgets it: its functions can go on. */

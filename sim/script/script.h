@@ -217,7 +217,8 @@ typedef struct record_callback {
     pattern_plan plan;
     int function; /* reference in Lua's registry */
     sandbox_stream random;
-    bool can_act; /* the function can reach act() */
+    bool can_act;    /* the function can reach act() */
+    bool is_watched; /* it can change data that a property() or measure() reads */
 } record_callback;
 
 enum { CHILD_NAMES_MAX = 1000 };
@@ -286,19 +287,18 @@ struct script {
     bool has_acted;                         /* see cases_note_acting() */
     uint64_t shared_sum;                    /* see shared_data_can_differ() */
     bool cases_can_differ;                  /* see scenario_take_change_of_cases() */
-    uint64_t kept_values;   /* the size of the copies of this call, see run_table.c */
-    bool reads_nodes;       /* this call has read a node */
-    bool reads_history;     /* this call has read run.history */
-    bool watches_callbacks; /* a property() or measure() shares data with a function for on() */
-    int64_t last_input_at;  /* see scenario_take_last_input() */
-    int watching_line;      /* of the last such function that was called */
-    bool hides_states;      /* a trace does not contain them at this record */
-    bool lacks_states;      /* it needs states that the trace does not contain */
-    const char *nil_field;  /* the last field that it has read of a node that is down; NULL: none */
-    uint32_t down_node;     /* this node */
-    int shared_data;        /* reference in Lua's registry, see shared_data.c; 0: there is none */
-    int64_t shared_credit;  /* entries of tables that its checksums may still visit */
-    int remembered_data;    /* as `shared_data`: all that functions with `at` reach */
+    uint64_t kept_values;  /* the size of the copies of this call, see run_table.c */
+    bool reads_nodes;      /* this call has read a node */
+    bool reads_history;    /* this call has read run.history */
+    int64_t last_input_at; /* see scenario_take_last_input() */
+    int watching_line;     /* of the last such function that was called */
+    bool hides_states;     /* a trace does not contain them at this record */
+    bool lacks_states;     /* it needs states that the trace does not contain */
+    const char *nil_field; /* the last field that it has read of a node that is down; NULL: none */
+    uint32_t down_node;    /* this node */
+    int shared_data;       /* reference in Lua's registry, see shared_data.c; 0: there is none */
+    int64_t shared_credit; /* entries of tables that its checksums may still visit */
+    int remembered_data;   /* as `shared_data`: all that functions with `at` reach */
     int64_t remembered_credit;
     int outer_data;         /* as `shared_data`: all that these functions reach, in a search */
     uint64_t outer_sum;     /* its checksum at the start */
@@ -573,6 +573,8 @@ void shared_data_find(lua_State *L, const int *watching, const int *acting);
 bool shared_data_can_differ(script *s);
 /* Can functions of both lists reach the same variable or table? */
 bool shared_data_exists(lua_State *L, const int *first, const int *second);
+/* The same, but a variable counts only if an acting function assigns it. */
+bool shared_data_can_change(lua_State *L, const int *watching, const int *acting);
 /* As lua_call() for a watching function with one argument, but fails at `line` if it changes such
  * data. Other values can stay on the stack below the results. */
 void shared_data_call(lua_State *L, int results, int line);

@@ -37,6 +37,7 @@ enum { ITERATOR_UPVALUES = 3 }; /* at least; the functions of the language have 
 typedef struct search {
     data_search data;
     int watched, shared;
+    int assigned; /* a third table: the names of the variables that acting functions assign */
     GHashTable *watched_tables; /* NULL: the watching functions are searched */
     bool is_incomplete;         /* a function uses _G or a library as a table */
 } search;
@@ -80,6 +81,15 @@ static void on_fact(data_search *data, const fact *f)
     bool is_whole_library = f->kind == FACT_READS_GLOBAL && f->text == NULL &&
                             g_strv_contains(lua_library_names, f->name); /* math.done = true */
     ((search *)data)->is_incomplete |= fact_uses_all_globals(f) || is_whole_library;
+    if (((search *)data)->watched_tables &&
+        (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_SETS_UPVALUE)) {
+        const bool is_global = f->kind == FACT_SETS_GLOBAL;
+        const char *name = is_global ? f->name : lua_getupvalue(L, data->object, f->upvalue);
+        lua_pop(L, name && !is_global);
+        lua_pushstring(L, name ? name : "");
+        lua_pushboolean(L, true);
+        lua_rawset(L, ((search *)data)->assigned);
+    }
     if ((f->kind != FACT_READS_GLOBAL && f->kind != FACT_SETS_GLOBAL) ||
         g_strv_contains(lua_library_names, f->name)) {
         return;
@@ -122,7 +132,11 @@ static void visit_all(search *s, const int *references)
 static search compare_reach(lua_State *L, const int *watching, const int *acting)
 {
     int top = lua_gettop(L);
-    search s = {{L, on_fact, on_variable, on_table}, .watched = top + 1, .shared = top + 2};
+    search s = {{L, on_fact, on_variable, on_table},
+                .watched = top + 1,
+                .shared = top + 2,
+                .assigned = top + 3};
+    lua_newtable(L);
     lua_newtable(L);
     lua_newtable(L);
     visit_all(&s, watching);
@@ -141,6 +155,21 @@ bool shared_data_exists(lua_State *L, const int *first, const int *second)
     bool exists = s.is_incomplete || lua_rawlen(L, s.shared) > 0;
     lua_settop(L, top);
     return exists;
+}
+
+bool shared_data_can_change(lua_State *L, const int *watching, const int *acting)
+{
+    const int top = lua_gettop(L);
+    const search s = compare_reach(L, watching, acting);
+    bool can = s.is_incomplete;
+    for (lua_Integer i = 0; !can && i < (lua_Integer)lua_rawlen(L, s.shared); i += PART_SIZE) {
+        lua_rawgeti(L, s.shared, i + PART_NUMBER);
+        lua_rawgeti(L, s.shared, i + PART_NAME);
+        can = lua_tointeger(L, -2) == IS_TABLE || lua_rawget(L, s.assigned) != LUA_TNIL;
+        lua_pop(L, 2);
+    }
+    lua_settop(L, top);
+    return can;
 }
 
 /* Returns the reference of the list; 0: nothing is shared. */

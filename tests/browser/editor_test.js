@@ -272,6 +272,17 @@ async function seedsFollowText(browser, name) {
     }
 }
 
+/* As if a module of the user with the name of one of dasim had made the run. */
+async function otherRunIsNoticed(browser, name) {
+    const html = writePage('scenarios/lecture/27_dead_or_only_late.lua', path.join(work, `other-${browser.name}.html`));
+    fs.writeFileSync(html, fs.readFileSync(html, 'utf8').replace(/"digest":"\w{8}/, '"digest":"00000000'));
+    const page = await open(browser, html);
+    await until(async () => /cannot run the scenario again/.test(await page.text('#note')));
+    claim(/makes another run/.test(await page.text('#note')) && !await page.isVisible('#tab-summary'),
+        `${name}: a page does not run a scenario whose run it cannot repeat`);
+    await page.close();
+}
+
 async function refusalsAreVisible(browser, name) {
     const file = path.join(work, `refused-${browser.name}.lua`);
     fs.writeFileSync(file, `-- Is \u202e this safe?
@@ -355,7 +366,7 @@ async function longRunsStayWhole(browser, name) {
 }
 
 module.exports = {
-    longRunsStayWhole, refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
+    longRunsStayWhole, otherRunIsNoticed, refusalsAreVisible, computedDefaultsFollow, seedsFollowText, deadSlidersClaimNothing, commandRepeatsRun,
     changedPastIsNamed, tracesGetTheirTopology,
     stripsFollowRanges, textIsEdited, algorithmIsEdited, dataFileIsEdited, slidersMove, clicksBreak, changesAreKept, runsAreCompared,
 };

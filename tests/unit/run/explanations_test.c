@@ -101,6 +101,18 @@ Test (explanations, counts_that_grow_while_the_nodes_repeat_themselves_depend_on
                            "end end)"),
                  doubt, true);
     expect_words(BALL_WITH("measure('n', 'x', function(run) return #run.GO end)"), doubt, false);
+    expect_words(BALL_WITH("property('many', 'x', function(run) if #run.BACK < 999 then return "
+                           "'no' end end)"),
+                 "can have another verdict", true);
+    expect_words(BALL_WITH("local n, k, go = 3, 0, 0 on('BALL', function() k = k + n end) "
+                           "on('boot', function() go = go + 1 end) "
+                           "measure('m', 'x', function() return n + go end)"),
+                 doubt, false);
+}
+
+Test (explanations, a_measure_does_not_have_the_title_of_a_metric_of_dasim) {
+    expect_words(RING_WITH("measure('waiting_time', 'x', function() return 1 end)", ""),
+                 "own waiting time", true);
 }
 
 Test (explanations, all_timeouts_are_named_if_they_differ) {
