@@ -236,20 +236,28 @@ static void find_reactions(scenario *s, const world *w, uint32_t process, client
     }
 }
 
-/* The process has failed when p:lock() returned true. Does it work with a number? */
-static bool needs_token(scenario *s, const world *w, uint32_t process, uint64_t *variables)
+static bool fails_with_token(scenario *s, const world *w, uint32_t process, uint64_t *variables,
+                             uint64_t token)
 {
     GError *error = scenario_take_error(s);
     g_clear_error(&error);
     recording r = recording_new(s, w, process, variables);
     client_program other;
-    r.token = 1;
+    r.token = token;
     record_process(&r, &other);
     error = scenario_take_error(s);
     g_clear_error(&error);
     g_free(other.actions);
     g_array_unref(r.positions);
-    return !r.has_failed;
+    return r.has_failed;
+}
+
+/* The process has failed when p:lock() returned true. It can also have failed because of a variable
+ * that it has changed meanwhile, so it must fail in this way again. */
+static bool needs_token(scenario *s, const world *w, uint32_t process, uint64_t *variables)
+{
+    return fails_with_token(s, w, process, variables, 0) &&
+           !fails_with_token(s, w, process, variables, 1);
 }
 
 const char *client_processes_read(scenario *s, const world *w, client_program *programs)

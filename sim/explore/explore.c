@@ -335,14 +335,17 @@ static bool refuse_timed_processes(exploration *x, GError **error)
         has_sockets |= strcmp(x->config.stack[i].algorithm->name, "socket") == 0;
     }
     char text[240];
-    g_snprintf(
-        text, sizeof text, "what a node does depends on the time, %s%s",
-        x->options.times.is_free
-            ? "which a search of such processes does not know; "
-            : "and what the processes do depends on the answers that they get; try --untimed",
-        x->options.times.is_free
-            ? (has_sockets ? "for sockets, try time_wait = 0" : "use dasim sweep")
-            : (has_sockets ? ", and for sockets time_wait = 0" : ", or use dasim sweep"));
+    if (x->options.times.is_free) {
+        g_snprintf(text, sizeof text,
+                   "what a node does depends on the time, which a search of such processes does "
+                   "not know; %s",
+                   has_sockets ? "for sockets, try time_wait = 0" : "use dasim sweep");
+    } else {
+        g_snprintf(text, sizeof text,
+                   "what a node does depends on the time, and what the processes do depends on the "
+                   "answers that they get; try --untimed, %s",
+                   has_sockets ? "and for sockets time_wait = 0" : "or use dasim sweep");
+    }
     return refuse(x->scenario, error, "processes", text);
 }
 

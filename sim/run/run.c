@@ -523,8 +523,8 @@ static void doubt_growing_inputs(execution *x)
     if (r->status == RUN_DONE && !x->scenario->has_settle && !r->measure_remark &&
         !r->property_remark && r->stopped_at >= 0 &&
         last_input > since + (world_now(w) - since) / 2 && world_look_ahead(w).last_step >= 0) {
-        doubt_own_functions(x, "the nodes only repeat themselves, but operations or calls of on() "
-                               "go on: set `settle` to choose the end");
+        doubt_own_functions(
+            x, "operations or calls of on() still go on: set `settle` to choose the end");
     }
 }
 
