@@ -170,14 +170,16 @@ static void apply(dasim_node *self)
     complete_reads(self);
 }
 
-/* An APPEND repeats the entries that are not acknowledged. But if it has no new ones, and is for a
- * read or would be full, it has no entries: it only asks whether they have arrived. */
+/* An APPEND repeats the entries that are not acknowledged. But if it has no new ones, and would be
+ * full, or is for a read and would be long, it has no entries: it only asks whether they have
+ * arrived. */
 static void send_append_for(dasim_node *self, uint32_t to, bool is_for_read)
 {
     state *my = self->state;
     const stable *kept = self->stable;
     peer *p = &my->peers[to];
-    bool only_asks = p->sent == p->next - 1 + PART || (is_for_read && p->sent == kept->length);
+    bool is_long = p->sent == kept->length && p->sent > p->next - 1 + SHORT_PART;
+    bool only_asks = p->sent == p->next - 1 + PART || (is_for_read && is_long);
     append m = {.term = kept->term,
                 .previous = only_asks ? p->sent : p->next - 1,
                 .committed = my->committed,

@@ -20,7 +20,7 @@ typedef struct entry {
 
 enum message { ASK, VOTE, APPEND, ACK, COMMAND, READ, INDEX };
 
-enum { PART = 64 /* entries in one APPEND */ };
+enum { PART = 64 /* entries in one APPEND */, SHORT_PART = 4 /* that a read may repeat */ };
 
 typedef struct ask {
     uint32_t term;

@@ -206,15 +206,17 @@ function recordLimitFor({ about, count }) {
 }
 
 /* The simulator cannot start programs, and it would take its own algorithm for a module of the user with the
- * same name. Then its run has another digest. Of a long run, this notices only an early end. */
-async function whyOtherRun({ status, records, digest }) {
-    const START_RECORDS = 1000, isLong = records > RECORDS_MAX;
-    if (status === 'limit' || status === 'interrupted' || status === 'callback') {
+ * same name. A trace does not show such a module, nor another version of dasim; but the digest does. */
+async function whyOtherRun({ replacesModule, stack, status, records, digest }) {
+    if (replacesModule || stack.some(({ name }) => name === 'external')) {
+        return `it cannot run ${replacesModule ? 'your module, which has the name of one of dasim' : 'programs'}`;
+    }
+    if (status === 'limit' || status === 'interrupted' || status === 'callback' || records > RECORDS_MAX) {
         return ''; /* the limits of the page are different */
     }
-    const reply = await simulate(requestOf(versions.now, { maxRecords: isLong ? START_RECORDS : records + 1, onlyVerdicts: true }));
-    const isSame = !reply?.about || (isLong ? reply.isCut : JSON.parse(reply.about).digest === digest);
-    return isSame ? '' : 'its simulator makes another run: it has no programs, no modules of your own, and only its own version of dasim';
+    const reply = await simulate(requestOf(versions.now, { maxRecords: records + 1, onlyVerdicts: true }));
+    const isSame = !reply?.about || JSON.parse(reply.about).digest === digest;
+    return isSame ? '' : 'its simulator makes another run: it has no modules of your own, and only its own version of dasim';
 }
 
 async function startEditor() {

@@ -154,12 +154,12 @@ static void run_collected(scenario *s, uint64_t seed, collection *c, int *status
 }
 
 /* The page itself runs a lesson when it is opened. Returns false after an error. */
-static bool can_be_lesson(const char *file, const scenario *s, const catalogue *modules)
+static bool can_be_lesson(const char *file, const scenario *s)
 {
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         const dasim_algorithm *a = s->stack[i].algorithm;
         const bool is_program = external_is_algorithm(a);
-        if (is_program || (s->stack[i].file[0] && catalogue_is_from_elsewhere(modules, a->name))) {
+        if (is_program || s->stack[i].is_from_elsewhere) {
             complain("%s: a page runs its lessons itself, and cannot run %s%s; use dasim view "
                      "without --lessons for this scenario",
                      file, is_program ? "programs" : "your module ", is_program ? "" : a->name);
@@ -181,7 +181,7 @@ static bool run_file(const char *file, const arguments *a, GString *lessons, col
     }
     catalogue *modules = arguments_catalogue(a);
     scenario *s = cli_load_for_run(file, a, modules, &seed, status);
-    if (s && lessons && !can_be_lesson(file, s, modules)) {
+    if (s && lessons && !can_be_lesson(file, s)) {
         *status = EXIT_USAGE;
     } else if (s) {
         bool is_first = lessons == NULL || lessons->len == 0;

@@ -34,7 +34,9 @@ typedef struct export_about {
     size_t expectation_count;
     const source_file *files; /* the scenario, then its data files */
     size_t file_count;
-    bool without_state;       /* leave out the states of nodes */
+    bool without_state; /* leave out the states of nodes */
+    bool
+        replaces_module; /* a module of the user has the name of one of dasim; a trace omits this */
     const int64_t *latencies; /* of a trace, see export_latencies() */
     size_t latency_count;
 } export_about;

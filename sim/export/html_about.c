@@ -404,6 +404,7 @@ void html_describe(html_run *h, const world *w, const export_end *how)
                                config->byzantine.ids[i],
                                i + 1 < config->byzantine.count ? "," : "],");
     }
+    g_string_append(json, h->replaces_module ? "\"replacesModule\":true," : "");
     g_string_append_printf(json, "\"lacksTypes\":%s,", h->lacks_types ? "true" : "false");
     g_string_append_printf(json, "\"faultsStop\":[%" PRIu64 ",%" PRIu64 "],",
                            how->faults_stop.first, how->faults_stop.last);

@@ -52,7 +52,8 @@ struct html_run {
     blob columns[COLUMNS];
     GArray *what; /* html_what */
     char *scenario, *question, *settings;
-    int64_t from, until; /* of the window */
+    bool replaces_module; /* see export_about */
+    int64_t from, until;  /* of the window */
     uint64_t seed, kept, changed;
     size_t spans;
     bool has_states;

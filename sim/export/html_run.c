@@ -311,6 +311,7 @@ html_run *html_run_new(const world *w, const export_about *about)
     h->scenario = g_strdup(about->scenario);
     h->question = g_strdup(about->question);
     h->settings = g_strdup(about->settings);
+    h->replaces_module = about->replaces_module;
     h->seed = about->seed;
     h->has_states = !about->without_state;
     h->from = about->window->from;

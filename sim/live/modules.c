@@ -96,6 +96,11 @@ bool catalogue_is_of_user(const catalogue *c, const char *name)
     return false;
 }
 
+bool catalogue_is_from_elsewhere(const catalogue *c, const char *name)
+{
+    return catalogue_is_of_user(c, name);
+}
+
 char *catalogue_source(catalogue *c, const char *name)
 {
     (void)c;

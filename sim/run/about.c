@@ -31,6 +31,15 @@ static char *settings_of(const scenario *s, bool with_defaults)
     return g_string_free(text, FALSE);
 }
 
+static bool replaces_module(const scenario *s)
+{
+    bool replaces = false;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        replaces |= s->stack[i].is_from_elsewhere && !s->stack[i].is_of_user;
+    }
+    return replaces;
+}
+
 export_about run_about(const scenario *s, uint64_t seed)
 {
     return (export_about){
@@ -44,6 +53,7 @@ export_about run_about(const scenario *s, uint64_t seed)
         .expectation_count = s->expectations->len,
         .files = (const source_file *)(const void *)s->sources->data,
         .file_count = s->sources->len,
+        .replaces_module = replaces_module(s),
     };
 }
 

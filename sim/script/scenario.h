@@ -42,6 +42,7 @@ typedef struct scenario_layer {
     char *file;              /* of the module */
     bool has_name_of_module; /* it is written in Lua with the name of a module; see OWN_PREFIX */
     bool is_of_user;         /* in Lua, programs, or a module that dasim does not have */
+    bool is_from_elsewhere;  /* a module that is not dasim's own, even if it has the name of one */
 } scenario_layer;
 
 /* Such an algorithm runs with this before its name, so that no output can confuse the two. */

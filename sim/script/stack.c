@@ -514,10 +514,14 @@ static void lay_out(lua_State *L, component *c, scenario *out)
     size_t size = file ? strlen(file) + 1 : 1;
     out->world.stack[layer] = (component_config){c->algorithm, c->params, c->given};
     out->stack[layer] =
-        (scenario_layer){c->algorithm, c->params, script_allocate(L, size),
+        (scenario_layer){c->algorithm,
+                         c->params,
+                         script_allocate(L, size),
                          in_lua && strcmp(in_lua->algorithm.name, c->algorithm->name) != 0,
                          in_lua || external_is_algorithm(c->algorithm) ||
-                             catalogue_is_of_user(script_of(L)->modules, c->algorithm->name)};
+                             catalogue_is_of_user(script_of(L)->modules, c->algorithm->name),
+                         file && catalogue_is_from_elsewhere(script_of(L)->modules,
+                                                             c->algorithm->name)};
     memcpy(out->stack[layer].file, file ? file : "", size);
     out->world.stack[layer].sees_steps = external_is_algorithm(c->algorithm);
     c->layer = layer + 1;

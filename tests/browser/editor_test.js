@@ -272,15 +272,21 @@ async function seedsFollowText(browser, name) {
     }
 }
 
-/* As if a module of the user with the name of one of dasim had made the run. */
+/* A module of the user with the name of one of dasim has made the run. Of a trace, only the digest shows that. */
 async function otherRunIsNoticed(browser, name) {
-    const html = writePage('scenarios/lecture/27_dead_or_only_late.lua', path.join(work, `other-${browser.name}.html`));
-    fs.writeFileSync(html, fs.readFileSync(html, 'utf8').replace(/"digest":"\w{8}/, '"digest":"00000000'));
-    const page = await open(browser, html);
-    await until(async () => /cannot run the scenario again/.test(await page.text('#note')));
-    claim(/makes another run/.test(await page.text('#note')) && !await page.isVisible('#tab-summary'),
-        `${name}: a page does not run a scenario whose run it cannot repeat`);
-    await page.close();
+    const scenario = 'scenarios/lecture/27_dead_or_only_late.lua', base = path.join(work, `other-${browser.name}`);
+    const other = writePage(scenario, `${base}.html`);
+    fs.writeFileSync(other, fs.readFileSync(other, 'utf8').replace(/"digest":"\w{8}/, '"digest":"00000000'));
+    fs.mkdirSync(base, { recursive: true });
+    fs.copyFileSync(path.join(path.dirname(DASIM), 'modules/mutex/coordinator.so'), path.join(base, 'coordinator.so'));
+    const own = writePage(scenario, `${base}-own.html`, '--plugin-path', base);
+    for (const [html, words] of [[other, 'makes another run'], [own, 'cannot run your module']]) {
+        const page = await open(browser, html);
+        await until(async () => /cannot run the scenario again/.test(await page.text('#note')));
+        claim((await page.text('#note')).includes(words) && !await page.isVisible('#tab-summary'),
+            `${name}: a page does not run a scenario whose run it cannot repeat: ${words}`);
+        await page.close();
+    }
 }
 
 async function refusalsAreVisible(browser, name) {

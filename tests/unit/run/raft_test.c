@@ -155,6 +155,20 @@ Test (raft, reads_repeat_no_entries_and_only_the_first_refusal_does) {
     g_string_free(s.indications, TRUE);
 }
 
+/* The APPEND for the read overtakes 5 entries, and their ACKs overtake its refusal. There are no
+ * heartbeats, so only this refusal can make the leader say that the entries are committed. */
+Test (raft, a_follower_whose_entries_were_overtaken_still_completes_its_read) {
+    story s =
+        story_of(3, 28,
+                 "every('10us', request(0, 'APPEND'), { from = '20ms', times = 5 }), "
+                 "delay('APPEND', each(), '10ms', { to = 2, since = '19ms', until_ = '21ms' }), "
+                 "delay('ACK', nth(1), '5ms', { from = 2, since = '30ms' }), "
+                 "at('28500us', request(2, 'CONFIRM'))");
+    cr_expect_eq(s.refusals, 1);
+    cr_expect(strstr(s.indications->str, "2.CONFIRMED@37") != NULL, "%s", s.indications->str);
+    g_string_free(s.indications, TRUE);
+}
+
 /* Only a majority that has heard of no later leader can confirm a read. */
 Test (raft, a_leader_that_was_replaced_confirms_no_read) {
     expect_story(story_of(3, 14,
