@@ -209,12 +209,12 @@ function recordLimitFor({ about, count }) {
  * same name. A trace does not show such a module, nor another version of dasim; but the digest does. */
 async function whyOtherRun({ replacesModule, stack, status, records, digest }) {
     if (replacesModule || stack.some(({ name }) => name === 'external')) {
-        return `it cannot run ${replacesModule ? 'your module, which has the name of one of dasim' : 'programs'}`;
+        return replacesModule ? 'it cannot run your module, which replaces one of dasim' : 'it cannot run programs';
     }
     if (status === 'limit' || status === 'interrupted' || status === 'callback' || records > RECORDS_MAX) {
         return ''; /* the limits of the page are different */
     }
-    const reply = await simulate(requestOf(versions.now, { maxRecords: records + 1, onlyVerdicts: true }));
+    const reply = await simulate(requestOf(versions.now, { maxRecords: records + 1, onlyVerdicts: true, isForStart: true }));
     const isSame = !reply?.about || JSON.parse(reply.about).digest === digest;
     return isSame ? '' : 'its simulator makes another run: it has no modules of your own, and only its own version of dasim';
 }

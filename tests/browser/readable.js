@@ -195,11 +195,11 @@ async function faultsAt(share) {
 }
 
 /* Runs in the background colour the strips below the sliders. They would take most of the time.
- * The run of one record must pass: the page waits for it before it shows its editor. */
+ * The runs at the start must pass: the page waits for them before it shows its editor. */
 function refuseBackgroundRuns() {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (message, ...others) {
-        if (!message?.onlyVerdicts || message.maxRecords === 1) {
+        if (!message?.onlyVerdicts || message.maxRecords === 1 || message.isForStart) {
             postMessage.call(this, message, ...others);
         }
     };
