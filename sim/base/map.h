@@ -3,6 +3,8 @@
  * saved as it is. Open addressing with linear probing; at most half of the slots are used. A large
  * map becomes smaller when most of its entries are removed.
  *
+ * Every number is a valid key, so a key can come from a scenario, a module or a file.
+ *
  * The order of entries depends on earlier insertions and removals. No result may depend on it.
  */
 #ifndef DASIM_BASE_MAP_H
@@ -13,11 +15,9 @@
 #include <stdint.h>
 
 typedef struct map {
-    unsigned char *bytes; /* `capacity` slots: key + 1 (0: free) as uint64_t, then the value */
+    unsigned char *bytes; /* `capacity` + 1 slots: a uint64_t for the key, then the value */
     uint32_t stride, capacity, count;
 } map;
-
-/* UINT64_MAX is not a valid key: it is never found, and map_at() aborts. */
 
 void map_init(map *m, size_t value_size); /* a multiple of 8 */
 void map_clear(map *m); /* frees the memory; the map is empty and can be used again */
@@ -35,7 +35,7 @@ static inline uint64_t map_count(const map *m)
     return m->count;
 }
 
-/* Bytes of memory in use. */
+/* Bytes of memory in use, apart from one slot. */
 size_t map_bytes(const map *m);
 
 /* map_save() writes map_image_size() bytes. map_load() needs a map with the same size of values. */

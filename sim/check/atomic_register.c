@@ -248,7 +248,7 @@ static one_register *register_of(registers *self, const operation_reader *reader
 {
     bool has_key = operations_has_field(self->change.request, "key");
     int64_t key = has_key ? operations_field(reader, r, "key", &self->key_texts) : 0;
-    one_register **known = map_at(&self->by_key, operation_key(key));
+    one_register **known = map_at(&self->by_key, (uint64_t)key);
     if (*known == NULL) {
         const operation_reader *reads = &self->readers[READ];
         int64_t zero = reads->indication ? operations_zero(reads) : 0;
@@ -287,7 +287,7 @@ static void on_request(registers *self, const record *r, register_kind kind, int
     int64_t from = operations_field(reader, r, "from", &self->texts);
     int64_t to = kind == CAS ? operations_field(reader, r, "to", &self->texts) : value;
     if (kind != READ) {
-        map_put(&self->written, operation_key(to), 1);
+        map_put(&self->written, (uint64_t)to, 1);
     }
     uint32_t operation = register_orders_begin(orders, r, self->instant, call, kind, from, to);
     const open_request new = {orders, {r->number, r->at}, kind, r->node, operation};
@@ -297,7 +297,7 @@ static void on_request(registers *self, const record *r, register_kind kind, int
 static uint64_t read_key(uint32_t node, int64_t key)
 {
     const int64_t pair[] = {node, key};
-    return operation_key((int64_t)digest_of(pair, sizeof pair).low);
+    return digest_of(pair, sizeof pair).low;
 }
 
 static void on_other_key(registers *self, const record *r, const operation_reader *reader)
@@ -361,7 +361,7 @@ static void note_if_unwritten(registers *self, const record *r, int64_t value)
 {
     if (self->unwritten.record == 0 && value != NO_VALUE &&
         value != operations_zero(&self->readers[READ]) &&
-        !map_find(&self->written, operation_key(value))) {
+        !map_find(&self->written, (uint64_t)value)) {
         self->unwritten_value = value;
         self->unwritten =
             (finding){VERDICT_VIOLATED, r->number, r->at,
@@ -514,7 +514,7 @@ static bool is_worse(const finding *a, const finding *b)
 static bool has_unwritten_read(const registers *self)
 {
     bool has = self->unwritten.record > 0 && self->unknown.name == NULL &&
-               !map_find(&self->written, operation_key(self->unwritten_value));
+               !map_find(&self->written, (uint64_t)self->unwritten_value);
     for (guint i = 0; i < self->all->len && has; i++) {
         has = ((const one_register *)self->all->pdata[i])->unknown.name == NULL;
     }

@@ -164,7 +164,7 @@ bool broadcasts_can_be_retry(const broadcasts *self, const message *m, uint32_t 
     if (m->named == NOBODY || m->is_delivered || self->byzantine.count > 0) {
         return false;
     }
-    const known_value *known = map_find(&self->known, operation_key(m->value));
+    const known_value *known = map_find(&self->known, (uint64_t)m->value);
     const message *delivered = NULL;
     for (uint32_t origin = 0; origin < self->nodes; origin++) {
         const uint64_t *other = map_find(&self->namesakes, index_key(known->index - 1, origin));
@@ -309,7 +309,7 @@ const char *broadcasts_missing_origin(const world_config *config, const property
 static uint32_t find_message(broadcasts *self, const record *r, int64_t value)
 {
     const uint32_t sender = sender_in(self, r);
-    known_value *known = map_at(&self->known, operation_key(value));
+    known_value *known = map_at(&self->known, (uint64_t)value);
     if (known->index == 0) {
         *known = (known_value){add_message(self, r, value, self->messages->len) + 1, sender};
         g_array_index(self->messages, message, known->index - 1).origin = sender;

@@ -155,7 +155,7 @@ static void clear(void *state)
 static snapshot *snapshot_of(cuts *self, const operation_reader *reader, const record *r)
 {
     int64_t index = self->has_index ? operations_field(reader, r, "index", NULL) : 0;
-    uint64_t *position = map_at(&self->positions, operation_key(index));
+    uint64_t *position = map_at(&self->positions, (uint64_t)index);
     if (*position == 0) {
         snapshot *s = g_malloc0(sizeof *s + self->nodes * sizeof *s->at);
         g_ptr_array_add(self->snapshots, s);

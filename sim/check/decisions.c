@@ -152,7 +152,7 @@ static char *describe(const decisions *self, const decision *a, const decision *
 /* Returns the first decision at the same index, which can be this one. */
 static const decision *find_first(map *first, const decision *d)
 {
-    decision *earlier = map_at(first, operation_key((int64_t)d->index));
+    decision *earlier = map_at(first, d->index);
     if (earlier->record == 0) {
         *earlier = *d;
     }
@@ -169,7 +169,7 @@ static const decision *find_other(map *first, const decision *d)
 static uint64_t pair_key(int64_t first, int64_t second)
 {
     const int64_t pair[] = {first, second};
-    return operation_key((int64_t)digest_of(pair, sizeof pair).low);
+    return digest_of(pair, sizeof pair).low;
 }
 
 static bool take_decision(decisions *self, const record *r, decision *d)
@@ -379,7 +379,7 @@ static void keep_for_strong_validity(decisions *self, const record *r)
         self->has_decision = true;
         g_array_append_val(self->all, d);
     } else if (find_other(&self->first, &d)) {
-        *(uint64_t *)map_at(&self->disputed, operation_key((int64_t)index)) = 1;
+        *(uint64_t *)map_at(&self->disputed, index) = 1;
     }
 }
 
@@ -392,8 +392,8 @@ static void finish_validity(void *state, const world *w, finding *result)
     finish(state, w, result);
     for (guint i = 0; i < self->all->len; i++) {
         const decision *d = &g_array_index(self->all, decision, i);
-        const uint64_t key = operation_key((int64_t)d->index);
-        const decision *only = map_find(&self->disputed, key) ? NULL : map_find(&self->first, key);
+        const decision *only =
+            map_find(&self->disputed, d->index) ? NULL : map_find(&self->first, d->index);
         is_tested |= only != NULL;
         if (only && only->value != d->value) {
             GString *text = g_string_new(NULL);
@@ -449,7 +449,7 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
     operation_step s = operations_read(&self->reader, r, &self->texts);
     self->has_decision |= s.direction == DIRECTION_INDICATION;
     bool is_instance = has_instances(&self->reader);
-    uint64_t key = is_instance ? pair_key((int64_t)s.index, s.value) : operation_key(s.value);
+    uint64_t key = is_instance ? pair_key((int64_t)s.index, s.value) : (uint64_t)s.value;
     if (s.direction == DIRECTION_REQUEST) {
         precedents_add(self->proposed, key, r);
     } else if (s.direction == DIRECTION_INDICATION &&
@@ -571,7 +571,7 @@ static void record_termination(void *state, const world *w, const record *r)
     }
     bool has_index = s.direction == DIRECTION_INDICATION || has_instances(&self->reader);
     const instance new = {has_index ? (int64_t)s.index : 0};
-    uint64_t *known = map_at(&self->by_index, operation_key(new.index));
+    uint64_t *known = map_at(&self->by_index, (uint64_t) new.index);
     if (*known == 0) {
         g_array_append_val(self->instances, new);
         g_array_set_size(self->decided, self->decided->len + self->nodes);

@@ -110,8 +110,7 @@ static GString *judge_sum(read_judge *judge, uint32_t node, const read_answer *a
     const GArray *values = reads->of_node[node].values;
     int64_t value = answer->count > 0 ? g_array_index(values, int64_t, answer->first) : 0;
     find_sums_until(self, answer->moment.at);
-    const possible_sum *sum =
-        map_find(&self->sums, operation_key((int64_t)((uint64_t)value - self->sure)));
+    const possible_sum *sum = map_find(&self->sums, (uint64_t)value - self->sure);
     if (sum && sum->open == 0) {
         return NULL;
     }

@@ -52,7 +52,7 @@ void final_reads_destroy(void *state)
 static uint64_t *latest_of(final_reads *self, const operation_reader *reader, const record *r)
 {
     const int64_t pair[] = {r->node, operations_field(reader, r, "value", NULL)};
-    return map_at(&self->latest, operation_key((int64_t)digest_of(pair, sizeof pair).low));
+    return map_at(&self->latest, digest_of(pair, sizeof pair).low);
 }
 
 static void begin_read(final_reads *self, const record *r)

@@ -17,7 +17,7 @@ void precedents_free(precedents *p); /* NULL is allowed */
 
 /* Every RECEIVE, at least those after a request of the same instant. */
 void precedents_receive(precedents *p, const record *r);
-/* `key` says what the request is about, see operation_key(). */
+/* `key` says what the request is about. */
 void precedents_add(precedents *p, uint64_t key, const record *request);
 
 /* The number of requests with this key that are before the record, but at most `max`. */

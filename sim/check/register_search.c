@@ -323,7 +323,7 @@ static const register_operation *find_unwritten(const GArray *history, int64_t z
     map_init(&written, sizeof(uint64_t));
     for (const register_operation *o = all; o < all + history->len; o++) {
         if (!only_looks(o)) {
-            uint64_t *since = map_at(&written, operation_key(o->to));
+            uint64_t *since = map_at(&written, (uint64_t)o->to);
             *since = MIN(*since ? *since : NEVER, rank_of(o->request, false));
         }
     }
@@ -331,7 +331,7 @@ static const register_operation *find_unwritten(const GArray *history, int64_t z
         int64_t value = o->kind == READ ? o->result : o->from;
         bool needs_write = o->answer.record > 0 && value != zero && value != NO_VALUE &&
                            (o->kind == READ || (o->kind == CAS && o->result));
-        const uint64_t *since = map_find(&written, operation_key(value));
+        const uint64_t *since = map_find(&written, (uint64_t)value);
         if (needs_write && (since == NULL || *since > rank_of(o->answer, false)) &&
             (found == NULL || o->answer.record < found->answer.record)) {
             found = o;

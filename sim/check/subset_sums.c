@@ -1,8 +1,6 @@
 /* Equal numbers are added in groups of 1, 2, 4, ... and the rest: these can make up any count. */
 #include "check/subset_sums.h"
 
-#include "check/operations.h"
-
 enum { SUMS_MAX = 1000000, EFFORT_MAX = 1 << 26, INTERRUPTED_EFFORT_MAX = 1 << 16 };
 
 static int ascending(const void *first, const void *second)
@@ -13,7 +11,7 @@ static int ascending(const void *first, const void *second)
 
 static void add_if_new(map *sums, GArray *list, uint64_t sum)
 {
-    *(possible_sum *)map_at(sums, operation_key((int64_t)sum)) = (possible_sum){(int64_t)sum, 0};
+    *(possible_sum *)map_at(sums, sum) = (possible_sum){(int64_t)sum, 0};
     if (map_count(sums) > list->len) {
         g_array_append_val(list, sum);
     }
@@ -60,9 +58,9 @@ static void subtract_or_not(void *context, uint64_t key, int64_t sum)
     for (unsigned times = 0; times <= !s->addition.is_certain; times++) {
         int64_t rest = (int64_t)((uint64_t)sum - times * (uint64_t)s->addition.value);
         int64_t open = MAX(before->open + times - s->addition.failures, 0);
-        const possible_sum *known = map_find(s->after, operation_key(rest));
+        const possible_sum *known = map_find(s->after, (uint64_t)rest);
         if (open <= (known ? known->open : s->addition.open)) {
-            *(possible_sum *)map_at(s->after, operation_key(rest)) = (possible_sum){rest, open};
+            *(possible_sum *)map_at(s->after, (uint64_t)rest) = (possible_sum){rest, open};
         }
     }
 }

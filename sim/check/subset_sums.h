@@ -12,7 +12,7 @@ typedef struct possible_sum {
     int64_t open; /* the fewest subtracted additions that still need an answer */
 } possible_sum;
 
-/* Puts each possible_sum into `sums`, by operation_key(); sums are modulo 2^64. Sorts `numbers`
+/* Puts each possible_sum into `sums`, by its sum; sums are modulo 2^64. Sorts `numbers`
  * (int64_t). Returns false if there are too many sums, so that some can be missing. If the world is
  * interrupted, far fewer sums are too many. */
 bool subset_sums(const world *w, GArray *numbers, map *sums);

@@ -47,7 +47,7 @@ static void on_record(void *state, const world *w, const record *r)
     }
     const uint64_t parts[] = {s.index, (uint64_t)s.value};
     int64_t id = s.index == 0 ? s.value : (int64_t)digest_of(parts, sizeof parts).low;
-    generated *first = map_at(&self->known, operation_key(id));
+    generated *first = map_at(&self->known, (uint64_t)id);
     if (first->record > 0) {
         self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
         self->wrong.reason =

@@ -9,6 +9,7 @@
 
 enum { KEYS = 512, STEPS = 200000 };
 
+/* The keys lie around 0, so UINT64_MAX is among them. */
 Test (map, agrees_with_an_array_in_random_operations) {
     map *m = map_new();
     bool present[KEYS] = {false};
@@ -21,20 +22,20 @@ Test (map, agrees_with_an_array_in_random_operations) {
         bool adds = rng_draw(random, 3 * step + 1) % 100 < (step / 20000 % 2 ? 20 : 80);
         value = -1;
         if (adds) {
-            map_put(m, key, (int64_t)step);
+            map_put(m, key - KEYS / 2, (int64_t)step);
             count += !present[key];
             present[key] = true;
             values[key] = (int64_t)step;
         } else {
-            cr_assert_eq(map_take(m, key, &value), present[key]);
+            cr_assert_eq(map_take(m, key - KEYS / 2, &value), present[key]);
             cr_assert_eq(value, present[key] ? values[key] : -1);
             count -= present[key];
             present[key] = false;
         }
         key = rng_draw(random, 3 * step + 2) % KEYS;
         value = -1;
-        cr_assert_eq(map_get(m, key, &value), present[key], "step %u", (unsigned)step);
-        cr_assert_eq(map_get(m, key, NULL), present[key]);
+        cr_assert_eq(map_get(m, key - KEYS / 2, &value), present[key], "step %u", (unsigned)step);
+        cr_assert_eq(map_get(m, key - KEYS / 2, NULL), present[key]);
         cr_assert_eq(value, present[key] ? values[key] : -1);
         cr_assert_eq(map_count(m), count);
     }
@@ -118,18 +119,34 @@ Test (map, an_empty_map_contains_no_key) {
     map_free(m);
 }
 
-Test (map, never_contains_the_maximum_key) {
-    map *m = map_new();
-    map_put(m, 0, 4);
-    cr_expect_not(map_get(m, UINT64_MAX, NULL));
-    cr_expect_not(map_take(m, UINT64_MAX, NULL));
-    map_put(m, UINT64_MAX - 1, 5);
-    cr_expect(map_take(m, UINT64_MAX - 1, NULL));
-    map_free(m);
+static bool is_maximum(const void *context, uint64_t key, int64_t value)
+{
+    (void)context, (void)value;
+    return key == UINT64_MAX;
 }
 
-Test (map, adding_the_maximum_key_aborts, .signal = SIGABRT) {
-    map_put(map_new(), UINT64_MAX, 0);
+Test (map, treats_the_maximum_key_like_any_other) {
+    map *m = map_new(), *copy = map_new();
+    map_put(m, UINT64_MAX, 7);
+    map_put(copy, 0, 7);
+    cr_expect_not(map_get(m, 0, NULL));
+    cr_expect_not(map_get(copy, UINT64_MAX, NULL));
+    cr_expect_neq(map_hash(m), map_hash(copy));
+    for (uint64_t key = 0; key <= 100; key++) {
+        map_put(m, key, 1);
+    }
+    void *image = malloc(map_image_size(m));
+    map_save(m, image);
+    map_load(copy, image);
+    free(image);
+    uint64_t sums[2] = {0, 0};
+    map_each(copy, add, sums);
+    cr_expect(sums[0] == 5050 - 1 && sums[1] == 101 + 7);
+    map_remove_if(copy, is_maximum, NULL);
+    cr_expect_not(map_get(copy, UINT64_MAX, NULL));
+    cr_expect_eq(map_count(copy), 101);
+    map_free(copy);
+    map_free(m);
 }
 
 Test (map, a_value_size_that_is_not_a_multiple_of_8_aborts, .signal = SIGABRT) {
