@@ -299,6 +299,46 @@ static const dasim_message *find_any(const dasim_algorithm *a, const char *name)
     return request ? request : find_one(a, false, names, &unused);
 }
 
+/* The same, but also NULL if it has no fields that a property can read. */
+static const dasim_message *find_with_fields(const dasim_algorithm *a, const char *name)
+{
+    const dasim_message *o = find_any(a, name);
+    return o && o->fields && o->fields[0].name && !has_too_many_fields(o) ? o : NULL;
+}
+
+static bool uses_time(const world_config *config, const dasim_message *o, const operation_use *use)
+{
+    bool uses = false;
+    for (uint64_t left = used_parts(config, o, use); left != 0; left &= left - 1) {
+        uses |= field_is_from_clock(&o->fields[__builtin_ctzll(left)]);
+    }
+    return uses;
+}
+
+const char *operations_with_time(const world_config *config, const property *p)
+{
+    const operation_names *names = p->operations;
+    operation_reader r;
+    if (names == NULL || !operations_find(config, p, &r)) {
+        return NULL;
+    }
+    const bool compares = !names->without_value;
+    const operation_use usual[] = {
+        {r.indication->name, compares ? USES_VALUE : USES_NO_VALUE, {"index"}},
+        {r.request->name,
+         compares && !names->only_indications ? USES_VALUE : USES_NO_VALUE,
+         {"index"}},
+        {0},
+    };
+    for (const operation_use *use = names->uses ? names->uses : usual; use->name; use++) {
+        const dasim_message *o = find_with_fields(config->stack[r.component].algorithm, use->name);
+        if (o && uses_time(config, o, use)) {
+            return o->name;
+        }
+    }
+    return NULL;
+}
+
 void operations_mention_ignored(const world_config *config, const property *p, finding *violation)
 {
     uint32_t component = p->operations ? property_component(config, p) : STACK_MAX;
@@ -310,8 +350,8 @@ void operations_mention_ignored(const world_config *config, const property *p, f
     const char *before = "; the property ignores ";
     const char *flagged = NULL; /* an answer that could report a failure in an ignored field */
     for (const operation_use *use = p->operations->uses; use && use->name; use++) {
-        const dasim_message *o = find_any(a, use->name);
-        if (o == NULL || o->fields == NULL || o->fields[0].name == NULL || has_too_many_fields(o)) {
+        const dasim_message *o = find_with_fields(a, use->name);
+        if (o == NULL) {
             continue;
         }
         const dasim_message *request = o->answers ? find_any(a, o->answers) : NULL;

@@ -84,6 +84,8 @@ void operations_mention_origin(const operation_reader *reader, finding *violatio
  * { ok = false }. Appends to the reason of a violation the fields that the property ignores,
  * according to its `uses`. A field that an answer repeats from its request is not named again. */
 void operations_mention_ignored(const world_config *config, const property *p, finding *violation);
+/* The name of an operation in which the property reads a time or a stamp; NULL: there is none. */
+const char *operations_with_time(const world_config *config, const property *p);
 /* For a decision without `index`: the first of its further fields that the request has, too, or
  * else the first one; NULL: it has none. Such a field can be an index with another name, or a
  * ballot. The value, `origin`, counters and booleans are no further fields. */
@@ -106,12 +108,6 @@ bool operations_find_in(const world_config *config, uint32_t component,
 bool operations_are_alike(const operation_reader *a, const operation_reader *b);
 /* Why operations_find() returns false, as a sentence for g_free(). */
 char *operations_missing(const world_config *config, const property *p);
-/* The value as the key of a map, which cannot be UINT64_MAX. -1 shares a key with a random number,
- * which is as improbable as two lists with the same hash. */
-static inline uint64_t operation_key(int64_t value)
-{
-    return value == -1 ? UINT64_C(0xB3F1C75D29E8460B) : (uint64_t)value;
-}
 
 /* `texts` receives the text of the value; it can be NULL. */
 operation_step operations_read(const operation_reader *reader, const record *r, value_texts *texts);

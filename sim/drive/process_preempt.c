@@ -227,10 +227,25 @@ static int64_t time_before_others(const processes *self, const world *w, uint32_
     return can_be_answered ? MIN(next, MAX(0, p->since + BLOCKED_AFTER - world_now(w))) : 0;
 }
 
+/* The victim of a kill dies in an event of its own, at the same instant. */
+static bool has_dying_process(const processes *self, const world *w, uint32_t node)
+{
+    const process_state *s = process_state_of(self, w);
+    bool has = false;
+    for (uint32_t i = 0; i < self->count && !has; i++) {
+        has = process_must_die(&s->processes[i]) && process_node(self, s, i) == node;
+    }
+    return has && !world_is_paused(w, node);
+}
+
 /* PREEMPT_ORDER: how long the step of this process still takes. */
 static int64_t step_left(const processes *self, const world *w, uint32_t id, int64_t next)
 {
-    const process *p = &process_state_of(self, w)->processes[id];
+    const process_state *s = process_state_of(self, w);
+    const process *p = &s->processes[id];
+    if (p->kind == OPERATION_KILL && has_dying_process(self, w, process_node(self, s, id))) {
+        return ask_again_after(self);
+    }
     return p->phase == PHASE_SLEEPING                  ? MAX(1, p->until - world_now(w))
            : p->phase == PHASE_WAITING && !p->is_woken ? time_before_others(self, w, id, next)
                                                        : 0;

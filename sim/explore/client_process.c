@@ -67,7 +67,10 @@ static bool take_operation(recording *r, const operation *o)
     case OPERATION_NOTE:
         return true;
     case OPERATION_LOCK:
-        return o->timeout < 0 ? add_action(r, o) : refuse(r, "locks with a timeout");
+        return o->timeout < 0
+                   ? add_action(r, o)
+                   : refuse(r, o->timeout == 0 ? "calls p:try_lock(), or locks with a timeout of 0"
+                                               : "locks with a timeout");
     case OPERATION_UNLOCK:
         return add_action(r, o);
     case OPERATION_FAIL:

@@ -142,17 +142,17 @@ void client_hear(client *c, const client_program *p, const client_indication *i)
     }
 }
 
-void client_hear_leader(client *c, const dasim_leader *named)
+void client_hear_leader(client *c, uint32_t leader, uint32_t term)
 {
-    c->has_called = c->has_called && named->leader == NOBODY;
-    c->leader = named->leader + 1;
+    c->has_called = c->has_called && leader == NOBODY;
+    c->leader = leader + 1;
     uint32_t *terms = c->led.terms;
-    if (named->leader == c->id && (uint32_t)named->term != terms[0]) {
+    if (leader == c->id && term != terms[0]) {
         uint32_t i = 0; /* the index that becomes free: of this term, an empty one, or the last */
-        while (i + 1 < LED_TERMS && terms[i] != 0 && terms[i] != (uint32_t)named->term) {
+        while (i + 1 < LED_TERMS && terms[i] != 0 && terms[i] != term) {
             i++;
         }
         memmove(terms + 1, terms, i * sizeof *terms);
-        terms[0] = (uint32_t)named->term;
+        terms[0] = term;
     }
 }

@@ -65,6 +65,6 @@ void client_hear_lock(client *c, const client_program *p, uint32_t op, uint32_t 
 void client_note_stray_grant(client *c, uint32_t op, uint32_t resource, uint32_t held_before);
 /* Any other indication. */
 void client_hear(client *c, const client_program *p, const client_indication *i);
-void client_hear_leader(client *c, const dasim_leader *named);
+void client_hear_leader(client *c, uint32_t leader, uint32_t term); /* `term`: as in led_terms */
 
 #endif

@@ -95,6 +95,12 @@ static bool can_move_up(const condition_users *u, uint32_t process)
     return false;
 }
 
+static bool finds_mutex_lost(const process_steps *p, const process_move *m)
+{
+    return call_at(p, position_at(p, m->from))->op == DASIM_WAIT &&
+           process_steps_result(p, m->answer) == -DASIM_ENOTRECOVERABLE;
+}
+
 /* Can the answer, or what it leads to, need a step of another process that is not ordered before
  * it? An answer that only says that something has not happened yet needs none. */
 static bool is_hint(const graph *g, const process_move *m)
@@ -103,6 +109,9 @@ static bool is_hint(const graph *g, const process_move *m)
     const process_call *c = call_at(g->p, at);
     const int64_t result = process_steps_result(g->p, m->answer);
     bool has_alternative = g->sibling[g->first[m->from] - 1] != 0;
+    if (finds_mutex_lost(g->p, m)) {
+        return true;
+    }
     if (at->view.awaits && g->condition[m->from] != 0) {
         return can_move_up(&g_array_index(g->users, condition_users, g->condition[m->from]),
                            at->process);
@@ -202,7 +211,7 @@ static char *sentence(const graph *g, uint32_t hint, uint32_t index, uint32_t ot
 {
     const process_move *m = move_at(g->p, hint);
     const position *at = position_at(g->p, m->from);
-    const char *cause = at->view.awaits
+    const char *cause = at->view.awaits && !finds_mutex_lost(g->p, m)
                             ? "A signal from outside of the monitor can let it move up in the queue"
                         : call_at(g->p, at)->op == DASIM_INPUT
                             ? "The answer can depend on the end of a process, which makes room "

@@ -109,6 +109,23 @@ static bool can_judge_lock(const property *p)
            !(records_of(p) & ~(uint32_t)(KNOWN_RECORDS | RECORDS(RECORD_CLIENT)));
 }
 
+/* What the property needs, but a past does not contain. For g_free(); NULL: nothing. */
+static char *why_undecidable(const scenario *s, const property *p)
+{
+    if (scenario_owns(p) && (p->records & UNSEEN_RECORDS)) {
+        return g_strdup("its `at` selects losses or pauses, at which a search through all runs "
+                        "cannot call it");
+    }
+    if (scenario_selects_by_time(p)) {
+        return g_strdup("its `at` compares a time, which a search through all runs does not know");
+    }
+    const char *timed = operations_with_time(&s->world, p);
+    return timed ? g_strdup_printf("it reads a time or a stamp in %s, which a search through all "
+                                   "runs does not know; use an integer instead",
+                                   timed)
+                 : NULL;
+}
+
 static property_judge *judge_those(scenario *s, const GPtrArray *properties,
                                    bool (*can)(const property *p))
 {
@@ -123,13 +140,7 @@ static property_judge *judge_those(scenario *s, const GPtrArray *properties,
         judged new = {.property = properties->pdata[i]};
         if (can(new.property)) {
             new.early = is_strong_validity(new.property, &s->world) ? EARLY_PASSES : EARLY_UNKNOWN;
-            if (scenario_owns(new.property) && (new.property->records &UNSEEN_RECORDS)) {
-                new.reason = g_strdup("its `at` selects losses or pauses, at which a search "
-                                      "through all runs cannot call it");
-            } else if (scenario_selects_by_time(new.property)) {
-                new.reason = g_strdup("its `at` compares a time, which a search through all runs "
-                                      "does not know");
-            }
+            new.reason = why_undecidable(s, new.property);
             g_array_append_val(j->all, new);
             j->commutes &=
                 !scenario_owns(new.property) && g_strcmp0(new.property->service, DASIM_MUTEX) != 0;

@@ -6,6 +6,7 @@
 
 enum { LED_TERMS = 8 }; /* older ones are forgotten */
 
+/* A term has 64 bits, but only equality matters. So the search gives each one a small number. */
 typedef struct led_terms {
     uint32_t terms[LED_TERMS]; /* the last one first; 0: none */
 } led_terms;

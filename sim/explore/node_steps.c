@@ -24,7 +24,8 @@ static void hear_leader(node_steps *s, const dasim_leader *named)
 {
     const uint32_t before = s->client.leader, oldest = s->client.led.terms[LED_TERMS - 1];
     s->has_led |= named->leader == s->client.id && named->term == 0;
-    client_hear_leader(&s->client, named);
+    const uint32_t term = named->term ? numbers_of(s->terms, &named->term, sizeof named->term) : 0;
+    client_hear_leader(&s->client, named->leader, term);
     if (oldest != 0 && oldest != s->client.led.terms[LED_TERMS - 1]) {
         node_steps_omit(s, OMITS_OLD_TERMS);
     }
@@ -205,6 +206,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .size = sizeof(client) + steps_node_size(w),
                       .nodes = numbers_new(),
                       .messages = numbers_new(),
+                      .terms = numbers_new(),
                       .views = g_array_new(FALSE, TRUE, sizeof(node_view)),
                       .marks = g_array_new(FALSE, TRUE, sizeof(node_marks)),
                       .own = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
@@ -282,6 +284,7 @@ void node_steps_free(node_steps *s)
     if (s) {
         numbers_free(s->nodes);
         numbers_free(s->messages);
+        numbers_free(s->terms);
         g_array_free(s->views, TRUE);
         g_array_free(s->marks, TRUE);
         g_array_free(s->own, TRUE);
@@ -690,7 +693,7 @@ step_problem node_steps_failure_doubt(const node_steps *s)
 
 uint64_t node_steps_memory(const node_steps *s)
 {
-    return numbers_memory(s->nodes) + numbers_memory(s->messages) +
+    return numbers_memory(s->nodes) + numbers_memory(s->messages) + numbers_memory(s->terms) +
            s->views->len * sizeof(node_view) + s->marks->len * sizeof(node_marks) +
            s->results->len * sizeof(node_result) + s->outputs->len * sizeof(node_output) +
            s->answers->len * sizeof(node_answer) + s->facts->len * sizeof(uint32_t) +

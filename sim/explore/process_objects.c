@@ -114,6 +114,8 @@ static void count_lock(GArray *all, const open_object *lock, const process_call 
     }
     if (is_file) {
         o->depth = c->op == DASIM_WAIT && is_done;
+    } else if (result == -DASIM_ENOTRECOVERABLE) {
+        o->depth = 0;
     } else if (is_done) {
         o->depth = c->op == DASIM_WAIT && c->call.size == 0 ? o->depth + 1 : o->depth - 1;
     }
@@ -129,7 +131,8 @@ uint32_t process_objects_after(process_steps *p, uint32_t before, uint32_t given
         process_steps_call(p, g_array_index(p->positions, position, before).view.call, &size);
     const process_answer *a = numbers_bytes(p->answers, given, &bytes);
     bool opens = c->op == DASIM_ATTACH && a->call.value >= 0;
-    bool has_left = c->op == DASIM_WAIT && (a->call.flags & DASIM_WAIT_UNLOCKED);
+    bool has_left = c->op == DASIM_WAIT && ((a->call.flags & DASIM_WAIT_UNLOCKED) ||
+                                            a->call.value == -DASIM_ENOTRECOVERABLE);
     const open_object *lock = has_left ? find(p, objects, c) : lock_of(p, objects, c),
                       *closed = c->op == DASIM_DETACH || c->op == DASIM_CLOSE ? find(p, objects, c)
                                                                               : NULL;
@@ -195,7 +198,9 @@ bool process_steps_tries_lock(const process_steps *p, uint32_t number)
     const process_call *c = v->next == PROCESS_CALLS ? process_steps_call(p, v->call, &size) : NULL;
     bool tries = c && c->op == DASIM_WAIT && c->call.flags & DASIM_WAIT_TRY;
     const open_object *lock = tries ? lock_of(p, v->objects, c) : NULL;
-    return lock && lock->depth == 0;
+    /* A process can lock its file again and again. For its own mutex, the attempt fails or raises
+     * the depth, so only a failure can be part of a cycle. */
+    return lock && (lock->depth == 0 || kind_of(lock) == DASIM_ATTACH_MUTEX);
 }
 
 bool process_steps_waits_in(const process_steps *p, uint32_t number, process_call_kind kind)

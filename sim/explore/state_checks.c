@@ -265,17 +265,38 @@ static uint32_t stuck_openers(const process_steps *p, const uint32_t *numbers)
     return out;
 }
 
-/* A bit for each process that waits for a lock or for room, although the processes that could end
- * the wait neither wait nor look for a request. If this stays so, they are in a loop that never
- * ends it. */
-static uint32_t waiters_for_loops(const process_steps *p, const uint32_t *numbers,
-                                  const uint32_t *holders)
+/* Does the process look for a request, or wait for something that a request can bring? A lock and
+ * an access to a memory do not count: a busy process waits for them in each round. */
+static bool is_open_to_requests(const process_steps *p, const node_doubts *d, uint32_t number)
 {
-    uint32_t count = process_steps_count(p), idle = 0, out = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        bool listens = numbers[i] != 0 && process_steps_view(p, numbers[i])->listens;
-        idle |= (uint32_t)(process_waits(numbers[i]) || listens) << i;
+    uint32_t size;
+    const process_view *v = process_steps_view(p, number);
+    const process_call *c = process_steps_call(p, v->call, &size);
+    if (c->kind != PROCESS_MAKES_CALL || process_steps_waits_for_lock(p, number)) {
+        return false;
     }
+    if (c->op == DASIM_WAIT && c->improvised != 0 && c->improvised <= IMPROVISED_MAX &&
+        !(c->call.flags & DASIM_WAIT_TRY)) {
+        const uint32_t state = d->locks[c->improvised - 1];
+        return improvised_lock_brings_requests(state) ||
+               (process_waits(number) && improvised_lock_holder(state) < 0);
+    }
+    return process_waits(number) || v->listens;
+}
+
+/* A bit for each process that waits for a lock or for room, although no request can reach the
+ * processes that could end the wait, or the holders for which these wait. If this stays so, they
+ * are in a loop that never ends it. `idle`: those that are open to requests. */
+static uint32_t waiters_for_loops(const process_steps *p, const uint32_t *numbers,
+                                  const uint32_t *holders, uint32_t idle)
+{
+    uint32_t count = process_steps_count(p), out = 0, before;
+    do {
+        before = idle;
+        for (uint32_t i = 0; i < count; i++) {
+            idle |= (uint32_t)(process_waits(numbers[i]) && (holders[i] & idle)) << i;
+        }
+    } while (idle != before);
     for (uint32_t i = 0; i < count; i++) {
         if (process_waits(numbers[i])) {
             uint32_t helpers =
@@ -311,12 +332,13 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
     const uint32_t *numbers = &row[n * (n + 1)];
     uint32_t holders[SEARCH_PROCESSES_MAX] = {0}, count = process_steps_count(p);
     uint32_t users[SEARCH_PROCESSES_MAX] = {0};
-    uint32_t idle = 0, blocked = 0, futile = 0, servers = 0, before;
+    uint32_t idle = 0, blocked = 0, futile = 0, servers = 0, open = 0, before;
     for (uint32_t i = 0; i < count; i++) {
         if (numbers[i] != 0) {
             const node_doubts *d = node_steps_doubts(s, row[process_steps_node(p, i)]);
             holders[i] = holders_for(p, d, numbers, i);
             idle |= idle_holders(p, numbers, i, holders[i]);
+            open |= (uint32_t)is_open_to_requests(p, d, numbers[i]) << i;
             futile |= (uint32_t)(d->is_futile[i] && !process_waits(numbers[i])) << i;
             servers |= (uint32_t)process_steps_view(p, numbers[i])->serves << i;
             users[i] = holders[i] == 0 ? users_of_polled(p, s, row, numbers, i) : 0;
@@ -337,7 +359,7 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
         }
     } while (blocked != before);
     blocked |= unreachable_waiters(p, numbers, holders) | stuck_openers(p, numbers) |
-               waiters_for_loops(p, numbers, holders);
+               waiters_for_loops(p, numbers, holders, open);
     return (uint16_t)((blocked | futile) & servers);
 }
 

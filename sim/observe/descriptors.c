@@ -644,12 +644,22 @@ static void release_before_wait(descriptors *d, const caller *c)
     }
 }
 
+/* Does the process wait for a semaphore that it has taken and returned before, as a lock? */
+static bool locks_again(const descriptors *d, const caller *c, const open_end *semaphore)
+{
+    const improvised_lock *known = find_improvised(d, semaphore->object, 0);
+    return known && !improvised_lock_brings_requests(known->state) &&
+           use_of(c, semaphore->object).posts > 0 && !(c->call.flags & DASIM_WAIT_TRY);
+}
+
 /* Notes the new call of the process if a request can arrive by it. */
-static void note_listening(caller *c, const void *text)
+static void note_listening(const descriptors *d, caller *c, const void *text)
 {
     const open_end *end = c->op == DASIM_WAIT ? end_at(c, c->call.descriptor) : NULL;
-    if (end ? end->kind != DASIM_ATTACH_SEMAPHORE && c->call.size == 0
-            : !call_listens(c->op, &c->call, text)) {
+    const bool listens = end == NULL                           ? call_listens(c->op, &c->call, text)
+                         : end->kind == DASIM_ATTACH_SEMAPHORE ? !locks_again(d, c, end)
+                                                               : c->call.size > 0;
+    if (!listens) {
         return;
     }
     c->listened_at = c->since.at;
@@ -683,7 +693,7 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     c->has_stepped = false;
     c->call = *call;
     c->since = (moment_of_run){r->number, r->at};
-    note_listening(c, has_text ? call + 1 : NULL);
+    note_listening(d, c, has_text ? call + 1 : NULL);
     g_free(c->text);
     c->text = NULL;
     if (has_text) {

@@ -23,6 +23,13 @@ static inline int improvised_lock_holder(uint32_t state)
     return (int)(state % IMPROVISED_POSTED) - IMPROVISED_HELD;
 }
 
+/* Has a process posted the semaphore without holding it, or has it stopped being a lock in another
+ * way? Only then can a successful wait for it be the arrival of a request. */
+static inline bool improvised_lock_brings_requests(uint32_t state)
+{
+    return state == IMPROVISED_NO_LOCK || (state & IMPROVISED_POSTED);
+}
+
 static inline bool access_changes_word(uint32_t op, const dasim_call *reply)
 {
     return reply->descriptor >= 0 &&

@@ -695,6 +695,16 @@ Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
                    VERDICT_HOLDS, "serving");
 }
 
+#define TAKES_SEMAPHORE                                                                            \
+    "local s = p:semaphore('s', 1) while true do p:wait(s) p:sleep('1ms') p:post(s) end"
+
+Test (servers, a_semaphore_that_is_a_lock_brings_no_request_to_a_holder) {
+    expect_verdict("duration = '1s',",
+                   ON(0, RECURSIVE "p:lock(m) " TAKES_SEMAPHORE) ON(0, RECURSIVE TAKES_TURNS)
+                       ON(0, "p:serve() " TAKES_SEMAPHORE),
+                   VERDICT_INCONCLUSIVE, "only repeat the same steps");
+}
+
 #define JOB_WORKER SERVES("p:wait(jobs)")
 
 Test (servers, a_loop_is_a_help_if_it_posts_or_a_request_can_reach_it) {
