@@ -148,15 +148,15 @@ bool costs_messages_are_estimate(const costs *c)
 
 bool costs_rate_is_estimate(const costs *c)
 {
-    return c->ended > c->completed || (c->is_steady && c->completed > 0);
+    const bool has_late = c->warm_up > 0 && c->ended > c->ended_in_duration;
+    return c->ended > c->completed || has_late || (c->is_steady && c->completed > 0);
 }
 
 /* The rate between the cuts is exact if requests are regular, while the count until the duration
  * can be wrong by one request of each client. The cuts may correct only that. With
  * fewer requests than tenths, the cuts would only leave out idle time. */
-static costs_rate steady_rate(const costs *c, int64_t total)
+static costs_rate steady_rate(const costs *c, costs_rate plain)
 {
-    costs_rate plain = {c->ended_in_duration, MIN(total, c->duration - c->warm_up)};
     costs_rate cut = {c->end.ended - c->begin.ended, c->end.at - c->begin.at};
     /* In requests, multiplied by the time between the cuts. */
     __int128 error = (__int128)cut.completed * plain.time - (__int128)plain.completed * cut.time;
@@ -165,17 +165,29 @@ static costs_rate steady_rate(const costs *c, int64_t total)
     return is_close && plain.completed >= 10 ? cut : plain;
 }
 
+costs_rate costs_rate_with_late(costs_rate plain, costs_rate all)
+{
+    const __int128 late = all.completed - plain.completed;
+    const bool is_close =
+        (__int128)all.completed * plain.time >= (plain.completed - late) * all.time;
+    return is_close ? all : plain;
+}
+
 costs_rate costs_rate_of(const costs *c, int64_t total)
 {
-    if (c->is_steady) {
-        return steady_rate(c, total);
+    if (c->warm_up == 0) {
+        return (costs_rate){c->ended, total};
     }
-    costs_rate whole = {c->ended, total};
-    if (c->has_faults || c->early_end == 0 || c->ended < 2) {
+    const costs_rate plain = {c->ended_in_duration, MIN(total, c->duration - c->warm_up)};
+    if (c->is_steady) {
+        return steady_rate(c, plain);
+    }
+    const costs_rate whole = costs_rate_with_late(plain, (costs_rate){c->ended, total});
+    if (c->has_faults || c->early_end == 0 || whole.completed < 2) {
         return whole;
     }
     /* Only a part of the time of the first request is after the warm-up, so `whole` is too high. */
-    costs_rate rest = {c->ended - 1, total - (c->early_end - c->warm_up)};
+    costs_rate rest = {whole.completed - 1, whole.time - (c->early_end - c->warm_up)};
     bool is_lower = (__int128)rest.completed * whole.time < (__int128)whole.completed * rest.time;
     return is_lower ? rest : whole;
 }

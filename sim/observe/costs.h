@@ -15,7 +15,7 @@
  * belong to them (early_messages.h).
  *
  * A rate is for the time until the end, from the end of the warm-up or of a request that was then
- * in progress.
+ * in progress. With a warm-up, it can end with the `duration`: see costs_rate_with_late().
  *
  * A run is steady if clients request until the `duration`, and if three quarters of their requests
  * end between two similar moments: the best cuts in the first and in the last tenth after the
@@ -129,6 +129,10 @@ typedef struct costs_rate {
     int64_t time; /* ns */
 } costs_rate;
 
+/* `plain` ends with the `duration`; `all` also has the requests that end later, and their time.
+ * These make the rate of regular requests exact, but one slow request can make it far too low.
+ * Returns `plain` if the rate `all` would lose more requests in its time than are late. */
+costs_rate costs_rate_with_late(costs_rate plain, costs_rate all);
 /* `total`: from the warm-up to the end of the measured part. */
 costs_rate costs_rate_of(const costs *c, int64_t total);
 

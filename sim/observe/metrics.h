@@ -45,6 +45,7 @@ typedef struct answer_counts {
     /* Of `sent`, by message_owner, as long as a message can belong to such a request. */
     uint64_t messages[OWNER_KINDS];
     uint64_t final_results; /* of final reads, see metrics_begin_final_reads() */
+    uint64_t late_results;  /* of all these results: those after the `duration` */
     int64_t last_at;        /* ns */
 } answer_counts;
 

@@ -67,8 +67,9 @@ typedef struct watch {
     uint64_t known_fault;  /* the record of the last fault of which it has learnt */
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     int64_t needed_until;  /* the last time at which a client has waited */
-    GArray *open;          /* fault */
-    GArray *unconfirmed;   /* closed_fault */
+    int64_t idle_since, idle_until; /* the last period in which no client has waited */
+    GArray *open;                   /* fault */
+    GArray *unconfirmed;            /* closed_fault */
 } watch;
 
 /* What the watches have found out about a fault. */
@@ -101,6 +102,7 @@ struct recovery {
     uint32_t unaware_parts;    /* count of those that have not learnt of the last fault */
     map outcomes;              /* record of a fault -> outcome, as long as that can change */
     waiting_requests deferred;
+    moment_of_run delayed; /* the last note with REASON_WAITED, and the start of that wait */
     leadership *election;
     moment_of_run agreed; /* the last agreement on a leader that closed faults */
     bool is_unmeasured;   /* the disagreement before it began after the measured work */
@@ -443,9 +445,35 @@ static void skip_idle_time(watch *v, int64_t now, uint64_t waiting)
     if (v->waiting > 0) {
         v->needed_until = now;
     } else if (waiting > 0) {
+        v->idle_since = v->needed_until;
+        v->idle_until = now;
         for (guint i = 0; i < v->open->len; i++) {
             g_array_index(v->open, fault, i).since += now - v->needed_until;
         }
+    }
+}
+
+/* A request shows only now that its client has waited at its node since `wanted_at`. */
+static void shorten_idle_time(const recovery *y, watch *v, int64_t wanted_at)
+{
+    const int64_t end = MAX(wanted_at, MAX(v->idle_since, y->last_fault));
+    if (end >= v->idle_until) {
+        return;
+    }
+    for (guint i = 0; i < v->open->len; i++) {
+        g_array_index(v->open, fault, i).since -= v->idle_until - end;
+    }
+    v->stalled_since = v->stalled_since == v->idle_until ? end : v->stalled_since;
+    v->idle_until = end;
+}
+
+static void follow_delays(recovery *y, const record *r)
+{
+    if (r->kind == RECORD_NOTE && r->reason == REASON_WAITED && r->component == y->component) {
+        y->delayed = (moment_of_run){r->number, r->at - record_waited(r)};
+    } else if (r->kind == RECORD_REQUEST && r->cause > 0 && r->cause == y->delayed.record &&
+               y->whole.waiting > 0) {
+        shorten_idle_time(y, &y->whole, y->delayed.at);
     }
 }
 
@@ -709,6 +737,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         learn_of_fault(y, &y->whole);
     }
     follow_faults(y, &y->whole, r, waiting, is_held);
+    follow_delays(y, r);
     follow_resources(y, r, has_watched);
     if (y->service != SERVICE_ELECTION) {
         follow_trials(y, w, r);

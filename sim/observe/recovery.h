@@ -19,7 +19,8 @@
  * caused it, or a timer, or if no other client waits. A message of a node to itself is none: what
  * caused that message counts. The answer of a service such as lin-kv counts as a timer. If all
  * waiting clients crash, the time until the next request does not count. A request() at a paused or
- * busy node waits from its call on (paused_requests.h).
+ * busy node waits from its call on (paused_requests.h). So does the delayed request of another
+ * client of a memory or a log, if it is made in the end, but not from before the last fault.
  *
  * A fault can also stop the service later: a token is used once more before it reaches the failed
  * node. So a trial follows, until as many requests from after its start are answered as there are

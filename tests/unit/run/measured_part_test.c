@@ -489,3 +489,31 @@ Test (measured_part, a_second_call_does_not_restart_an_election_that_has_not_end
     cr_expect_eq(histogram_max(o.result->metrics->agreeing), 107000000);
     outcome_clear(&o);
 }
+
+/* Node 1 completes a request every 10 ms. The only request of node 2 ends after 7 s. */
+Test (measured_part, a_rate_with_a_warm_up_ends_with_the_duration_also_after_a_fault) {
+    static const char *const services[][2] = {
+        {"entries_per_second",
+         "mutex.coordinator {}, workload = lock_clients { think = '7ms', hold = '1ms'"},
+        {"answers_per_second",
+         "algorithm { name = 'a', provides = 's', requests = { GENERATE = {} }, "
+         "indications = { DONE = {} }, answers = { GENERATE = 'DONE' }, "
+         "messages = { ASK = '?', YES = '!' }, "
+         "on_request = { GENERATE = function(me) me:send(0, 'ASK') end }, "
+         "on_message = { ASK = function(me, m) me:send(m.from, 'YES') end, "
+         "YES = function(me) me:indicate('DONE') end } } {}, "
+         "workload = request_clients { think = '8ms'"},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(services); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 3, duration = '2s', warm_up = '1s', run = %s, "
+            "clients = { 1, 2 }, start = '1ms', except = { [2] = { start = '1990ms' } } }, "
+            "links = { link(2, 0, { latency = '5s' }) }, "
+            "faults = { at('1ms', pause(2, { lasts = '1ms' })) } }",
+            services[i][1]);
+        outcome o = perform(text, 1, NULL);
+        expect_metric(o.result->metrics, services[i][0], "100.000", services[i][0]);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
