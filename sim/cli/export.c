@@ -229,6 +229,7 @@ const command command_export = {
             "or damaged, the records before the damage are exported, and the exit status is 4. "
             "With two\n"
             "traces and --to html, the page shows where they begin to differ.\n"
+            "A trace lacks the topology, so the page of a run with `routing` can differ.\n"
             "The format dtrace is never cut, and refuses --trace-limit.\n"
             "In a pipe, --trace-limit does not cut text, jsonl, csv and shiviz.",
     .run = run,

@@ -6,10 +6,16 @@
 
 #include <string.h>
 
-/* Frees the text. A trace contains only UTF-8, so all other outputs of a run get the same. */
+/* A trace contains only UTF-8, so all other outputs of a run get the same. NULL stays NULL. */
+static char *utf8_copy(const char *text)
+{
+    return text ? g_utf8_make_valid(text, -1) : NULL;
+}
+
+/* The same, but frees the text. */
 static char *as_utf8(char *text)
 {
-    char *valid = g_utf8_make_valid(text, -1);
+    char *valid = utf8_copy(text);
     g_free(text);
     return valid;
 }
@@ -97,11 +103,12 @@ export_end run_end_of(const scenario *s, const run_result *r)
     export_verdict *all = g_new0(export_verdict, r->verdicts->len + 1);
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        all[i] = (export_verdict){v->property->name, v->finding.verdict, v->finding.reason,
-                                  v->finding.record, v->finding.at,      v->expected,
-                                  v->finding.blamed};
+        all[i] =
+            (export_verdict){v->property->name, v->finding.verdict, utf8_copy(v->finding.reason),
+                             v->finding.record, v->finding.at,      v->expected,
+                             v->finding.blamed};
         for (size_t k = 0; k < REASON_PARTS; k++) {
-            all[i].parts[k] = v->finding.parts[k];
+            all[i].parts[k] = utf8_copy(v->finding.parts[k]);
         }
     }
     uint32_t case_count = 0;
@@ -114,7 +121,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
     guint name_count = names->len;
     for (guint i = 0; i < name_count; i++) {
         export_name *each = &g_array_index(names, export_name, i);
-        each->name = g_utf8_make_valid(each->name, -1);
+        each->name = utf8_copy(each->name);
     }
     GArray *missed = missed_faults_of(r);
     guint missed_count = missed->len;
@@ -128,7 +135,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .status = r->status,
         .has_late_error = r->has_late_error,
         .status_before = r->status_before,
-        .explanation = r->explanation,
+        .explanation = utf8_copy(r->explanation),
         .settled = r->settled,
         .has_events = !r->no_events_left,
         .worked_until = r->worked_until,
@@ -154,6 +161,13 @@ export_end run_end_of(const scenario *s, const run_result *r)
 void run_end_clear(export_end *end)
 {
     g_free((char *)(uintptr_t)end->digest);
+    g_free((char *)(uintptr_t)end->explanation);
+    for (size_t i = 0; i < end->verdict_count; i++) {
+        g_free((char *)(uintptr_t)end->verdicts[i].reason);
+        for (size_t k = 0; k < REASON_PARTS; k++) {
+            g_free((char *)(uintptr_t)end->verdicts[i].parts[k]);
+        }
+    }
     g_free((export_verdict *)(uintptr_t)end->verdicts);
     g_free((export_case *)(uintptr_t)end->cases);
     for (size_t i = 0; i < end->name_count; i++) {
