@@ -55,8 +55,8 @@ function lineOf(chart, m) {
     }
     const isLost = end >= 0, distance = Math.abs(y2 - y1), half = Math.min(chart.lane, distance) / 2;
     const share = distance === 0 ? 1 : (isLost ? distance - half : half) / distance;
-    const whole = isLost ? Math.max(chart.x(positionOf(run, end)) - x1, 24) : 20 / share;
-    return { m, x1, y1, x2: x1 + whole * share, y2: y1 + (y2 - y1) * share, fate: isLost ? 'lost' : 'in flight' };
+    const x2 = isLost ? Math.max(chart.x(positionOf(run, end)), x1 + 24 * share) : x1 + 20;
+    return { m, x1, y1, x2, y2: y1 + (y2 - y1) * share, fate: isLost ? 'lost' : 'in flight' };
 }
 
 function drawMessages(chart) {

@@ -66,10 +66,18 @@ function isServedAfter(run, { node, client }, index) {
     return spans.from.some((from, i) => isLater(from, i) && spans.kind[i] === holds && spans.node[i] === node && spans.client[i] === client);
 }
 
-/* The edges { client, holder } of the wait-for graph that belong to a cycle; both are spans. */
+/* The spans that a waiting client waits for. Readers of other nodes do not block a reader, but the oldest waiting writer does. */
+function blockersOf(client, waiting) {
+    const couldShare = client.reads && client.holders.every((holder) => holder.reads && holder.node !== client.node);
+    const writers = couldShare ? waiting.filter((other) => areRivals(client, other)) : [];
+    return writers.length > 0 ? [writers.reduce((a, b) => (b.since < a.since ? b : a))] : client.holders;
+}
+
+/* The edges { client, blocker } of the wait-for graph that belong to a cycle; both are spans. */
 function deadlockAt(run, index) {
     const keyOf = ({ node, client }) => `${node},${client}`;
-    const edges = waitsAt(run, index).waiting.flatMap((client) => client.holders.map((holder) => ({ client, holder, from: keyOf(client), to: keyOf(holder) })))
+    const waiting = waitsAt(run, index).waiting.filter(({ kind }) => kind === 'waits').map((span) => ({ ...span, reads: requestsToRead(run, span, index) }));
+    const edges = waiting.flatMap((client) => blockersOf(client, waiting).map((blocker) => ({ client, blocker, from: keyOf(client), to: keyOf(blocker) })))
         .filter(({ from, to }) => from !== to);
     const leads = (start, end, seen) => edges.some(({ from, to }) => from === start && (to === end || (!seen.has(to) && seen.add(to) && leads(to, end, seen))));
     return edges.filter(({ from, to }) => leads(to, from, new Set([to])));
@@ -211,9 +219,15 @@ function clientsInWords(run, spans) {
 
 /* What each client of a cycle holds, and what it waits for. */
 function deadlockInWords(run, edges) {
-    const parts = edges.map(({ client, from }) => `${nameOfClient(run, client) ?? `node ${client.node}`} holds resource ${
-        edges.find(({ to }) => to === from)?.client.resource} and waits for resource ${client.resource}`);
-    return parts.length <= 3 ? listWords(parts) : `each of them holds a resource for which another one waits`;
+    const nameOf = (span) => nameOfClient(run, span) ?? `node ${span.node}`, isHeld = ({ blocker }) => blocker.kind === 'holds';
+    if (edges.length > 3) {
+        return `each of them holds a resource for which another one waits${edges.every(isHeld) ? '' : ', or waits ahead of a reader'}`;
+    }
+    return listWords(edges.map((edge) => {
+        const held = edges.find((other) => other.to === edge.from && isHeld(other));
+        const holds = held ? `holds resource ${held.client.resource} and ` : '', behind = isHeld(edge) ? '' : ` behind ${nameOf(edge.blocker)}`;
+        return `${nameOf(edge.client)} ${holds}waits for resource ${edge.client.resource}${behind}`;
+    }));
 }
 
 /* A list of clients and a list of resources would not say which belong together. */

@@ -41,10 +41,13 @@ const OPERATIONS = {
 };
 
 /* Does this GRANTED answer a request to read? */
-function isGrantToRead(run, index) {
-    const node = run.node[index], resource = Number(fieldOf(run, index, 'resource'));
+const isGrantToRead = (run, index) => requestsToRead(run, { node: run.node[index], resource: Number(fieldOf(run, index, 'resource')) }, index);
+
+/* Is the last request of the node for the resource, up to this record, one to read? */
+function requestsToRead(run, { node, resource }, index) {
+    const after = firstAtLeast(run.events, index + 1, run.eventStart[node], run.eventStart[node + 1]);
     run.hasReaders ??= run.what.some(({ label }) => label === 'ACQUIRE_SHARED');
-    for (let k = run.eventStart[node] + run.ordinal[index] - 1; run.hasReaders && k >= run.eventStart[node]; k--) {
+    for (let k = after - 1; run.hasReaders && k >= run.eventStart[node]; k--) {
         const i = run.events[k], { kind, label } = run.what[run.whatOf[i]];
         if (kind === 'REQUEST' && label.startsWith('ACQUIRE') && Number(fieldOf(run, i, 'resource')) === resource) {
             return label === 'ACQUIRE_SHARED';

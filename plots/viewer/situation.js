@@ -1,10 +1,11 @@
 /* What nodes do after a record, for the stage: who waits, holds, leads, has crashed, and what is wrong. */
 
 /*
- * { index, nodes, rivals, cycle, groups, cuts }
+ * { index, nodes, rivals, conflicts, cycle, groups, cuts }
  * nodes: for each node { word, fill, ink, roles, facts, isBad }
  * rivals: nodes that hold the same resource, or lead, although only one may
- * cycle: [waiting node, node of the holder] of a deadlock
+ * conflicts: pairs of these nodes
+ * cycle: [waiting node, node for which it waits] of a deadlock
  * groups: the group of each node in a partition, or null
  * cuts: the faults that cut links
  */
@@ -50,27 +51,29 @@ function termAt(run, node, index) {
     return named === undefined ? null : fieldOf(run, named, 'term');
 }
 
-/* The nodes that lead in the same term as another node. */
-function rivalLeaders(run, index) {
+/* Pairs of nodes that are in conflict. Each entry is joined to its last rival before it, or else to its first one: a line for
+ * every pair would hide the stage. */
+function conflictsAmong(entries, areInConflict) {
+    const pairs = entries.flatMap((entry, i) => {
+        const isRival = (other) => other.node !== entry.node && areInConflict(entry, other);
+        const rival = entries.findLast((other, k) => k < i && isRival(other)) ?? entries.find(isRival);
+        return rival ? [[entry.node, rival.node].sort((a, b) => a - b)] : [];
+    });
+    return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()];
+}
+
+function conflictsOfLeaders(run, index) {
     const leaders = leadersAt(run, index).map(({ node }) => ({ node, term: termAt(run, node, index) }));
-    return leaders.filter(({ node, term }) => term !== null && leaders.some((other) => other.node !== node && other.term === term)).map(({ node }) => node);
+    return conflictsAmong(leaders, (a, b) => a.term !== null && a.term === b.term);
 }
 
 /* A violation is shown from its record until the nodes are correct again. */
 function wrongAt(run, index, holders) {
     const has = (property) => run.violations.some((v) => v.property === property && v.index <= index);
-    const wrong = { rivals: [], rivalsWord: '', cycle: [] };
-    if (has('mutual_exclusion') || has('fencing_safe')) {
-        const rivals = holders.filter((span) => holders.some((other) => areRivals(span, other) && other.node !== span.node));
-        Object.assign(wrong, { rivals: [...new Set(rivals.map((span) => span.node))], rivalsWord: 'both hold it' });
-    }
-    if (wrong.rivals.length < 2 && has('one_leader_per_term')) {
-        Object.assign(wrong, { rivals: rivalLeaders(run, index), rivalsWord: 'both lead' });
-    }
-    if (has('no_deadlock')) {
-        wrong.cycle = deadlockAt(run, index).map(({ client, holder }) => [client.node, holder.node]);
-    }
-    return wrong;
+    const ofHolders = has('mutual_exclusion') || has('fencing_safe') ? conflictsAmong(holders, areRivals) : [];
+    const conflicts = ofHolders.length === 0 && has('one_leader_per_term') ? conflictsOfLeaders(run, index) : ofHolders;
+    return { conflicts, rivals: [...new Set(conflicts.flat())], rivalsWord: ofHolders.length > 0 ? 'both hold it' : 'both lead',
+        cycle: has('no_deadlock') ? deadlockAt(run, index).map(({ client, blocker }) => [client.node, blocker.node]) : [] };
 }
 
 /* ------------------------------------------------------------------------------------- facts */

@@ -84,9 +84,8 @@ function drawLinks(pen, run, layout, situation) {
 }
 
 /* Nodes that hold the same resource, or lead, at the same time are joined by a thick line. */
-function drawRivals(pen, layout, { rivals }) {
-    const points = rivals.map(layout.at);
-    strokeSegments(pen, points.flatMap((p, i) => (i > 0 ? [points[i - 1].x, points[i - 1].y, p.x, p.y] : [])), colours.violation, 6);
+function drawRivals(pen, layout, { conflicts }) {
+    strokeSegments(pen, conflicts.flat().map(layout.at).flatMap(({ x, y }) => [x, y]), colours.violation, 6);
 }
 
 function nameRivals(pen, layout, { rivals, rivalsWord }) {

@@ -8,7 +8,7 @@ const { loadViewer } = require('./viewer');
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
     'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost',
-    'routeOf', 'pointOfMessage', 'momentOfTime', 'lastSteps', 'namesProcess');
+    'routeOf', 'pointOfMessage', 'momentOfTime', 'lastSteps', 'namesProcess', 'waitsAt', 'positionOf');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -546,7 +546,32 @@ function mendsMakeNoCuts() {
     equal(storyOf(run).filter((line) => line.includes('still cut')), ['The link from n1 to n2 is still cut'], 'the story has no new cut');
 }
 
-module.exports = { mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
+function crossStandsAtTheTimeOfTheLoss() {
+    const run = runOfText('late_cut', `return scenario { nodes = 2, run = mutex.coordinator {}, links = { latency = "10ms" },
+        workload = lock_clients { clients = { 1 }, entries = 1 }, faults = { at("8ms", cut(1, 0)) } }`);
+    const chart = { run, laneOf: [0, 1], lane: 100, x: (position) => 100 * position, y: (node) => 100 * node };
+    equal(viewer.lineOf(chart, 0).x2, chart.x(viewer.positionOf(run, run.messageEnd[0])), 'the cross does not stand before the cut that loses the message');
+}
+
+function readersDoNotConflict() {
+    const wrongIn = (run, property) => {
+        const violation = run.violations.find((v) => v.property === property);
+        return { ...viewer.wrongAt(run, violation.index, viewer.waitsAt(run, violation.index).holders), ...viewer.explain(run, violation) };
+    };
+    const readers = runOfText('two_readers', `local function user(node, after, shared) return process(node, function(p)
+            p:sleep(after) p:lock(0, { shared = shared }) p:sleep("20ms") p:unlock(0) end) end
+        return scenario { nodes = 4, run = mutex.read_write {}, faults = { at("7ms", crash(0, { lasts = "1ms" })) },
+            processes = { user(1, 0, true), user(2, "3ms", true), user(3, "10ms", false) } }`);
+    equal(wrongIn(readers, 'mutual_exclusion').conflicts.sort(), [[1, 3], [2, 3]], 'the stage joins the writer to each reader, and no two readers');
+    const queued = runOfText('behind_writer', `return scenario { nodes = 4, resources = 2, run = mutex.read_write {}, processes = {
+        process(1, function(p) p:lock(0, { shared = true }) p:sleep("10ms") p:lock(1) end), process(2, function(p) p:sleep("3ms") p:lock(0) end),
+        process(3, function(p) p:lock(1) p:sleep("5ms") p:lock(0, { shared = true }) end) } }`);
+    const { cycle, because } = wrongIn(queued, 'no_deadlock');
+    equal(cycle.sort(), [[1, 3], [2, 1], [3, 2]], 'a reader waits for the writer ahead of it, not for another reader');
+    claim(because.includes('node 2 waits for resource 0') && because.includes('behind node 2'), '... and this writer holds nothing', because);
+}
+
+module.exports = { crossStandsAtTheTimeOfTheLoss, readersDoNotConflict, mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     rowsLieInTheirLane, equalNamesAreToldApart, causesAreThoseOfTheSummary,

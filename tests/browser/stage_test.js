@@ -178,8 +178,10 @@ function sharedMemoryIsToldExactly() {
     equal(viewer.tellRecords(words, [request]).text, 'reads word 0 of segment m', 'the request of a read has no value yet');
     const file = 'local f = p:attach("f", "rw", { file = true })';
     const locks = runOfProcesses('shared_memory', `${file} p:flock(f, "shared") p:detach(f) p:sleep("5ms")`, `${file} p:sleep("1ms") p:flock(f, "exclusive") p:sleep("1ms")`);
-    equal(sentencesOf(locks, /file/), ['a locks file f, to read', 'a detaches file f, which unlocks it', 'b locks file f'], 'the story tells the kind and the end of a file lock');
+    equal(sentencesOf(locks, /file/), ['a locks file f, to read', 'a detaches file f, which releases the lock of this descriptor', 'b locks file f'], 'the story tells the kind and the end of a file lock');
     equal(objectsAt(locks, locks.at.findLastIndex((at) => at < 2e6))[0].owners, [1], 'a process that has detached a file has no lock');
+    const twice = runOfProcesses('shared_memory', `${file} p:flock(f, "shared") ${file} p:flock(f, "shared") p:detach(f)`);
+    equal(sentencesOf(twice, /detaches/), ['a detaches file f, which releases the lock of this descriptor'], 'a file with a second lock is not told as unlocked');
     const signals = runOfProcesses('shared_memory', 'local m = p:monitor("m") p:enter(m) p:broadcast(m, "c")', 'p:sleep("1ms") p:kill("c")', 'p:sleep("1s")');
     equal(sentencesOf(signals, /signals/), ['a signals condition c of monitor m to all waiting processes'], 'a broadcast is not told like a signal');
     equal(toldOf(signals).find(({ text }) => text.includes('killed')).tone, 'lost', 'a kill has the colour of a fault');
@@ -196,7 +198,7 @@ function fileLocksBelongToDescriptors() {
     equal(ownersOf(runOfProcesses('shared_memory', `${locked} p:wait(p:fork(function(c) c:flock(f, "unlock") end)) p:sleep("5ms")`, `p:sleep("1ms") ${locked} p:sleep("5ms")`)),
         [1], 'a child unlocks the file for its parent, too');
     const child = runOfProcesses('shared_memory', `${locked} p:fork(function(c) c:sleep("5ms") c:detach(f) end) p:detach(f)`);
-    equal([ownersOf(child), sentencesOf(child, /unlocks/)], [[1], ['a.1 detaches file f, which unlocks it']], 'a child keeps the lock of its parent');
+    equal([ownersOf(child), sentencesOf(child, /releases/)], [[1], ['a.1 detaches file f, which releases the lock of this descriptor']], 'a child keeps the lock of its parent');
     const reader = `${file} p:flock(f, "shared") p:sleep("1ms")`;
     equal(ownersOf(runOfProcesses('shared_memory', `${reader} p:flock(f, "exclusive")`, `${reader} p:sleep("5ms")`)), [1], 'a process that waits for another kind of lock has none');
 }
