@@ -201,6 +201,7 @@ static void lock(descriptors *d, const caller *c, const open_end *end, int64_t n
                      .owner = is_mutex ? c : NULL,
                      .taken_at = now,
                      .depth = 1,
+                     .is_robust = end->is_robust,
                      .is_shared = !is_mutex && (c->call.flags & DASIM_WAIT_SHARED)};
     const held_lock *old = lock_at(d, end);
     touch_holders(d, c, old ? old : &new);
@@ -305,8 +306,13 @@ static void end_process(descriptors *d, caller *c, const record *r)
     while (c->ends->len > 0) {
         close_end(d, c, c->ends->len - 1, r);
     }
-    for (guint i = 0; i < d->locks->len; i++) {
-        abandon(&g_array_index(d->locks, held_lock, i), c, r);
+    for (guint i = d->locks->len; i-- > 0;) {
+        held_lock *held = &g_array_index(d->locks, held_lock, i);
+        if (held->owner == c && held->is_robust) {
+            remove_lock(d, i);
+        } else {
+            abandon(held, c, r);
+        }
     }
     for (guint i = 0; i < d->improvised->len; i++) {
         abandon(&g_array_index(d->improvised, improvised_lock, i).held, c, r);
@@ -460,6 +466,18 @@ static void set_address(descriptors *d, caller *c, const open_end *end)
                                       : UNNAMED_BIT | ADDRESS_BIT | (address & (ADDRESS_BIT - 1));
 }
 
+/* The answer has the options of the process that has created the object. */
+static void on_attach(descriptors *d, caller *c, object_users users, uint32_t kind,
+                      const dasim_call *answer)
+{
+    open_end end = new_end(d, users, kind, 0, name_of(d, c, kind));
+    end.is_robust = answer->flags & DASIM_ATTACH_ROBUST;
+    add_end(d, c, answer->descriptor, end);
+    if (c->call.flags & DASIM_ATTACH_MONITOR) {
+        *(uint64_t *)map_at(&d->monitors, end.object) = 1;
+    }
+}
+
 static void on_wait(descriptors *d, caller *c, const open_end *end, const dasim_call *answer,
                     int64_t now)
 {
@@ -541,11 +559,7 @@ static void on_success(descriptors *d, caller *c, const dasim_call *answer, cons
         open_named_pipe(d, c, answer);
         break;
     case DASIM_ATTACH:
-        kind = MIN(kind, DASIM_ATTACH_MUTEX);
-        add_end(d, c, answer->descriptor, new_end(d, users, kind, 0, name_of(d, c, kind)));
-        if (c->call.flags & DASIM_ATTACH_MONITOR) {
-            *(uint64_t *)map_at(&d->monitors, name_of(d, c, kind)) = 1;
-        }
+        on_attach(d, c, users, MIN(kind, DASIM_ATTACH_MUTEX), answer);
         break;
     case DASIM_DUP:
         if (end && answer->descriptor != c->call.descriptor) {

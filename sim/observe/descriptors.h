@@ -64,6 +64,7 @@ typedef struct open_end {
     uint32_t kind, side;
     object_users users;
     bool is_socket; /* of KIND_PIPE: one of a pair of sockets */
+    bool is_robust; /* of a mutex: the end of its owner unlocks it */
     uint64_t object, opened;
 } open_end;
 
@@ -119,6 +120,7 @@ typedef struct held_lock {
     int64_t taken_at;    /* it has not been free since then */
     uint32_t depth;      /* a process can lock some mutexes several times */
     bool is_shared;      /* the lock of a file, for readers */
+    bool is_robust;      /* see open_end */
 } held_lock;
 
 /* A mutex has at most one lock, and so has each opening of a file. `opened`: 0 for a mutex. */
