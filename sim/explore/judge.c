@@ -110,7 +110,7 @@ static bool can_judge_lock(const property *p)
 }
 
 /* What the property needs, but a past does not contain. For g_free(); NULL: nothing. */
-static char *why_undecidable(const scenario *s, const property *p)
+static char *why_undecidable(const property *p)
 {
     if (scenario_owns(p) && (p->records & UNSEEN_RECORDS)) {
         return g_strdup("its `at` selects losses or pauses, at which a search through all runs "
@@ -119,6 +119,13 @@ static char *why_undecidable(const scenario *s, const property *p)
     if (scenario_selects_by_time(p)) {
         return g_strdup("its `at` compares a time, which a search through all runs does not know");
     }
+    return NULL;
+}
+
+/* In a past, all times are 0. So a search can still find a violation that a run confirms, but it
+ * cannot prove the property. For g_free(); NULL: the property reads no time. */
+static char *doubt_about_times(const scenario *s, const property *p)
+{
     const char *timed = operations_with_time(&s->world, p);
     return timed ? g_strdup_printf("it reads a time or a stamp in %s, which a search through all "
                                    "runs does not know; use an integer instead",
@@ -140,7 +147,8 @@ static property_judge *judge_those(scenario *s, const GPtrArray *properties,
         judged new = {.property = properties->pdata[i]};
         if (can(new.property)) {
             new.early = is_strong_validity(new.property, &s->world) ? EARLY_PASSES : EARLY_UNKNOWN;
-            new.reason = why_undecidable(s, new.property);
+            new.reason = why_undecidable(new.property);
+            new.doubt = doubt_about_times(s, new.property);
             g_array_append_val(j->all, new);
             j->commutes &=
                 !scenario_owns(new.property) && g_strcmp0(new.property->service, DASIM_MUTEX) != 0;

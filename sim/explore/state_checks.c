@@ -267,18 +267,20 @@ static uint32_t stuck_openers(const process_steps *p, const uint32_t *numbers)
 
 /* Does the process look for a request, or wait for something that a request can bring? A lock and
  * an access to a memory do not count: a busy process waits for them in each round. */
-static bool is_open_to_requests(const process_steps *p, const node_doubts *d, uint32_t number)
+static bool is_open_to_requests(const process_steps *p, const node_doubts *d,
+                                const uint32_t *numbers, uint32_t process)
 {
-    uint32_t size;
+    uint32_t size, number = numbers[process];
     const process_view *v = process_steps_view(p, number);
     const process_call *c = process_steps_call(p, v->call, &size);
     if (c->kind != PROCESS_MAKES_CALL || process_steps_waits_for_lock(p, number)) {
         return false;
     }
-    if (c->op == DASIM_WAIT && c->improvised != 0 && c->improvised <= IMPROVISED_MAX &&
-        !(c->call.flags & DASIM_WAIT_TRY)) {
+    if (c->op == DASIM_WAIT && c->improvised != 0 && c->improvised <= IMPROVISED_MAX) {
+        const bool only_polls = (c->call.flags & DASIM_WAIT_TRY) &&
+                                !(process_steps_roles(p, number).posters >> process & 1);
         const uint32_t state = d->locks[c->improvised - 1];
-        return improvised_lock_brings_requests(state) ||
+        return only_polls || improvised_lock_brings_requests(state) ||
                (process_waits(number) && improvised_lock_holder(state) < 0);
     }
     return process_waits(number) || v->listens;
@@ -338,7 +340,7 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
             const node_doubts *d = node_steps_doubts(s, row[process_steps_node(p, i)]);
             holders[i] = holders_for(p, d, numbers, i);
             idle |= idle_holders(p, numbers, i, holders[i]);
-            open |= (uint32_t)is_open_to_requests(p, d, numbers[i]) << i;
+            open |= (uint32_t)is_open_to_requests(p, d, numbers, i) << i;
             futile |= (uint32_t)(d->is_futile[i] && !process_waits(numbers[i])) << i;
             servers |= (uint32_t)process_steps_view(p, numbers[i])->serves << i;
             users[i] = holders[i] == 0 ? users_of_polled(p, s, row, numbers, i) : 0;

@@ -167,9 +167,8 @@ static costs_rate steady_rate(const costs *c, costs_rate plain)
 
 costs_rate costs_rate_with_late(costs_rate plain, costs_rate all)
 {
-    const __int128 late = all.completed - plain.completed;
     const bool is_close =
-        (__int128)all.completed * plain.time >= (plain.completed - late) * all.time;
+        (__int128)all.completed * plain.time >= ((__int128)plain.completed - 1) * all.time;
     return is_close ? all : plain;
 }
 

@@ -131,7 +131,7 @@ typedef struct costs_rate {
 
 /* `plain` ends with the `duration`; `all` also has the requests that end later, and their time.
  * These make the rate of regular requests exact, but one slow request can make it far too low.
- * Returns `plain` if the rate `all` would lose more requests in its time than are late. */
+ * Returns `plain` if the rate `all` would lose more than one request in the time of `plain`. */
 costs_rate costs_rate_with_late(costs_rate plain, costs_rate all);
 /* `total`: from the warm-up to the end of the measured part. */
 costs_rate costs_rate_of(const costs *c, int64_t total);

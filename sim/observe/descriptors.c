@@ -658,20 +658,19 @@ static void release_before_wait(descriptors *d, const caller *c)
     }
 }
 
-/* Does the process wait for a semaphore that it has taken and returned before, as a lock? */
-static bool locks_again(const descriptors *d, const caller *c, const open_end *semaphore)
+/* Has the process returned all units that it has taken? Then it uses the semaphore as a lock. */
+static bool returns_units(const caller *c, const open_end *semaphore)
 {
-    const improvised_lock *known = find_improvised(d, semaphore->object, 0);
-    return known && !improvised_lock_brings_requests(known->state) &&
-           use_of(c, semaphore->object).posts > 0 && !(c->call.flags & DASIM_WAIT_TRY);
+    const object_use use = use_of(c, semaphore->object);
+    return use.takes > 0 && use.posts == use.takes;
 }
 
 /* Notes the new call of the process if a request can arrive by it. */
-static void note_listening(const descriptors *d, caller *c, const void *text)
+static void note_listening(caller *c, const void *text)
 {
     const open_end *end = c->op == DASIM_WAIT ? end_at(c, c->call.descriptor) : NULL;
     const bool listens = end == NULL                           ? call_listens(c->op, &c->call, text)
-                         : end->kind == DASIM_ATTACH_SEMAPHORE ? !locks_again(d, c, end)
+                         : end->kind == DASIM_ATTACH_SEMAPHORE ? !returns_units(c, end)
                                                                : c->call.size > 0;
     if (!listens) {
         return;
@@ -707,7 +706,7 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     c->has_stepped = false;
     c->call = *call;
     c->since = (moment_of_run){r->number, r->at};
-    note_listening(d, c, has_text ? call + 1 : NULL);
+    note_listening(c, has_text ? call + 1 : NULL);
     g_free(c->text);
     c->text = NULL;
     if (has_text) {

@@ -68,8 +68,9 @@ typedef struct watch {
     int64_t stalled_since; /* the last answer, release or first request; known only after a fault */
     int64_t needed_until;  /* the last time at which a client has waited */
     int64_t idle_since, idle_until; /* the last period in which no client has waited */
-    GArray *open;                   /* fault */
-    GArray *unconfirmed;            /* closed_fault */
+    int64_t requested_at; /* the first request after it; later than its end if that was delayed */
+    GArray *open;         /* fault */
+    GArray *unconfirmed;  /* closed_fault */
 } watch;
 
 /* What the watches have found out about a fault. */
@@ -445,8 +446,9 @@ static void skip_idle_time(watch *v, int64_t now, uint64_t waiting)
     if (v->waiting > 0) {
         v->needed_until = now;
     } else if (waiting > 0) {
-        v->idle_since = v->needed_until;
-        v->idle_until = now;
+        /* An immediate answer does not end the period: other nodes can resume at this instant. */
+        v->idle_since = v->requested_at == now ? v->idle_since : v->needed_until;
+        v->idle_until = v->requested_at = now;
         for (guint i = 0; i < v->open->len; i++) {
             g_array_index(v->open, fault, i).since += now - v->needed_until;
         }

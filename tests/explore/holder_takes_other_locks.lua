@@ -1,12 +1,15 @@
 -- A server keeps a mutex for ever. Its waits for other locks are no waits for requests.
 -- explore --set inner=resource | 3 | behind a process that goes on for ever
 -- explore --set inner=semaphore | 3 | behind a process that goes on for ever
+-- explore --set inner=attempt | 3 | behind a process that goes on for ever
 -- explore --set inner=resource --set keeps=false | 0 | every_process_ends +holds in all runs
 -- explore --set inner=semaphore --set keeps=false | 0 | every_process_ends +holds in all runs
 local inner, keeps = param("inner", "resource"), param("keeps", true)
 
 local function work(p, semaphore)
-  if inner == "resource" then p:lock(0) else p:wait(semaphore) end
+  if inner == "resource" then p:lock(0) end
+  if inner == "semaphore" then p:wait(semaphore) end
+  if inner == "attempt" then assert(p:try_wait(semaphore)) end
   p:sleep("1ms")
   if inner == "resource" then p:unlock(0) else p:post(semaphore) end
 end

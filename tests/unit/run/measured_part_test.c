@@ -517,3 +517,9 @@ Test (measured_part, a_rate_with_a_warm_up_ends_with_the_duration_also_after_a_f
         g_free(text);
     }
 }
+
+Test (measured_part, other_late_requests_do_not_let_a_slow_one_lower_the_rate) {
+    const costs_rate plain = {3, 1000};
+    cr_expect_eq(costs_rate_with_late(plain, (costs_rate){6, 21000}).time, 1000);
+    cr_expect_eq(costs_rate_with_late(plain, (costs_rate){6, 2100}).time, 2100);
+}

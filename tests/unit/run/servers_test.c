@@ -696,7 +696,7 @@ Test (servers, a_holder_or_reader_that_only_repeats_its_steps_is_no_help) {
 }
 
 #define TAKES_SEMAPHORE                                                                            \
-    "local s = p:semaphore('s', 1) while true do p:wait(s) p:sleep('1ms') p:post(s) end"
+    "local s = p:semaphore('s', 2) while true do p:wait(s) p:sleep('1ms') p:post(s) end"
 
 Test (servers, a_semaphore_that_is_a_lock_brings_no_request_to_a_holder) {
     expect_verdict("duration = '1s',",

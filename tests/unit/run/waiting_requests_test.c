@@ -89,17 +89,24 @@ Test (waiting_requests, of_a_process_that_has_given_up_do_not_shorten_a_pause) {
     outcome_clear(&o);
 }
 
-/* The requests of nodes 1 and 2 are due during the pause, in either order. */
-Test (waiting_requests, of_a_workload_count_for_the_time_to_recover_from_the_first_one_on) {
+/* The reads of nodes 1 and 2 are due during the pause, in either order. */
+static void expect_recovery_of_workload(const char *run, int64_t expected)
+{
     for (int first = 1; first <= 2; first++) {
         char *text = g_strdup_printf(
-            "return scenario { nodes = 3, " MEMORY ", workload = memory_clients { accesses = 1, "
+            "return scenario { nodes = 3, %s, workload = memory_clients { accesses = 1, "
             "clients = { 1, 2 }, think = '1500ms', except = { [%d] = { think = '1100ms' } } }, "
             "faults = { at('1s', pause(all(), { lasts = '1s' })) } }",
-            first);
+            run, first);
         outcome o = perform(text, 1, NULL);
-        cr_expect_eq(histogram_max(recovery_time(o.result->metrics->recovery)), 902000000);
+        cr_expect_eq(histogram_max(recovery_time(o.result->metrics->recovery)), expected, "%s",
+                     text);
         outcome_clear(&o);
         g_free(text);
     }
+}
+
+Test (waiting_requests, of_a_workload_count_for_the_time_to_recover_from_the_first_one_on) {
+    expect_recovery_of_workload(MEMORY, 902000000);
+    expect_recovery_of_workload("run = memory.write_update {}", 900000000);
 }
