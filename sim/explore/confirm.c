@@ -793,6 +793,8 @@ static const char *gap_of(const exploration *x, GString *text)
                  "which only a further client could end, in a loop that finds only the end of a "
                  "stream, an error or no room, or behind a process that goes on for ever; "
                  "without p:serve(), and with loops that end, the search shows such a run"
+           : r->omissions & OMITS_HIGH_RESOURCE
+               ? "the lock grants a resource above 31, which a search does not follow"
            : r->omissions & OMITS_OWN_REQUEST
                ? "a request at time 0 overtakes a message of its node to itself, and this order "
                  "was not searched; delay the request, or use --own-first"

@@ -63,7 +63,6 @@ static void hear_lock(node_steps *s, world *w, uint32_t op, const dasim_lock *lo
     uint32_t id = s->client.id, bit = UINT32_C(1) << lock->resource, held = s->client.held;
     node_desk *desk = &s->desks[lock->resource];
     if (op == DASIM_GRANTED && node_desk_refuses(desk)) {
-        node_steps_omit(s, OMITS_LOST_GRANT);
         ask_for(s, w, DASIM_RELEASE, lock->resource);
         return;
     }
@@ -104,9 +103,11 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
             follow_call(s->doubts, process, op, reply);
         }
         give(s, process, process_steps_answer(s->processes, op, reply, size));
-    } else if (component == s->component && size >= sizeof *lock &&
-               lock->resource < s->desk_count) {
-        hear_lock(s, w, op, lock);
+    } else if (component == s->component && size >= sizeof *lock) {
+        node_steps_note_grant(s, op, lock->resource);
+        if (lock->resource < s->desk_count) {
+            hear_lock(s, w, op, lock);
+        }
     } else if (algorithm_provides(a, DASIM_MEMORY) && size >= sizeof(dasim_access)) {
         hear_memory(s, op, arg);
     }

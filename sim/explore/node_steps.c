@@ -23,7 +23,7 @@ const client_program *node_steps_program(const node_steps *s)
 static void hear_leader(node_steps *s, const dasim_leader *named)
 {
     const uint32_t before = s->client.leader, oldest = s->client.led.terms[LED_TERMS - 1];
-    s->has_led |= named->leader == s->client.id && named->term == 0;
+    s->received.leads |= named->leader == s->client.id && named->term == 0;
     const uint32_t term = named->term ? numbers_of(s->terms, &named->term, sizeof named->term) : 0;
     client_hear_leader(&s->client, named->leader, term);
     if (oldest != 0 && oldest != s->client.led.terms[LED_TERMS - 1]) {
@@ -32,6 +32,26 @@ static void hear_leader(node_steps *s, const dasim_leader *named)
     if (s->client.leader < before) { /* each cycle of leaders has such a change */
         node_steps_omit(s, OMITS_LEADER_CYCLE);
     }
+}
+
+void node_steps_note_grant(node_steps *s, uint32_t op, uint32_t resource)
+{
+    if (op == DASIM_GRANTED && resource >= CLIENT_RESOURCES_MAX) {
+        node_steps_omit(s, OMITS_HIGH_RESOURCE);
+    } else if (op == DASIM_GRANTED) {
+        s->received.held |= UINT32_C(1) << resource;
+        s->received.writes |= UINT32_C(1) << resource & ~s->client.reads;
+    }
+}
+
+/* At the end of a step: what the node has received in it, but no longer has. */
+static node_rights brief_rights(const node_steps *s)
+{
+    const client *c = &s->client;
+    const uint32_t kept = c->held | c->stray;
+    const bool leads = c->leader == c->id + 1 && c->led.terms[0] == 0;
+    return (node_rights){s->received.held & ~kept, s->received.writes & ~kept,
+                         s->received.leads && !leads};
 }
 
 static void note_answer(node_steps *s, const world *w, uint32_t component, uint32_t op)
@@ -65,6 +85,7 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
     if (component == s->component && size >= sizeof *lock &&
         !client_acts_apart(node_steps_program(s))) {
         uint32_t held = s->client.held;
+        node_steps_note_grant(s, op, lock->resource);
         client_hear_lock(&s->client, node_steps_program(s), op, lock->resource);
         client_note_stray_grant(&s->client, op, lock->resource, held);
         bool has_lost = op == DASIM_LOST && s->client.held != held;
@@ -404,7 +425,8 @@ bool node_steps_run(node_steps *s, uint32_t input)
     const uint32_t id = s->client.id;
     const bool waits = s->client.lets_wait, boots = input == INPUT_BOOT || input == INPUT_RESTART;
     s->clock_readers = 0;
-    s->has_led = s->crashes_between = s->loses_unsynced = false;
+    s->received = (node_rights){0};
+    s->crashes_between = s->loses_unsynced = false;
     g_byte_array_set_size(s->triggers, 0);
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
@@ -541,7 +563,7 @@ static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *
         if (s->triggers->len > 0) {
             r.triggers = numbers_of(s->trigger_lists, s->triggers->data, s->triggers->len);
         }
-        r.has_led = s->has_led && s->client.leader != s->client.id + 1;
+        r.brief = brief_rights(s);
         r.count = s->outputs->len - r.first;
         r.facts = s->facts->len - r.first_fact;
         r.moments = s->moments->len - r.first_moment;

@@ -66,6 +66,13 @@ typedef struct node_view {
     led_terms led;
 } node_view;
 
+/* What a node may have only if no other node has it. */
+typedef struct node_rights {
+    uint32_t held;   /* a bit for each resource */
+    uint32_t writes; /* those of them that it does not only read */
+    bool leads;      /* without a term */
+} node_rights;
+
 /* A declared field of which no value may be higher. */
 typedef struct field_bound {
     uint32_t component, field; /* index in `stable` or `state` of the algorithm */
@@ -115,15 +122,15 @@ typedef struct node_result {
     uint32_t first_fact, facts; /* what the search remembers of the step */
     uint32_t first_moment, moments;
     uint32_t first_answer, answers; /* to processes of the node */
-    bool has_own;                   /* it has sent itself messages */
-    bool has_led;                   /* without a term, and has already named another leader */
-    bool crashes_between;           /* two events, and not within a handler */
-    bool loses_unsynced;            /* writes, in a crash */
-    bool has_drawn;                 /* random numbers */
-    bool is_sampled;                /* not all values of these numbers were tried */
-    uint32_t triggers;              /* see node_steps_triggers() */
-    uint32_t durations;             /* see node_steps_duration() */
-    uint32_t next;                  /* index of the next possible result; 0: this is the last */
+    node_rights brief;    /* received and lost again within the step, so no state shows them */
+    bool has_own;         /* it has sent itself messages */
+    bool crashes_between; /* two events, and not within a handler */
+    bool loses_unsynced;  /* writes, in a crash */
+    bool has_drawn;       /* random numbers */
+    bool is_sampled;      /* not all values of these numbers were tried */
+    uint32_t triggers;    /* see node_steps_triggers() */
+    uint32_t durations;   /* see node_steps_duration() */
+    uint32_t next;        /* index of the next possible result; 0: this is the last */
 } node_result;
 
 /* The events of a step are its input, and then the messages of the node to itself. Each event has

@@ -81,7 +81,7 @@ struct node_steps {
     bool crashes_between;         /* see node_result */
     GByteArray *triggers;         /* of the present step, see node_steps_triggers() */
     numbers *trigger_lists, *duration_lists;
-    bool has_led;              /* the step has made its node a leader without a term */
+    node_rights received;      /* in the present step */
     map known;                 /* node and input -> index of the first result */
     GArray *crashes;           /* node_crash; the first is unused */
     map crashes_of;            /* node and input -> 1 + index of the first one */
@@ -112,6 +112,8 @@ struct node_steps {
 void node_steps_use_world(node_steps *s, world *w);
 /* The first problem counts. */
 void node_steps_refuse(node_steps *s, step_problem problem);
+/* To be called for each indication of the lock, before the client handles it. */
+void node_steps_note_grant(node_steps *s, uint32_t op, uint32_t resource);
 const client_program *node_steps_program(const node_steps *s); /* of the present client */
 
 /* What a node is, with its client. `which`: 0 or 1, valid until the next call with this one; a load

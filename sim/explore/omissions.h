@@ -14,12 +14,12 @@ typedef enum omission {
     OMITS_OWN_DELAY = 1 << 4,   /* those of other nodes, while this one pauses or is busy */
     OMITS_OWN_ORDER = 1 << 5,   /* an operation of another node between two of this one */
 
-    OMITS_BOOT_CRASH = 1 << 6, /* a crash before a message of on_boot */
-    OMITS_STEP_CRASH = 1 << 7, /* a crash between two messages of another step */
-    OMITS_OLD_TERMS = 1 << 8,  /* a second leader of a term that is no longer in `led_terms` */
-    OMITS_LOST_GRANT = 1 << 9, /* a killed process holds a resource for an instant */
-    OMITS_OFF_TICK = 1 << 10,  /* a handler reads its clock between two ticks */
-    OMITS_OVERLAP = 1 << 11,   /* a property sees system calls that overlap */
+    OMITS_BOOT_CRASH = 1 << 6,  /* a crash before a message of on_boot */
+    OMITS_STEP_CRASH = 1 << 7,  /* a crash between two messages of another step */
+    OMITS_OLD_TERMS = 1 << 8,   /* a second leader of a term that is no longer in `led_terms` */
+    OMITS_BRIEF_RIGHT = 1 << 9, /* a rival at the same instant, after `brief` of a node_result */
+    OMITS_OFF_TICK = 1 << 10,   /* a handler reads its clock between two ticks */
+    OMITS_OVERLAP = 1 << 11,    /* a property sees system calls that overlap */
 
     OMITS_NO_DISK = 1 << 12,    /* a crash loses what an algorithm stores before its first sync */
     OMITS_TORN = 1 << 13,       /* a crash loses only some of the unsynced writes */
@@ -49,6 +49,8 @@ typedef enum omission {
     OMITS_OWN_REACTION = 1 << 25,
     /* A handler in Lua makes a text of a time, which can be another one in a run. */
     OMITS_TIME_TEXT = 1 << 26,
+    /* The lock grants a resource that the search does not follow. */
+    OMITS_HIGH_RESOURCE = 1 << 27,
 } omission;
 
 #endif

@@ -841,7 +841,8 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
     prepare(x, component);
     explore_all(x);
     count(x, result);
-    if ((x->found.end == SEARCH_JUDGED || x->found.end == SEARCH_TWO_LEADERS) &&
+    if ((x->found.end == SEARCH_JUDGED || x->found.end == SEARCH_TWO_LEADERS ||
+         x->found.end == SEARCH_OVERLAP) &&
         x->found.violating >= x->found.deeper && x->started == x->n) {
         prefer_shorter_run(x);
     }

@@ -159,6 +159,7 @@ typedef struct search_step {
     bool is_of_start; /* it happens at the instant at which the nodes start */
     bool is_granted;  /* the client of the node receives a resource */
     uint32_t stray;   /* a bit for each resource that it is granted without a request */
+    uint32_t briefly_held; /* the same for those that it holds only within the step */
     bool is_granted_twice; /* it is granted a resource that it already has */
     bool is_answered;      /* it receives the answer to a request */
     uint32_t tag;          /* of the action, see client_action_takes_tag() */

@@ -14,11 +14,22 @@ static electorate electorate_of(const node_steps *s, const uint32_t *row, uint32
     return e;
 }
 
-bool state_has_rival(const search_options *o, const node_steps *s, const uint32_t *row, uint32_t n,
-                     uint32_t node)
+search_end state_brief_violation(const search_options *o, node_steps *s, const uint32_t *row,
+                                 uint32_t n, uint32_t node, node_rights brief)
 {
+    const bool holds = brief.held != 0 && !o->may_overlap;
+    const bool leads = brief.leads && (o->elects & ONE_LEADER_PER_TERM);
+    for (uint32_t i = 0; holds && i < n; i++) {
+        const node_view *v = node_steps_view(s, row[i]);
+        if (i != node && (brief.held & (v->held | v->stray) & (brief.writes | v->writes))) {
+            return SEARCH_OVERLAP;
+        }
+    }
+    if (holds || leads) {
+        node_steps_omit(s, OMITS_BRIEF_RIGHT);
+    }
     const electorate e = electorate_of(s, row, n);
-    return (o->elects & ONE_LEADER_PER_TERM) && election_has_rival(&e, node);
+    return leads && election_has_rival(&e, node) ? SEARCH_TWO_LEADERS : SEARCH_COMPLETE;
 }
 
 bool state_calls_election(const search_options *o, const node_steps *s, const uint32_t *row,

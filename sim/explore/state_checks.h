@@ -40,8 +40,8 @@ bool state_race(const struct process_steps *p, node_steps *s, const uint32_t *no
 /* The client of the node will call an election. */
 bool state_calls_election(const search_options *o, const node_steps *s, const uint32_t *row,
                           uint32_t n, uint32_t node);
-/* Would it violate one_leader_per_term if the node became a leader without a term? */
-bool state_has_rival(const search_options *o, const node_steps *s, const uint32_t *row, uint32_t n,
-                     uint32_t node);
+/* What is violated if the node has these rights within its next step; SEARCH_COMPLETE: nothing. */
+search_end state_brief_violation(const search_options *o, node_steps *s, const uint32_t *row,
+                                 uint32_t n, uint32_t node, node_rights brief);
 
 #endif

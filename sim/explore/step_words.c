@@ -129,10 +129,12 @@ static void append_grants(const exploration *x, const search_step *step, bool is
         g_string_append(text, ", and its client now holds ");
         append_resource(x, action_of(x, step)->resource, text);
     }
-    for (uint32_t stray = step->stray; stray != 0; stray &= stray - 1) {
+    for (uint32_t left = step->stray | step->briefly_held; left != 0; left &= left - 1) {
+        const uint32_t resource = (uint32_t)__builtin_ctz(left);
         g_string_append_printf(text, "; node %" PRIu32 " is granted ", step->node);
-        append_resource(x, (uint32_t)__builtin_ctz(stray), text);
-        g_string_append(text, " without a request");
+        append_resource(x, resource, text);
+        g_string_append(text,
+                        step->stray >> resource & 1 ? " without a request" : " for an instant");
     }
     if (step->is_granted_twice) {
         g_string_append_printf(text, "; node %" PRIu32 " is granted %s that it already has",

@@ -290,6 +290,18 @@ static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t
     }
 }
 
+/* A violation that the state after the step does not show; SEARCH_COMPLETE: there is none. */
+static inline search_end violation_within(successors *s, const node_result *r)
+{
+    if (r->moments > 0 && violates_during(s, r)) {
+        return SEARCH_JUDGED;
+    }
+    if (r->brief.held == 0 && !r->brief.leads) {
+        return SEARCH_COMPLETE;
+    }
+    return state_brief_violation(s->options, s->nodes, s->row.numbers, s->row.n, s->node, r->brief);
+}
+
 /* The results of take_input() after which messages of the node to itself wait. If each event
  * of this instant is a step, all results. */
 static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32_t rest)
@@ -303,11 +315,9 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
     for (uint32_t choice = 0; index != 0 && index != STEP_MUST_WAIT && !is_over(s); choice++) {
         const node_result r = *node_steps_result(s->nodes, index);
         index = r.next;
-        if (takes_all && violates_during(s, &r)) {
-            end_within(s, SEARCH_JUDGED, input, FATE_FIRST, choice);
-        } else if (takes_all && r.has_led &&
-                   state_has_rival(s->options, s->nodes, s->row.numbers, s->row.n, s->node)) {
-            end_within(s, SEARCH_TWO_LEADERS, input, FATE_FIRST, choice);
+        const search_end end = takes_all ? violation_within(s, &r) : SEARCH_COMPLETE;
+        if (end != SEARCH_COMPLETE) {
+            end_within(s, end, input, FATE_FIRST, choice);
         } else if (takes_all || node_steps_view(s->nodes, r.node)->has_own) {
             if (r.facts > 0 && s->tried == 0) {
                 node_steps_omit(s->nodes, OMITS_OWN_ORDER);
@@ -347,13 +357,9 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
     for (uint32_t choice = 0; index != 0; choice++) {
         const node_result *r = node_steps_result(s->nodes, index);
         index = r->next;
-        if (r->moments > 0 && s->tried == 0 && violates_during(s, r)) {
-            end_within(s, SEARCH_JUDGED, input, FATE_ARRIVES, choice);
-            return;
-        }
-        if (r->has_led && s->tried == 0 &&
-            state_has_rival(s->options, s->nodes, s->row.numbers, s->row.n, s->node)) {
-            end_within(s, SEARCH_TWO_LEADERS, input, FATE_ARRIVES, choice);
+        const search_end end = s->tried == 0 ? violation_within(s, r) : SEARCH_COMPLETE;
+        if (end != SEARCH_COMPLETE) {
+            end_within(s, end, input, FATE_ARRIVES, choice);
             return;
         }
         if (place != 0) {
