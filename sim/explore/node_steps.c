@@ -45,13 +45,24 @@ void node_steps_note_grant(node_steps *s, uint32_t op, uint32_t resource)
 }
 
 /* At the end of a step: what the node has received in it, but no longer has. */
-static node_rights brief_rights(const node_steps *s)
+static uint32_t save_brief_rights(node_steps *s)
 {
     const client *c = &s->client;
     const uint32_t kept = c->held | c->stray;
     const bool leads = c->leader == c->id + 1 && c->led.terms[0] == 0;
-    return (node_rights){s->received.held & ~kept, s->received.writes & ~kept,
-                         s->received.leads && !leads};
+    const node_rights brief = {s->received.held & ~kept, s->received.writes & ~kept,
+                               s->received.leads && !leads};
+    return brief.held != 0 || brief.leads ? numbers_of(s->rights, &brief, sizeof brief) : 0;
+}
+
+node_rights node_steps_brief_rights(const node_steps *s, const node_result *r)
+{
+    uint32_t size;
+    node_rights brief = {0};
+    if (r->brief != 0) {
+        memcpy(&brief, numbers_bytes(s->rights, r->brief, &size), sizeof brief);
+    }
+    return brief;
 }
 
 static void note_answer(node_steps *s, const world *w, uint32_t component, uint32_t op)
@@ -228,6 +239,7 @@ node_steps *node_steps_new(world *w, uint32_t component, const client_program *c
                       .nodes = numbers_new(),
                       .messages = numbers_new(),
                       .terms = numbers_new(),
+                      .rights = numbers_new(),
                       .views = g_array_new(FALSE, TRUE, sizeof(node_view)),
                       .marks = g_array_new(FALSE, TRUE, sizeof(node_marks)),
                       .own = g_array_new(FALSE, FALSE, sizeof(uint32_t)),
@@ -306,6 +318,7 @@ void node_steps_free(node_steps *s)
         numbers_free(s->nodes);
         numbers_free(s->messages);
         numbers_free(s->terms);
+        numbers_free(s->rights);
         g_array_free(s->views, TRUE);
         g_array_free(s->marks, TRUE);
         g_array_free(s->own, TRUE);
@@ -563,7 +576,7 @@ static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *
         if (s->triggers->len > 0) {
             r.triggers = numbers_of(s->trigger_lists, s->triggers->data, s->triggers->len);
         }
-        r.brief = brief_rights(s);
+        r.brief = save_brief_rights(s);
         r.count = s->outputs->len - r.first;
         r.facts = s->facts->len - r.first_fact;
         r.moments = s->moments->len - r.first_moment;
@@ -716,14 +729,15 @@ step_problem node_steps_failure_doubt(const node_steps *s)
 uint64_t node_steps_memory(const node_steps *s)
 {
     return numbers_memory(s->nodes) + numbers_memory(s->messages) + numbers_memory(s->terms) +
-           s->views->len * sizeof(node_view) + s->marks->len * sizeof(node_marks) +
-           s->results->len * sizeof(node_result) + s->outputs->len * sizeof(node_output) +
-           s->answers->len * sizeof(node_answer) + s->facts->len * sizeof(uint32_t) +
-           s->moments->len * sizeof(step_moment) + s->crashes->len * sizeof(node_crash) +
-           numbers_memory(s->then) + numbers_memory(s->trigger_lists) +
-           numbers_memory(s->duration_lists) + numbers_memory(s->waiting) + map_bytes(&s->known) +
-           map_bytes(&s->crashes_of) + map_bytes(&s->timeless) + map_bytes(&s->old_times) +
-           map_bytes(&s->accepted) + map_bytes(&s->later) + map_bytes(&s->later_messages);
+           numbers_memory(s->rights) + s->views->len * sizeof(node_view) +
+           s->marks->len * sizeof(node_marks) + s->results->len * sizeof(node_result) +
+           s->outputs->len * sizeof(node_output) + s->answers->len * sizeof(node_answer) +
+           s->facts->len * sizeof(uint32_t) + s->moments->len * sizeof(step_moment) +
+           s->crashes->len * sizeof(node_crash) + numbers_memory(s->then) +
+           numbers_memory(s->trigger_lists) + numbers_memory(s->duration_lists) +
+           numbers_memory(s->waiting) + map_bytes(&s->known) + map_bytes(&s->crashes_of) +
+           map_bytes(&s->timeless) + map_bytes(&s->old_times) + map_bytes(&s->accepted) +
+           map_bytes(&s->later) + map_bytes(&s->later_messages);
 }
 
 int64_t node_steps_drawn_timer(const node_steps *s)

@@ -70,7 +70,7 @@ typedef struct node_view {
 typedef struct node_rights {
     uint32_t held;   /* a bit for each resource */
     uint32_t writes; /* those of them that it does not only read */
-    bool leads;      /* without a term */
+    uint32_t leads;  /* 1: without a term */
 } node_rights;
 
 /* A declared field of which no value may be higher. */
@@ -122,15 +122,15 @@ typedef struct node_result {
     uint32_t first_fact, facts; /* what the search remembers of the step */
     uint32_t first_moment, moments;
     uint32_t first_answer, answers; /* to processes of the node */
-    node_rights brief;    /* received and lost again within the step, so no state shows them */
-    bool has_own;         /* it has sent itself messages */
-    bool crashes_between; /* two events, and not within a handler */
-    bool loses_unsynced;  /* writes, in a crash */
-    bool has_drawn;       /* random numbers */
-    bool is_sampled;      /* not all values of these numbers were tried */
-    uint32_t triggers;    /* see node_steps_triggers() */
-    uint32_t durations;   /* see node_steps_duration() */
-    uint32_t next;        /* index of the next possible result; 0: this is the last */
+    uint32_t brief;                 /* see node_steps_brief_rights(); 0: none */
+    bool has_own : 1;               /* it has sent itself messages */
+    bool crashes_between : 1;       /* two events, and not within a handler */
+    bool loses_unsynced : 1;        /* writes, in a crash */
+    bool has_drawn : 1;             /* random numbers */
+    bool is_sampled : 1;            /* not all values of these numbers were tried */
+    uint32_t triggers;              /* see node_steps_triggers() */
+    uint32_t durations;             /* see node_steps_duration() */
+    uint32_t next;                  /* index of the next possible result; 0: this is the last */
 } node_result;
 
 /* The events of a step are its input, and then the messages of the node to itself. Each event has
@@ -258,6 +258,8 @@ uint32_t node_steps_take(node_steps *s, uint32_t node, uint32_t input);
 bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message);
 /* Can such an answer be wrong? Then node_steps_problem() says why. */
 bool node_steps_refuse_accepts(const node_steps *s);
+/* What the node has received and lost again within the step, so that no state shows it. */
+node_rights node_steps_brief_rights(const node_steps *s, const node_result *r);
 bool node_steps_are_selective(const node_steps *s);
 const node_result *node_steps_result(const node_steps *s, uint32_t index);
 const node_output *node_steps_output(const node_steps *s, uint32_t index);

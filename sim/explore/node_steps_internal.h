@@ -29,8 +29,9 @@ struct node_steps {
     client client; /* of the node that makes a step */
     size_t size;   /* of a node with its client */
     numbers *nodes, *messages;
-    numbers *terms; /* see led_terms */
-    GArray *marks;  /* node_marks, by number of a node; empty if it follows none */
+    numbers *rights; /* node_rights, see `brief` of a node_result */
+    numbers *terms;  /* see led_terms */
+    GArray *marks;   /* node_marks, by number of a node; empty if it follows none */
     mark_fields mark_fields;
     token_hands hands;   /* of the node that makes a step */
     GArray *own;         /* uint32_t: messages of this node to itself */

@@ -395,7 +395,7 @@ static void tell_step(story *s, const origin *o)
         const node_view *after = node_steps_view(s->steps, s->nodes[o->node]);
         step.is_granted = index != 0 && (after->held & ~held) != 0;
         step.stray = after->stray & ~stray;
-        step.briefly_held = step.crashes ? 0 : r.brief.held;
+        step.briefly_held = step.crashes ? 0 : node_steps_brief_rights(s->steps, &r).held;
         step.is_granted_twice = after->is_granted_twice && !was_granted_twice;
         step.is_answered = index != 0 && waited && after->is_up && !after->waits;
         step.has_own = index != 0 && after->has_own && o->input != INPUT_OWN;

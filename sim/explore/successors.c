@@ -296,10 +296,11 @@ static inline search_end violation_within(successors *s, const node_result *r)
     if (r->moments > 0 && violates_during(s, r)) {
         return SEARCH_JUDGED;
     }
-    if (r->brief.held == 0 && !r->brief.leads) {
+    if (r->brief == 0) {
         return SEARCH_COMPLETE;
     }
-    return state_brief_violation(s->options, s->nodes, s->row.numbers, s->row.n, s->node, r->brief);
+    return state_brief_violation(s->options, s->nodes, s->row.numbers, s->row.n, s->node,
+                                 node_steps_brief_rights(s->nodes, r));
 }
 
 /* The results of take_input() after which messages of the node to itself wait. If each event
