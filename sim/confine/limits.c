@@ -27,7 +27,7 @@ void confine_end_without_memory(void)
 }
 
 /* Everywhere in dasim, a failed allocation aborts the process. */
-static void on_abort(int number)
+void confine_end_if_exhausted(void)
 {
     size_t size = (size_t)(memory_limit / 3 * 2);
     void *probe =
@@ -35,6 +35,11 @@ static void on_abort(int number)
     if (probe == MAP_FAILED) {
         confine_end_without_memory();
     }
+}
+
+static void on_abort(int number)
+{
+    confine_end_if_exhausted();
     signal(number, SIG_DFL);
     raise(number);
 }

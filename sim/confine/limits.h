@@ -17,6 +17,8 @@ enum { CONFINE_NO_MEMORY = 77 }; /* exit status of a process that needed more me
 void confine_memory(uint64_t bytes, void (*on_exceeded)(void));
 /* Ends the process in this way. Any thread can call it. */
 _Noreturn void confine_end_without_memory(void);
+/* For a handler of SIGABRT: does so if a failed allocation is the likely reason of the signal. */
+void confine_end_if_exhausted(void);
 /* Bytes that this process may have: the limit, or the memory of the machine. */
 uint64_t confine_memory_size(void);
 bool confine_memory_is_limited(void);

@@ -236,11 +236,13 @@ _Noreturn static void end_after_own_crash(void)
     end_with(EXIT_BUG, line);
 }
 
-/* A failed assertion has printed its condition. The signal then has its usual effect. */
-static void on_abort(int number)
+/* A failed assertion has printed its condition. A signal from outside has its usual effect. */
+static void on_abort(int number, siginfo_t *info, void *context)
 {
-    if (*suspicion) {
-        transfer_try_complaint(suspicion);
+    (void)context;
+    if (info->si_pid == getpid()) {
+        confine_end_if_exhausted();
+        end_after_own_crash();
     }
     raise(number);
 }
@@ -324,11 +326,10 @@ static void install(void)
         sigaction(caught[i], &crash, &before[i]);
     }
     sigaction(SIGVTALRM, &tick, NULL);
-    struct sigaction failed = {.sa_handler = on_abort, .sa_flags = (int)SA_RESETHAND}, old;
+    struct sigaction failed = {.sa_sigaction = on_abort,
+                               .sa_flags = (int)(SA_SIGINFO | SA_RESETHAND)};
     sigemptyset(&failed.sa_mask);
-    if (sigaction(SIGABRT, NULL, &old) == 0 && old.sa_handler == SIG_DFL) {
-        sigaction(SIGABRT, &failed, NULL);
-    }
+    sigaction(SIGABRT, &failed, NULL);
     module_name_calls = calls_name;
     module_writes_are_caught = !crashes_in_debugger;
 }

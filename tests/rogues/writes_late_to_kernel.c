@@ -4,7 +4,7 @@
  * suspected: the module writes_late_to_kernel may have written outside of its state; `dasim verify`
  *   with the same scenario, the same options and --seed 1 names such a write
  * verify: it wrote before the start of its state, at byte -72; state_size is 10 bytes
- * status: 134
+ * status: 70
  */
 #include <dasim.h>
 
