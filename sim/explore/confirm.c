@@ -3,6 +3,7 @@
 #include "base/duration.h"
 #include "explore/answers.h"
 #include "explore/clients.h"
+#include "check/operations.h"
 #include "explore/counterexample.h"
 #include "explore/judge.h"
 #include "explore/process_steps.h"
@@ -795,6 +796,9 @@ static const char *gap_of(const exploration *x, GString *text)
                  "without p:serve(), and with loops that end, the search shows such a run"
            : r->omissions & OMITS_HIGH_RESOURCE
                ? "the lock grants a resource above 31, which a search does not follow"
+           : r->omissions & OMITS_BRIEF_RIGHT
+               ? "a node holds a resource or leads for no time, and another node can take a step "
+                 "at the same instant; the search does not compare these two steps"
            : r->omissions & OMITS_OWN_REQUEST
                ? "a request at time 0 overtakes a message of its node to itself, and this order "
                  "was not searched; delay the request, or use --own-first"
@@ -938,6 +942,14 @@ static bool sleeps_too_long(const exploration *x)
     return x->options.times.tick == 0 && x->scenario->duration >= 0 && sum > x->scenario->duration;
 }
 
+/* Is a property of dasim violated that reads a time in an operation? */
+static bool compares_times(const exploration *x)
+{
+    const char *name = explore_violated(x);
+    const property *p = name ? property_find(name) : NULL;
+    return p && operations_with_time(&x->config, p);
+}
+
 /* The draws come first: a timer that expires and arms itself also postpones its expiry with other
  * random numbers, and times do not change that. */
 static const char *why_not_repeated(const exploration *x)
@@ -963,6 +975,9 @@ static const char *why_not_repeated(const exploration *x)
                ? "the search does not know whether these steps also repeat with the random "
                  "numbers that it has left out, and no run that was tried has the violation; if "
                  "runs are inconclusive, set `settle` to the time that the nodes may take"
+           : compares_times(x)
+               ? "the property reads a time or a stamp, and all of them are equal in a search; no "
+                 "run that was tried has the violation, so use an integer instead"
            : !may_try_more(x) ? "`--time` ended the attempts to repeat this run"
            : has_random_steps(x)
                ? "no seed that was tried repeats this violation; it may need other random numbers, "

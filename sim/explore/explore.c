@@ -498,7 +498,8 @@ static bool must_see_nodes(const exploration *x)
         x->config.nodes > 1 && o->judge && scenario_operations_read(x->scenario) > 0;
     const bool compares_nodes = reads_order || o->elects != 0 || x->component != STACK_MAX ||
                                 world_component(x->world, DASIM_MEMORY) != STACK_MAX;
-    const uint32_t matter = OMITS_OWN_CLIENT | (reads_order ? OMITS_OWN_ORDER : 0) |
+    const uint32_t matter = OMITS_OWN_CLIENT | OMITS_OWN_MARKS |
+                            (reads_order ? OMITS_OWN_ORDER : 0) |
                             (compares_nodes ? OMITS_OWN_REACTION : 0);
     return x->result.end == SEARCH_COMPLETE && !o->sees_nodes && search_has_instants(o) &&
            (x->result.omissions & matter);
@@ -754,6 +755,7 @@ static bool search_lock(exploration *x, lock_search *l, GError **error)
     x->options.judge = l->judge;
     x->options.follows = l->follows;
     bool fine = search_once(x, &l->extent, error);
+    l->omissions = x->result.omissions;
     if (explore_verdict_of(x) == EXPLORE_VIOLATED) {
         x->about = &l->extent;
     } else {
@@ -816,6 +818,9 @@ bool explore_run(exploration *x, GError **error)
         (x->about == &x->first && !search_once(x, &x->first, error)) ||
         (!is_last && !search_locks(x, error))) {
         return false;
+    }
+    for (int i = 0; i < LOCK_SEARCHES; i++) { /* only this kind depends on the property */
+        x->result.omissions |= x->of_lock[i].omissions & OMITS_BRIEF_RIGHT;
     }
     const char *reason = process_error(x);
     explain_limit(x);

@@ -29,6 +29,7 @@ typedef struct lock_search {
     struct property_judge *judge; /* of those that depend on the past of the clients; NULL: none */
     uint32_t follows;             /* FOLLOW_TOKENS or FOLLOW_REQUESTS; 0: none */
     search_extent extent;
+    uint32_t omissions; /* of its result */
 } lock_search;
 
 enum { LOCK_SEARCHES = 3 };

@@ -104,7 +104,7 @@ void node_steps_take_answer(node_steps *s, world *w, uint32_t component, uint32_
         }
         give(s, process, process_steps_answer(s->processes, op, reply, size));
     } else if (component == s->component && size >= sizeof *lock) {
-        node_steps_note_grant(s, op, lock->resource);
+        node_steps_note_grant(s, op, lock);
         if (lock->resource < s->desk_count) {
             hear_lock(s, w, op, lock);
         }

@@ -159,9 +159,27 @@ static void note_omissions(node_steps *s, guint index, bool has_booted)
     }
 }
 
+/* Handles message `index`. `first`: the marks of the node that the search sees in any case, see
+ * instants.c. If the node loses another mark, no state shows that it has had this one. */
+static bool handle_message(node_steps *s, guint index, const node_marks *first)
+{
+    const node_marks before = marks_of(&s->mark_fields, s->world, s->client.id);
+    const bool fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, index), false);
+    const node_marks after = marks_of(&s->mark_fields, s->world, s->client.id);
+    const uint32_t writable = before.writable & ~first->writable & ~after.writable;
+    s->received.writable |= writable;
+    s->received.readable |= writable | (before.readable & ~first->readable & ~after.readable);
+    if (before.tokens & ~first->tokens & ~after.tokens) { /* a rival can also be in flight */
+        node_steps_omit(s, OMITS_OWN_MARKS);
+    }
+    return fine;
+}
+
 bool node_steps_handle_own(node_steps *s, bool has_booted)
 {
     enum { OWN_MAX = 10000 };
+    const node_marks first =
+        has_booted ? (node_marks){0} : marks_of(&s->mark_fields, s->world, s->client.id);
     guint overtaken = G_MAXUINT;
     bool has_waited = true; /* the client, before the last event */
     bool fine = true;
@@ -180,7 +198,7 @@ bool node_steps_handle_own(node_steps *s, bool has_booted)
         node_steps_begin_event(s);
         const guint facts = s->facts->len;
         s->own_handled++;
-        fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, i), false);
+        fine = handle_message(s, i, &first);
         if (s->facts->len > facts && (has_booted || facts > s->first_fact)) {
             node_steps_omit(s, OMITS_OWN_ORDER);
         }

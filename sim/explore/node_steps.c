@@ -34,13 +34,15 @@ static void hear_leader(node_steps *s, const dasim_leader *named)
     }
 }
 
-void node_steps_note_grant(node_steps *s, uint32_t op, uint32_t resource)
+void node_steps_note_grant(node_steps *s, uint32_t op, const dasim_lock *lock)
 {
+    const uint32_t resource = lock->resource;
     if (op == DASIM_GRANTED && resource >= CLIENT_RESOURCES_MAX) {
         node_steps_omit(s, OMITS_HIGH_RESOURCE);
     } else if (op == DASIM_GRANTED) {
         s->received.held |= UINT32_C(1) << resource;
         s->received.writes |= UINT32_C(1) << resource & ~s->client.reads;
+        s->received.fencing |= UINT32_C(1) << lock->fencing % 29;
     }
 }
 
@@ -50,9 +52,12 @@ static uint32_t save_brief_rights(node_steps *s)
     const client *c = &s->client;
     const uint32_t kept = c->held | c->stray;
     const bool leads = c->leader == c->id + 1 && c->led.terms[0] == 0;
-    const node_rights brief = {s->received.held & ~kept, s->received.writes & ~kept,
-                               s->received.leads && !leads};
-    return brief.held != 0 || brief.leads ? numbers_of(s->rights, &brief, sizeof brief) : 0;
+    node_rights brief = s->received;
+    brief.held &= ~kept;
+    brief.writes &= ~kept;
+    brief.leads &= !leads;
+    const bool has_any = brief.held != 0 || brief.leads || brief.readable != 0;
+    return has_any ? numbers_of(s->rights, &brief, sizeof brief) : 0;
 }
 
 node_rights node_steps_brief_rights(const node_steps *s, const node_result *r)
@@ -96,7 +101,7 @@ static void on_indication(void *self, world *w, uint32_t node, uint32_t componen
     if (component == s->component && size >= sizeof *lock &&
         !client_acts_apart(node_steps_program(s))) {
         uint32_t held = s->client.held;
-        node_steps_note_grant(s, op, lock->resource);
+        node_steps_note_grant(s, op, lock);
         client_hear_lock(&s->client, node_steps_program(s), op, lock->resource);
         client_note_stray_grant(&s->client, op, lock->resource, held);
         bool has_lost = op == DASIM_LOST && s->client.held != held;

@@ -114,7 +114,7 @@ void node_steps_use_world(node_steps *s, world *w);
 /* The first problem counts. */
 void node_steps_refuse(node_steps *s, step_problem problem);
 /* To be called for each indication of the lock, before the client handles it. */
-void node_steps_note_grant(node_steps *s, uint32_t op, uint32_t resource);
+void node_steps_note_grant(node_steps *s, uint32_t op, const dasim_lock *lock);
 const client_program *node_steps_program(const node_steps *s); /* of the present client */
 
 /* What a node is, with its client. `which`: 0 or 1, valid until the next call with this one; a load

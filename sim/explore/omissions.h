@@ -17,7 +17,7 @@ typedef enum omission {
     OMITS_BOOT_CRASH = 1 << 6,  /* a crash before a message of on_boot */
     OMITS_STEP_CRASH = 1 << 7,  /* a crash between two messages of another step */
     OMITS_OLD_TERMS = 1 << 8,   /* a second leader of a term that is no longer in `led_terms` */
-    OMITS_BRIEF_RIGHT = 1 << 9, /* a rival at the same instant, after `brief` of a node_result */
+    OMITS_BRIEF_RIGHT = 1 << 9, /* two steps at one instant, see `brief` of a node_result */
     OMITS_OFF_TICK = 1 << 10,   /* a handler reads its clock between two ticks */
     OMITS_OVERLAP = 1 << 11,    /* a property sees system calls that overlap */
 
@@ -51,6 +51,8 @@ typedef enum omission {
     OMITS_TIME_TEXT = 1 << 26,
     /* The lock grants a resource that the search does not follow. */
     OMITS_HIGH_RESOURCE = 1 << 27,
+    /* A node has a token or a page only while some of its messages to itself wait. */
+    OMITS_OWN_MARKS = 1 << 28,
 } omission;
 
 #endif

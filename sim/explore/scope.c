@@ -219,8 +219,6 @@ static void append_omissions(const exploration *x, GString *text)
         {OMITS_TORN, "a crash loses all unsynced writes or none"},
         {OMITS_SYNC_CRASH, "syncs do not fail, and a handler crashes only where it sends"},
         {OMITS_OLD_TERMS, "only the last 8 terms of each leader are compared"},
-        {OMITS_BRIEF_RIGHT,
-         "a node that holds or leads for no time is compared only with those that already do"},
         {OMITS_OFF_TICK, "clocks are read only at whole ticks"},
         {OMITS_START, "no time that is compared with 0 is the very start of the run"},
         {OMITS_TIME_TEXT, "no handler decides by a text that it has made of a time"},

@@ -1,6 +1,7 @@
 #include "explore/state_checks.h"
 
 #include "explore/elections.h"
+#include "explore/judge.h"
 #include "explore/node_desk.h"
 #include "explore/process_steps.h"
 #include "observe/improvised_lock.h"
@@ -14,7 +15,7 @@ static electorate electorate_of(const node_steps *s, const uint32_t *row, uint32
     return e;
 }
 
-search_end state_brief_violation(const search_options *o, node_steps *s, const uint32_t *row,
+search_end state_brief_violation(const search_options *o, const node_steps *s, const uint32_t *row,
                                  uint32_t n, uint32_t node, node_rights brief)
 {
     const bool holds = brief.held != 0 && !o->may_overlap;
@@ -25,11 +26,31 @@ search_end state_brief_violation(const search_options *o, node_steps *s, const u
             return SEARCH_OVERLAP;
         }
     }
-    if (holds || leads) {
-        node_steps_omit(s, OMITS_BRIEF_RIGHT);
-    }
     const electorate e = electorate_of(s, row, n);
     return leads && election_has_rival(&e, node) ? SEARCH_TWO_LEADERS : SEARCH_COMPLETE;
+}
+
+static bool are_in_conflict(const search_options *o, node_rights a, node_rights b)
+{
+    const bool overlap = (a.held & b.held & (a.writes | b.writes)) != 0;
+    return (overlap && !o->may_overlap) ||
+           (overlap && (a.fencing & b.fencing) && judge_contains(o->judge, &fencing_safe)) ||
+           (a.leads && b.leads && (o->elects & ONE_LEADER_PER_TERM));
+}
+
+void state_compare_rights(const search_options *o, node_steps *s, node_rights brief, uint32_t rival,
+                          node_rights of_rival)
+{
+    if (are_in_conflict(o, brief, of_rival)) {
+        node_steps_omit(s, OMITS_BRIEF_RIGHT);
+    }
+    if (brief.readable != 0) {
+        const node_marks *m = node_steps_marks(s, rival);
+        const uint32_t shared = brief.readable & (of_rival.readable | m->readable);
+        if (shared & (brief.writable | of_rival.writable | m->writable)) {
+            node_steps_omit(s, OMITS_OWN_MARKS);
+        }
+    }
 }
 
 bool state_calls_election(const search_options *o, const node_steps *s, const uint32_t *row,

@@ -305,6 +305,9 @@ void explore_append_steps(const exploration *x, const char *indent, bool has_lin
             g_string_append_c(text, '\n');
         }
     }
+    if (number == 0 && !x->options.processes) {
+        g_string_append_printf(text, "%sThe nodes start; no further step is needed.\n", indent);
+    }
     const search_end end = x->result.end;
     if (explore_is_selective(x) &&
         (end == SEARCH_WAITS || end == SEARCH_DISAGREES || end == SEARCH_STOPS)) {

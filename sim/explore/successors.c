@@ -290,8 +290,32 @@ static void crash_within(successors *s, uint32_t input, uint32_t place, uint32_t
     }
 }
 
+static node_rights union_of(node_rights a, node_rights b)
+{
+    return (node_rights){a.held | b.held,       a.writes | b.writes,     a.leads | b.leads,
+                         a.fencing | b.fencing, a.readable | b.readable, a.writable | b.writable};
+}
+
+/* If two steps of a run have the same instant and neither causes the other, some state allows both.
+ * But the search takes one after the other, so it does not see a conflict of their brief rights.
+ * A first boot can have the same instant as any step. */
+static void note_brief_rights(successors *s, uint32_t input, node_rights brief)
+{
+    static const node_rights all = {~0u, ~0u, 1, ~0u, ~0u, ~0u}, none;
+    for (uint32_t i = 0; i < s->row.n; i++) {
+        const node_rights known = s->with_brief >> i & 1 ? s->brief[i] : none;
+        if (i == s->node) {
+            s->brief[i] = union_of(known, brief);
+        } else {
+            state_compare_rights(s->options, s->nodes, brief, s->row.numbers[i],
+                                 input == INPUT_BOOT ? all : known);
+        }
+    }
+    s->with_brief |= 1u << s->node;
+}
+
 /* A violation that the state after the step does not show; SEARCH_COMPLETE: there is none. */
-static inline search_end violation_within(successors *s, const node_result *r)
+static inline search_end violation_within(successors *s, uint32_t input, const node_result *r)
 {
     if (r->moments > 0 && violates_during(s, r)) {
         return SEARCH_JUDGED;
@@ -299,8 +323,9 @@ static inline search_end violation_within(successors *s, const node_result *r)
     if (r->brief == 0) {
         return SEARCH_COMPLETE;
     }
-    return state_brief_violation(s->options, s->nodes, s->row.numbers, s->row.n, s->node,
-                                 node_steps_brief_rights(s->nodes, r));
+    const node_rights brief = node_steps_brief_rights(s->nodes, r);
+    note_brief_rights(s, input, brief);
+    return state_brief_violation(s->options, s->nodes, s->row.numbers, s->row.n, s->node, brief);
 }
 
 /* The results of take_input() after which messages of the node to itself wait. If each event
@@ -316,7 +341,7 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
     for (uint32_t choice = 0; index != 0 && index != STEP_MUST_WAIT && !is_over(s); choice++) {
         const node_result r = *node_steps_result(s->nodes, index);
         index = r.next;
-        const search_end end = takes_all ? violation_within(s, &r) : SEARCH_COMPLETE;
+        const search_end end = takes_all ? violation_within(s, input, &r) : SEARCH_COMPLETE;
         if (end != SEARCH_COMPLETE) {
             end_within(s, end, input, FATE_FIRST, choice);
         } else if (takes_all || node_steps_view(s->nodes, r.node)->has_own) {
@@ -358,7 +383,7 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
     for (uint32_t choice = 0; index != 0; choice++) {
         const node_result *r = node_steps_result(s->nodes, index);
         index = r->next;
-        const search_end end = s->tried == 0 ? violation_within(s, r) : SEARCH_COMPLETE;
+        const search_end end = s->tried == 0 ? violation_within(s, input, r) : SEARCH_COMPLETE;
         if (end != SEARCH_COMPLETE) {
             end_within(s, end, input, FATE_ARRIVES, choice);
             return;
@@ -669,7 +694,7 @@ void successors_start_node(successors *s, uint32_t state, uint32_t node)
 void successors_find(successors *s, uint32_t state)
 {
     s->state = state;
-    s->events = 0;
+    s->events = s->with_brief = 0;
     s->has_requests = s->can_request = false;
     s->can_stay_down = is_left(s, RESTARTS) && can_be_down(s->options, down_nodes(s, s->row.n), 0);
     if (step_alone(s)) {

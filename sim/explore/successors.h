@@ -35,6 +35,9 @@ typedef struct successors {
     bool can_stay_down; /* in this state, no node must restart */
     bool has_requests;  /* this state has steps for which origin_can_stop() is true */
     bool can_request;   /* it has requests that a client can delay until the end of the run */
+    /* The rights that each node has only within some step of this state. */
+    node_rights brief[SEARCH_NODES_MAX];
+    uint32_t with_brief; /* a bit for each node whose entry is valid */
     /* The step that is being taken: from this state, by this node, with a message of that one. */
     uint32_t state, node, from;
     uint32_t durations;              /* of its result, see node_result */

@@ -1,5 +1,5 @@
 -- The node of a killed process returns its grant in the same step, so a search does not see it.
--- explore | 0 | a node that holds or leads for no time is compared only
+-- explore | 0 | mutual_exclusion +holds in all runs
 return scenario {
   nodes = 2, run = mutex.coordinator {}, expect = { every_request_granted = "any" },
   processes = {
