@@ -152,17 +152,18 @@ static int shrink_loaded(const shrink_options *o)
                  "dasim run does not report it as a failure",
                  r.expected);
     }
-    if (r.change && status == EXIT_AS_EXPECTED) {
-        complain("%s", r.change);
-    }
-    if (r.doubt && status == EXIT_AS_EXPECTED) {
-        complain("%s", r.doubt);
+    const char *const warnings[] = {r.change, r.doubt, r.further};
+    for (size_t i = 0; i < G_N_ELEMENTS(warnings) && status == EXIT_AS_EXPECTED; i++) {
+        if (warnings[i]) {
+            complain("%s", warnings[i]);
+        }
     }
     if (!r.is_minimal && status == EXIT_AS_EXPECTED) {
         complain("stopped after %" PRIu64 " run%s; %s, it can become smaller", r.runs,
                  plural_s(r.runs), cli_signal ? "without the interruption" : "with more --runs");
     }
     g_free(r.change);
+    g_free(r.further);
     g_free(r.text);
     return status;
 }

@@ -311,7 +311,9 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
     }
     node_disk *d = disk_of(w, node);
     unsigned char *all = (unsigned char *)(d + 1);
-    w->crashed_in_sync = d->busy_until > w->g.now ? node + 1 : w->crashed_in_sync;
+    if (d->busy_until > w->g.now && loss != STABLE_LOST) {
+        w->crashed_in_sync = node + 1;
+    }
     d->busy_until = 0;
     if (w->keeps_unsynced) {
         ALWAYS(loss == STABLE_KEPT || loss == STABLE_LOST);

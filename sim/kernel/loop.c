@@ -184,11 +184,17 @@ static ALWAYS_INLINE bool is_usual_arrival(const world *w, const event *e)
            !(w->blocked | w->is_selective);
 }
 
+/* A service time that has begun goes on after the end of world_slow(). */
+static bool is_slow(const core *c)
+{
+    return (c->flags & CORE_SLOW) || c->wake_pending == WAKE_SERVED;
+}
+
 /* Records from when a request waits, unless the events before it take no time. */
 COLD static void note_waiting_request(world *w, const core *c, uint32_t slot)
 {
     const event e = *event_at(w, slot);
-    if (!(c->flags & (CORE_PAUSED | CORE_SLOW)) && world_sync_time(w, e.node) == 0 &&
+    if (!(c->flags & CORE_PAUSED) && !is_slow(c) && world_sync_time(w, e.node) == 0 &&
         disk_busy_until(w, e.node) <= w->g.now) {
         return;
     }
@@ -202,8 +208,7 @@ COLD static void note_waiting_request(world *w, const core *c, uint32_t slot)
 /* A client does not wait for the service time of a slow node, but it waits for the disk. */
 static bool is_busy_for_clients(const world *w, const core *c, uint32_t node)
 {
-    return c->flags & CORE_SLOW ? disk_busy_until(w, node) > w->g.now
-                                : (c->flags & CORE_WAITING) != 0;
+    return is_slow(c) ? disk_busy_until(w, node) > w->g.now : (c->flags & CORE_WAITING) != 0;
 }
 
 static void alarm(world *w, uint32_t slot)

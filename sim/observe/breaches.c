@@ -35,6 +35,7 @@ typedef struct component_breaches {
     record first_losses[2];        /* of those that count, by breaches_is_before_join() */
     GArray *timeouts;              /* expired_timeout, in the order of their ends */
     suspicion_log *suspicions;     /* see breaches_suspicions() */
+    suspicion_log *of_paused;      /* see breaches_suspicions_of_paused() */
     uint64_t unhandled;            /* a bit for each indication of breaches_note_unhandled() */
     uint64_t indicated;            /* a bit for each indication below DASIM_OWN that has occurred */
     bool needs_order, is_detector, is_channel, has_request;
@@ -55,9 +56,10 @@ struct breaches {
     const dasim_algorithm *algorithms[STACK_MAX];
     component_breaches components[STACK_MAX];
     uint32_t count, nodes;
-    GArray *timing; /* timing_fault */
-    map lasting;    /* kind and node -> index in `timing` of the fault that has not ended */
-    map joined;     /* node of `late` -> its first BOOT; INT64_MAX: none yet */
+    GArray *storage_losses; /* record */
+    GArray *timing;         /* timing_fault */
+    map lasting;            /* kind and node -> index in `timing` of the fault that has not ended */
+    map joined;             /* node of `late` -> its first BOOT; INT64_MAX: none yet */
     node_set byzantine;
     map changed_copies; /* SEND of a duplicated message that has arrived changed -> 0 */
     map lost_copies;    /* SEND of a duplicated message -> lost_copies */
@@ -116,6 +118,7 @@ breaches *breaches_new(const world *w)
         service_is(config->stack[b->election].algorithm->provides, DASIM_ELECTION)) {
         b->election = STACK_MAX;
     }
+    b->storage_losses = g_array_new(FALSE, FALSE, sizeof(record));
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
     map_init(&b->lasting, sizeof(int64_t));
     map_init(&b->led_at, sizeof(int64_t));
@@ -140,6 +143,7 @@ breaches *breaches_new(const world *w)
             algorithm_provides(b->algorithms[i], DASIM_CHANNEL) && world_is_heard(w, i);
         b->components[i].timeouts = g_array_new(FALSE, FALSE, sizeof(expired_timeout));
         b->components[i].suspicions = suspicion_log_new();
+        b->components[i].of_paused = suspicion_log_new();
         const uint32_t assumes = component_assumes(&config->stack[i]);
         if ((b->algorithms[i]->assumes & ~assumes & DASIM_RELIABLE) && (assumes & DASIM_TIMELY) &&
             !b->components[i].is_detector) {
@@ -169,6 +173,7 @@ void breaches_free(breaches *b)
     for (uint32_t i = 0; b && i < b->count; i++) {
         g_array_free(b->components[i].timeouts, TRUE);
         suspicion_log_free(b->components[i].suspicions);
+        suspicion_log_free(b->components[i].of_paused);
         series_log_free(b->components[i].series);
         map_clear(&b->components[i].early);
         map_clear(&b->components[i].links);
@@ -176,6 +181,7 @@ void breaches_free(breaches *b)
     }
     if (b) {
         g_array_free(b->timing, TRUE);
+        g_array_free(b->storage_losses, TRUE);
         map_clear(&b->lasting);
         clock_history_free(b->clocks);
         g_free(b->involved);
@@ -495,6 +501,8 @@ static void on_wrong_suspicion(breaches *b, const world *w, const record *r, uin
         suspicion_log_add(log, &next);
         d->suspected = d->suspicion.number == 0 ? node : d->suspected;
         keep(&d->suspicion, r);
+    } else {
+        suspicion_log_add(b->components[r->component].of_paused, &next);
     }
     if (d->mistakes == 0 || d->first_mistake.component == r->component) {
         d->first_mistaken = d->mistakes++ == 0 ? node : d->first_mistaken;
@@ -502,9 +510,24 @@ static void on_wrong_suspicion(breaches *b, const world *w, const record *r, uin
     }
 }
 
+static void add_storage_loss(breaches *b, const record *r)
+{
+    enum { KEPT_MAX = 1 << 16 };
+    if (b->storage_losses->len < KEPT_MAX) {
+        record crash = {0};
+        keep(&crash, r);
+        g_array_append_val(b->storage_losses, crash);
+    }
+}
+
+const record *breaches_storage_losses(const breaches *b, uint32_t *count)
+{
+    *count = b->storage_losses->len;
+    return (const record *)(const void *)b->storage_losses->data;
+}
+
 static void find_disturbance(breaches *b, const world *w, const record *r)
 {
-    disturbances *d = &b->others;
     int64_t value = 0;
     uint32_t node;
     if ((r->kind == RECORD_SLOW || r->kind == RECORD_CLOCK) && r->size >= sizeof value) {
@@ -517,7 +540,7 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
     } else if (r->kind == RECORD_CLOCK) {
         on_clock(b, w, r, value);
     } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
-        keep(&d->lost_stable, r);
+        add_storage_loss(b, r);
     } else if (r->kind == RECORD_INDICATION && b->components[r->component].is_detector &&
                (r->type == DASIM_SUSPECT || r->type == DASIM_RESTORE) && r->size == sizeof node) {
         memcpy(&node, r->body, sizeof node);
@@ -585,6 +608,7 @@ static void follow_suspicions(breaches *b, const record *r)
     for (uint32_t i = 0; i < r->component; i++) {
         if (b->components[i].is_detector) {
             suspicion_log_follow(b->components[i].suspicions, r);
+            suspicion_log_follow(b->components[i].of_paused, r);
         }
     }
 }
@@ -598,8 +622,7 @@ static void on_record(void *self, const world *w, const record *r)
     if (b->involved) {
         find_involved(b, r);
     }
-    if (b->others.suspicion.number > 0 &&
-        (r->kind == RECORD_TIMER || r->kind == RECORD_INDICATION)) {
+    if (b->others.mistakes > 0 && (r->kind == RECORD_TIMER || r->kind == RECORD_INDICATION)) {
         follow_suspicions(b, r);
     }
     if (r->kind == RECORD_TIMER || (r->kind == RECORD_INDICATION && r->type == DASIM_LEADER)) {
@@ -671,6 +694,11 @@ const GArray *breaches_timeouts(const breaches *b, uint32_t component)
 const suspicion_log *breaches_suspicions(const breaches *b, uint32_t component)
 {
     return b->components[component].suspicions;
+}
+
+const suspicion_log *breaches_suspicions_of_paused(const breaches *b, uint32_t component)
+{
+    return b->components[component].of_paused;
 }
 
 bool breaches_overlaps_timeout(const breaches *b, uint32_t component, int64_t from,

@@ -74,6 +74,11 @@ const GArray *breaches_timeouts(const breaches *b, uint32_t component);
 
 /* See observe/suspicions.h. It lacks the suspicions that a pause of the suspected node explains. */
 const struct suspicion_log *breaches_suspicions(const breaches *b, uint32_t component);
+/* The suspicions that it lacks. */
+const struct suspicion_log *breaches_suspicions_of_paused(const breaches *b, uint32_t component);
+
+/* The CRASH records that lose the stable storage, without bodies; at most the first 65,536. */
+const record *breaches_storage_losses(const breaches *b, uint32_t *count);
 
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
@@ -116,7 +121,6 @@ bool breaches_was_involved(const breaches *b, const world *w, uint32_t node, uin
 typedef struct disturbances {
     int64_t changed_at;       /* the last fault or repair of a node, a link or a disk */
     moment_of_run step;       /* the first jump of a clock */
-    record lost_stable;       /* the first CRASH that loses the stable storage */
     record suspicion;         /* the first SUSPECT of breaches_suspicions() */
     uint32_t suspected;       /* this node */
     record first_mistake;     /* the first SUSPECT of a node that is up, even if it is paused */

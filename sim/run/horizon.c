@@ -242,7 +242,7 @@ static bool has_slow_message(const execution *x)
 static char *growth_words(const execution *x)
 {
     char *growth = marks_growth_words(&x->marks, x->scenario->settle, "during this time");
-    char *words = growth ? g_strdup_printf("stopped after the default `settle` of %s, but %s: "
+    char *words = growth ? g_strdup_printf("the default `settle` of %s is over, but %s: "
                                            "reduce its load, or set a much longer `settle` to see "
                                            "whether it still grows",
                                            duration_format(x->scenario->settle).text, growth)
@@ -254,12 +254,12 @@ static char *growth_words(const execution *x)
 static char *slow_words(const execution *x, deliveries left)
 {
     int64_t until = MAX(left.until, world_now(x->session->world));
-    return g_strdup_printf(
-        left.can_grow ? "stopped after the default `settle` of %s, but a message is not handled "
-                        "before the time %s: set a much longer `settle`"
-                      : "stopped after the default `settle` of %s, but a message can need until "
-                        "%s to arrive and be handled: set a `settle` that includes it",
-        duration_format(x->scenario->settle).text, duration_format(until).text);
+    return g_strdup_printf(left.can_grow
+                               ? "the default `settle` of %s is over, but a message is not handled "
+                                 "before the time %s: set a much longer `settle`"
+                               : "the default `settle` of %s is over, but a message can need until "
+                                 "%s to arrive and be handled: set a `settle` that includes it",
+                           duration_format(x->scenario->settle).text, duration_format(until).text);
 }
 
 bool execution_find_slow_message(execution *x, char **why)

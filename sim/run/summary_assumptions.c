@@ -988,13 +988,19 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
     if (suspicion_log_count(log, end.record) == 0) {
         return;
     }
+    const suspicion_log *of_paused = breaches_suspicions_of_paused(r->breaches, component);
+    if (violation_by_suspicion(r, log, begin.record) == 0 &&
+        violation_by_suspicion(r, of_paused, begin.record) > 0) {
+        log = of_paused;
+    }
     const uint32_t before = suspicion_log_count(log, begin.record);
     const uint64_t caused = violation_by_suspicion(r, log, begin.record);
     const uint32_t count = caused > 0 ? suspicion_log_origin(log, caused) : MAX(before, 1);
     const wrong_suspicion *blamed = suspicion_log_get(log, count - 1);
     GString *text = g_string_new(s->world.stack[component].algorithm->name);
     append_suspicion(text, " on ", blamed);
-    g_string_append(text, ", although that node was up");
+    g_string_append(text, log == of_paused ? ", although that node was only paused"
+                                           : ", although that node was up");
     for (uint32_t i = 1; i < MIN(count, NAMED_MAX); i++) {
         append_suspicion(text, i == 1 ? "; before that, " : ", and ",
                          suspicion_log_get(log, count - 1 - i));
@@ -1017,7 +1023,7 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
     put_remark(p, "wrong_suspicion", "wrong suspicion", g_string_free(text, FALSE));
 }
 
-/* Algorithms also rely on their stable storage. */
+/* Algorithms also rely on their stable storage. Each loss before the violation can be its cause. */
 static void put_lost_storage(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
     moment_of_run until = last_violation(&s->world, component, r->verdicts, true, whole_run);
@@ -1025,14 +1031,28 @@ static void put_lost_storage(page *p, const scenario *s, const run_result *r, ui
         return;
     }
     const component_config *c = &s->world.stack[component];
-    const disturbances *d = breaches_disturbances(r->breaches);
-    if (is_until(&d->lost_stable, until) && c->algorithm->stable_size &&
-        !(component_assumes(c) & DASIM_NO_CRASH)) {
-        put_remark(p, "lost_storage", "stable storage",
-                   g_strdup_printf("node %" PRIu32 " lost it at %s, and %s can need it",
-                                   d->lost_stable.node, duration_format(d->lost_stable.at).text,
-                                   c->algorithm->name));
+    const dasim_algorithm *a = c->algorithm;
+    uint32_t count;
+    const record *losses = breaches_storage_losses(r->breaches, &count);
+    while (count > 0 && !is_until(&losses[count - 1], until)) {
+        count--;
     }
+    const bool has_storage = a->stable_size || (a->stable && a->stable->name);
+    const bool allows_crash = !(component_assumes(c) & DASIM_NO_CRASH) || a->crashes_max > 0;
+    if (count == 0 || !has_storage || !allows_crash) {
+        return;
+    }
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "node %" PRIu32 " lost it at %s, and %s can need it",
+                    losses[count - 1].node, duration_format(losses[count - 1].at).text, a->name);
+    if (count > 1) {
+        g_string_append_printf(text,
+                               "; %" PRIu32 " earlier %s lost it, too, first on node %" PRIu32
+                               " at %s",
+                               count - 1, plural_of(count - 1, "crash", "crashes"), losses[0].node,
+                               duration_format(losses[0].at).text);
+    }
+    put_remark(p, "lost_storage", "stable storage", g_string_free(text, FALSE));
 }
 
 void put_assumptions(page *p, const scenario *s, const run_result *r)

@@ -76,6 +76,14 @@ static char *reason_in_new_file(const trial *t)
     return g_string_free(reason, FALSE);
 }
 
+char *comment_on_further(const trial *t)
+{
+    return t->further ? g_strdup_printf("the small scenario also violates %s, which holds in the "
+                                        "original run; this violation can remain after a repair",
+                                        t->further)
+                      : NULL;
+}
+
 char *comment_on(const shrink_options *o, const trial *t, const shrink_result *result,
                  const char *text)
 {
@@ -83,15 +91,17 @@ char *comment_on(const shrink_options *o, const trial *t, const shrink_result *r
     char *reason = reason_in_new_file(t);
     char *happened = t->property ? g_strdup_printf("%s is violated: %s", t->property, reason)
                                  : g_strdup_printf("The run ends early: %s", reason);
-    char *origin = origin_of(o);
+    char *origin = origin_of(o), *further = comment_on_further(t);
     append_comment(comment, happened);
     g_string_append(comment, "--\n");
     append_warning(comment, result->doubt);
     append_warning(comment, result->change);
+    append_warning(comment, further);
     append_comment(comment, origin);
     char *all = draft_set_comment(text, comment->str);
     g_string_free(comment, TRUE);
     g_free(origin);
+    g_free(further);
     g_free(happened);
     g_free(reason);
     return all;

@@ -9,5 +9,7 @@
  * the warnings. */
 char *comment_on(const shrink_options *o, const trial *t, const shrink_result *result,
                  const char *text);
+/* The warning about `further` of the trial, for g_free(); NULL: there is none. */
+char *comment_on_further(const trial *t);
 
 #endif

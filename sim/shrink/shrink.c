@@ -875,6 +875,7 @@ bool shrink_scenario(const shrink_options *o, shrink_result *result, GError **er
         result->expected = s.expected == EXPECT_VIOLATED ? s.trial.property : NULL;
         result->change = change_of(&s, result, first_faults);
         char *text = finished_text(&s, result);
+        result->further = comment_on_further(&s.trial);
         result->text = draft_without_marks(text);
         g_free(text);
         g_free(s.first_reason);

@@ -48,8 +48,9 @@ typedef struct shrink_result {
     const char *doubt; /* why `text` may fail for another reason than the first run; can be NULL */
     const char *unasked;  /* the violated property, if the first run had no expectation for it */
     const char *expected; /* the violated property, if the scenario expects its violation */
-    char *change; /* a warning that `text` lacks all faults of the first failure; can be NULL; for
+    char *change;  /* a warning that `text` lacks all faults of the first failure; can be NULL; for
                    * g_free() */
+    char *further; /* a warning that `text` violates a further property; as `change` */
     uint64_t runs;
     bool is_minimal; /* no fault, client, entry or node can be removed. False: runs_max or a signal
                       * ended the search */

@@ -16,6 +16,7 @@ void trial_begin(trial *t)
 {
     scenario_label_prints(t->prints ? t->file : "");
     t->files = scenario_files_new();
+    t->holding = g_hash_table_new(g_str_hash, g_str_equal);
     t->outcomes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
 }
 
@@ -24,6 +25,7 @@ void trial_end(trial *t)
     scenario_label_prints(NULL);
     scenario_files_free(t->files);
     g_hash_table_destroy(t->outcomes);
+    g_hash_table_destroy(t->holding);
     g_clear_pointer(&t->permanent, g_array_unref);
     losses_free(t->losses);
     g_free(t->reason);
@@ -169,6 +171,29 @@ static loss_kind loss_of(const trial *t, const run_result *result)
     return loss;
 }
 
+static void learn_what_holds(trial *t, const run_result *result)
+{
+    g_hash_table_remove_all(t->holding);
+    for (guint i = 0; i < result->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
+        if (v->finding.verdict == VERDICT_HOLDS) {
+            g_hash_table_add(t->holding, (gpointer)(uintptr_t)g_intern_string(v->property->name));
+        }
+    }
+}
+
+static const char *further_violation(const trial *t, const run_result *result)
+{
+    const char *name = NULL;
+    for (guint i = 0; i < result->verdicts->len && name == NULL; i++) {
+        const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
+        if (v->finding.verdict == VERDICT_VIOLATED && !v->as_expected) {
+            name = g_hash_table_lookup(t->holding, v->property->name);
+        }
+    }
+    return name;
+}
+
 static void take(trial *t, const run_result *result, const run_verdict *v)
 {
     const char *reason = v ? v->finding.reason : result->explanation;
@@ -180,6 +205,7 @@ static void take(trial *t, const run_result *result, const run_verdict *v)
     t->is_final = v && v->finding.is_final;
     t->expected = v ? v->expected : EXPECT_HOLDS;
     t->nodes = world_nodes(result->world);
+    t->further = further_violation(t, result);
     count_requests(t, result);
     t->acts = faults_acts(result->session->faults);
     g_clear_pointer(&t->permanent, g_array_unref);
@@ -314,6 +340,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->own_words = !has_failed && scenario_owns(v->property) ? own_words(v->finding.reason) : NULL;
     t->is_own = has_failed ? has_scenario_asserted(result) : scenario_owns(v->property);
     t->has_error = result->status == RUN_CALLBACK;
+    learn_what_holds(t, result);
     take(t, result, has_failed ? NULL : v);
     return true;
 }

@@ -66,6 +66,8 @@ typedef struct trial {
     int requests;        /* in its `faults`, less the missed ones */
     int missed_requests; /* that no node has received, for example because it was down */
     act_count acts;
+    const char *
+        further; /* an unexpected violation of a property that holds in the first run; NULL: none */
 
     bool hangs; /* the last draft does not have the failure, but a process waits for ever */
     module_failure found; /* in the last run; all 0 if no module has failed */
@@ -73,6 +75,7 @@ typedef struct trial {
                   * message; NULL: it was not */
 
     scenario_files *files; /* private */
+    GHashTable *holding;   /* private: interned names of what holds in the first run */
     losses *losses;        /* private: of the last run */
     uint64_t limit;        /* private: its maximum of events; 0: none */
     GHashTable *outcomes;  /* private: seeds and drafts that have run, char * -> outcome */

@@ -1584,3 +1584,30 @@ Test (explanations, a_delivery_without_its_origin_is_called_so) {
         "faults = { at('1ms', request(0, 'BROADCAST', { value = 7 })) } }",
         "has delivered 7 without an origin", true);
 }
+
+Test (explanations, the_last_loss_of_storage_before_a_violation_is_named_also_for_lua) {
+    expect_words("return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'ids', "
+                 "provides = 'ids', promises = { 'unique_ids' }, stable = { last = 0 }, "
+                 "requests = { GENERATE = {} }, indications = { GENERATE_OK = { value = 0 } }, "
+                 "on_request = { GENERATE = function(me) me.last = me.last + 1 "
+                 "me:indicate('GENERATE_OK', { value = me.last }) end } } {}, faults = { "
+                 "at('1ms', crash(1, { stable = 'lost' }), request(0, 'GENERATE')), "
+                 "at('5ms', crash(0, { stable = 'lost', lasts = '1ms' })), "
+                 "at('7ms', request(0, 'GENERATE')), at('9ms', crash(0, { stable = 'lost' })) } }",
+                 "node 0 lost it at 5.00 ms, and ids can need it; 1 earlier crash lost it, too, "
+                 "first on node 1 at 1.00 ms",
+                 true);
+}
+
+Test (explanations, a_harmless_suspicion_does_not_hide_that_of_a_paused_node) {
+    expect_words("return scenario { nodes = 3, duration = '2s', run = algorithm { name = 'a', "
+                 "provides = 'commit', uses = { 'failure_detector' }, promises = { 'agreement' }, "
+                 "requests = { BEGIN = {} }, indications = { DECIDE = { value = 0 } }, "
+                 "on_request = { BEGIN = function(me) me:indicate('DECIDE', { value = 1 }) end }, "
+                 "on_indication = { RESTORE = function() end, SUSPECT = function(me, m) "
+                 "if m.peer == 0 then me:indicate('DECIDE') end end } } "
+                 "{ failure_detector = failure_detector.heartbeat {} }, faults = { "
+                 "at(0, request(0, 'BEGIN')), at('100ms', cut(1, 2, { lasts = '300ms' })), "
+                 "at('1s', pause(0, { lasts = '300ms' })) } }",
+                 "suspected node 0 at 1.15 s, although that node was only paused", true);
+}

@@ -110,3 +110,23 @@ Test (waiting_requests, of_a_workload_count_for_the_time_to_recover_from_the_fir
     expect_recovery_of_workload(MEMORY, 902000000);
     expect_recovery_of_workload("run = memory.write_update {}", 900000000);
 }
+
+/* The node is busy with a message from 1 ms to 101 ms, but slow only until 10 ms. */
+#define AFTER_SLOW(faults)                                                                         \
+    "return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a', provides = 'a', " \
+    "requests = { GO = {} }, indications = { GO_OK = {} }, answers = { GO = 'GO_OK' }, "           \
+    "messages = { M = {} }, on_boot = function(me) me:broadcast('M') end, "                        \
+    "on_message = { M = function() end }, "                                                        \
+    "on_request = { GO = function(me) me:indicate('GO_OK') end } } {}, faults = { "                \
+    "at(0, slow(1, '100ms', { lasts = '10ms' })), at('20ms', request(1, 'GO')), " faults " } }"
+
+Test (waiting_requests, a_service_time_that_outlasts_its_fault_is_like_any_other) {
+    char *trace = trace_of(AFTER_SLOW(""), TRACE_TEXT, 0);
+    cr_expect(g_regex_match_simple("0\\.020000000.*GO_OK", trace, 0, 0), "%s", trace);
+    free(trace);
+    outcome o =
+        perform(AFTER_SLOW("at('12ms', pause(1, { lasts = '5ms' })), at('15ms', request(1, 'GO'))"),
+                1, NULL);
+    cr_expect_eq(histogram_min(o.result->metrics->response), 81000000);
+    outcome_clear(&o);
+}
