@@ -508,7 +508,8 @@ static inline bool dasim_sync(dasim_node *self)
     ((condition) ? (void)0 : (self)->api->fail((self), #condition, __LINE__))
 
 /* Ends the handler immediately, and the run with it: the algorithm cannot continue. The reason
- * completes the sentence "my_lock could not continue in on_timer: ...": "it has no leader". */
+ * completes the sentence "my_lock could not continue in on_timer: ...": "it has no leader".
+ * In a foreign module, it counts as a crash, as abort() does. */
 __attribute__((noreturn)) static inline void dasim_leave(dasim_node *self, const char *reason)
 {
     self->api->leave(self, reason);

@@ -130,7 +130,7 @@ static char *describe(const decisions *self, const decision *a, const decision *
     GString *text = g_string_new(NULL);
     const char *name = self->reader.indication->name;
     if (a->index != 0 && !self->is_separated) {
-        g_string_append_printf(text, "index %" PRId64 ": ", (int64_t)a->index);
+        g_string_append_printf(text, "index %s: ", index_text_of(&self->reader, a->index).text);
     }
     g_string_append_printf(text, "node %" PRIu32 " has %s %s at %s, but ", a->node, name,
                            text_of(self, a, b).text, duration_format(a->at).text);
@@ -404,7 +404,8 @@ static void finish_validity(void *state, const world *w, finding *result)
                             duration_format(d->at).text, self->reader.request->name,
                             text_of(self, only, d).text);
             if (has_instances(&self->reader)) {
-                g_string_append_printf(text, " for index %" PRId64, (int64_t)d->index);
+                g_string_append_printf(text, " for index %s",
+                                       index_text_of(&self->reader, d->index).text);
             }
             const decision *last = only->record > d->record ? only : d;
             *result =
@@ -457,7 +458,8 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
         shown_value value = value_text_of(&self->texts, s.value);
         char instance[48] = "";
         if (is_instance) {
-            g_snprintf(instance, sizeof instance, " for index %" PRId64, (int64_t)s.index);
+            g_snprintf(instance, sizeof instance, " for index %s",
+                       index_text_of(&self->reader, s.index).text);
         }
         v->reason =
             g_strdup_printf("node %" PRIu32
@@ -608,7 +610,8 @@ static void judge_instance(const deciding *self, const world *w, guint position,
     g_string_prepend(text, waiting > 1 ? "nodes " : "node ");
     g_string_append_printf(text, " %s not decided", waiting > 1 ? "have" : "has");
     if (has_instances(&self->reader) || self->instances->len > 1) {
-        g_string_append_printf(text, " for index %" PRId64, each->index);
+        g_string_append_printf(text, " for index %s",
+                               index_text_of(&self->reader, (uint64_t)each->index).text);
     }
     g_string_append_printf(text, " since the first %s at %s", self->reader.request->name,
                            duration_format(since.at).text);

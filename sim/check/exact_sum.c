@@ -76,15 +76,15 @@ static void find_sums(sum_judge *self)
     }
 }
 
-/* Is the value between the sum of the negative additions and that of the positive ones? */
-static bool is_between_sums(const final_reads *reads, int64_t value)
+/* The sum of the negative additions, or that of the positive ones. */
+static __int128 extreme_sum(const final_reads *reads, bool is_highest)
 {
-    __int128 lowest = 0, highest = 0;
+    __int128 sum = 0;
     for (guint i = 1; i <= reads->changes->len; i++) {
-        lowest += MIN(change_at(reads, i)->value, 0);
-        highest += MAX(change_at(reads, i)->value, 0);
+        const int64_t value = change_at(reads, i)->value;
+        sum += is_highest ? MAX(value, 0) : MIN(value, 0);
     }
-    return lowest <= value && value <= highest;
+    return sum;
 }
 
 /* An addition that is requested after the answer cannot explain it. Such an addition has no
@@ -114,7 +114,7 @@ static GString *judge_sum(read_judge *judge, uint32_t node, const read_answer *a
     if (sum && sum->open == 0) {
         return NULL;
     }
-    *can_lag = is_between_sums(reads, value);
+    *can_lag = extreme_sum(reads, false) <= value && value <= extreme_sum(reads, true);
     GString *text = final_reads_sentence(node);
     g_string_append_printf(text, "reads %" PRId64 ", but the acknowledged additions ", value);
     if (self->has_mixed_batch) { /* their sum is not known */
@@ -135,8 +135,16 @@ static void judge_counters(void *state, const world *w, run_end end, finding *re
     sum_judge self = {{reads, w, judge_sum}, .counted = reads->changes->len};
     map_init(&self.sums, sizeof(possible_sum));
     find_sums(&self);
+    const bool can_overflow =
+        extreme_sum(reads, false) < INT64_MIN || extreme_sum(reads, true) > INT64_MAX;
     final_reads_judge(&self.judge, end, result);
     map_clear(&self.sums);
+    if (can_overflow && result->verdict == VERDICT_HOLDS && !result->is_empty) {
+        finding_clear(result);
+        *result = (finding){VERDICT_INCONCLUSIVE,
+                            .reason = g_strdup("a sum of the additions does not fit into 64 bits; "
+                                               "the final reads are right only modulo 2^64")};
+    }
     /* The value in ADD_OK can be something else, such as the new sum, and be equal by chance. */
     if (result->verdict == VERDICT_VIOLATED && reads->names_values && self.has_mixed_batch) {
         finding named = *result;

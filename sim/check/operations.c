@@ -475,6 +475,8 @@ static void append_entry(GString *text, const entries *e, uint32_t index)
         g_string_append(text, name ? name : "nobody");
     } else if (e->field->type == DASIM_BOOL) {
         g_string_append(text, number ? "true" : "false");
+    } else if (e->field->type == DASIM_U64) {
+        g_string_append_printf(text, "%" PRIu64, (uint64_t)number);
     } else { /* a time is not rounded: two values must look different */
         g_string_append_printf(text, "%" PRId64 "%s", number,
                                e->field->type == DASIM_TIME ? " ns" : "");
@@ -552,7 +554,8 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
         value.is_list ? hash_of_list(reader, fields, value.parts, r) : entry_value(&first, 0);
     bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
-    bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL;
+    bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL &&
+                    (first.field->type != DASIM_U64 || number >= 0);
     if (texts && (value.is_list || first.has_names || is_nobody || !is_plain) &&
         !has_text(texts, number)) {
         add_text(texts, number, text_of(reader, fields, value, r));
@@ -606,6 +609,16 @@ shown_value value_text_of(const value_texts *texts, int64_t value)
     return words;
 }
 
+shown_value index_text_of(const operation_reader *reader, uint64_t index)
+{
+    const dasim_field *f = field_named(reader->indication->fields, "index");
+    shown_value words = value_text_of(&(value_texts){0}, (int64_t)index);
+    if (f && f->type == DASIM_U64) {
+        g_snprintf(words.text, sizeof words.text, "%" PRIu64, index);
+    }
+    return words;
+}
+
 void value_texts_clear(value_texts *texts)
 {
     g_clear_pointer(&texts->by_value, g_hash_table_destroy);
@@ -645,6 +658,8 @@ void operations_values(const operation_reader *reader, const record *r, value_te
         const char *name = entry_at(&e, i, &number);
         if (name && !has_text(texts, value)) {
             add_text(texts, value, g_strdup(name));
+        } else if (value < 0 && e.field->type == DASIM_U64 && texts && !has_text(texts, value)) {
+            add_text(texts, value, g_strdup_printf("%" PRIu64, (uint64_t)value));
         }
         g_array_append_val(values, value);
     }

@@ -117,6 +117,7 @@ int64_t operations_field(const operation_reader *reader, const record *r, const 
 /* The value of an indication in which all bytes are 0: the empty list, the first name. */
 int64_t operations_zero(const operation_reader *reader);
 shown_value value_text_of(const value_texts *texts, int64_t value);
+shown_value index_text_of(const operation_reader *reader, uint64_t index); /* as in a trace */
 void value_texts_clear(value_texts *texts);
 /* Appends all values of its longest field (int64_t): the others say how many there are. */
 void operations_list(const world *w, const record *r, GArray *values);

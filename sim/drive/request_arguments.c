@@ -75,6 +75,54 @@ static bool draw_is_read(const request_service *service, const requests_config *
             world_choose(w, PURPOSE_READ, node, turn, 0) < probability);
 }
 
+/* ------------------------------------------------------------------------------------ layout */
+
+static const dasim_message *declaration_of(const request_service *service, const world *w,
+                                           uint32_t op)
+{
+    return &world_config_of(w)->stack[service->component].algorithm->requests[op - DASIM_OWN];
+}
+
+static uint32_t offset_of(const world *w, const dasim_field *fields, const dasim_field *f)
+{
+    return field_offset(fields, (uint32_t)(f - fields), world_nodes(w),
+                        world_config_of(w)->resources);
+}
+
+static bool are_reversed(const world *w, const dasim_field *fields, const char *first,
+                         const char *second)
+{
+    const dasim_field *a = field_named(fields, first), *b = field_named(fields, second);
+    return a && b && offset_of(w, fields, a) > offset_of(w, fields, b);
+}
+
+static void lay_out_list(const world *w, const dasim_field *fields, number_list *argument)
+{
+    const number_list list = *argument;
+    *argument = (number_list){0};
+    for (const dasim_field *f = fields; f->name; f++) {
+        for (uint32_t i = 0; i < (f->used ? list.count : 1); i++) {
+            field_set(argument, f, offset_of(w, fields, f), i,
+                      f->used ? list.values[i] : list.count);
+        }
+    }
+}
+
+void request_lay_out(const request_service *service, const world *w, next_request *r)
+{
+    const dasim_message *declared = declaration_of(service, w, r->op);
+    const dasim_field *fields = declared->fields;
+    if (r->size == NUMBERS_SIZE) {
+        r->size = declared->size;
+        if (fields && fields[0].name) {
+            lay_out_list(w, fields, &r->argument.list);
+        }
+    } else if (r->size == sizeof(value_pair) && (are_reversed(w, fields, "stream", "value") ||
+                                                 are_reversed(w, fields, "from", "to"))) {
+        r->argument.pair = (value_pair){r->argument.pair.to, r->argument.pair.from};
+    }
+}
+
 /* -------------------------------------------------------------------------- key-value stores */
 
 int64_t request_draw_key(const requests_config *config, world *w, uint32_t node, uint64_t turn)
@@ -84,11 +132,8 @@ int64_t request_draw_key(const requests_config *config, world *w, uint32_t node,
 
 void request_add_key(const request_service *service, const world *w, int64_t key, next_request *r)
 {
-    const world_config *config = world_config_of(w);
-    const dasim_algorithm *a = config->stack[service->component].algorithm;
-    const dasim_field *fields = a->requests[r->op - DASIM_OWN].fields;
-    const uint32_t index = (uint32_t)(field_named(fields, "key") - fields);
-    const size_t offset = field_offset(fields, index, config->nodes, config->resources);
+    const dasim_field *fields = declaration_of(service, w, r->op)->fields;
+    const size_t offset = offset_of(w, fields, field_named(fields, "key"));
     size_t at = r->size / sizeof key;
     for (; at * sizeof key > offset; at--) {
         r->argument.numbers[at] = r->argument.numbers[at - 1];

@@ -44,6 +44,9 @@ next_request request_draw(const request_service *service, const requests_config 
 /* The READ, POLL or TXN at the end. Transactions read the lists from 0 to `keys` - 1. */
 next_request request_last(const request_service *service, int64_t keys, request_memory *memory);
 
+/* Moves the numbers of the argument to the offsets that the algorithm declares. */
+void request_lay_out(const request_service *service, const world *w, next_request *r);
+
 /* The key of a request to a key-value store: a random one, or the next one of the reads at the end,
  * from 0 to `keys` - 1. */
 int64_t request_draw_key(const requests_config *config, world *w, uint32_t node, uint64_t turn);

@@ -48,15 +48,18 @@ typedef struct request_clients {
  * be a node that does not exist, or a length that a list cannot have. */
 static bool takes_numbers(const dasim_message *r, size_t size)
 {
-    bool takes = r->size == size;
-    for (const dasim_field *f = r->fields; f && f->name; f++) {
-        bool is_number = field_type_size(f->type) == sizeof(int64_t) && f->values == NULL;
-        if (size != NUMBERS_SIZE) {
+    const bool is_list = size == NUMBERS_SIZE;
+    bool takes = r->size == size || (is_list && r->size == sizeof(number_list));
+    for (uint32_t i = 0; r->fields && r->fields[i].name; i++) {
+        const dasim_field *f = &r->fields[i];
+        const bool is_number = field_type_size(f->type) == sizeof(int64_t) && f->values == NULL;
+        const size_t room = field_room(f, field_offset(r->fields, i, 1, 1), r->size);
+        if (!is_list) {
             takes &= is_number && f->used == NULL;
         } else if (f->used) {
-            takes &= is_number && f->count == NUMBERS_MAX;
+            takes &= is_number && f->count == NUMBERS_MAX && room >= NUMBERS_MAX;
         } else { /* the length of the list */
-            takes &= f->type == DASIM_U32 && f->count <= 1;
+            takes &= f->type == DASIM_U32 && f->count <= 1 && room > 0 && i < 2;
         }
     }
     return takes;
@@ -395,6 +398,7 @@ static void send(request_clients *self, world *w, uint32_t node)
     next_request r =
         c->is_last ? request_last(&self->service, s->keys, &c->memory)
                    : request_draw(&self->service, &self->config, w, node, c->turns, &c->memory);
+    request_lay_out(&self->service, w, &r);
     if (self->service.has_keys) {
         const int64_t key = c->is_last ? request_next_key(self->config.keys, &c->memory)
                                        : request_draw_key(&self->config, w, node, c->turns);

@@ -128,10 +128,10 @@ static size_t add(char *to, size_t room, char name, char flag, const struct tm *
         }
     }
     char text[128];
-    snprintf(text, sizeof text,
-             "it called strftime() with %%%c; dasim supports no widths, and at most one of the "
-             "flags -_0^",
-             name);
+    snprintf(text, sizeof text, "it called strftime() with %%%c; %s", name,
+             strchr("0123456789-_^#+", name)
+                 ? "dasim supports no widths, and at most one of the flags -_0^"
+                 : "dasim does not know this conversion");
     dasim_leave(node(), text);
 }
 

@@ -21,6 +21,12 @@ static bool allocates(const char *format)
         if (*f == 'm' || (*f == 'a' && f[1] != '\0' && strchr("sS[", f[1]))) {
             return true;
         }
+        f += *f == 'l';
+        if (*f == '[') { /* a % in a set is no conversion, and a ] at its start does not end it */
+            f += 1 + (f[1] == '^');
+            f += *f == ']';
+            f += strcspn(f, "]");
+        }
     }
     return false;
 }

@@ -61,6 +61,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->inconclusive = (uint64_t)sqlite3_column_int64(row, 4);
     c->failed = (uint64_t)sqlite3_column_int64(row, 5);
     c->algorithm = text_of(row, 6);
+    c->builds = text_of(row, 10);
     c->limited = (uint64_t)sqlite3_column_int64(row, 7);
     c->together = (uint32_t)sqlite3_column_int64(row, 8);
     c->has_defaults = sqlite3_column_int(row, 9) != 0;
@@ -309,7 +310,8 @@ static const char select_cells[] =
     "SELECT c.id, c.settings, c.nodes, s.unexpected, s.inconclusive, s.failed, (SELECT algorithm "
     "FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "
     "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1), c.together, "
-    "(SELECT has_defaults FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1) "
+    "(SELECT has_defaults FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "
+    "(SELECT ifnull(group_concat(lower(hex(digest))), '') FROM modules WHERE cell = c.id) "
     "FROM cells c JOIN summary s ON s.cell = c.id WHERE c.sweep = ?1 ORDER BY c.id";
 /* For all cells of the sweep of one cell. A build is as new as the last cell that has it. */
 static const char select_newer_builds[] =
@@ -359,6 +361,7 @@ static void cell_free(void *data)
     g_array_free(c->seeds, TRUE);
     g_array_free(c->failed_seeds, TRUE);
     g_free(c->algorithm);
+    g_free(c->builds);
     g_ptr_array_free(c->violated, TRUE);
     g_ptr_array_free(c->checked, TRUE);
     g_ptr_array_free(c->reported, TRUE);

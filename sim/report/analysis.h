@@ -32,6 +32,7 @@ typedef struct analysis_cell {
      * the results of newer modules. */
     GPtrArray *parameters;
     GPtrArray *defaults; /* the same for the parameters that no cell sets */
+    char *builds;        /* the digests of its modules, in hexadecimal, separated by commas */
     guint newer_builds;  /* that other cells have of one of its modules */
     char *algorithm;     /* that the clients use: the top of the stack */
     bool has_defaults;   /* of its parameters, so its published costs apply */

@@ -94,6 +94,20 @@ static bool has_options_in(char **words, char **others)
     return has;
 }
 
+/* Has the cell run with each build of a module that these words name? */
+static bool has_builds(const analysis_cell *c, const char *words, const char *end)
+{
+    static const char label[] = ", module ";
+    bool has = true;
+    while (has && (words = g_strstr_len(words, end - words, label))) {
+        char build[9];
+        words += strlen(label);
+        g_strlcpy(build, words, sizeof build);
+        has = strstr(c->builds, build) != NULL;
+    }
+    return has;
+}
+
 /* The first comment of a small scenario ends with the digest of its origin, the options of its run,
  * and a full stop. */
 static bool is_of_cell(const char *text, const analysis *a, const analysis_cell *c)
@@ -106,7 +120,7 @@ static bool is_of_cell(const char *text, const analysis *a, const analysis_cell 
     char *options = seed ? g_strndup(seed, strcspn(seed, "\r\n") - 1) : NULL;
     char *version = g_strdup_printf("digest %.8s", a->digest);
     bool is = options && g_strstr_len(origin, seed - origin, version) &&
-              g_shell_parse_argv(options, NULL, &own, NULL) &&
+              has_builds(c, origin, seed) && g_shell_parse_argv(options, NULL, &own, NULL) &&
               g_shell_parse_argv(command, NULL, &wanted, NULL) && has_options_in(own, wanted) &&
               has_options_in(wanted, own);
     g_strfreev(own);

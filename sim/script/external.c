@@ -389,11 +389,12 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
 /* "n3" is node 3, and "c3" is its client. */
 static bool read_place(dasim_node *self, const char *line, bool *is_client, uint32_t *node)
 {
-    char place[16], rest;
+    char place[16], exact[16];
     bool good = json_string(json_member(line, "dest"), place, sizeof place) &&
-                sscanf(place + 1, "%" SCNu32 "%c", node, &rest) == 1 && *node < self->nodes;
+                sscanf(place, "%*c%9" SCNu32, node) == 1 && *node < self->nodes;
     *is_client = good && place[0] == 'c';
-    return good && (place[0] == 'n' || place[0] == 'c');
+    snprintf(exact, sizeof exact, "%c%" PRIu32, *is_client ? 'c' : 'n', good ? *node : 0);
+    return good && strcmp(place, exact) == 0;
 }
 
 static void carry_out(dasim_node *self, const char *line)

@@ -7,6 +7,7 @@
 #include <glib.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* ------------------------------------------------------------------------------- the services */
@@ -437,8 +438,8 @@ static bool read_result(const struct request_kind *k, const open_request *r, con
     if (strcmp(k->service, DASIM_MUTEX) == 0) {
         a->argument.lock = (dasim_lock){.resource = r->object};
         a->size = sizeof a->argument.lock;
-        json_number(json_member(body, "fencing"), &a->argument.lock.fencing);
-        return true;
+        const char *token = json_member(body, "fencing");
+        return !token || json_is_null(token) || json_number(token, &a->argument.lock.fencing);
     }
     if (strcmp(k->service, DASIM_MEMORY) == 0) {
         int64_t value = (int64_t)r->value;
@@ -530,6 +531,33 @@ static void reject(program_reply *a, const char *what, const char *wanted, const
     snprintf(a->error, sizeof a->error, "%s without %s under the key `%s`", what, wanted, member);
 }
 
+/* Is it too large for 64 bits with a sign, or does it contain such a number? */
+static bool has_large_number(const char *value)
+{
+    int64_t unused;
+    bool has = false;
+    if (value && *value == '[') {
+        for (const char *e = json_element(value, NULL); e && !has; e = json_element(value, e)) {
+            has = has_large_number(e);
+        }
+    } else if (value && !json_integer(value, &unused)) {
+        has = ABS(strtod(value, NULL)) >= 0x1p63;
+    }
+    return has;
+}
+
+static void reject_result(const struct request_kind *k, const char *body, program_reply *a)
+{
+    if (strcmp(k->service, DASIM_MUTEX) == 0) {
+        reject(a, "an answer", "a whole number from 0 to 2^64-1", "fencing");
+    } else {
+        char wanted[80];
+        snprintf(wanted, sizeof wanted, "%s%s", result_words(k),
+                 has_large_number(json_member(body, k->result)) ? " (from -2^63 to 2^63-1)" : "");
+        reject(a, "an answer", wanted, k->result);
+    }
+}
+
 void reply_read(const open_request *r, const char *body, program_reply *a)
 {
     const struct request_kind *k = &kinds[r->kind];
@@ -551,7 +579,7 @@ void reply_read(const open_request *r, const char *body, program_reply *a)
         snprintf(type, sizeof type, "%s_ok", k->type);
         reject(a, "an answer", type, "type");
     } else if (!read_result(k, r, body, a)) {
-        reject(a, "an answer", result_words(k), k->result);
+        reject_result(k, body, a);
     }
 }
 

@@ -4,6 +4,7 @@
 #include "drive/give_up.h"
 #include "drive/request_clients.h"
 #include "observe/stack_name.h"
+#include "script/algorithm.h"
 
 static const int64_t usual_final_read = INT64_C(10000000000); /* ns, as Maelstrom does it */
 
@@ -27,7 +28,14 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
         char words[300];
         g_strlcpy(words, flaw, sizeof words);
         g_free(flaw);
-        fail_at(L, h->head.line, "request_clients needs %s", words);
+        const bool is_in_c =
+            !component_in_lua(script_of(L), out->world.stack[out->world.stack_size - 1].algorithm);
+        fail_at(L, h->head.line, "request_clients needs %s%s", words,
+                !is_in_c ? ""
+                : strstr(words, "answers")
+                    ? "; in C, set .answers of the indication"
+                    : "; in C, each number is a DASIM_I64, the length of a list is a DASIM_U32, "
+                      "and there are no other members but padding after a length");
     }
     bool is_found = request_service_find(&out->world, &found);
     if (!is_found && candidates != 0) {

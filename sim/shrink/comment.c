@@ -38,7 +38,7 @@ static void append_warning(GString *out, const char *words)
 }
 
 /* A database of results has the digest of the text alone if its cells read different data files. */
-static void append_digests(GString *words, const shrink_options *o)
+static void append_digests(GString *words, const shrink_options *o, const trial *t)
 {
     char whole[33], text[33];
     digest_text(o->digest, whole);
@@ -47,16 +47,16 @@ static void append_digests(GString *words, const shrink_options *o)
     if (strcmp(whole, text) != 0) {
         g_string_append_printf(words, ", without data files digest %.8s", text);
     }
-    g_string_append_c(words, ')');
+    g_string_append_printf(words, "%s)", t->builds ? t->builds : "");
 }
 
 /* report/failures.c reads the digests and options, to know of which run the scenario was made. */
-static char *origin_of(const shrink_options *o)
+static char *origin_of(const shrink_options *o, const trial *t)
 {
     GString *words = g_string_new(NULL);
     char *file = g_path_get_basename(o->file);
     g_string_printf(words, "dasim shrink has made this of %s", file);
-    append_digests(words, o);
+    append_digests(words, o, t);
     g_string_append_printf(words, ", --seed %" PRIu64, o->seed);
     for (size_t i = 0; i < o->setting_count; i++) {
         append_shell_setting(words, o->settings[i].name, o->settings[i].value);
@@ -91,7 +91,7 @@ char *comment_on(const shrink_options *o, const trial *t, const shrink_result *r
     char *reason = reason_in_new_file(t);
     char *happened = t->property ? g_strdup_printf("%s is violated: %s", t->property, reason)
                                  : g_strdup_printf("The run ends early: %s", reason);
-    char *origin = origin_of(o), *further = comment_on_further(t);
+    char *origin = origin_of(o, t), *further = comment_on_further(t);
     append_comment(comment, happened);
     g_string_append(comment, "--\n");
     append_warning(comment, result->doubt);

@@ -31,6 +31,7 @@ void trial_end(trial *t)
     g_free(t->reason);
     g_free(t->own_words);
     g_free(t->error);
+    g_free(t->builds);
 }
 
 scenario *trial_load(trial *t, const char *text, GError **error)
@@ -303,6 +304,22 @@ static bool has_new_reason(const trial *t, const run_result *result, const run_v
            has_other_words(t, v);
 }
 
+static char *builds_of(const scenario *s)
+{
+    GString *words = g_string_new(NULL);
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        char *bytes, text[33];
+        gsize size;
+        if (s->stack[i].is_from_elsewhere &&
+            g_file_get_contents(s->stack[i].file, &bytes, &size, NULL)) {
+            digest_text(digest_of(bytes, size), text);
+            g_string_append_printf(words, ", module %.8s", text);
+            g_free(bytes);
+        }
+    }
+    return g_string_free(words, FALSE);
+}
+
 bool trial_learn(trial *t, const run_result *result, const char *wanted)
 {
     const run_verdict *unexpected = first_violation(result->verdicts, wanted, false);
@@ -341,6 +358,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->is_own = has_failed ? has_scenario_asserted(result) : scenario_owns(v->property);
     t->has_error = result->status == RUN_CALLBACK;
     learn_what_holds(t, result);
+    t->builds = t->builds ? t->builds : builds_of(result->session->scenario);
     take(t, result, has_failed ? NULL : v);
     return true;
 }

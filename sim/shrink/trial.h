@@ -35,6 +35,7 @@ typedef struct trial {
     bool is_of_process;    /* ... or an assertion of a process */
     module_failure module; /* how it fails, without a property */
     char *reason;          /* what happened, in words */
+    char *builds;          /* ", module 1a2b3c4d" with the digest of each module of the user */
     char *own_words;       /* that a property() has returned; NULL: the failure is another one */
     bool is_own;           /* the scenario has made the check: with a property() or an assertion */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */

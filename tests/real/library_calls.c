@@ -58,6 +58,7 @@ static void check_texts(void)
     assert(strcmp(localeconv()->decimal_point, ".") == 0);
     assert(*localeconv()->currency_symbol == '\0' && localeconv()->frac_digits == CHAR_MAX);
     assert(sscanf("5%ms", "%1s%%ms", text) == 1 && strcmp(text, "5") == 0);
+    assert(sscanf("%s", "%2[]%ms]", text) == 1 && strcmp(text, "%s") == 0);
     printf("before%cafter\n", 0);
     printf("%239d\xE2\x82\xAC is one character\n", 1);
 }

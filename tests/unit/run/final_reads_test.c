@@ -472,3 +472,9 @@ Test (final_reads, that_a_lasting_pause_prevents_get_a_remark) {
     cr_expect_not(has_paused_client("crash(1)", VERDICT_HOLDS));
     cr_expect_not(has_paused_client("pause(1, { lasts = '2s' })", VERDICT_VIOLATED));
 }
+
+Test (final_reads, of_a_counter_that_has_overflowed_are_inconclusive) {
+    expect_sum("faults = { at(0, request(0, 'ADD', { value = math.maxinteger })) }",
+               VERDICT_INCONCLUSIVE);
+    expect_sum("faults = { at(0, request(0, 'ADD', { value = 1 << 62 })) }", VERDICT_HOLDS);
+}
