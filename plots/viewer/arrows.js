@@ -41,6 +41,12 @@ function countMessages(chart, from, to) {
     return count;
 }
 
+/* The link of a longer route on which the message is lost, if it is known. drop() acts at the sender. */
+function linkOfLoss(run, m) {
+    const { link, reason } = run.what[run.whatOf[run.messageEnd[m]]], route = reason === 'dropped' ? routeOfMessage(run, m) : [];
+    return route.length > 2 ? route.slice(0, 2) : link;
+}
+
 /* The line of a message on the screen. */
 function lineOf(chart, m) {
     const { run } = chart, send = run.messageSend[m], end = run.messageEnd[m];
@@ -48,7 +54,7 @@ function lineOf(chart, m) {
     if (end >= 0 && run.kind[end] === KIND.RECEIVE) {
         return { m, x1, y1, x2: chart.x(positionOf(run, end)), y2, fate: 'received' };
     }
-    const link = end >= 0 && run.what[run.whatOf[end]].link;
+    const link = end >= 0 && linkOfLoss(run, m);
     if (link && link.every((node) => chart.laneOf[node] >= 0)) { /* it is lost on this link of a longer route */
         const [from, to] = link.map((node) => chart.y(node));
         return { m, x1, y1, x2: Math.max(chart.x(positionOf(run, end)), x1 + 12), y2: to - Math.sign(to - from) * chart.lane / 2, fate: 'lost' };

@@ -110,23 +110,23 @@ function effectsOf(run, index, max) {
 }
 
 /* The clients that wait at that moment, since when, and the holders of their resources. */
-function waitsAt(run, index) {
-    if (run.waits?.index !== index) { /* several parts of the page ask for the same record */
-        run.waits = { index, ...findWaits(run, index) };
+function waitsAt(run, index, at = run.at[index]) {
+    if (run.waits?.index !== index || run.waits.at !== at) { /* several parts of the page ask for the same record */
+        run.waits = { index, at, ...findWaits(run, index, at) };
     }
     return run.waits;
 }
 
 /* In a part of a run, `from` and `to` of a span can be earlier records, so its times count, too. */
-function lastsAfter(run, span, index) {
-    const { spans } = run, at = run.at[index];
+function lastsAfter(run, span, index, at) {
+    const { spans } = run;
     return spans.from[span] <= index && spans.fromAt[span] <= at && (spans.lasts[span] || index < spans.to[span] || at < spans.toAt[span]);
 }
 
-function findWaits(run, index) {
+function findWaits(run, index, at) {
     const spans = run.spans, waiting = [], holders = new Map();
     for (let i = 0; i < spans.count; i++) {
-        if (!lastsAfter(run, i, index)) {
+        if (!lastsAfter(run, i, index, at)) {
             continue;
         }
         const span = { kind: run.about.spanKinds[spans.kind[i]], node: spans.node[i],

@@ -68,6 +68,12 @@ function placeInRun(run, moment) {
     return { index, at: run.at[index] + share * (run.at[next] - run.at[index]), position: index + share * (next - index) };
 }
 
+/* The record and the time whose situation the moment has. It changes between two records only if the page lacks others there. */
+function placeOfSituation(run, moment) {
+    const { index, at } = placeInRun(run, moment);
+    return { index, at: run.number[index + 1] > run.number[index] + 1 ? at : run.at[index] };
+}
+
 /* The moment at which this simulated time is reached. */
 function momentOfTime(run, at) {
     const index = Math.max(0, firstAtLeast(run.at, at + 0.5, 0, run.count) - 1), next = Math.min(index + 1, run.count - 1);
@@ -219,12 +225,13 @@ function openingMoment(run) {
     if (app.difference || run.violations.length > 0) {
         return momentOf(run, firstPlace());
     }
-    const steps = entriesOf(run).slice(0, 400);
+    const isSelected = ({ from }) => run.at[from] >= run.about.from && run.at[from] <= run.about.until;
+    const steps = entriesOf(run).filter(isSelected).slice(0, 400);
     const shown = steps.filter(({ all: [i] }) => run.kind[i] === KIND.SEND || run.calls.has(i))
         .slice(0, 40);
     const step = shown[Math.floor(shown.length / 2)] ?? steps[Math.floor(steps.length / 2)];
     if (!step) {
-        return 0;
+        return run.about.from > 0 && run.count > 0 ? momentOfTime(run, run.about.from) : 0;
     }
     const end = run.kind[step.from] === KIND.SEND ? run.messageEnd[run.firstMessage[step.from]] : -1;
     return momentOf(run, step.from) + (end >= 0 ? (momentOf(run, end) - momentOf(run, step.from)) / 2 : 0.3);

@@ -12,9 +12,9 @@ function differsAt(a, b, index) {
         (a.skew ? a.skew[index] : 0) !== (b.skew ? b.skew[index] : 0) || bodyOf(a, index) !== bodyOf(b, index);
 }
 
-/* Both runs have states, with the same fields. */
+/* Both runs have states, with the same fields. States contain only the numbers of named values. */
 function haveSameFields(a, b) {
-    const names = (run) => run.fields.map((f) => `${f.component}.${f.name}.${f.count}`).join();
+    const names = (run) => run.fields.map((f) => `${f.component}.${f.name}.${f.count}.${f.type}.${f.values}`).join();
     return a.slots > 0 && b.slots > 0 && names(a) === names(b);
 }
 
@@ -44,6 +44,16 @@ function findDifference(a, b) {
     return index < max ? { index, isOfState: true } : null;
 }
 
+/* The page lacks the ends of long lists, so records before `end` can differ although they look equal. */
+function hiddenDifferenceInWords(run, end) {
+    for (let index = 0; index < end; index++) {
+        if (/ and \d+ more/.test(bodyOf(run, index))) {
+            return `; the ends of long lists are not compared, first in record #${groupThousands(run.number[index])}`;
+        }
+    }
+    return '';
+}
+
 function differenceInWords() {
     const [a, b] = app.runs, difference = app.difference;
     const isAfterEnd = (run) => app.runs.every(({ number }) => (number[difference.index] ?? Infinity) > run.about.records);
@@ -51,20 +61,21 @@ function differenceInWords() {
     if (cut) {
         return h('span.open', `? no difference in this page, but run ${cut.side} is incomplete: ${cut.about.explanation}`);
     }
+    const hidden = a.about.digest === b.about.digest ? '' : hiddenDifferenceInWords(a, difference && !difference.isOfState ? difference.index : a.count);
     if (!difference) {
         const isWhole = !(isPartOfRun(a) || isPartOfRun(b));
         const limit = !haveSameFields(a, b) ? '; their states are not compared' : isWhole ? '' : '; their states are compared only in this part';
         return a.about.digest === b.about.digest ? h('span.good', `✓ the two runs are equal, record by record${limit}`)
-            : h('span.bad', `✕ the two runs differ, but ${isWhole ? 'only in bytes of records that the page does not show' : 'not in this part'}`);
+            : h('span.bad', `✕ the two runs differ, but ${isWhole ? 'only in bytes of records that the page does not show' : hidden ? 'not in what this part shows' : 'not in this part'}${hidden}`);
     }
     if (difference.isOfState) {
-        return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', '  the records are equal, but the states of the nodes are not'));
+        return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', `  the records ${a.about.digest === b.about.digest ? 'are' : 'look'} equal, but the states of the nodes are not${hidden}`));
     }
     const of = (run) => difference.index < run.count
         ? `${formatTime(run.at[difference.index])} ${run.node[difference.index] >= 0 ? `n${run.node[difference.index]} ` : ''}` +
             `${run.what[run.whatOf[difference.index]].kind} ${shorten(subjectOf(run, difference.index), 60)} ${peerOf(run, difference.index)}`
         : 'has ended';
-    return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', `  ${a.side} ${of(a)}  ·  ${b.side} ${of(b)}`));
+    return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', `  ${a.side} ${of(a)}  ·  ${b.side} ${of(b)}${hidden}`));
 }
 
 function firstDifferenceLink() {

@@ -45,10 +45,10 @@ function leadersAt(run, index) {
 }
 
 /* All spans of a kind that last after the record. */
-function spansAt(run, kind, index) {
+function spansAt(run, kind, index, at = run.at[index]) {
     const { spans } = run, number = run.about.spanKinds.indexOf(kind), found = [];
     for (let i = 0; i < spans.count; i++) {
-        if (spans.kind[i] === number && lastsAfter(run, i, index)) {
+        if (spans.kind[i] === number && lastsAfter(run, i, index, at)) {
             found.push({ kind, node: spans.node[i], client: spans.client[i], resource: spans.resource[i], since: spans.from[i], at: spans.fromAt[i],
                 to: spans.to[i], toAt: spans.toAt[i], lasts: spans.lasts[i] === 1 });
         }

@@ -41,15 +41,19 @@ function positionOf(run, index) {
     return view.axis === 'time' ? run.at[index] : index;
 }
 
+/* [from, to] in ns. A selected time can be without records, and the page also has the faults outside of it. */
+function timeShown({ at, about: { from, until, ended } }) {
+    const start = from > 0 || !(at[0] <= until) ? Math.max(from, 0) : at[0];
+    return [start, Math.max(start, until < ended ? until : at.at(-1) >= from ? at.at(-1) : ended)];
+}
+
 /* The whole run with a small margin at both ends. */
 function wholeRange(runs) {
     if (view.axis === 'order') {
         const max = Math.max(...runs.map((run) => run.count));
         return { from: -0.02 * max - 0.5, to: max * 1.02 };
     }
-    /* The page contains all faults, also those outside the exported window: keep its bounds. */
-    const end = Math.max(...runs.map((run) => run.count > 0 ? Math.min(run.at[run.count - 1], run.about.until) : 0), 1);
-    const start = Math.min(...runs.map((run) => run.count > 0 ? Math.max(run.at[0], run.about.from) : 0));
+    const times = runs.map(timeShown), start = Math.min(...times.map(([from]) => from)), end = Math.max(...times.map(([, to]) => to), 1);
     const room = Math.max(end - start, 1) * 0.02;
     return { from: start - room, to: end + room };
 }

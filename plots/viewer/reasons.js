@@ -655,7 +655,10 @@ function messageReason(run, { kind, m, by, latency, arrivals }, violation) {
         return end < 0 ? `${missing} has not reached ${to}`
             : isDelayed(run, m, latency) ? `${message} was delayed by ${formatDuration(latency - usual)} on its way to ${to}` : `${message} needed ${formatDuration(latency)} to reach ${to}${afterwards}`;
     }
-    case 'dropped': return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}`;
+    case 'dropped': {
+        const { link, reason: why } = run.what[run.whatOf[end]], relay = why === 'relay down' ? link?.findLast((node) => isDown(run, node, end)) : undefined;
+        return `${message} to ${receiver} was lost ${timeInWords(run.at[end])}${relay === undefined ? '' : `, because node ${relay} on its way was down`}`;
+    }
     case 'changed': return `${message} to ${receiver} was changed on its way`;
     case 'twice': return `${message} reached ${receiver} ${arrivals.length === 2 ? 'twice, the second' : `${arrivals.length} times, the last`} time ${timeInWords(arrivals.at(-1))}`;
     case 'overtaken': return `${run.what[run.whatOf[run.messageSend[by]]].label} from node ${run.node[sent]} overtook its ${message.replace(/ from node \d+$/, '')} on the way to ${to}`;

@@ -9,15 +9,15 @@
  * groups: the group of each node in a partition, or null
  * cuts: the faults that cut links
  */
-function situationAt(run, index) {
-    if (run.situation?.index !== index || run.situation.paper !== colours.paper) {
-        run.situation = { index, paper: colours.paper, ...makeSituation(run, index) };
+function situationAt(run, index, at = run.at[index]) {
+    if (run.situation?.index !== index || run.situation.at !== at || run.situation.paper !== colours.paper) {
+        run.situation = { index, at, paper: colours.paper, ...makeSituation(run, index, at) };
     }
     return run.situation;
 }
 
-function makeSituation(run, index) {
-    const { waiting, holders } = waitsAt(run, index), nodes = Array.from({ length: run.nodes }, () => ({ word: '', roles: [], facts: [], isBad: false }));
+function makeSituation(run, index, at) {
+    const { waiting, holders } = waitsAt(run, index, at), nodes = Array.from({ length: run.nodes }, () => ({ word: '', roles: [], facts: [], isBad: false }));
     const set = (node, word, fill, ink) => Object.assign(nodes[node], { word, fill, ink });
     const numbers = (spans, node) => (run.about.resources > 1 ? ` ${[...new Set(spans.filter((span) => span.node === node).map((span) => span.resource))].join(', ')}` : '');
     waiting.filter((span) => span.kind !== 'call' || run.calls.get(span.since)?.hasWaited).forEach((span) => set(span.node, span.kind === 'waits' ? `waits${numbers(waiting, span.node)}` : 'waits', colours.wait, '#1b1f24'));
@@ -28,13 +28,14 @@ function makeSituation(run, index) {
         set(fault.node, fault.what, fault.what === 'down' ? colours.down : colours.paused, colours.paper));
     if (run.nodes <= NODES_WITH_ROLES) {
         nodes.forEach((node, n) => {
-            node.roles = node.word === 'down' ? [] : rolesAt(run, n, index);
-            node.facts = factsAt(run, n, index);
+            const isUnknown = at > run.at[index] && changesInGap(run, n, index);
+            node.roles = node.word === 'down' ? [] : rolesAt(run, n, index).filter((role) => !isUnknown || rolesAt(run, n, index + 1).includes(role));
+            node.facts = isUnknown ? [] : factsAt(run, n, index);
         });
     }
     /* A node can step down before it names another leader; only its state shows that. */
     const isInState = run.nodes <= NODES_WITH_ROLES && run.roleFields.some((field) => field.values?.includes('leader'));
-    (isInState ? [] : spansAt(run, 'leads', index)).forEach(({ node }) => nodes[node].roles.includes('leader') || nodes[node].roles.unshift('leader'));
+    (isInState ? [] : spansAt(run, 'leads', index, at)).forEach(({ node }) => nodes[node].roles.includes('leader') || nodes[node].roles.unshift('leader'));
     const wrong = wrongAt(run, index, holders);
     wrong.rivals.forEach((node) => { nodes[node].isBad = true; });
     wrong.cycle.forEach(([node]) => { nodes[node].isBad = true; });

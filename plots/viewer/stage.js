@@ -221,8 +221,7 @@ function pointOfMessage(run, layout, m, share, lane = 0) {
 
 /* The same for a lost message. Its way ends on the link that loses it. */
 function pointOfLost(run, layout, m, share, lane = 0) {
-    const whole = routeOfMessage(run, m), { link, reason } = run.what[run.whatOf[run.messageEnd[m]]];
-    const [from, to] = link ?? (reason === 'dropped' ? whole : whole.slice(-2)); /* drop() acts at the sender, the others at the receiver */
+    const whole = routeOfMessage(run, m), [from, to] = linkOfLoss(run, m) ?? whole.slice(-2);
     const route = [...whole.slice(0, whole.indexOf(from)), from, to];
     return pointOnRoute(run, layout, route, share, LOST_AT, lane);
 }
@@ -324,7 +323,7 @@ const prefersCalm = () => matchMedia('(prefers-reduced-motion: reduce)').matches
 
 /* Draws the run at a moment. Several canvases can show several runs. */
 function drawStage(canvas, run, moment) {
-    const ratio = pixelRatio(), { index } = placeInRun(run, moment);
+    const ratio = pixelRatio(), { index, at: now } = placeOfSituation(run, moment);
     fitCanvas(canvas, ratio);
     const pen = canvas.getContext('2d'), width = canvas.clientWidth, height = canvas.clientHeight;
     pen.setTransform(ratio, 0, 0, ratio, 0, 0);
@@ -340,7 +339,7 @@ function drawStage(canvas, run, moment) {
         drawFlights(pen, run, { width, height, size, taken, at, radius: areas[0].width / 4, hasLabels: true }, flights, reasons, false);
         return;
     }
-    const layout = layOutStage(run, width, height), situation = situationAt(run, index);
+    const layout = layOutStage(run, width, height), situation = situationAt(run, index, now);
     for (let node = 0; node < run.nodes; node++) {
         const { x, y } = layout.at(node), { radius } = layout;
         layout.taken.push({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius });

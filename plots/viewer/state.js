@@ -11,6 +11,12 @@ function changesUpTo(run, node, index) {
     return firstAtLeast(indices, index + 1, start[node], start[node + 1]);
 }
 
+/* Does a record that the page lacks change the node between this record and the next one? */
+function changesInGap(run, node, index) {
+    const next = changesUpTo(run, node, index);
+    return next < changesUpTo(run, node, index + 1) && Boolean(run.changes.isEarlier[next]);
+}
+
 /* values: by slot. exact: slot -> BigInt, for values that a double cannot hold exactly. */
 function copyState(state) {
     return { values: state.values.slice(), exact: new Map(state.exact) };

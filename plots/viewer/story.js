@@ -9,7 +9,7 @@ const HELD_NAMED_MAX = 4; /* resources in the line below the caption */
 const BODIES_COMPARED_MAX = 100000; /* in longer runs, only messages whose words have no fields share a sentence */
 
 /* What is in the page already: the list of `run` from entry `from` on, at entry `now`; the caption of a record. */
-const story = { run: null, from: -1, now: -1, captionOf: null, captionAt: -1 };
+const story = { run: null, from: -1, now: -1, captionOf: null, captionAt: -1, situationAt: -1 };
 
 /* The entries of a run: { from, all, violation }. from: the record at which the entry is told. */
 function entriesOf(run) {
@@ -212,7 +212,11 @@ function violationsNow(run, index) {
 }
 
 function renderCaption() {
-    const run = app.run, { index } = placeInRun(run, clock.moment);
+    const run = app.run, { index, at } = placeOfSituation(run, clock.moment);
+    if (story.captionOf !== run || story.captionAt !== index || story.situationAt !== at) {
+        story.situationAt = at;
+        byId('situation').textContent = situationInWords(run, index, at);
+    }
     if (story.captionOf === run && story.captionAt === index) {
         return; /* most frames are between two records */
     }
@@ -223,7 +227,6 @@ function renderCaption() {
     if (violations.length > 0) {
         const explanation = explainAll(run, violations, index);
         caption.replaceChildren('✕ ', explanationInWords(explanation), ' ', h('button', { onclick: () => showWhy(explanation) }, 'why?'));
-        byId('situation').textContent = situationInWords(run, index);
         return;
     }
     const entries = entriesOf(run), last = storyEntryAt(run, index), parts = [];
@@ -237,12 +240,11 @@ function renderCaption() {
         parts.push(h('span.quiet', gapInWords(run, index)));
     }
     caption.replaceChildren(...(parts.length === 0 ? [h('span.quiet', 'Press ▶ play or the space bar.')] : parts.flatMap((part, i) => (i > 0 ? [' · ', part] : [part]))));
-    byId('situation').textContent = situationInWords(run, index);
 }
 
 /* "n1 holds the resource; n2 and n3 wait." */
-function situationInWords(run, index) {
-    const { waiting, holders } = waitsAt(run, index), parts = [];
+function situationInWords(run, index, at) {
+    const { waiting, holders } = waitsAt(run, index, at), parts = [];
     const clients = (spans) => new Set(spans.map((span) => (span.client >= 0
         ? processInSentence(run, span.node, span.client, index) : nameOfNode(span.node))));
     const names = (spans) => (spans.some((span) => span.client >= 0) ? listWords([...clients(spans)]) : shortNames(run, spans.map((span) => span.node)));

@@ -51,38 +51,49 @@ static void append_values(plot *p, const histogram *h, double divisor)
     }
 }
 
-/* A distribution has no room for the parameter of the x axis, so it shows the middle value. */
-static const char *middle(const plot_axis *x)
-{
-    return x->values->pdata[(x->values->len - 1) / 2];
-}
-
-static void append_middle(const plot_frame *f, GString *title)
-{
-    if (f->x) {
-        g_string_append_printf(title, ", %s = %s", f->x->name, middle(f->x));
-    }
-}
-
-/* G_MAXUINT: the series has no cell with the middle value. */
-static guint middle_cell(const plot_frame *f, const plot_series *series)
+/* G_MAXUINT: the series has no cell with this value of the x axis. */
+static guint cell_at(const plot_frame *f, const plot_series *series, const char *x)
 {
     for (guint i = 0; i < series->points->len; i++) {
         const plot_point *point = &g_array_index(series->points, plot_point, i);
-        if (f->x == NULL || point->x == plot_axis_value(f->x, middle(f->x))) {
+        if (x == NULL || point->x == plot_axis_value(f->x, x)) {
             return point->cell;
         }
     }
     return G_MAXUINT;
 }
 
+static bool varies_at(const plot_frame *f, const analysis_metric *m, const char *x)
+{
+    bool has = false;
+    for (guint i = 0; i < f->series->len; i++) {
+        const guint cell = cell_at(f, f->series->pdata[i], x);
+        const histogram *h = cell == G_MAXUINT ? NULL : m->cells[cell].merged;
+        has |= h && histogram_count(h) > 0 && histogram_min(h) < histogram_max(h);
+    }
+    return has;
+}
+
+/* A distribution has no room for the parameter of the x axis. So it shows the middle value, or else
+ * the next one at which the metric varies. NULL: there is no x axis. */
+static const char *shown_x(const plot_frame *f, const analysis_metric *m)
+{
+    const guint count = f->x ? f->x->values->len : 0;
+    const char *x = NULL;
+    for (guint i = 0; i < count && (x == NULL || !varies_at(f, m, x)); i++) {
+        x = f->x->values->pdata[((count - 1) / 2 + i) % count];
+    }
+    return x;
+}
+
 /* The line below the title counts only the runs of the cells that the figure shows. */
-static plot *new_plot(const plot_frame *f, const analysis_metric *m, const char *name)
+static plot *new_plot(const plot_frame *f, const analysis_metric *m, const char *name,
+                      const char *x)
 {
     plot_frame shown = *f;
     shown.cells = g_array_new(FALSE, FALSE, sizeof(guint));
     for (guint i = 0; i < f->series->len; i++) {
-        guint cell = middle_cell(f, f->series->pdata[i]);
+        guint cell = cell_at(f, f->series->pdata[i], x);
         if (cell != G_MAXUINT) {
             g_array_append_val(shown.cells, cell);
         }
@@ -98,15 +109,14 @@ void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray 
     char *name = g_strdup_printf("%s_distribution", m->kind->name), *metric = plot_title(m, unit);
     GString *title = g_string_new(metric);
     GPtrArray *labels = g_ptr_array_new(), *drawn = g_ptr_array_new();
-    plot *p = new_plot(f, m, name);
+    const char *x = shown_x(f, m);
+    plot *p = new_plot(f, m, name, x);
     double min = INFINITY, max = 0;
-    bool varies = false; /* otherwise the means say everything */
     for (guint i = 0; i < f->series->len; i++) {
         const plot_series *series = f->series->pdata[i];
-        guint cell = middle_cell(f, series);
+        guint cell = cell_at(f, series, x);
         const histogram *h = cell == G_MAXUINT ? NULL : m->cells[cell].merged;
         if (h && histogram_count(h) > 0) {
-            varies |= histogram_min(h) < histogram_max(h);
             g_string_append(p->data, labels->len > 0 ? "\n\n# " : "# ");
             append_visible(p->data, series->name);
             g_string_append_c(p->data, '\n');
@@ -118,12 +128,14 @@ void plot_distribution(const plot_frame *f, const analysis_metric *m, GPtrArray 
             max = fmax(max, (double)histogram_max(h) / unit.divisor);
         }
     }
-    append_middle(f, title);
+    if (x) {
+        g_string_append_printf(title, ", %s = %s", f->x->name, x);
+    }
     plot_set(p, "metric", title->str);
     plot_set_names(p, f->paper, (const char *const *)labels->pdata, drawn, false);
     bool is_wide = plot_is_wide(min, max);
     plot_set_range(p, "x", is_wide ? min : 0, max, is_wide);
-    if (varies) {
+    if (varies_at(f, m, x)) { /* otherwise the means say everything */
         g_ptr_array_add(out, p);
     } else {
         plot_free(p);

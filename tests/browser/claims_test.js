@@ -8,7 +8,8 @@ const { loadViewer } = require('./viewer');
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
     'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost',
-    'routeOf', 'pointOfMessage', 'momentOfTime', 'lastSteps', 'namesProcess', 'waitsAt', 'positionOf');
+    'routeOf', 'pointOfMessage', 'momentOfTime', 'lastSteps', 'namesProcess', 'waitsAt', 'positionOf',
+    'placeOfSituation', 'timeShown', 'haveSameFields', 'hiddenDifferenceInWords', 'linkOfLoss');
 
 const storyOf = (run) => viewer.entriesOf(run).filter(({ violations }) => !violations)
     .map((entry) => viewer.tellRecords(run, entry.all)).map(({ who, label, text }) => [who, label, text].filter(Boolean).join(' '));
@@ -571,7 +572,39 @@ function readersDoNotConflict() {
     claim(because.includes('node 2 waits for resource 0') && because.includes('behind node 2'), '... and this writer holds nothing', because);
 }
 
-module.exports = { crossStandsAtTheTimeOfTheLoss, readersDoNotConflict, mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
+function partsFollowTheirClock() {
+    const part = (...options) => runOfText('quiet_part', `return scenario { nodes = 3, run = mutex.coordinator {},
+        workload = lock_clients { clients = { 1, 2 }, hold = "10ms", think = "50ms", entries = 2 } }`, ...options);
+    const wordsAt = (run, ms) => {
+        const { index, at } = viewer.placeOfSituation(run, viewer.momentOfTime(run, ms * 1e6));
+        return viewer.situationInWords(run, index, at);
+    };
+    const [whole, ...parts] = [[], ['--node', '1'], ['--type', 'GRANT']].map((options) => part(...options));
+    const times = [55, 63.5, 70, 80, 120];
+    parts.forEach((run) => equal(times.map((ms) => wordsAt(run, ms)), times.map((ms) => wordsAt(whole, ms)), 'a part has the holders of the whole run'));
+    equal(viewer.timeShown(part('--from', '54ms', '--until', '58ms')), [54e6, 58e6], 'a selected time without records is the range of the diagram');
+}
+
+function comparisonsNameTheirLimits() {
+    const runWith = (names) => runOfText('compared', `local a = algorithm { name = "a", provides = "a", state = { phase = one_of(${names}) },
+            messages = { M = { all = list(70, 0) } }, on_message = { M = function() end },
+            on_boot = function(me) local all = {} for i = 1, 70 do all[i] = i end me:send(0, "M", { all = all }) end }
+        return scenario { nodes = 1, run = a {}, duration = "1s" }`);
+    const a = runWith('"commit", "abort"'), b = runWith('"abort", "commit"');
+    equal([viewer.haveSameFields(a, a), viewer.haveSameFields(a, b)], [true, false], 'equal numbers with other names are not equal states');
+    equal([1, 2].map((end) => viewer.hiddenDifferenceInWords(a, end).endsWith('#2')), [false, true], 'the end of a long list can hide an earlier difference');
+}
+
+function lossesOnRoutesHaveTheirPlace() {
+    const runWith = (fault) => runOfText('lost_at_relay', `return scenario { nodes = 3, run = mutex.coordinator {}, topology = line(), routing = "shortest",
+        workload = lock_clients { clients = { 2 }, think = "10ms", entries = 1 }, faults = { ${fault} } }`);
+    equal(viewer.linkOfLoss(runWith('drop("REQUEST", nth(1))'), 0), [2, 1], 'drop() loses a message on its first link');
+    const causes = causesOf(runWith('at("9ms", crash(1, { lasts = "5ms" }))'));
+    claim(causes.includes('node 1 on its way was down'), 'a loss at a relay names the relay', causes);
+}
+
+module.exports = { partsFollowTheirClock, comparisonsNameTheirLimits, lossesOnRoutesHaveTheirPlace,
+    crossStandsAtTheTimeOfTheLoss, readersDoNotConflict, mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
     servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     rowsLieInTheirLane, equalNamesAreToldApart, causesAreThoseOfTheSummary,
