@@ -799,6 +799,13 @@ static const char *gap_of(const exploration *x, GString *text)
            : r->omissions & OMITS_BRIEF_RIGHT
                ? "a node holds a resource or leads for no time, and another node can take a step "
                  "at the same instant; the search does not compare these two steps"
+           : (r->omissions & OMITS_OWN_MARKS) && !search_has_instants(&x->options)
+               ? "a node has a token or a page only between its messages to itself; with "
+                 "--own-first, or with processes that depend on answers, the search does not check "
+                 "these moments"
+           : r->omissions & OMITS_OWN_TOKEN
+               ? "a node sends itself a token that can be a second one; the search does not count "
+                 "the tokens in such messages"
            : r->omissions & OMITS_OWN_REQUEST
                ? "a request at time 0 overtakes a message of its node to itself, and this order "
                  "was not searched; delay the request, or use --own-first"

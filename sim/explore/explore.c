@@ -819,8 +819,9 @@ bool explore_run(exploration *x, GError **error)
         (!is_last && !search_locks(x, error))) {
         return false;
     }
-    for (int i = 0; i < LOCK_SEARCHES; i++) { /* only this kind depends on the property */
-        x->result.omissions |= x->of_lock[i].omissions & OMITS_BRIEF_RIGHT;
+    for (int i = 0; i < LOCK_SEARCHES; i++) { /* only these kinds depend on the property */
+        x->result.omissions |=
+            x->of_lock[i].omissions & (OMITS_BRIEF_RIGHT | OMITS_OWN_MARKS | OMITS_OWN_TOKEN);
     }
     const char *reason = process_error(x);
     explain_limit(x);

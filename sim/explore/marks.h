@@ -50,6 +50,7 @@ typedef struct token_hands {
     uint32_t had;      /* bits of the resources whose tokens it had before its handler */
     uint32_t received; /* the token that it has just received; NO_TOKEN: none */
     bool is_new;       /* it has just started: a token that it sends is a new one */
+    uint32_t sent;     /* bits of those that it has handed on */
 } token_hands;
 
 /* The node sends a message with this token. Returns false if that is only a copy of an earlier

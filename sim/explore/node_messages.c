@@ -17,8 +17,8 @@ static uint32_t number_message(node_steps *s, const message_head *head, const vo
     return numbers_of(s->messages, s->buffer->data, s->buffer->len);
 }
 
-/* NO_TOKEN if the search does not follow tokens. */
-static uint32_t token_of(const node_steps *s, uint32_t component, uint32_t type, const void *body)
+uint32_t node_steps_token_in(const node_steps *s, uint32_t component, uint32_t type,
+                             const void *body)
 {
     const mark_fields *f = &s->mark_fields;
     return (f->followed & FOLLOW_TOKENS) && component == f->token_holder.component
@@ -41,9 +41,10 @@ void node_steps_take_message(void *self, const sent_message *m)
     if (s->mark_fields.carriers >> m->component & 1) {
         memcpy(head.seen, s->client.order.seen, sizeof head.seen);
     }
-    uint32_t token = token_of(s, m->component, m->type, m->body);
+    uint32_t token = node_steps_token_in(s, m->component, m->type, m->body);
     if (token != NO_TOKEN && token_hands_on(&s->hands, token)) {
         head.token = token + 1;
+        s->hands.sent |= UINT32_C(1) << token;
     }
     node_output out = {m->to, number_message(s, &head, m->body, m->size, &s->after)};
     g_array_append_val(s->outputs, out);
@@ -64,7 +65,7 @@ bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks)
                         s->before);
     if (!only_asks && head.from != s->client.id) {
         request_order_learn(&s->client.order, head.seen);
-        s->hands.received = token_of(s, head.component, head.type, body);
+        s->hands.received = node_steps_token_in(s, head.component, head.type, body);
     }
     const sent_message m = {.component = head.component,
                             .type = head.type,

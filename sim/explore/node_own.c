@@ -159,18 +159,40 @@ static void note_omissions(node_steps *s, guint index, bool has_booted)
     }
 }
 
-/* Handles message `index`. `first`: the marks of the node that the search sees in any case, see
- * instants.c. If the node loses another mark, no state shows that it has had this one. */
-static bool handle_message(node_steps *s, guint index, const node_marks *first)
+/* The bit of the token in message `index`; 0: it has none, or the search does not follow tokens. */
+static uint32_t carried_by(const node_steps *s, guint index)
 {
+    uint32_t component, type, size;
+    const void *body =
+        node_steps_message(s, g_array_index(s->own, uint32_t, index), &component, &type, &size);
+    const uint32_t token = node_steps_token_in(s, component, type, body);
+    return token == NO_TOKEN ? 0 : UINT32_C(1) << token;
+}
+
+/* Handles message `index`. If the node loses a page or a token here, perhaps no state shows that it
+ * has had it. A state shows a token that was there before the step, or is in flight after it. */
+static bool handle_message(node_steps *s, guint index)
+{
+    const token_hands hands = s->hands;
+    const guint count = s->own->len;
     const node_marks before = marks_of(&s->mark_fields, s->world, s->client.id);
     const bool fine = node_steps_step_message(s, g_array_index(s->own, uint32_t, index), false);
     const node_marks after = marks_of(&s->mark_fields, s->world, s->client.id);
-    const uint32_t writable = before.writable & ~first->writable & ~after.writable;
-    s->received.writable |= writable;
-    s->received.readable |= writable | (before.readable & ~first->readable & ~after.readable);
-    if (before.tokens & ~first->tokens & ~after.tokens) { /* a rival can also be in flight */
+    s->received.writable |= before.writable & ~after.writable;
+    s->received.readable |= s->received.writable | (before.readable & ~after.readable);
+    const uint32_t received = hands.received == NO_TOKEN ? 0 : UINT32_C(1) << hands.received;
+    const uint32_t shown = hands.had | received | (s->hands.sent & ~hands.sent);
+    if (before.tokens & ~after.tokens & ~shown) {
         node_steps_omit(s, OMITS_OWN_MARKS);
+    }
+    /* No state counts a token in such a message. It must be the only one here, and not vanish. */
+    const uint32_t carried = carried_by(s, index);
+    uint32_t kept = after.tokens | s->hands.sent;
+    for (guint i = count; i < s->own->len; i++) {
+        kept |= carried_by(s, i);
+    }
+    if (carried & (before.tokens | hands.sent | ~kept)) {
+        node_steps_omit(s, OMITS_OWN_TOKEN);
     }
     return fine;
 }
@@ -178,8 +200,6 @@ static bool handle_message(node_steps *s, guint index, const node_marks *first)
 bool node_steps_handle_own(node_steps *s, bool has_booted)
 {
     enum { OWN_MAX = 10000 };
-    const node_marks first =
-        has_booted ? (node_marks){0} : marks_of(&s->mark_fields, s->world, s->client.id);
     guint overtaken = G_MAXUINT;
     bool has_waited = true; /* the client, before the last event */
     bool fine = true;
@@ -198,7 +218,7 @@ bool node_steps_handle_own(node_steps *s, bool has_booted)
         node_steps_begin_event(s);
         const guint facts = s->facts->len;
         s->own_handled++;
-        fine = handle_message(s, i, &first);
+        fine = handle_message(s, i);
         if (s->facts->len > facts && (has_booted || facts > s->first_fact)) {
             node_steps_omit(s, OMITS_OWN_ORDER);
         }

@@ -42,7 +42,9 @@ void node_steps_note_grant(node_steps *s, uint32_t op, const dasim_lock *lock)
     } else if (op == DASIM_GRANTED) {
         s->received.held |= UINT32_C(1) << resource;
         s->received.writes |= UINT32_C(1) << resource & ~s->client.reads;
-        s->received.fencing |= UINT32_C(1) << lock->fencing % 29;
+        const uint32_t token =
+            lock->fencing ? numbers_of(s->terms, &lock->fencing, sizeof lock->fencing) : 0;
+        s->received.fencing |= UINT32_C(1) << token % 32;
     }
 }
 

@@ -68,10 +68,10 @@ typedef struct node_view {
 
 /* What a node may have only if no other node has it. */
 typedef struct node_rights {
-    uint32_t held;               /* a bit for each resource */
-    uint32_t writes;             /* those of them that it does not only read */
-    uint32_t leads;              /* 1: without a term */
-    uint32_t fencing;            /* a bit for the hash of each fencing token */
+    uint32_t held;    /* a bit for each resource */
+    uint32_t writes;  /* those of them that it does not only read */
+    uint32_t leads;   /* 1: without a term */
+    uint32_t fencing; /* a bit for each fencing token: its number in `terms`, modulo 32 */
     uint32_t readable, writable; /* pages, as in node_marks */
 } node_rights;
 

@@ -51,8 +51,10 @@ typedef enum omission {
     OMITS_TIME_TEXT = 1 << 26,
     /* The lock grants a resource that the search does not follow. */
     OMITS_HIGH_RESOURCE = 1 << 27,
-    /* A node has a token or a page only while some of its messages to itself wait. */
+    /* A node has a token, a page or a brief right only while its messages to itself wait. */
     OMITS_OWN_MARKS = 1 << 28,
+    /* A token that a node sends to itself can be a second one. */
+    OMITS_OWN_TOKEN = 1 << 29,
 } omission;
 
 #endif

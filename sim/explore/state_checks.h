@@ -43,8 +43,8 @@ bool state_calls_election(const search_options *o, const node_steps *s, const ui
 /* What is violated if the node has these rights within its next step; SEARCH_COMPLETE: nothing. */
 search_end state_brief_violation(const search_options *o, const node_steps *s, const uint32_t *row,
                                  uint32_t n, uint32_t node, node_rights brief);
-/* Notes an omission if a property can be violated while a node has the rights `brief`. `rival`: what
- * another node is; it can have the rights `of_rival` at the same instant. */
+/* Notes an omission if a property can be violated while a node has the rights `brief`. `rival`:
+ * what another node is; it can have the rights `of_rival` at the same instant. */
 void state_compare_rights(const search_options *o, node_steps *s, node_rights brief, uint32_t rival,
                           node_rights of_rival);
 

@@ -1,5 +1,5 @@
 -- explore | 3 | holds a resource or leads for no time, and another node can take a step
--- explore --set token=3 | 0 | fencing_safe +holds in all runs
+-- explore --set token=30 | 0 | fencing_safe +holds in all runs
 -- Two nodes hold for no time. Only a rare run gives them the same fencing token.
 local rare_token = param("token", 1)
 
