@@ -203,7 +203,7 @@ function setAxis(axis) {
     /* Keep the same records in view. */
     const run = app.run, [from, to] = indicesInView(run);
     const edge = (index) => positionOf(run, Math.min(Math.max(index, 0), run.count - 1));
-    const isWhole = from === 0 && to === run.count;
+    const whole = wholeRange(app.runs), isWhole = (from === 0 && to === run.count) || view.to - view.from >= 0.999 * (whole.to - whole.from);
     view.axis = axis;
     byId('axis-time').setAttribute('aria-checked', axis === 'time');
     byId('axis-order').setAttribute('aria-checked', axis === 'order');

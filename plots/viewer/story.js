@@ -239,7 +239,7 @@ function renderCaption() {
     if (gapInWords(run, index)) {
         parts.push(h('span.quiet', gapInWords(run, index)));
     }
-    caption.replaceChildren(...(parts.length === 0 ? [h('span.quiet', 'Press ▶ play or the space bar.')] : parts.flatMap((part, i) => (i > 0 ? [' · ', part] : [part]))));
+    caption.replaceChildren(...(parts.length === 0 ? [h('span.quiet', run.count > 0 ? 'Press ▶ play or the space bar.' : 'This part of the run has no records.')] : parts.flatMap((part, i) => (i > 0 ? [' · ', part] : [part]))));
 }
 
 /* "n1 holds the resource; n2 and n3 wait." */

@@ -283,7 +283,7 @@ function lossesComeFirst() {
     const lock = (name, keys) => explanationOf(runOfText(name, `return scenario { nodes = 3, run = mutex.coordinator {}, ${keys} }`));
     const relay = lock('relay', `topology = line(), routing = "shortest", workload = lock_clients { clients = { 2 }, think = "10ms", entries = 2 },
         faults = { change("GRANT", nth(1), { resource = 0 }), at("26500us", crash(1, { lasts = "3ms" })) }`);
-    claim(/Before that, GRANT .* was lost at 27\.0 ms\.$/.test(relay), 'the page names the lost message that the property names', relay);
+    claim(/Before that, GRANT .* was lost at 27\.0 ms, because node 1 on its way was down\.$/.test(relay), 'the page names the lost message that the property names', relay);
     const late = lock('late_node', 'late = { 0 }, workload = lock_clients { clients = { 2 }, entries = 1 }, faults = { at("5ms", join(0)) }');
     claim(/Before that, node 0 was down until it started at 5\.00 ms\.$/.test(late), 'or the late node at which it was lost', late);
 }
