@@ -371,10 +371,18 @@ const char *final_reads_missing(const world_config *config, const property *p)
     if (read < OPERATIONS_MAX && operations_has_field(operation_of(a, true, read), "key")) {
         return "the property is about one set or counter, but READ has a field `key`";
     }
-    /* Of several fields, the longest one has the values of a set. */
     bool is_clear = operations_find_value(found.indication, &result);
     if (is_clear ? __builtin_popcountll(result.parts) != 1 || result.is_list != is_set : !is_set) {
         return is_set ? "READ_OK needs a list of the values" : "READ_OK needs a number, the sum";
+    }
+    const dasim_field *list = fields_main_list(found.indication->fields);
+    const dasim_field *added = &found.request->fields[__builtin_ctzll(found.request_value.parts)];
+    const uint64_t of_list = UINT64_C(1) << fields_main_index(found.indication->fields) % 64;
+    if (is_set && list && is_clear && result.parts != of_list) {
+        return "a field of READ_OK begins with `value_`, so it counts as the value; rename it";
+    }
+    if (is_set && (list == NULL || (list->type == DASIM_BOOL && added->type != DASIM_BOOL))) {
+        return "READ_OK needs a list of the values themselves; of several lists, name it `values`";
     }
     return NULL;
 }

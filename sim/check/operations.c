@@ -209,13 +209,6 @@ bool operations_are_in(const dasim_algorithm *a, const operation_names *names)
            find_one(a, false, names->indications, &unused);
 }
 
-bool operations_find(const world_config *config, const property *p, operation_reader *r)
-{
-    uint32_t component = property_component(config, p);
-    *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
-    return component < STACK_MAX && operations_find_in(config, component, p->operations, r);
-}
-
 /* One bit for each further field of the indication, see operations_further_field(). */
 static uint64_t further_parts(const operation_reader *r)
 {
@@ -267,22 +260,24 @@ char *operations_advise_index(const operation_reader *r, const char *field, char
         g_string_append_printf(text, "; if there are several decisions, %s needs a field `index`",
                                r->indication->name);
     }
+    g_string_append(text, field && g_str_has_prefix(field, "index_")
+                              ? "; an `index` cannot be a record"
+                              : "");
     g_free(reason);
     return g_string_free(text, FALSE);
 }
 
 /* One bit for each field that the property reads. */
-static uint64_t used_parts(const world_config *config, const dasim_message *o,
-                           const operation_use *use)
+static uint64_t used_parts(const dasim_message *o, const operation_use *use)
 {
     value_fields value = {0};
     if (use->value == USES_VALUE) {
         operations_find_value(o, &value);
     }
-    uint32_t longest = fields_longest(o->fields, config->nodes, config->resources);
+    uint32_t list = fields_main_index(o->fields);
     if (use->value != USES_NO_VALUE && value.parts == 0 &&
-        (use->value == USES_LIST || field_is_list(&o->fields[longest]))) {
-        value.parts = UINT64_C(1) << longest;
+        (use->value == USES_LIST || field_is_list(&o->fields[list]))) {
+        value.parts = UINT64_C(1) << list;
     }
     for (size_t i = 0; i < G_N_ELEMENTS(use->fields) && use->fields[i]; i++) {
         value.parts |= fields_named(o, use->fields[i]).parts;
@@ -306,13 +301,33 @@ static const dasim_message *find_with_fields(const dasim_algorithm *a, const cha
     return o && o->fields && o->fields[0].name && !has_too_many_fields(o) ? o : NULL;
 }
 
-static bool uses_time(const world_config *config, const dasim_message *o, const operation_use *use)
+static bool uses_time(const dasim_message *o, const operation_use *use)
 {
     bool uses = false;
-    for (uint64_t left = used_parts(config, o, use); left != 0; left &= left - 1) {
+    for (uint64_t left = used_parts(o, use); left != 0; left &= left - 1) {
         uses |= field_is_from_clock(&o->fields[__builtin_ctzll(left)]);
     }
     return uses;
+}
+
+/* The name of an operation with several fields, of which the property could read the wrong one. */
+static const char *find_unclear_list(const dasim_algorithm *a, const operation_names *names)
+{
+    for (const operation_use *use = names->uses; use && use->name; use++) {
+        const dasim_message *o = use->value == USES_LIST ? find_with_fields(a, use->name) : NULL;
+        if (o && o->fields[1].name && fields_main_list(o->fields) == NULL) {
+            return o->name;
+        }
+    }
+    return NULL;
+}
+
+bool operations_find(const world_config *config, const property *p, operation_reader *r)
+{
+    uint32_t component = property_component(config, p);
+    *r = (operation_reader){.nodes = config->nodes, .resources = config->resources};
+    return component < STACK_MAX && operations_find_in(config, component, p->operations, r) &&
+           !find_unclear_list(config->stack[component].algorithm, p->operations);
 }
 
 const char *operations_with_time(const world_config *config, const property *p)
@@ -332,7 +347,7 @@ const char *operations_with_time(const world_config *config, const property *p)
     };
     for (const operation_use *use = names->uses ? names->uses : usual; use->name; use++) {
         const dasim_message *o = find_with_fields(config->stack[r.component].algorithm, use->name);
-        if (o && uses_time(config, o, use)) {
+        if (o && uses_time(o, use)) {
             return o->name;
         }
     }
@@ -355,7 +370,7 @@ void operations_mention_ignored(const world_config *config, const property *p, f
             continue;
         }
         const dasim_message *request = o->answers ? find_any(a, o->answers) : NULL;
-        const uint64_t used = used_parts(config, o, use);
+        const uint64_t used = used_parts(o, use);
         for (uint32_t i = 0; o->fields[i].name; i++) {
             const dasim_field *f = &o->fields[i];
             if ((used >> i & 1) || is_counter(o->fields, f->name) ||
@@ -398,6 +413,13 @@ char *operations_missing(const world_config *config, const property *p)
         (has_too_many_fields(r.request) || has_too_many_fields(r.indication))) {
         return g_strdup_printf("the property can read at most %d fields of %s and %s", PARTS_MAX,
                                r.request->name, r.indication->name);
+    }
+    const char *unclear =
+        r.request ? find_unclear_list(config->stack[r.component].algorithm, names) : NULL;
+    if (unclear) {
+        return g_strdup_printf("%s has several fields, or a list of records; the property needs a "
+                               "list of numbers with the name `values`",
+                               unclear);
     }
     if (r.request && r.indication && find_unmatched(&r)) {
         return g_strdup_printf("it is not clear which field of %s is the message; name it `value` "
@@ -540,6 +562,31 @@ static void add_text(value_texts *texts, int64_t value, char *text)
     g_hash_table_insert(texts->by_value, g_memdup2(&value, sizeof value), text);
 }
 
+/* Of a record or an array, exactly one value means "none": all nodes are `nobody`, and the rest is
+ * 0. If it has no nodes, all its numbers are -1. Its lists are empty, and its flags are false. */
+static bool is_none(const operation_reader *reader, const dasim_field *fields, uint64_t parts,
+                    const record *r)
+{
+    bool has_node = false, has_number = false, are_zero = true, are_negative = true;
+    for (; parts != 0; parts &= parts - 1) {
+        const entries e = entries_of(reader, fields, (uint32_t)__builtin_ctzll(parts), r);
+        const bool is_node = e.field->type == DASIM_NODE;
+        const bool is_number = e.field->type != DASIM_BOOL && !e.has_names;
+        if (e.count !=
+            (e.field->used ? 0 : field_count(e.field, reader->nodes, reader->resources))) {
+            return false;
+        }
+        for (uint32_t i = 0; i < e.count; i++) {
+            const int64_t number = field_value(e.body, e.field, e.offset, i);
+            has_node |= is_node;
+            has_number |= is_number;
+            are_zero &= number == (is_node ? NOBODY : 0);
+            are_negative &= number == (is_number ? -1 : 0);
+        }
+    }
+    return has_node ? are_zero : has_number && are_negative;
+}
+
 static int64_t read_value(const operation_reader *reader, const dasim_field *fields,
                           value_fields value, const record *r, value_texts *texts)
 {
@@ -552,7 +599,8 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     entries first = entries_of(reader, fields, (uint32_t)__builtin_ctzll(value.parts), r);
     int64_t number =
         value.is_list ? hash_of_list(reader, fields, value.parts, r) : entry_value(&first, 0);
-    bool is_nobody = first.field->type == DASIM_NODE && number == NOBODY;
+    bool is_nobody = value.is_list ? is_none(reader, fields, value.parts, r)
+                                   : first.field->type == DASIM_NODE && number == NOBODY;
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
     bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL &&
                     (first.field->type != DASIM_U64 || number >= 0);
@@ -634,7 +682,7 @@ void operations_list(const world *w, const record *r, GArray *values)
         return;
     }
     uint32_t nodes = config->nodes, resources = config->resources;
-    uint32_t list = fields_longest(fields, nodes, resources);
+    uint32_t list = fields_main_index(fields);
     uint32_t count = field_present(r->body, r->size, fields, list, nodes, resources);
     for (uint32_t i = 0; i < count; i++) {
         int64_t value =
@@ -649,8 +697,7 @@ void operations_values(const operation_reader *reader, const record *r, value_te
     bool is_request = r->kind == RECORD_REQUEST;
     const dasim_field *fields = (is_request ? reader->request : reader->indication)->fields;
     uint64_t parts = (is_request ? reader->request_value : reader->indication_value).parts;
-    uint32_t list = parts != 0 ? (uint32_t)__builtin_ctzll(parts)
-                               : fields_longest(fields, reader->nodes, reader->resources);
+    uint32_t list = parts != 0 ? (uint32_t)__builtin_ctzll(parts) : fields_main_index(fields);
     entries e = entries_of(reader, fields, list, r);
     e.has_names = reader->request_value.has_names && reader->indication_value.has_names;
     for (uint32_t i = 0; i < e.count; i++) {

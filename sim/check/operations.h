@@ -119,9 +119,9 @@ int64_t operations_zero(const operation_reader *reader);
 shown_value value_text_of(const value_texts *texts, int64_t value);
 shown_value index_text_of(const operation_reader *reader, uint64_t index); /* as in a trace */
 void value_texts_clear(value_texts *texts);
-/* Appends all values of its longest field (int64_t): the others say how many there are. */
+/* Appends all values of its fields_main_list() (int64_t). */
 void operations_list(const world *w, const record *r, GArray *values);
-/* For an operation of the reader: all entries of its value, or else of its longest field. */
+/* For an operation of the reader: all entries of its value, or else of its main list. */
 void operations_values(const operation_reader *reader, const record *r, value_texts *texts,
                        GArray *values);
 

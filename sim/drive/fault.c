@@ -161,9 +161,9 @@ static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
     fault_progress *p = &s->progress[i];
     uint64_t count = p->count;
     bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count, &p->matched_at);
-    bool is_permanent = i >= f->config.fault_count &&
-                        rule_is_permanent(&f->config.rules[i - f->config.fault_count]);
-    if (s->stopped && !is_permanent) {
+    const bool is_rule = i >= f->config.fault_count;
+    bool is_permanent = is_rule && rule_is_permanent(&f->config.rules[i - f->config.fault_count]);
+    if ((is_rule ? s->stopping : s->stopped) && !is_permanent) {
         p->is_left_out |= happens;
         return false;
     }

@@ -333,6 +333,7 @@ typedef struct missed_fault {
     const action *action;      /* NULL: a message rule */
     const message_rule *rule;  /* NULL: an action */
     const target *target; /* for which it found no node; NULL: for none, or it needs a process */
+    int64_t early_repair; /* the stop has tried a repair that was planned for this time; 0: no */
 } missed_fault;
 
 /* Finds the next one. Begin with *next = 0. */

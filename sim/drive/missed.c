@@ -40,6 +40,7 @@ static bool fault_is_missed(const world *w, const fault *f, const fault_progress
                           .from = p->from,
                           .to = p->to,
                           .at = f->at,
+                          .early_repair = p->early_repair,
                           .action = &f->action};
     if (f->action.chosen_count > 0) {
         out->target = &f->action.chosen[p->member].who;

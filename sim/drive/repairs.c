@@ -318,6 +318,7 @@ int64_t faults_stop(faults *f, world *w)
         fault_forget_replaced_ends(f);
     }
     s->stopping = true;
+    world_begin_calm(w);
     for (guint i = 0; i < alarms->len && !world_is_interrupted(w);) {
         int64_t again = -1;
         planned_end next = g_array_index(alarms, planned_end, i);

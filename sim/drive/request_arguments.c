@@ -172,10 +172,11 @@ void request_learn(const request_service *service, const world *w, uint32_t op, 
     const dasim_field *fields = a->indications[indication - DASIM_OWN].fields;
     bool is_poll = op == service->read;
     m->has_news = false;
-    if (service->committed == 0 || fields == NULL || (!is_poll && op != service->committed)) {
+    if (service->committed == 0 || !fields_main_list(fields) ||
+        (!is_poll && op != service->committed)) {
         return;
     }
-    uint32_t list = fields_longest(fields, config->nodes, config->resources);
+    uint32_t list = fields_main_index(fields);
     uint32_t offset = field_offset(fields, list, config->nodes, config->resources);
     uint32_t count = field_present(argument, size, fields, list, config->nodes, config->resources);
     uint32_t step = is_poll ? 3 : 1;

@@ -378,6 +378,7 @@ struct world {
     uint32_t inline_size;
     uint32_t node_count;
     bool keeps_unsynced;   /* see world_keep_unsynced() */
+    bool begins_calm;      /* from world_begin_calm() until world_calm(); no image is saved then */
     bool is_large;         /* its nodes do not fit into the fastest caches of a processor */
     bool is_selective;     /* an algorithm does not accept every message at any time */
     uint8_t clock_readers; /* a bit for each component that has read its clock; see steps.h */

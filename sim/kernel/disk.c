@@ -127,6 +127,9 @@ static bool sync_fails(world *w, uint32_t node, node_disk *d)
     if (d->config.full || d->config.fails == 0) {
         return d->config.full;
     }
+    if (w->begins_calm) {
+        return disk_always_fails(&d->config);
+    }
     bool fails = choose(w, PURPOSE_DISK, node, d->draws++, 0) < probability_of_ppb(d->config.fails);
     bool is_random = !disk_always_fails(&d->config);
     w->g.luck.sent += is_random;

@@ -365,8 +365,14 @@ void world_each_outage(const world *w, outage_visitor visit, void *context)
     }
 }
 
+void world_begin_calm(world *w)
+{
+    w->begins_calm = true;
+}
+
 void world_calm(world *w)
 {
+    w->begins_calm = false;
     rules_without_faults(w);
     disks_calm(w);
     for (uint32_t i = 0; i < w->node_count; i++) {

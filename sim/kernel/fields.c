@@ -156,15 +156,24 @@ const dasim_field *fields_overlap(const dasim_field *fields, uint32_t nodes, uin
     return NULL;
 }
 
-uint32_t fields_longest(const dasim_field *fields, uint32_t nodes, uint32_t resources)
+const dasim_field *fields_main_list(const dasim_field *fields)
 {
-    uint32_t longest = 0;
-    for (uint32_t i = 0; fields[i].name; i++) {
-        bool is_longer = field_count(&fields[i], nodes, resources) >
-                         field_count(&fields[longest], nodes, resources);
-        longest = is_longer ? i : longest;
+    const dasim_field *last = NULL;
+    uint32_t lists = 0;
+    for (const dasim_field *f = fields; f && f->name; f++) {
+        if (field_is_list(f) && (strcmp(f->name, "values") == 0 || strcmp(f->name, "value") == 0)) {
+            return f;
+        }
+        last = field_is_list(f) ? f : last;
+        lists += field_is_list(f);
     }
-    return longest;
+    return lists == 1 ? last : NULL;
+}
+
+uint32_t fields_main_index(const dasim_field *fields)
+{
+    const dasim_field *list = fields_main_list(fields);
+    return list ? (uint32_t)(list - fields) : 0;
 }
 
 uint64_t fields_extent(const dasim_field *fields, uint32_t nodes, uint32_t resources)

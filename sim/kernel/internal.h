@@ -202,6 +202,7 @@ void rules_summarise(world *w);
 void rules_free(world *w);
 /* Sets all keys that are faults to zero, for all links, except link_certain_faults(). */
 void rules_without_faults(world *w);
+bool rule_without_faults(quality_rule *rule); /* the same for one; true if it has changed */
 void rules_reserve(world *w, uint32_t count); /* room for so many rules */
 void links_changed(world *w, uint32_t from, uint32_t to, record_reason reason); /* emits LINKS */
 void partition_end(world *w); /* without a record */

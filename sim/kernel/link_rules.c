@@ -441,19 +441,23 @@ void world_each_link_rule(const world *w, void (*visit)(void *context, const lin
     }
 }
 
+bool rule_without_faults(quality_rule *rule)
+{
+    uint32_t mask = 0;
+    for (uint32_t i = 0; i < LINK_KEYS; i++) {
+        mask |= link_keys[i].is_fault ? LINK_BIT(i) : 0;
+    }
+    mask &= ~link_certain_faults(&rule->quality);
+    const bool changes = (rule->features & mask) != 0;
+    merge(rule, mask, &(const link_quality){0});
+    return changes;
+}
+
 void rules_without_faults(world *w)
 {
-    const link_quality no_faults = {0};
-    uint32_t faults = 0;
     bool changes = false;
-    for (uint32_t i = 0; i < LINK_KEYS; i++) {
-        faults |= link_keys[i].is_fault ? LINK_BIT(i) : 0;
-    }
     for (uint32_t i = 0; i < w->quality_count; i++) {
-        quality_rule *rule = &w->qualities[i];
-        uint32_t mask = faults & ~link_certain_faults(&rule->quality);
-        changes |= (rule->features & mask) != 0;
-        merge(rule, mask, &no_faults);
+        changes |= rule_without_faults(&w->qualities[i]);
     }
     if (changes) {
         update_index(w);

@@ -598,6 +598,12 @@ static NOINLINE void send_with_features(world *w, event head, const void *body, 
         body = by_drivers.drop ? body : by_drivers.body; /* hold_for_sync() keeps only one body */
     }
     transmission t = first_link(w, &head, n);
+    quality_rule calm;
+    if (UNLIKELY(w->begins_calm)) {
+        calm = *t.rule;
+        rule_without_faults(&calm);
+        t.rule = &calm;
+    }
     if (LIKELY(w->disks == NULL) || !hold_for_sync(&t, head, body, &by_drivers)) {
         pass_link(&t, &head, body, unchanged, &by_drivers);
     }

@@ -500,8 +500,9 @@ const dasim_field *field_cut(const dasim_field *fields, uint64_t size, uint32_t 
  * the first value of each field with all values of the others. */
 const dasim_field *fields_overlap(const dasim_field *fields, uint32_t nodes, uint32_t resources,
                                   const dasim_field **other);
-/* The index of the field with the most values. The others say how many there are, for example. */
-uint32_t fields_longest(const dasim_field *fields, uint32_t nodes, uint32_t resources);
+/* The list with the name `values` or `value`, or else the only list; NULL: there is none. */
+const dasim_field *fields_main_list(const dasim_field *fields);
+uint32_t fields_main_index(const dasim_field *fields); /* of that list, or else 0 */
 /* The number of bytes that a block needs to contain all fields. */
 uint64_t fields_extent(const dasim_field *fields, uint32_t nodes, uint32_t resources);
 
@@ -679,6 +680,9 @@ void world_each_outage(const world *w, outage_visitor visit, void *context);
  * chance, and no planned crash in a broadcast happens. Cuts, partitions, link_certain_faults(),
  * disks that always fail, pauses, slowness and crashes stay. */
 void world_calm(world *w);
+/* For repairs directly before world_calm(): the handlers of the nodes that they start already find
+ * links and disks as they are after it. */
+void world_begin_calm(world *w);
 
 /* ---------------------------------------------------------------------------- replay (traces) */
 

@@ -153,6 +153,10 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         break;
     case EFFECT_NO_CHANGE:
         g_string_append(text, wrong_state(missed->action->kind));
+        if (missed->early_repair > MAX(r->stopped_at, 0)) {
+            g_string_append_printf(text, "; it was planned for %s, but tried when faults stopped",
+                                   duration_format(missed->early_repair).text);
+        }
         break;
     case EFFECT_DONE:
         if (missed->action->kind == ACTION_CRASH) {

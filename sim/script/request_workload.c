@@ -28,8 +28,10 @@ static void check_request_clients(lua_State *L, const workload_handle *h, const 
         char words[300];
         g_strlcpy(words, flaw, sizeof words);
         g_free(flaw);
-        const bool is_in_c =
-            !component_in_lua(script_of(L), out->world.stack[out->world.stack_size - 1].algorithm);
+        bool is_in_c = true;
+        for (uint32_t i = 0; i < out->world.stack_size; i++) {
+            is_in_c &= !component_in_lua(script_of(L), out->world.stack[i].algorithm);
+        }
         fail_at(L, h->head.line, "request_clients needs %s%s", words,
                 !is_in_c ? ""
                 : strstr(words, "answers")

@@ -37,6 +37,7 @@ struct shape {
     int64_t initial;           /* of a leaf */
     bool by_node;              /* of a leaf: it has one value for each node */
     bool is_sender;            /* of a leaf: `from`, which a list of messages adds to its entries */
+    bool has_union;            /* of a record in C: some members share their bytes */
     const char *const *values; /* the names of a choice; ends with NULL */
     uint32_t count;            /* of members, or of entries */
     shape *parts;
@@ -44,6 +45,7 @@ struct shape {
      * an array of a module in C. */
     shape *used;
     const shape *as_long_as; /* of a list in C: an earlier one with the same `used`; NULL: none */
+    const char *row_length;  /* of a row in C: the member that has its length; NULL: none */
     const char *message;     /* of a list whose entries are messages, until shape_complete() */
     int line;                /* in which such a list is declared */
     uint32_t moves; /* how often such a value was replaced, or entries of the list have moved: older

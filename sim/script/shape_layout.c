@@ -194,7 +194,9 @@ void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint3
     while (m->fields && m->fields[count].name) {
         count++;
     }
-    *out = (shape){.kind = SHAPE_RECORD};
+    const dasim_field *unused;
+    *out = (shape){.kind = SHAPE_RECORD,
+                   .has_union = count > 0 && fields_overlap(m->fields, nodes, resources, &unused)};
     out->parts = script_allocate(L, (count + 1) * sizeof *out->parts);
     for (uint32_t i = 0; i < count; i++) {
         const dasim_field *f = &m->fields[i];
@@ -210,6 +212,7 @@ void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint3
                             .count = values,
                             .parts = script_allocate(L, sizeof leaf)};
             *part->parts = leaf;
+            part->row_length = part->kind == SHAPE_ROW ? f->used : NULL;
             connect_length(L, m, f, nodes, resources, out);
         }
         part->name = f->name;

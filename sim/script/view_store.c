@@ -123,18 +123,49 @@ void list_check_length(lua_State *L, const shape *list, const unsigned char *byt
     }
 }
 
+/* In a union, a default must not replace the value of another member, so defaults come first. */
+static void begin_record(const shape *s, unsigned char *bytes, uint32_t at)
+{
+    if (s->has_union) {
+        shape_fill(s, bytes, at);
+    }
+}
+
+static void fill_member(const shape *s, const shape *member, unsigned char *bytes, uint32_t at)
+{
+    if (!s->has_union || member->as_long_as) {
+        shape_fill(member, bytes, at);
+    }
+}
+
+/* A table for a row can have gaps, so it does not show how many values are in use. */
+static void require_row_length(lua_State *L, int index, const shape *row)
+{
+    lua_pushstring(L, row->row_length);
+    if (lua_rawget(L, index) == LUA_TNIL) {
+        fail_at(L, line_of_caller(L),
+                "%s needs the field %s, too: how many of its values are in use", row->name,
+                row->row_length);
+    }
+    lua_pop(L, 1);
+}
+
 static void store_record(lua_State *L, int index, const char *name, const shape *s,
                          unsigned char *bytes, uint32_t at, uint32_t nodes)
 {
     uint32_t found = 0, given = 0;
+    begin_record(s, bytes, at);
     for (uint32_t i = 0; i < s->count; i++) {
         const shape *part = &s->parts[i], *other = part->as_long_as;
         uint32_t length = other ? shape_length(other, bytes, at) : 0;
         lua_pushstring(L, part->name);
         if (lua_rawget(L, index) == LUA_TNIL) {
-            shape_fill(part, bytes, at);
+            fill_member(s, part, bytes, at);
         } else {
             value_store(L, lua_gettop(L), part->name, part, bytes, at, nodes);
+            if (part->row_length) {
+                require_row_length(L, index, part);
+            }
             found++;
         }
         if (other) {
@@ -288,6 +319,7 @@ static void store_view(lua_State *L, const view *from, const unsigned char *from
         list_fail_full(L, name, s);
     }
     view part = *from;
+    begin_record(s, bytes, at);
     for (uint32_t i = 0; s->kind == SHAPE_RECORD && i < s->count; i++) {
         const shape *member = &s->parts[i], *other = member->as_long_as;
         uint32_t other_length = other ? shape_length(other, bytes, at) : 0;
@@ -295,7 +327,7 @@ static void store_view(lua_State *L, const view *from, const unsigned char *from
         if (part.shape) {
             store_view(L, &part, from_bytes, member->name, member, bytes, at);
         } else {
-            shape_fill(member, bytes, at);
+            fill_member(s, member, bytes, at);
         }
         if (other) {
             list_check_length(L, member, bytes, at, other, other_length);

@@ -6,7 +6,7 @@
 #define LOSES 0
 #endif
 
-enum { SEND = DASIM_OWN, POLL, COMMIT, COMMITTED };
+enum { SEND = DASIM_OWN, POLL, COMMIT, COMMITTED, PROBE };
 enum { STREAMS = 3, LENGTH = 8 };
 
 typedef struct message {
@@ -48,7 +48,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
         const int64_t offset = s->count[m->stream]++;
         s->values[m->stream][offset] = m->value;
         dasim_indicate(self, op, &offset, sizeof offset);
-    } else {
+    } else if (op != PROBE) {
         const list answer = op == POLL ? poll_from(s, arg) : (list){STREAMS, 0, {-1, -1, -1}};
         dasim_indicate(self, op, &answer, sizeof answer);
     }
@@ -62,10 +62,17 @@ static const dasim_field of_list[] = {{"values_count", DASIM_U32, offsetof(list,
                                       {"values", DASIM_I64, offsetof(list, values), LENGTH,
                                        .used = "values_count"},
                                       {0}};
+/* A union, and a value for each node with a length. Only request() uses them. */
+static const dasim_field of_probe[] = {{"whole", DASIM_U64, 0},
+                                       {"half", DASIM_U32, 0},
+                                       {"length", DASIM_U32, 8},
+                                       {"row", DASIM_U32, 12, DASIM_PER_NODE, .used = "length"},
+                                       {0}};
 static const dasim_message requests[] = {{"SEND", sizeof(message), of_message},
                                          {"POLL", sizeof(list), of_list},
                                          {"COMMIT", sizeof(list), of_list},
                                          {"COMMITTED"},
+                                         {"PROBE", 16, of_probe},
                                          {0}};
 static const dasim_message indications[] =
     {{"SEND_OK", sizeof(int64_t), of_offset, .answers = "SEND"},

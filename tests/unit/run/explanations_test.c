@@ -1611,3 +1611,8 @@ Test (explanations, a_harmless_suspicion_does_not_hide_that_of_a_paused_node) {
                  "at('1s', pause(0, { lasts = '300ms' })) } }",
                  "suspected node 0 at 1.15 s, although that node was only paused", true);
 }
+
+Test (explanations, a_needless_repair_that_was_tried_early_has_its_planned_time) {
+    expect_words(LOCK("coordinator {}", "at('2s', crash(0)), at('3s', recover(0))"),
+                 "it was planned for 3.00 s, but tried when faults stopped", true);
+}

@@ -96,3 +96,27 @@ Test (late_stops, after_a_dropped_token_are_not_those_of_a_harmless_pause) {
         1);
     cr_expect(found.took > 0 && found.took < 10 * MS && found.missing == 0);
 }
+
+Test (late_stops, a_node_that_the_stop_starts_loses_only_what_is_lost_for_ever) {
+    static const struct {
+        const char *fault;
+        verdict expected;
+    } cases[] = {
+        {"at(0, set_links { loss = '99.9%' })", VERDICT_HOLDS},
+        {"drop('TOKEN', each(), { until_ = '2s' })", VERDICT_HOLDS},
+        {"at(0, set_links { loss = '100%' })", VERDICT_VIOLATED},
+        {"drop('TOKEN', each())", VERDICT_VIOLATED},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 3, run = mutex.token_ring {}, late = { 0 }, "
+            "duration = '1s', workload = lock_clients { clients = { 1 }, entries = 1 }, "
+            "faults = { %s, at('3s', join(0)) } }",
+            cases[i].fault);
+        outcome o = perform(text, 1, NULL);
+        cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.verdict, cases[i].expected,
+                     "%s", cases[i].fault);
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
