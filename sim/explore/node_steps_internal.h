@@ -30,7 +30,7 @@ struct node_steps {
     size_t size;   /* of a node with its client */
     numbers *nodes, *messages;
     numbers *rights; /* node_rights, see `brief` of a node_result */
-    numbers *terms;  /* see led_terms */
+    numbers *terms;  /* see led_terms; also fencing tokens, see node_rights */
     GArray *marks;   /* node_marks, by number of a node; empty if it follows none */
     mark_fields mark_fields;
     token_hands hands;   /* of the node that makes a step */

@@ -342,8 +342,8 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
         const node_result r = *node_steps_result(s->nodes, index);
         index = r.next;
         if (r.brief != 0 && node_steps_view(s->nodes, node)->has_own) {
-            node_steps_omit(s->nodes,
-                            OMITS_OWN_MARKS); /* only `sees_nodes` has the steps of rivals */
+            /* Only a search with `sees_nodes` has the steps of rivals here. */
+            node_steps_omit(s->nodes, OMITS_OWN_MARKS);
         }
         const search_end end = takes_all ? violation_within(s, input, &r) : SEARCH_COMPLETE;
         if (end != SEARCH_COMPLETE) {

@@ -212,7 +212,10 @@ void shape_of_fields(lua_State *L, const dasim_message *m, uint32_t nodes, uint3
                             .count = values,
                             .parts = script_allocate(L, sizeof leaf)};
             *part->parts = leaf;
-            part->row_length = part->kind == SHAPE_ROW ? f->used : NULL;
+            /* The length of a list is no member, even if a row has the same one. */
+            if (f->used && !is_length(field_named(m->fields, f->used), m->fields)) {
+                part->row_length = f->used;
+            }
             connect_length(L, m, f, nodes, resources, out);
         }
         part->name = f->name;
