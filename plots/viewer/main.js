@@ -176,7 +176,7 @@ function renderHead() {
 function messagesInWords(run) {
     const { sends, toSelf, toServices, lost } = run.counts;
     const others = (count, where) => (count > 0 ? ` and ${groupThousands(count)} ${where}` : '');
-    return `${countOf(sends - toSelf, 'message')}${others(toSelf - toServices, 'within nodes')}${others(toServices, 'to services')}${lacksRecords(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost${run.about.from > 0 ? ' (earlier ones included)' : ''}` : ''}`;
+    return `${countOf(sends - toSelf, 'message')}${others(toSelf - toServices, 'within nodes')}${others(toServices, 'to services')}${lacksRecords(run) ? ' in this part' : ''}${lost > 0 ? `, ${groupThousands(lost)} lost${run.about.from > 0 ? ' (perhaps sent before this part)' : ''}` : ''}`;
 }
 
 /* The words and the colour of the whole run, by its exit status. Nothing is green if a run is not as

@@ -67,8 +67,8 @@ typedef struct trial {
     int requests;        /* in its `faults`, less the missed ones */
     int missed_requests; /* that no node has received, for example because it was down */
     act_count acts;
-    const char *
-        further; /* an unexpected violation of a property that holds in the first run; NULL: none */
+    /* An unexpected violation of a property that holds in the first run; NULL: none. */
+    const char *further;
 
     bool hangs; /* the last draft does not have the failure, but a process waits for ever */
     module_failure found; /* in the last run; all 0 if no module has failed */

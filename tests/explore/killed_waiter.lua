@@ -1,4 +1,4 @@
--- The node of a killed process returns its grant in the same step, so a search does not see it.
+-- The node of a killed process returns its grant in the same step, and no other node is its rival.
 -- explore | 0 | mutual_exclusion +holds in all runs
 return scenario {
   nodes = 2, run = mutex.coordinator {}, expect = { every_request_granted = "any" },
