@@ -44,7 +44,8 @@ static const operation_use uses[] = {
     {"CAS_FAILED", .fields = {"key"}},
     {0},
 };
-static const operation_names of_registers = {changes, change_answers, true, .uses = uses};
+static const operation_names of_registers = {changes, change_answers, true, .knows_none = true,
+                                             .uses = uses};
 
 /* A request without an answer. */
 typedef struct open_request {
@@ -109,7 +110,7 @@ typedef struct registers {
 static bool find_reader(const world_config *config, uint32_t kind, operation_reader *reader)
 {
     const operation_names each = {names[kind][0], names[kind][1], .without_value = true,
-                                  .only_indications = true};
+                                  .only_indications = true, .knows_none = true};
     operation_reader change;
     operations_find(config, &atomic_register, &change);
     return operations_find_in(config, change.component, &each, reader);
@@ -120,10 +121,35 @@ static bool share_only_key(const operation_reader *read, const operation_reader 
 {
     bool only = true;
     for (const dasim_field *f = read->request->fields; f && f->name; f++) {
-        only &= !operations_has_field(write->request, f->name) || strcmp(f->name, "key") == 0 ||
+        only &= !operations_has_field(write->request, f->name) ||
+                field_belongs_to(read->request->fields, f, "key") ||
                 strcmp(f->name, "key_count") == 0;
     }
     return only;
+}
+
+/* Values of different kinds, such as a number and a list, would never be equal. */
+static const char *unlike_fields(const world_config *config)
+{
+    operation_reader change, read, write, cas;
+    operations_find(config, &atomic_register, &change);
+    const bool has_read = find_reader(config, READ, &read),
+               has_cas = find_reader(config, CAS, &cas);
+    if (fields_have(change.request->fields, "key") &&
+        ((has_read && !operations_are_alike(&change, change.request, "key", read.request, "key")) ||
+         (has_cas && !operations_are_alike(&change, change.request, "key", cas.request, "key")))) {
+        return "the field `key` must be of the same kind in READ, WRITE and CAS";
+    }
+    const dasim_message *with_value = has_read                             ? read.indication
+                                      : find_reader(config, WRITE, &write) ? write.request
+                                                                           : NULL;
+    if (has_cas &&
+        (!operations_are_alike(&cas, cas.request, "from", cas.request, "to") ||
+         (with_value && !operations_are_alike(&cas, cas.request, "to", with_value, NULL)))) {
+        return "the fields `from` and `to` of CAS must be of the same kind as the value of the "
+               "register";
+    }
+    return NULL;
 }
 
 /* What the algorithm would have to declare; NULL: nothing. */
@@ -135,11 +161,11 @@ static const char *missing(const world_config *config)
     value_fields result;
     operations_find(config, &atomic_register, &change);
     if (find_reader(config, CAS, &cas) &&
-        !(operations_has_field(cas.request, "from") && operations_has_field(cas.request, "to"))) {
+        !(fields_have(cas.request->fields, "from") && fields_have(cas.request->fields, "to"))) {
         return "CAS needs the fields `from` and `to`";
     }
     if (find_reader(config, CAS, &cas) &&
-        operations_has_field(cas.request, "key") != operations_has_field(change.request, "key")) {
+        fields_have(cas.request->fields, "key") != fields_have(change.request->fields, "key")) {
         return keys_differ;
     }
     if (!find_reader(config, WRITE, &write) && write.request) {
@@ -153,7 +179,7 @@ static const char *missing(const world_config *config)
         return operation_find(a, true, "READ") < OPERATIONS_MAX
                    ? "the answer to READ must have the name READ_OK"
                : read.indication ? "the request that READ_OK answers must have the name READ"
-                                 : NULL;
+                                 : unlike_fields(config);
     }
     if (!operations_find_value(read.indication, &result)) {
         return "READ_OK has several fields, so one of them needs the name `value`";
@@ -163,14 +189,14 @@ static const char *missing(const world_config *config)
                "`key`, otherwise two different names";
     }
     if (find_reader(config, WRITE, &write) && result.parts != 0 &&
-        !operations_are_alike(&write, &read)) {
+        !operations_are_alike(&read, write.request, NULL, read.indication, NULL)) {
         return "the property cannot compare the values of WRITE and READ_OK; each needs a field "
                "`value` of the same kind";
     }
-    if (operations_has_field(read.request, "key") != operations_has_field(change.request, "key")) {
+    if (fields_have(read.request->fields, "key") != fields_have(change.request->fields, "key")) {
         return keys_differ;
     }
-    return result.parts == 0 ? "READ_OK needs a field `value`" : NULL;
+    return result.parts == 0 ? "READ_OK needs a field `value`" : unlike_fields(config);
 }
 
 static void free_register(void *each)
@@ -246,7 +272,7 @@ static open_request end_request(registers *self, uint64_t number, const record *
 
 static one_register *register_of(registers *self, const operation_reader *reader, const record *r)
 {
-    bool has_key = operations_has_field(self->change.request, "key");
+    bool has_key = fields_have(self->change.request->fields, "key");
     int64_t key = has_key ? operations_field(reader, r, "key", &self->key_texts) : 0;
     one_register **known = map_at(&self->by_key, (uint64_t)key);
     if (*known == NULL) {
@@ -265,7 +291,7 @@ static void on_unknown_request(registers *self, const world *w, const record *r)
 {
     operation_reader reader = self->change;
     reader.request = operation_of(world_config_of(w)->stack[r->component].algorithm, true, r->type);
-    bool has_one_key = operations_has_field(reader.request, "key");
+    bool has_one_key = fields_have(reader.request->fields, "key");
     for (const dasim_field *f = reader.request->fields; f && f->name; f++) {
         has_one_key &= operations_has_field(self->change.request, f->name);
     }
@@ -349,8 +375,8 @@ static void add_doubt(registers *self, const open_request *request, const record
     if (request->kind == WRITE) {
         new.until = b;
     } else if (b && request->kind == READ &&
-               (operations_has_field(reads->indication, "key") ||
-                !operations_has_field(reads->request, "key"))) {
+               (fields_have(reads->indication->fields, "key") ||
+                !fields_have(reads->request->fields, "key"))) {
         new.known.request = b->first;
         new.known.answer = (moment_of_run){r->number, r->at};
     }
@@ -375,7 +401,7 @@ static void note_if_unwritten(registers *self, const record *r, int64_t value)
 static void on_answer(registers *self, const record *r, const operation_reader *reader,
                       uint32_t kind, int64_t value)
 {
-    bool has_key = operations_has_field(reader->indication, "key");
+    bool has_key = fields_have(reader->indication->fields, "key");
     int64_t key = has_key ? operations_field(reader, r, "key", NULL) : 0;
     const paired found = pairing_answer(self->pairing, r, reader->request_op);
     if (found.request == 0) {

@@ -125,9 +125,9 @@ static void start(void *state, const world *w)
     self->marker = find_marker(a);
     self->of_marker = self->reader;
     self->of_marker.indication = &a->messages[self->marker];
-    self->has_index = operations_has_field(self->reader.request, "index") &&
-                      operations_has_field(self->reader.indication, "index") &&
-                      operations_has_field(self->of_marker.indication, "index");
+    self->has_index = fields_have(self->reader.request->fields, "index") &&
+                      fields_have(self->reader.indication->fields, "index") &&
+                      fields_have(self->of_marker.indication->fields, "index");
     self->snapshots = g_ptr_array_new_with_free_func(g_free);
     map_init(&self->channels, sizeof(uint64_t));
     map_init(&self->positions, sizeof(uint64_t));

@@ -51,7 +51,7 @@ typedef struct decision {
 typedef struct decisions {
     node_set byzantine;
     operation_reader reader;
-    value_texts texts;
+    value_texts texts, index_texts;
     map first;    /* index -> the first decision; for `validity`: proposal */
     map disputed; /* for `validity`: index -> 1 if correct nodes have proposed different values */
     precedents *proposed; /* for `validity`: by value, or by a hash of index and value */
@@ -67,9 +67,29 @@ typedef struct decisions {
 
 static bool has_instances(const operation_reader *reader)
 {
-    return operations_has_field(reader->request, "index") &&
-           operations_has_field(reader->indication, "index") &&
+    return fields_have(reader->request->fields, "index") &&
+           fields_have(reader->indication->fields, "index") &&
            g_strv_contains(starts, reader->request->name);
+}
+
+static const char *unlike_indexes(const world_config *config, const property *p)
+{
+    operation_reader r;
+    bool are_unlike = operations_find(config, p, &r) && has_instances(&r) &&
+                      !operations_are_alike(&r, r.request, "index", r.indication, "index");
+    return are_unlike ? "the field `index` must be of the same kind in the request and the decision"
+                      : NULL;
+}
+
+/* As operations_read(), and keeps the text of the index for the reasons. */
+static operation_step read_step(const operation_reader *reader, const record *r, value_texts *texts,
+                                value_texts *index_texts)
+{
+    const operation_step step = operations_read(reader, r, texts);
+    if (step.index != 0) {
+        operations_field(reader, r, "index", index_texts);
+    }
+    return step;
 }
 
 static bool is_log(const operation_reader *reader)
@@ -106,6 +126,7 @@ static void clear(void *state)
 {
     decisions *self = state;
     value_texts_clear(&self->texts);
+    value_texts_clear(&self->index_texts);
     map_clear(&self->first);
     map_clear(&self->disputed);
     map_clear(&self->appended);
@@ -130,7 +151,8 @@ static char *describe(const decisions *self, const decision *a, const decision *
     GString *text = g_string_new(NULL);
     const char *name = self->reader.indication->name;
     if (a->index != 0 && !self->is_separated) {
-        g_string_append_printf(text, "index %s: ", index_text_of(&self->reader, a->index).text);
+        g_string_append_printf(text, "index %s: ",
+                               value_text_of(&self->index_texts, (int64_t)a->index).text);
     }
     g_string_append_printf(text, "node %" PRIu32 " has %s %s at %s, but ", a->node, name,
                            text_of(self, a, b).text, duration_format(a->at).text);
@@ -143,7 +165,7 @@ static char *describe(const decisions *self, const decision *a, const decision *
                            duration_format(b->at).text);
     char *reason = g_string_free(text, FALSE);
     bool lacks_index =
-        is_log(&self->reader) && !operations_has_field(self->reader.indication, "index");
+        is_log(&self->reader) && !fields_have(self->reader.indication->fields, "index");
     const char *differs = a->further != b->further ? self->further : NULL;
     return lacks_index || differs ? operations_advise_index(&self->reader, differs, reason)
                                   : reason;
@@ -177,7 +199,7 @@ static bool take_decision(decisions *self, const record *r, decision *d)
     if (node_set_has(self->byzantine, r->node)) {
         return false;
     }
-    operation_step s = operations_read(&self->reader, r, &self->texts);
+    operation_step s = read_step(&self->reader, r, &self->texts, &self->index_texts);
     *d = (decision){s.value, r->at, s.index, r->number, 0, r->node, NOBODY};
     if (self->further && s.direction == DIRECTION_INDICATION) {
         d->further = operations_share(&self->reader, self->further)
@@ -369,7 +391,7 @@ static void start_validity(void *state, const world *w)
 /* With Byzantine nodes, only the whole run shows whether the correct ones propose the same. */
 static void keep_for_strong_validity(decisions *self, const record *r)
 {
-    const operation_step s = operations_read(&self->reader, r, &self->texts);
+    const operation_step s = read_step(&self->reader, r, &self->texts, &self->index_texts);
     if (s.direction == DIRECTION_NONE || node_set_has(self->byzantine, r->node)) {
         return;
     }
@@ -405,7 +427,7 @@ static void finish_validity(void *state, const world *w, finding *result)
                             text_of(self, only, d).text);
             if (has_instances(&self->reader)) {
                 g_string_append_printf(text, " for index %s",
-                                       index_text_of(&self->reader, d->index).text);
+                                       value_text_of(&self->index_texts, (int64_t)d->index).text);
             }
             const decision *last = only->record > d->record ? only : d;
             *result =
@@ -424,9 +446,9 @@ static const char *validity_missing(const world_config *config)
     operation_reader reader;
     bool is_sequence = config->byzantine.count > 0 && operations_find(config, &validity, &reader) &&
                        !has_instances(&reader) &&
-                       (is_log(&reader) || operations_has_field(reader.indication, "index"));
+                       (is_log(&reader) || fields_have(reader.indication->fields, "index"));
     if (!is_sequence) {
-        return NULL;
+        return unlike_indexes(config, &validity);
     }
     return is_log(&reader)
                ? "a Byzantine node can add any value to a log, so the property does "
@@ -447,7 +469,7 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
         precedents_receive(self->proposed, r);
         return false;
     }
-    operation_step s = operations_read(&self->reader, r, &self->texts);
+    operation_step s = read_step(&self->reader, r, &self->texts, &self->index_texts);
     self->has_decision |= s.direction == DIRECTION_INDICATION;
     bool is_instance = has_instances(&self->reader);
     uint64_t key = is_instance ? pair_key((int64_t)s.index, s.value) : (uint64_t)s.value;
@@ -456,10 +478,10 @@ static bool step_validity(void *state, const world *w, const record *r, finding 
     } else if (s.direction == DIRECTION_INDICATION &&
                precedents_count(self->proposed, key, r, 1) == 0) {
         shown_value value = value_text_of(&self->texts, s.value);
-        char instance[48] = "";
+        char instance[sizeof " for index " + sizeof(shown_value)] = "";
         if (is_instance) {
             g_snprintf(instance, sizeof instance, " for index %s",
-                       index_text_of(&self->reader, s.index).text);
+                       value_text_of(&self->index_texts, (int64_t)s.index).text);
         }
         v->reason =
             g_strdup_printf("node %" PRIu32
@@ -506,6 +528,7 @@ typedef struct instance {
 
 typedef struct deciding {
     operation_reader reader;
+    value_texts index_texts;
     uint32_t nodes;
     GArray *instances; /* instance; at most one if the decision has no index */
     map by_index;      /* index -> its position in `instances` + 1 */
@@ -561,7 +584,7 @@ static void record_termination(void *state, const world *w, const record *r)
         self->up[r->node] = r->kind == RECORD_BOOT;
         return;
     }
-    operation_step s = operations_read(&self->reader, r, NULL);
+    operation_step s = read_step(&self->reader, r, NULL, &self->index_texts);
     if (s.direction == DIRECTION_NONE) {
         return;
     }
@@ -611,7 +634,7 @@ static void judge_instance(const deciding *self, const world *w, guint position,
     g_string_append_printf(text, " %s not decided", waiting > 1 ? "have" : "has");
     if (has_instances(&self->reader) || self->instances->len > 1) {
         g_string_append_printf(text, " for index %s",
-                               index_text_of(&self->reader, (uint64_t)each->index).text);
+                               value_text_of(&self->index_texts, each->index).text);
     }
     g_string_append_printf(text, " since the first %s at %s", self->reader.request->name,
                            duration_format(since.at).text);
@@ -685,6 +708,7 @@ static void destroy_termination(void *state)
 {
     deciding *self = state;
     setbacks_free(self->setbacks);
+    value_texts_clear(&self->index_texts);
     g_free(self->up);
     g_array_free(self->instances, TRUE);
     map_clear(&self->by_index);
@@ -692,6 +716,11 @@ static void destroy_termination(void *state)
     map_clear(&self->seen);
     g_array_free(self->decided, TRUE);
     g_free(self);
+}
+
+static const char *termination_missing(const world_config *config)
+{
+    return unlike_indexes(config, &termination);
 }
 
 const property termination = {
@@ -703,6 +732,7 @@ const property termination = {
     .outlives_clients = true,
     .knows_byzantine = true,
     .operations = &of_termination,
+    .missing = termination_missing,
     .make = make_termination,
     .on_record = record_termination,
     .records = SETBACK_RECORDS | RECORDS(RECORD_BOOT) | RECORDS(RECORD_INDICATION),

@@ -368,7 +368,7 @@ const char *final_reads_missing(const world_config *config, const property *p)
         return "the request needs a field `value`";
     }
     uint32_t read = operation_find(a, true, "READ");
-    if (read < OPERATIONS_MAX && operations_has_field(operation_of(a, true, read), "key")) {
+    if (read < OPERATIONS_MAX && fields_have(operation_of(a, true, read)->fields, "key")) {
         return "the property is about one set or counter, but READ has a field `key`";
     }
     bool is_clear = operations_find_value(found.indication, &result);

@@ -88,7 +88,7 @@ static bool is_all(const dasim_field *fields, value_fields value, bool skips_ori
 {
     bool is = true;
     for (uint32_t i = 0; fields && fields[i].name; i++) {
-        is &= (value.parts >> i & 1) || strcmp(fields[i].name, "index") == 0 ||
+        is &= (value.parts >> i & 1) || field_belongs_to(fields, &fields[i], "index") ||
               (skips_origin && strcmp(fields[i].name, "origin") == 0) ||
               is_counter(fields, fields[i].name);
     }
@@ -118,7 +118,8 @@ bool operations_find_value(const dasim_message *o, value_fields *found)
             *strrchr(name, '_') = '\0';
         }
         value_fields each = fields_named(o, name);
-        if (is_all(o->fields, each, names_broadcaster(o) && strcmp(name, "index") != 0)) {
+        if (is_all(o->fields, each,
+                   names_broadcaster(o) && !field_belongs_to(o->fields, f, "index"))) {
             *found = each;
             return true;
         }
@@ -138,12 +139,20 @@ static uint64_t fixed_size(const operation_reader *r, const dasim_field *fields,
     return size;
 }
 
-bool operations_are_alike(const operation_reader *a, const operation_reader *b)
+/* `name`: NULL stands for the value of the operation. */
+static value_fields fields_or_value(const dasim_message *o, const char *name)
 {
-    return a->request_value.is_list == b->indication_value.is_list &&
-           a->request_value.has_names == b->indication_value.has_names &&
-           fixed_size(a, a->request->fields, a->request_value.parts) ==
-               fixed_size(b, b->indication->fields, b->indication_value.parts);
+    value_fields value;
+    operations_find_value(o, &value);
+    return name ? fields_named(o, name) : value;
+}
+
+bool operations_are_alike(const operation_reader *r, const dasim_message *a, const char *field_of_a,
+                          const dasim_message *b, const char *field_of_b)
+{
+    const value_fields of_a = fields_or_value(a, field_of_a), of_b = fields_or_value(b, field_of_b);
+    return of_a.is_list == of_b.is_list && of_a.has_names == of_b.has_names &&
+           fixed_size(r, a->fields, of_a.parts) == fixed_size(r, b->fields, of_b.parts);
 }
 
 static const char *first_name(const dasim_message *o, value_fields value)
@@ -180,7 +189,8 @@ static bool find_values(operation_reader *r, const operation_names *names)
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
     are_clear &= names->only_indications ? b->parts != 0 : (a->parts == 0) == (b->parts == 0);
-    return are_clear && !find_unmatched(r) && (!are_compared || operations_are_alike(r, r));
+    return are_clear && !find_unmatched(r) &&
+           (!are_compared || operations_are_alike(r, r->request, NULL, r->indication, NULL));
 }
 
 /* A property that read only one of two such indications would give false verdicts. */
@@ -195,7 +205,8 @@ bool operations_find_in(const world_config *config, uint32_t component,
                         const operation_names *names, operation_reader *r)
 {
     const dasim_algorithm *a = config->stack[component].algorithm;
-    *r = (operation_reader){component, config->nodes, config->resources};
+    *r = (operation_reader){component, config->nodes, config->resources,
+                            .knows_none = names->knows_none};
     r->request = find_one(a, true, names->requests, &r->request_op);
     r->indication = find_one(a, false, names->indications, &r->indication_op);
     return r->request && r->indication && (find_values(r, names) || names->without_value) &&
@@ -220,7 +231,7 @@ static uint64_t further_parts(const operation_reader *r)
                           !is_counter(fields, fields[i].name);
         parts |= (uint64_t)is_further << i;
     }
-    return operations_has_field(r->indication, "index") ? 0 : parts & ~r->indication_value.parts;
+    return fields_have(r->indication->fields, "index") ? 0 : parts & ~r->indication_value.parts;
 }
 
 bool operations_share(const operation_reader *r, const char *field)
@@ -260,9 +271,6 @@ char *operations_advise_index(const operation_reader *r, const char *field, char
         g_string_append_printf(text, "; if there are several decisions, %s needs a field `index`",
                                r->indication->name);
     }
-    g_string_append(text, field && g_str_has_prefix(field, "index_")
-                              ? "; an `index` cannot be a record"
-                              : "");
     g_free(reason);
     return g_string_free(text, FALSE);
 }
@@ -505,7 +513,7 @@ static void append_entry(GString *text, const entries *e, uint32_t index)
     }
 }
 
-/* "[1 2]"; with several fields "value_a=[1 2] value_b=[0 0]" */
+/* "[1 2]"; with several fields "value_a=[1 2] value_b=0" */
 static char *text_of(const operation_reader *reader, const dasim_field *fields, value_fields value,
                      const record *r)
 {
@@ -516,12 +524,13 @@ static char *text_of(const operation_reader *reader, const dasim_field *fields, 
         if (value.parts & (value.parts - 1)) {
             g_string_append_printf(text, "%s%s=", text->len > 0 ? " " : "", e.field->name);
         }
-        g_string_append(text, value.is_list ? "[" : "");
-        for (uint32_t i = 0; i < (value.is_list ? e.count : 1) && text->len <= ROOM; i++) {
+        const bool is_list = field_is_list(e.field);
+        g_string_append(text, is_list ? "[" : "");
+        for (uint32_t i = 0; i < (is_list ? e.count : 1) && text->len <= ROOM; i++) {
             g_string_append(text, i > 0 ? " " : "");
             append_entry(text, &e, i);
         }
-        g_string_append(text, value.is_list ? "]" : "");
+        g_string_append(text, is_list ? "]" : "");
     }
     if (text->len > ROOM) {
         g_string_append(g_string_truncate(text, ROOM), "...");
@@ -599,7 +608,7 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     entries first = entries_of(reader, fields, (uint32_t)__builtin_ctzll(value.parts), r);
     int64_t number =
         value.is_list ? hash_of_list(reader, fields, value.parts, r) : entry_value(&first, 0);
-    bool is_nobody = value.is_list ? is_none(reader, fields, value.parts, r)
+    bool is_nobody = value.is_list ? reader->knows_none && is_none(reader, fields, value.parts, r)
                                    : first.field->type == DASIM_NODE && number == NOBODY;
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
     bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL &&
@@ -630,7 +639,7 @@ operation_step operations_read(const operation_reader *reader, const record *r, 
     return (operation_step){
         is_request ? DIRECTION_REQUEST : DIRECTION_INDICATION,
         read_value(reader, o->fields, value, r, texts),
-        operations_has_field(o, "index") ? (uint64_t)operations_field(reader, r, "index", NULL) : 0,
+        fields_have(o->fields, "index") ? (uint64_t)operations_field(reader, r, "index", NULL) : 0,
     };
 }
 
@@ -653,16 +662,6 @@ shown_value value_text_of(const value_texts *texts, int64_t value)
         g_strlcpy(words.text, known, sizeof words.text);
     } else {
         g_snprintf(words.text, sizeof words.text, "%" PRId64, value);
-    }
-    return words;
-}
-
-shown_value index_text_of(const operation_reader *reader, uint64_t index)
-{
-    const dasim_field *f = field_named(reader->indication->fields, "index");
-    shown_value words = value_text_of(&(value_texts){0}, (int64_t)index);
-    if (f && f->type == DASIM_U64) {
-        g_snprintf(words.text, sizeof words.text, "%" PRIu64, index);
     }
     return words;
 }
@@ -830,8 +829,10 @@ bool operations_is_unknown(const world *w, const operation_reader *reader, const
     }
     bool has_data = false;
     for (const dasim_field *f = o->fields; f->name; f++) {
-        has_data |= strcmp(f->name, "key") == 0 || operations_has_field(reader->request, f->name) ||
-                    (strcmp(f->name, "value") == 0 && strcmp(reader->request->name, "CAS") == 0);
+        has_data |=
+            field_belongs_to(o->fields, f, "key") ||
+            operations_has_field(reader->request, f->name) ||
+            (field_belongs_to(o->fields, f, "value") && strcmp(reader->request->name, "CAS") == 0);
     }
     return has_data;
 }

@@ -34,6 +34,7 @@ struct operation_names {
     bool is_per_node;      /* operations of different nodes have no order, unless they have the same
                          * value */
     bool has_synonyms;     /* the first two indications mean the same, so only one is allowed */
+    bool knows_none;       /* a record of only `nobody`, or of only -1, is the value -1 */
     const operation_use *uses; /* ends with an entry without a name; NULL: not described */
 };
 
@@ -49,6 +50,7 @@ typedef struct operation_reader {
     uint32_t request_op, indication_op; /* their numbers */
     value_fields request_value, indication_value;
     bool has_no_value; /* neither has a value, although the property compares values */
+    bool knows_none;   /* see operation_names */
 } operation_reader;
 
 typedef enum operation_direction {
@@ -104,8 +106,9 @@ bool operations_find(const world_config *config, const property *p, operation_re
 /* The same for any operations and any component. */
 bool operations_find_in(const world_config *config, uint32_t component,
                         const operation_names *names, operation_reader *r);
-/* Can the value of the request of `a` be equal to that of the indication of `b`? */
-bool operations_are_alike(const operation_reader *a, const operation_reader *b);
+/* Can these fields or records of two operations be equal? NULL stands for the operation's value. */
+bool operations_are_alike(const operation_reader *r, const dasim_message *a, const char *field_of_a,
+                          const dasim_message *b, const char *field_of_b);
 /* Why operations_find() returns false, as a sentence for g_free(). */
 char *operations_missing(const world_config *config, const property *p);
 
@@ -117,7 +120,6 @@ int64_t operations_field(const operation_reader *reader, const record *r, const 
 /* The value of an indication in which all bytes are 0: the empty list, the first name. */
 int64_t operations_zero(const operation_reader *reader);
 shown_value value_text_of(const value_texts *texts, int64_t value);
-shown_value index_text_of(const operation_reader *reader, uint64_t index); /* as in a trace */
 void value_texts_clear(value_texts *texts);
 /* Appends all values of its fields_main_list() (int64_t). */
 void operations_list(const world *w, const record *r, GArray *values);

@@ -665,8 +665,8 @@ static const char *missing_of(const world_config *config, const property *p)
     operation_reader found;
     if (!operations_find(config, p, &found) || found.request_value.parts == 0 ||
         found.request_value.is_list ||
-        (operations_has_field(found.request, "key") &&
-         !operations_has_field(found.request, "stream"))) {
+        (fields_have(found.request->fields, "key") &&
+         !fields_have(found.request->fields, "stream"))) {
         return "SEND needs the numbers `stream` and `value`";
     }
     return offset_field(found.indication) ? NULL : "SEND_OK needs a field `value`, the offset";

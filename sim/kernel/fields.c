@@ -231,6 +231,28 @@ const dasim_field *field_named(const dasim_field *fields, const char *name)
     return NULL;
 }
 
+static bool is_named_as_member(const dasim_field *field, const char *name)
+{
+    const size_t length = strlen(name);
+    return strncmp(field->name, name, length) == 0 && field->name[length] == '_';
+}
+
+bool fields_have(const dasim_field *fields, const char *name)
+{
+    uint32_t members = 0;
+    for (const dasim_field *f = fields; f && f->name; f++) {
+        members += is_named_as_member(f, name);
+    }
+    return members >= 2 || field_named(fields, name);
+}
+
+bool field_belongs_to(const dasim_field *fields, const dasim_field *field, const char *name)
+{
+    return strcmp(field->name, name) == 0 ||
+           (is_named_as_member(field, name) && !field_named(fields, name) &&
+            fields_have(fields, name));
+}
+
 const char *field_value_name(const dasim_field *field, int64_t value)
 {
     const char *const *name = field->values;

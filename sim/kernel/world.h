@@ -487,6 +487,11 @@ uint32_t field_present(const void *block, size_t size, const dasim_field *fields
                        uint32_t nodes, uint32_t resources);
 /* The field with this name; NULL: none. `fields` can be NULL. */
 const dasim_field *field_named(const dasim_field *fields, const char *name);
+/* Is there a field or a record with this name? A record consists of two or more fields with names
+ * of the form NAME_MEMBER. `fields` can be NULL. */
+bool fields_have(const dasim_field *fields, const char *name);
+/* Has this one of the fields the name, or is it a member of the record with this name? */
+bool field_belongs_to(const dasim_field *fields, const dasim_field *field, const char *name);
 /* The name that the field gives to this value; NULL: none. */
 const char *field_value_name(const dasim_field *field, int64_t value);
 /* The offset of fields[index], also if it is declared as DASIM_AFTER. */

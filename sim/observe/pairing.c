@@ -240,7 +240,7 @@ static void hash_answer(const pairing *p, answer *a)
                 const uint64_t byte = (uint64_t)UINT8_MAX << 8 * i;
                 a->hashes |= hash_field(p, a->record, there, k) << 8 * i;
                 a->common |= byte;
-                a->of_key |= strcmp(here[i].name, "key") == 0 ? byte : 0;
+                a->of_key |= field_belongs_to(here, &here[i], "key") ? byte : 0;
             }
         }
     }
@@ -276,9 +276,9 @@ static likeness compare(const answer *a, const request *asked)
         const char *name = a->request_fields[i].name;
         for (uint32_t k = 0; a->fields && a->fields[k].name; k++) {
             if (strcmp(name, a->fields[k].name) == 0) {
-                likeness field = are_equal(a, asked, i, k)  ? EQUAL_VALUES
-                                 : strcmp(name, "key") == 0 ? OTHER_KEY
-                                                            : OTHER_VALUES;
+                likeness field = are_equal(a, asked, i, k)                           ? EQUAL_VALUES
+                                 : field_belongs_to(a->fields, &a->fields[k], "key") ? OTHER_KEY
+                                                                                     : OTHER_VALUES;
                 found = MAX(found, field);
             }
         }

@@ -60,3 +60,80 @@ Test (value_shapes, a_register_of_records_can_begin_with_nobody) {
     expect_first_read("value = per_node(nobody)", "", VERDICT_HOLDS);
     expect_first_read("value = { a = -1, b = -1 }", "", VERDICT_HOLDS);
 }
+
+/* `steps`: { request, its values, indication, its values }, one after the other. */
+static void expect_history(const char *name, const char *declarations, const char *steps,
+                           verdict expected, const char *words)
+{
+    char *text = g_strdup_printf(
+        "local pair = { a = 0, b = 0 }\n"
+        "local steps, d = { %s }, { name = 'a', provides = 's', promises = { '%s' }, %s }\n"
+        "d.state, d.on_request = { step = 0 }, {}\n"
+        "for request in pairs(d.requests) do d.on_request[request] = function(me)\n"
+        "  me.step = me.step + 1 me:indicate(steps[me.step][3], steps[me.step][4]) end end\n"
+        "return scenario { nodes = 1, run = algorithm(d) {}, processes = { process(0, function(p)\n"
+        "  for _, s in ipairs(steps) do p:ask(s[1], s[2]) p:sleep('1ms') end end) } }",
+        steps, name, declarations);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, name)->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", steps, f->reason);
+    cr_expect(words == NULL || (f->reason && strstr(f->reason, words)), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+#define CONSENSUS(proposed, decided)                                                               \
+    "requests = { PROPOSE = { " proposed " } }, indications = { DECIDE = { " decided " } }"
+#define DECISION(proposed, decided) "{ 'PROPOSE', { " proposed " }, 'DECIDE', { " decided " } },"
+
+Test (value_shapes, an_index_can_be_a_record) {
+    static const char pairs[] = CONSENSUS("index = pair, cmd = 0", "index = pair, cmd = 0");
+    expect_history("agreement", pairs, DECISION("", "") DECISION("", "index = { b = 1 }, cmd = 2"),
+                   VERDICT_HOLDS, NULL);
+    expect_history("agreement", pairs, DECISION("", "") DECISION("", "cmd = 2"), VERDICT_VIOLATED,
+                   "index_a=0 index_b=0: ");
+    expect_history("validity", pairs, DECISION("", "index = { b = 1 }"), VERDICT_VIOLATED,
+                   "index_a=0 index_b=1");
+    expect_history("termination", pairs, DECISION("index = { a = 7 }", ""), VERDICT_VIOLATED,
+                   "index_a=7 index_b=0");
+}
+
+Test (value_shapes, a_reason_shows_the_name_of_an_index) {
+    expect_history("agreement", CONSENSUS("value = 0", "index = one_of('x', 'y'), value = 0"),
+                   DECISION("", "") DECISION("", "value = 2"), VERDICT_VIOLATED, "index x: ");
+}
+
+Test (value_shapes, indexes_of_different_kinds_give_no_violation) {
+    static const char mixed[] = CONSENSUS("index = 0, value = 0", "index = pair, value = 0");
+    expect_history("validity", mixed, DECISION("", ""), VERDICT_INCONCLUSIVE, "same kind");
+    expect_history("termination", mixed, DECISION("", ""), VERDICT_INCONCLUSIVE, "same kind");
+}
+
+Test (value_shapes, a_list_of_nobody_equals_a_row_of_nobody) {
+    expect_history("validity", CONSENSUS("value = per_node(nobody)", "value = list(2, nobody)"),
+                   DECISION("", "value = { nobody }"), VERDICT_HOLDS, NULL);
+}
+
+#define REGISTER(read_key, value)                                                                  \
+    "requests = { CAS = { key = pair, from = pair, to = pair }, READ = { " read_key " } },"        \
+    "indications = { CAS_OK = {}, READ_OK = { " value " } },"                                      \
+    "answers = { CAS = 'CAS_OK', READ = 'READ_OK' }"
+#define SWAP_AND_READ(key, value)                                                                  \
+    "{ 'CAS', { to = { b = 5 } }, 'CAS_OK' }, { 'READ', { " key " }, 'READ_OK', { " value " } }"
+
+Test (value_shapes, a_register_can_have_records_as_keys_and_in_a_cas) {
+    static const char pairs[] = REGISTER("key = pair", "value = pair");
+    expect_history("atomic_register", pairs, SWAP_AND_READ("", "value = { b = 5 }"), VERDICT_HOLDS,
+                   NULL);
+    expect_history("atomic_register", pairs, SWAP_AND_READ("key = { b = 1 }", ""), VERDICT_HOLDS,
+                   NULL);
+    expect_history("atomic_register", pairs, SWAP_AND_READ("", ""), VERDICT_VIOLATED, "key_b=0");
+}
+
+Test (value_shapes, keys_or_values_of_different_kinds_give_no_violation) {
+    expect_history("atomic_register", REGISTER("key = 0", "value = pair"),
+                   SWAP_AND_READ("", "value = { b = 5 }"), VERDICT_INCONCLUSIVE, "`key` must be");
+    expect_history("atomic_register", REGISTER("key = pair", "value = 0"),
+                   SWAP_AND_READ("", "value = 5"), VERDICT_INCONCLUSIVE,
+                   "`from` and `to` of CAS must be");
+}
