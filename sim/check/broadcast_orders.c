@@ -335,18 +335,32 @@ static bool is_of_one_sender(const message *m)
     return !m->is_shared;
 }
 
+/* One node has delivered two messages of different senders with this value. Has another node
+ * delivered the value before and after a crash? That can be the same two, in any order. */
+static bool is_split_by_crash(const broadcasts *self, const message *m)
+{
+    for (uint32_t node = 0; m->is_shared && m->is_delivered_twice && node < self->nodes; node++) {
+        const delivery *d = delivery_of(self, m->first, node);
+        if (d->total > d->times && d->last_place == d->place) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Judges the values that do not identify one message. */
 static void finish_total(void *state, const world *w, finding *result)
 {
     broadcasts *self = state;
-    const message *unknown = NULL; /* no request shows whether its second delivery is a duplicate */
+    const message *unknown = NULL; /* nothing shows whether its second delivery is a duplicate */
     bool has_repetition = false;
     inversion found;
     broadcasts_finish(state, w, result);
     for (guint i = self->messages->len; i-- > 0;) {
         const message *m = message_at(self, i);
         has_repetition |= m->times > 1 && m->is_delivered;
-        unknown = m->times == 0 && m->is_delivered_twice && !self->has_origin ? m : unknown;
+        bool is_unrequested = m->times == 0 && m->is_delivered_twice && !self->has_origin;
+        unknown = is_unrequested || is_split_by_crash(self, m) ? m : unknown;
     }
     if (has_repetition && find_inversion(self, w, necessary_place, &found)) {
         *result = violation_of(self, found);
@@ -416,6 +430,8 @@ const property total_order = {
     .name = "total_order",
     .subject = "delivery",
     .statement = "no two nodes deliver two messages in different orders",
+    .detail = "After a crash, a node may deliver messages again, but only in the order of their\n"
+              "first delivery, and before all that are new to it.",
     .reference = CACHIN "module 6.1",
     .outlives_clients = true,
     .knows_byzantine = true,

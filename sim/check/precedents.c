@@ -11,6 +11,7 @@ typedef struct recent_request {
     instant_event event;
     uint32_t previous;
     uint32_t of_other_node; /* the last previous one of another node */
+    uint32_t count;         /* its node has made at least so many of them, with this one */
 } recent_request;
 
 typedef struct key_requests {
@@ -54,6 +55,20 @@ static const recent_request *request_at(const precedents *p, uint32_t link)
     return &g_array_index(p->recent, recent_request, link - 1);
 }
 
+/* The `count` of the last request of this node, from `link` on; 0 if it is not near. */
+static uint32_t count_of_node(const precedents *p, uint32_t link, uint32_t node)
+{
+    enum { LINKS_MAX = 256 };
+    for (uint32_t i = 0; link > 0 && i < LINKS_MAX; i++) {
+        const recent_request *each = request_at(p, link);
+        if (each->event.node == node) {
+            return each->count;
+        }
+        link = each->of_other_node;
+    }
+    return 0;
+}
+
 void precedents_add(precedents *p, uint64_t key, const record *request)
 {
     if (p->recent->len > 0 && request_at(p, 1)->event.at != request->at) {
@@ -66,6 +81,7 @@ void precedents_add(precedents *p, uint64_t key, const record *request)
         new.previous = (uint32_t)all->newest;
         new.of_other_node = last->event.node == request->node ? last->of_other_node : new.previous;
     }
+    new.count = 1 + count_of_node(p, new.previous, request->node);
     g_array_append_val(p->recent, new);
     *all = (key_requests){all->count + 1, request->at, p->recent->len};
     instant_end(p->instant, request);
@@ -82,7 +98,7 @@ uint64_t precedents_count(precedents *p, uint64_t key, const record *r, uint64_t
     for (uint32_t link = all->at == r->at ? (uint32_t)all->newest : 0; link > 0 && known < max;) {
         const recent_request *each = request_at(p, link);
         bool is_before = instant_is_before(each->event, &now);
-        known += is_before;
+        known = is_before && each->count >= max ? max : known + is_before;
         count -= !is_before;
         link = is_before ? each->of_other_node : each->previous;
     }

@@ -309,6 +309,16 @@ void world_post(world *w, uint32_t driver_index, uint64_t data)
     w->posts[w->post_count++] = (post){w->cause, data, driver_index};
 }
 
+void world_post_first(world *w, uint32_t driver_index, uint64_t data)
+{
+    if (w->posts_done == 0) { /* makes room at the front */
+        world_post(w, driver_index, data);
+        memmove(w->posts + 1, w->posts, (w->post_count - 1) * sizeof *w->posts);
+        w->posts_done = 1;
+    }
+    w->posts[--w->posts_done] = (post){w->cause, data, driver_index};
+}
+
 static uint32_t add_alarm(world *w, uint32_t driver_index, int64_t at, uint32_t node, uint64_t data)
 {
     ALWAYS(driver_index < w->driver_count && w->drivers[driver_index].on_alarm);

@@ -570,6 +570,8 @@ void world_each_undelivered(const world *w, message_visitor visit, void *context
 
 /* Calls on_post(data) immediately after the current event. */
 void world_post(world *w, uint32_t driver_index, uint64_t data);
+/* The same, but before all pending posts: the driver sees the state that they are going to change. */
+void world_post_first(world *w, uint32_t driver_index, uint64_t data);
 
 /* A random draw of a driver; `purpose` is PURPOSE_DRIVER or higher. Parameters as for chooser. */
 uint64_t world_choose(world *w, uint32_t purpose, uint64_t subject, uint64_t n, uint64_t bound);

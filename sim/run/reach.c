@@ -27,7 +27,7 @@ static void on_record(void *self, world *w, const record *r)
         return;
     }
     if (x->record == 0) {
-        world_post(w, x->driver, 0);
+        world_post_first(w, x->driver, 0);
     }
     x->record = r->number;
     x->has_begun = true;
@@ -37,7 +37,7 @@ void reach_after_function(reach *r, world *w)
 {
     if (r && scenario_take_change_of_cases(r->scenario) && r->has_begun && has_question(r) &&
         r->record == 0) {
-        world_post(w, r->driver, 0);
+        world_post_first(w, r->driver, 0);
         r->record = world_records(w);
     }
 }

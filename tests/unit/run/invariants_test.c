@@ -38,3 +38,23 @@ Test (invariants, are_asked_again_after_they_have_changed_a_variable_of_their_ow
         "return scenario { nodes = 1, run = a {}, duration = '20ms' }",
         6 * MILLISECOND);
 }
+
+Test (invariants, see_the_state_before_the_fault_that_an_event_triggers) {
+    static const char *const triggers[] = {
+        "faults = { when({ timer = 't' }, crash(0)) }",
+        "on({ timer = 't' }, function() act(crash(0)) end)",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(triggers); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', state = { n = 0 },\n"
+            "  on_boot = function(me) me:arm('t', '2ms') end,\n"
+            "  on_timer = { t = function(me) me.n = 1 end } }\n"
+            "property('invariant', 'n is not 1', function(run)\n"
+            "  if run.nodes[0].n == 1 then return 'it is' end end, { at = 'any' })\n"
+            "local faults = {} %s\n"
+            "return scenario { nodes = 1, run = a {}, duration = '20ms', faults = faults }",
+            triggers[i]);
+        expect_violation_at(text, 2 * MILLISECOND);
+        g_free(text);
+    }
+}
