@@ -198,6 +198,14 @@ enum {
     DASIM_POLL_READ_HANGUP = 8192 /* the other end will send no more */
 };
 
+/* Does this result end the wait of SELECT? As in select() of Linux, a hang-up alone does not make a
+ * descriptor ready for writing. */
+static inline bool dasim_poll_ends_wait(dasim_poll entry)
+{
+    return entry.found != 0 &&
+           (entry.found != DASIM_POLL_HANGUP || entry.wanted != DASIM_POLL_WRITE);
+}
+
 /* Can this call wait only for room, in a buffer or in a backlog? No request reaches a server in
  * such a call. `text`, `size`: those of the call. */
 static inline bool dasim_needs_room(uint32_t op, const void *text, size_t size)

@@ -303,8 +303,9 @@ static void continue_select(dasim_node *self, uint32_t process, bool no_wait)
         dasim_poll *e = &reply.entries[i];
         e->found = find(self, file_of(self, process, e->descriptor), e->wanted);
         reply.call.value += e->found > 0;
+        no_wait |= dasim_poll_ends_wait(*e);
     }
-    if (reply.call.value > 0 || no_wait) {
+    if (no_wait) {
         dasim_indicate(self, DASIM_SELECT, &reply, sizeof reply.call + reply.call.size);
         unblock(self, process);
     }

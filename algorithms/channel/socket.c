@@ -274,13 +274,14 @@ static uint32_t readiness(dasim_node *self, const socket *s)
     if (s->phase == CONNECTING || s->phase == LISTENING) {
         return mask;
     }
-    return mask | (idle || s->shut & OUTPUT || stream_is_writable(self, s) ? DASIM_POLL_WRITE : 0);
+    return mask | (idle || stream_is_writable(self, s) ? DASIM_POLL_WRITE : 0);
 }
 
 static int64_t select(dasim_node *self, const dasim_call *c, const uint8_t *text)
 {
     dasim_call request = *c, *reply = &socket_state(self)->reply;
     int64_t ready = 0;
+    bool is_over = !socket_waits(c);
     dasim_poll e;
     if (c->size > socket_room(self)) {
         return -DASIM_ENOMEM;
@@ -294,9 +295,10 @@ static int64_t select(dasim_node *self, const dasim_call *c, const uint8_t *text
                            : DASIM_POLL_INVALID;
         e.found = (uint16_t)found;
         ready += found != 0;
+        is_over |= dasim_poll_ends_wait(e);
         __builtin_memcpy(socket_region(self, REPLY) + at, &e, sizeof e);
     }
-    return ready > 0 || (c->flags & DASIM_CALL_NONBLOCK) ? ready : BLOCKED;
+    return is_over ? ready : BLOCKED;
 }
 
 static int64_t name_of(dasim_node *self, const socket *s)
@@ -439,8 +441,12 @@ static int64_t attempt(dasim_node *self, wait *w, const uint8_t *text)
     if (has_wrong_address(w, s)) {
         return -DASIM_EAFNOSUPPORT; /* as in POSIX; Linux has EINVAL in the domain UNIX */
     }
+    /* As in Linux, a change of this option does not affect a call that already waits. */
+    if (s->nonblocking && !w->is_stored && w->op != DASIM_OPTION) {
+        w->call.flags |= DASIM_CALL_NONBLOCK;
+    }
     int64_t value = attempt_on(self, w, s, text);
-    return value == BLOCKED && !socket_waits(s, c) ? -DASIM_EAGAIN : value;
+    return value == BLOCKED && !socket_waits(c) ? -DASIM_EAGAIN : value;
 }
 
 /* ---- calls that wait */
@@ -482,6 +488,7 @@ static void store_call(dasim_node *self, wait w, const uint8_t *text)
     }
     w.rest = w.call.size - w.base - kept;
     w.call.size = w.base + kept;
+    w.is_stored = 1;
     w.wake = w.call.flags & DASIM_CALL_WAKE_FIRST;
     socket_calls(self)[process] = w;
     socket_order(self)[my->waiting++] = process;

@@ -12,6 +12,7 @@
 #define _GNU_SOURCE
 #include "history.h"
 #include "model.h"
+#include "waiting.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -613,6 +614,7 @@ int main(int count, char **argument)
     while (steps < wanted) {
         run_case();
     }
+    compare_waiting_calls();
     printf("%d operations, no difference\n", steps);
     return 0;
 }

@@ -465,6 +465,33 @@ cases.end_of_datagrams = {
   end,
 }
 
+-- The backlog is full, so connect waits. Another process ends it, and the socket can connect again.
+cases.shutdown_ends_connect = {
+  server = function(p)
+    listener(p, 80, 0)
+    listener(p, 81)
+    p:sleep("5s")
+  end,
+  client = function(p)
+    assert(p:connect(stream(p), 1, 80))
+    local s = stream(p)
+    p:fork(function(child) expect_error("ECONNRESET", child:connect(s, 1, 80)) end)
+    p:sleep("100ms")
+    assert(p:shutdown(s, "both"))
+    p:wait()
+    assert(p:connect(s, 1, 81))
+  end,
+}
+
+cases.empty_read_leaves_a_datagram = {
+  server = function() end,
+  client = function(p)
+    local a, b = p:socketpair("datagram")
+    p:write(b, "x")
+    assert(p:read(a, 0) == "" and p:read(a) == "x")
+  end,
+}
+
 local which = param("which", "time_out", "a case")
 local case = cases[which]
 return scenario {

@@ -60,10 +60,14 @@ int64_t datagram_receive(dasim_node *self, const dasim_call *c, socket *s)
     dasim_call *reply = &socket_state(self)->reply;
     uint8_t *text = socket_region(self, REPLY);
     record r;
+    if (c->value == 0 && !(c->flags & (DASIM_CALL_ADDRESS | DASIM_CALL_TRUNCATED))) {
+        reply->flags = DASIM_CALL_NO_EFFECT;
+        return 0; /* read() of Linux leaves the datagram, but recvfrom() removes it */
+    }
     if (s->error) {
         return socket_take_error(s);
     }
-    if (s->packets == 0 && !((s->shut & INPUT) && socket_waits(s, c))) {
+    if (s->packets == 0 && !((s->shut & INPUT) && socket_waits(c))) {
         return BLOCKED;
     }
     reply->flags = s->domain == DASIM_SOCKET_UNIX ? c->flags & DASIM_CALL_ADDRESS : 0;
@@ -133,7 +137,9 @@ static int64_t send_to_name(dasim_node *self, wait *w, socket *s, const uint8_t 
     if (to == NULL) {
         return error;
     }
-    if (!accepts(to, s) || (to->shut & INPUT)) {
+    /* In Linux, SHUTDOWN of the receiver does not wake a sender. */
+    const bool is_asleep = w->is_stored && (is_full(to, s) || !has_room(self, to, size));
+    if (!accepts(to, s) || ((to->shut & INPUT) && !is_asleep)) {
         return accepts(to, s) ? -DASIM_EPIPE : -DASIM_EPERM;
     }
     s->refused = has_room(self, to, size) ? 0 : size;

@@ -83,11 +83,12 @@ typedef struct resting_port {
 /* A call that is attempted. */
 typedef struct wait {
     dasim_call call;
-    uint32_t op;           /* 0: the process does not wait */
-    uint32_t done;         /* OUTPUT: bytes that are sent */
-    uint32_t base;         /* OUTPUT: the stored text begins at this byte */
-    uint32_t rest;         /* OUTPUT: bytes at the end of the text for which there was no room */
-    uint32_t wake, unused; /* see dasim_wake_first() */
+    uint32_t op;        /* 0: the process does not wait */
+    uint32_t done;      /* OUTPUT: bytes that are sent */
+    uint32_t base;      /* OUTPUT: the stored text begins at this byte */
+    uint32_t rest;      /* OUTPUT: bytes at the end of the text for which there was no room */
+    uint32_t wake;      /* see dasim_wake_first() */
+    uint32_t is_stored; /* 1: its first attempt is over */
 } wait;
 
 typedef struct state {
@@ -131,9 +132,9 @@ static inline uint8_t *socket_region(dasim_node *self, uint32_t which)
 }
 
 /* Returns true if the call may wait. */
-static inline bool socket_waits(const socket *s, const dasim_call *c)
+static inline bool socket_waits(const dasim_call *c)
 {
-    return !s->nonblocking && !(c->flags & DASIM_CALL_NONBLOCK);
+    return !(c->flags & DASIM_CALL_NONBLOCK);
 }
 
 static inline bool socket_has_port(const socket *s, uint32_t type, uint32_t port)
@@ -240,7 +241,7 @@ int64_t stream_listen(dasim_node *self, const dasim_call *c, socket *s);
 int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s);
 /* Returns the number of bytes that can be sent now. */
 uint32_t stream_room(dasim_node *self, const socket *s);
-/* Returns true if SELECT reports room in the connected stream. */
+/* Returns true if SELECT reports that the connected stream can be written. */
 bool stream_is_writable(dasim_node *self, const socket *s);
 int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text);
 int64_t stream_receive(dasim_node *self, const dasim_call *c, socket *s);

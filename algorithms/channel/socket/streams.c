@@ -255,7 +255,10 @@ static void forget_connection(dasim_node *self, socket *s)
 static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
 {
     uint64_t node = (uint64_t)w->call.value >> 16;
-    bool waits = socket_waits(s, &w->call), begins = s->phase == IDLE;
+    bool waits = socket_waits(&w->call), begins = s->phase == IDLE;
+    if (begins && w->is_stored) { /* a call of another process has ended the attempt */
+        return s->error ? socket_take_error(s) : -DASIM_ECONNABORTED;
+    }
     if (begins) {
         if (node >= self->nodes || (node != self->id && !dasim_has(self, TRANSPORT))) {
             return -DASIM_ENETUNREACH;
@@ -269,6 +272,7 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
         s->far = far;
         s->phase = CONNECTING;
         s->fresh = true;
+        s->error = 0;
         /* If the timer already runs for another stream, its next period is not a whole one. */
         s->probed = socket_state(self)->is_probing ? -self->params[PROBE_EVERY] : 0;
         send_frame(self, s, OPEN, s->advertised);
@@ -323,7 +327,7 @@ int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s)
         return s->type != DASIM_SOCKET_STREAM ? -DASIM_EOPNOTSUPP : -DASIM_EINVAL;
     }
     socket *its = stream_pending(self, s, true, &count);
-    if (its == NULL && s->domain == DASIM_SOCKET_UNIX && (s->shut & INPUT) && socket_waits(s, c)) {
+    if (its == NULL && s->domain == DASIM_SOCKET_UNIX && (s->shut & INPUT) && socket_waits(c)) {
         return -DASIM_EINVAL; /* as in Linux, a call that does not wait has EAGAIN */
     }
     int64_t error = its ? socket_describe(self, c->process, its) : BLOCKED;
@@ -358,6 +362,14 @@ static void stop_listening(dasim_node *self, const socket *l)
     }
 }
 
+/* The socket gets another ID: an OPENED that is in flight must not fit to its next attempt. */
+static void give_up_connecting(dasim_node *self, socket *s, uint32_t error)
+{
+    send_frame(self, s, RESET, 0);
+    stream_lose(s, error);
+    s->id = ++socket_state(self)->ids;
+}
+
 int64_t socket_shut(dasim_node *self, const dasim_call *c, socket *s)
 {
     uint8_t ways = (uint8_t)(c->value + 1);
@@ -371,6 +383,12 @@ int64_t socket_shut(dasim_node *self, const dasim_call *c, socket *s)
             port_release(s);
             s->shut = 0;
         }
+        return 0;
+    }
+    if (s->phase == CONNECTING) {
+        give_up_connecting(self, s, DASIM_ECONNRESET);
+        forget_connection(self, s);
+        s->fresh = false;
         return 0;
     }
     bool notifies = s->type == DASIM_SOCKET_STREAM && s->phase == CONNECTED,
@@ -428,10 +446,13 @@ static bool has_wide_window(const dasim_node *self, const socket *s)
     return socket_has_much_room(self, s, socket_room(self) - (uint32_t)(s->limit - s->sent));
 }
 
-/* One frame is enough: the transport makes room for more, whether a process reads or not. */
+/* One frame is enough: the transport makes room for more, whether a process reads or not.
+ * A full UNIX stream stays full after SHUTDOWN, until the other end reads or is closed. */
 bool stream_is_writable(dasim_node *self, const socket *s)
 {
-    return has_wide_window(self, s) && stream_room(self, s) > 0;
+    bool has_ended =
+        s->domain == DASIM_SOCKET_UNIX ? !socket_find(self, s->remote) : s->shut & OUTPUT;
+    return has_ended || (has_wide_window(self, s) && stream_room(self, s) > 0);
 }
 
 /* Sends the bytes in frames. If the stream is reset, the other bytes count as sent, too. */
@@ -457,11 +478,15 @@ int64_t stream_send(dasim_node *self, wait *w, socket *s, const uint8_t *text)
         uint32_t part = lesser(stream_room(self, s), size - w->done);
         w->done += part;
         send_all(self, s, text + (w->done - part - w->base), part);
-        bool over = w->done == size || (w->done > 0 && !socket_waits(s, &w->call));
+        bool over = w->done == size || (w->done > 0 && !socket_waits(&w->call));
         socket_state(self)->reply.flags = w->done == size && w->rest > 0 ? DASIM_CALL_MORE
                                           : size == 0                    ? DASIM_CALL_NO_EFFECT
                                                                          : 0;
         return over ? w->done : BLOCKED;
+    }
+    if (s->domain == DASIM_SOCKET_UNIX && w->is_stored) { /* Linux sends no signal in this case */
+        int64_t error = s->error ? socket_take_error(s) : -DASIM_EPIPE;
+        return w->done ? w->done : error;
     }
     if (w->done) {
         return w->done;
@@ -546,14 +571,6 @@ void streams_watch(dasim_node *self)
     my->is_probing = probes;
 }
 
-/* The socket gets another ID: an OPENED that is in flight must not fit to its next attempt. */
-static void give_up_connecting(dasim_node *self, socket *s)
-{
-    send_frame(self, s, RESET, 0);
-    stream_lose(s, DASIM_ETIMEDOUT);
-    s->id = ++socket_state(self)->ids;
-}
-
 /* Any frame will do; to repeat the last WINDOW changes nothing at the other end. */
 void streams_probe(dasim_node *self)
 {
@@ -562,7 +579,7 @@ void streams_probe(dasim_node *self)
         socket *s = &my->sockets[i];
         s->probed += s->phase == CONNECTING ? self->params[PROBE_EVERY] : 0;
         if (s->phase == CONNECTING && s->probed >= self->params[CONNECT_TIMEOUT]) {
-            give_up_connecting(self, s);
+            give_up_connecting(self, s, DASIM_ETIMEDOUT);
         } else if (is_stalled(self, s) && s->node != self->id) {
             send_frame(self, s, WINDOW, s->advertised);
         }

@@ -326,3 +326,7 @@ Test (generic, a_lost_message_of_the_broadcast_explains_why_a_node_does_not_deli
     judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0l3 3r1",
           "the ANSWER from node 0 to node 3 was lost at 5 ns; " MISSING);
 }
+
+Test (generic, equal_values_before_and_after_a_crash_can_hide_another_order) {
+    judge_equal_values(&total_order, "0b1 1b1 0r1 0r1 1r1 1X 1B 1r1", VERDICT_INCONCLUSIVE);
+}
