@@ -272,7 +272,8 @@ static NOINLINE bool check_size(writing *x)
  * immediately, before the next trace fails, too. */
 bool writing_fill(writing *x, const world *w, const record *r)
 {
-    enum { RECORD_SIZE = 512, BYTE_SIZE = 6 }; /* at most, in any format */
+    /* At most, in any format. A byte can be a field with a long name and a named value. */
+    enum { RECORD_SIZE = 512, BYTE_SIZE = 240 };
     enum { CHECK_EVERY = 1 << 16 };
     x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
     writing_record(x, w, r);
@@ -499,8 +500,11 @@ static void begin_live(void *self, const scenario *s, const world *w, uint64_t s
 
 static void write_live(void *self, const world *w, const record *r)
 {
+    enum { LONG_BODY = 64 }; /* bytes */
     if (writing_fill(self, w, r)) {
         world_halt(w);
+    } else if (UNLIKELY(r->size > LONG_BODY)) { /* thousands of them would delay Ctrl-C */
+        world_allows_effort(w, r->size / 16);
     }
 }
 

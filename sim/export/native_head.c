@@ -13,6 +13,7 @@
 enum {
     LIST_MAX = 4096,
     TEXT_MAX = 1 << 20,
+    LETTERS_MAX = 255, /* of a name, which an export can repeat for each value */
     NODES_MAX = 1 << 30,
     RESOURCES_MAX = 1 << 22,
     PROCESSES_MAX = 1 << 22,
@@ -97,7 +98,7 @@ static const char *code_name(coder *c, const char *name)
     for (const char *letter = name; *letter; letter++) {
         c->in.bad |= !g_ascii_isalnum(*letter) && *letter != '_';
     }
-    c->in.bad |= name[0] == '\0';
+    c->in.bad |= name[0] == '\0' || strlen(name) > LETTERS_MAX;
     return name;
 }
 

@@ -280,6 +280,7 @@ struct script {
     struct history *history;  /* NULL: no property is being checked in this run */
     uint32_t link_keys_given; /* LINK_BIT() of the keys in `links`, link() and set_links() */
     uint32_t history_users, own_properties; /* own_properties: number of calls of property() */
+    uint32_t value_names;                   /* of one_of(), counted once for each field */
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_in_handler;                     /* a handler of an algorithm in Lua runs */
     bool is_judging;                        /* such a function runs, or one of `reach` */

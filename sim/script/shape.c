@@ -278,6 +278,7 @@ static int make_list(lua_State *L)
 /* one_of("idle", "ready") */
 static int make_one_of(lua_State *L)
 {
+    enum { NAME_LETTERS_MAX = 63 }; /* as in a module; a trace repeats the name for each value */
     int count = lua_gettop(L);
     if (count < 2 || count > CHOICES_MAX) {
         fail_at(L, line_of_caller(L), "one_of() needs 2 to %d names, for example %s", CHOICES_MAX,
@@ -289,6 +290,10 @@ static int make_one_of(lua_State *L)
         const char *name = take_text(L, i, &p);
         if (name[0] == '\0' || name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_")]) {
             fail_value(L, i, &p, "", "a name of a-z, 0-9 and _");
+        }
+        if (strlen(name) > NAME_LETTERS_MAX) {
+            fail_at(L, p.line, "name %d of one_of() has %zu characters, but the maximum is %d", i,
+                    strlen(name), NAME_LETTERS_MAX);
         }
         for (int before = 0; before < i - 1; before++) {
             if (strcmp(values[before], name) == 0) {

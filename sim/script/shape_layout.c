@@ -97,6 +97,20 @@ static void count_leaf(void *context, shape *leaf, uint64_t values, const char *
     ((declaration *)context)->count++;
 }
 
+/* A trace describes each field with all names of its values. */
+static void count_value_names(lua_State *L, const shape *leaf)
+{
+    enum { VALUE_NAMES_MAX = 100000 };
+    for (const char *const *name = leaf->values; name && *name; name++) {
+        if (++script_of(L)->value_names > VALUE_NAMES_MAX) {
+            fail_at(L, line_of_caller(L),
+                    "the fields with one_of() have more than %d names together, which is the "
+                    "maximum; use list() instead of many equal fields",
+                    VALUE_NAMES_MAX);
+        }
+    }
+}
+
 static void declare(void *context, shape *leaf, uint64_t values, const char *path, const char *used)
 {
     declaration *d = context;
@@ -106,6 +120,7 @@ static void declare(void *context, shape *leaf, uint64_t values, const char *pat
                     "two fields would be called %s in the trace; choose another name", path);
         }
     }
+    count_value_names(d->L, leaf);
     d->fields[d->count++] =
         (dasim_field){.name = script_keep(d->L, path),
                       .type = leaf->type,
