@@ -126,7 +126,8 @@ enum {
     DASIM_CALL_ADDRESS = 2,
     DASIM_CALL_PAIR = 4,
     DASIM_CALL_TRUNCATED = 8,
-    DASIM_CALL_NAMED = 128
+    DASIM_CALL_NAMED = 128,
+    DASIM_CALL_CONTINUES = 512 /* OUTPUT of a socket: a further part, after DASIM_CALL_MORE */
 };
 #define DASIM_CALL_CANCEL (UINT32_C(1) << 31)
 

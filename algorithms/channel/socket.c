@@ -589,6 +589,7 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
         stored->wake = stored->op ? w.call.flags & DASIM_CALL_WAKE_FIRST : 0;
         return;
     }
+    w.is_stored = op == DASIM_OUTPUT && (w.call.flags & DASIM_CALL_CONTINUES);
     if (op == DASIM_EXIT) { /* this call has no answer */
         cancel(self, process, false);
         attempt(self, &w, text);

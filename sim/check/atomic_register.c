@@ -81,6 +81,7 @@ typedef struct registers {
     operation_reader change; /* WRITE, or else CAS */
     operation_reader readers[KINDS];
     value_texts texts, key_texts;
+    int64_t zero; /* the value with which a register begins, unless that is NO_VALUE */
     instant *instant;
     GPtrArray *all; /* one_register * */
     map by_key;     /* key -> one_register * */
@@ -212,6 +213,10 @@ static void *make(const property *p, const world *w)
     for (uint32_t kind = READ; kind < KINDS; kind++) {
         find_reader(world_config_of(w), kind, &self->readers[kind]);
     }
+    const operation_reader *read = &self->readers[READ], *cas = &self->readers[CAS];
+    self->zero = read->indication ? operations_zero(read, read->indication, NULL)
+                 : cas->request   ? operations_zero(cas, cas->request, "from")
+                                  : 0;
     self->instant = instant_new(world_nodes(w));
     self->all = g_ptr_array_new_with_free_func(free_register);
     map_init(&self->by_key, sizeof(uint64_t));
@@ -276,11 +281,10 @@ static one_register *register_of(registers *self, const operation_reader *reader
     int64_t key = has_key ? operations_field(reader, r, "key", &self->key_texts) : 0;
     one_register **known = map_at(&self->by_key, (uint64_t)key);
     if (*known == NULL) {
-        const operation_reader *reads = &self->readers[READ];
-        int64_t zero = reads->indication ? operations_zero(reads) : 0;
         shown_value name = value_text_of(&self->key_texts, key);
         *known = g_new0(one_register, 1);
-        (*known)->orders = register_orders_new(&self->texts, zero, has_key ? name.text : NULL);
+        (*known)->orders =
+            register_orders_new(&self->texts, self->zero, has_key ? name.text : NULL);
         g_ptr_array_add(self->all, *known);
     }
     return *known;
@@ -291,7 +295,9 @@ static void on_unknown_request(registers *self, const world *w, const record *r)
 {
     operation_reader reader = self->change;
     reader.request = operation_of(world_config_of(w)->stack[r->component].algorithm, true, r->type);
-    bool has_one_key = fields_have(reader.request->fields, "key");
+    bool has_one_key =
+        fields_have(reader.request->fields, "key") &&
+        operations_are_alike(&reader, reader.request, "key", self->change.request, "key");
     for (const dasim_field *f = reader.request->fields; f && f->name; f++) {
         has_one_key &= operations_has_field(self->change.request, f->name);
     }
@@ -385,8 +391,7 @@ static void add_doubt(registers *self, const open_request *request, const record
 
 static void note_if_unwritten(registers *self, const record *r, int64_t value)
 {
-    if (self->unwritten.record == 0 && value != NO_VALUE &&
-        value != operations_zero(&self->readers[READ]) &&
+    if (self->unwritten.record == 0 && value != NO_VALUE && value != self->zero &&
         !map_find(&self->written, (uint64_t)value)) {
         self->unwritten_value = value;
         self->unwritten =
@@ -425,8 +430,8 @@ static void on_answer(registers *self, const record *r, const operation_reader *
     bool is_uncertain = kind >= UNCERTAIN_WRITE;
     self->has_uncertain_read |= kind == UNCERTAIN_READ;
     self->has_uncertain_change |= is_uncertain && kind != UNCERTAIN_READ;
-    self->has_change |= kind == WRITE || kind == CAS ||
-                        (kind == READ && value != operations_zero(reader) && value != NO_VALUE);
+    self->has_change |=
+        kind == WRITE || kind == CAS || (kind == READ && value != self->zero && value != NO_VALUE);
     const open_request request =
         end_request(self, found.request, r, is_uncertain, kind == READ ? value : kind == CAS);
     if (b->doubted > found.request && !is_uncertain) {

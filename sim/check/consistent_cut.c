@@ -125,9 +125,11 @@ static void start(void *state, const world *w)
     self->marker = find_marker(a);
     self->of_marker = self->reader;
     self->of_marker.indication = &a->messages[self->marker];
-    self->has_index = fields_have(self->reader.request->fields, "index") &&
-                      fields_have(self->reader.indication->fields, "index") &&
-                      fields_have(self->of_marker.indication->fields, "index");
+    const dasim_message *request = self->reader.request;
+    self->has_index =
+        fields_have(request->fields, "index") &&
+        operations_are_alike(&self->reader, request, "index", self->reader.indication, "index") &&
+        operations_are_alike(&self->reader, request, "index", self->of_marker.indication, "index");
     self->snapshots = g_ptr_array_new_with_free_func(g_free);
     map_init(&self->channels, sizeof(uint64_t));
     map_init(&self->positions, sizeof(uint64_t));

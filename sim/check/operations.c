@@ -147,10 +147,31 @@ static value_fields fields_or_value(const dasim_message *o, const char *name)
     return name ? fields_named(o, name) : value;
 }
 
+/* "b" of "value_b"; NULL: the field is no member of a record. */
+static const char *first_member(const dasim_field *fields, uint64_t parts)
+{
+    const char *gap = strchr(fields[__builtin_ctzll(parts)].name, '_');
+    return gap ? gap + 1 : NULL;
+}
+
+static bool have_same_members(const dasim_field *a, uint64_t of_a, const dasim_field *b,
+                              uint64_t of_b)
+{
+    while (of_a != 0 && of_b != 0 && g_strcmp0(first_member(a, of_a), first_member(b, of_b)) == 0) {
+        of_a &= of_a - 1;
+        of_b &= of_b - 1;
+    }
+    return of_a == 0 && of_b == 0;
+}
+
 bool operations_are_alike(const operation_reader *r, const dasim_message *a, const char *field_of_a,
                           const dasim_message *b, const char *field_of_b)
 {
     const value_fields of_a = fields_or_value(a, field_of_a), of_b = fields_or_value(b, field_of_b);
+    if (field_of_a && field_of_b &&
+        !have_same_members(a->fields, of_a.parts, b->fields, of_b.parts)) {
+        return false;
+    }
     return of_a.is_list == of_b.is_list && of_a.has_names == of_b.has_names &&
            fixed_size(r, a->fields, of_a.parts) == fixed_size(r, b->fields, of_b.parts);
 }
@@ -271,6 +292,9 @@ char *operations_advise_index(const operation_reader *r, const char *field, char
         g_string_append_printf(text, "; if there are several decisions, %s needs a field `index`",
                                r->indication->name);
     }
+    g_string_append(text, field && g_str_has_prefix(field, "index_")
+                              ? "; a record with this name needs at least two members"
+                              : "");
     g_free(reason);
     return g_string_free(text, FALSE);
 }
@@ -513,16 +537,19 @@ static void append_entry(GString *text, const entries *e, uint32_t index)
     }
 }
 
-/* "[1 2]"; with several fields "value_a=[1 2] value_b=0" */
+/* "[1 2]"; a record: "{a=[1 2] b=0}" */
 static char *text_of(const operation_reader *reader, const dasim_field *fields, value_fields value,
                      const record *r)
 {
     enum { ROOM = sizeof(shown_value) - sizeof "..." };
+    const bool is_record = (value.parts & (value.parts - 1)) != 0;
     GString *text = g_string_new(NULL);
     for (uint64_t left = value.parts; left != 0; left &= left - 1) {
         entries e = entries_of(reader, fields, (uint32_t)__builtin_ctzll(left), r);
-        if (value.parts & (value.parts - 1)) {
-            g_string_append_printf(text, "%s%s=", text->len > 0 ? " " : "", e.field->name);
+        if (is_record) {
+            const char *member = first_member(fields, left);
+            g_string_append_printf(text, "%s%s=", text->len > 0 ? " " : "{",
+                                   member ? member : e.field->name);
         }
         const bool is_list = field_is_list(e.field);
         g_string_append(text, is_list ? "[" : "");
@@ -532,6 +559,7 @@ static char *text_of(const operation_reader *reader, const dasim_field *fields, 
         }
         g_string_append(text, is_list ? "]" : "");
     }
+    g_string_append(text, is_record ? "}" : "");
     if (text->len > ROOM) {
         g_string_append(g_string_truncate(text, ROOM), "...");
     }
@@ -643,12 +671,11 @@ operation_step operations_read(const operation_reader *reader, const record *r, 
     };
 }
 
-int64_t operations_zero(const operation_reader *reader)
+int64_t operations_zero(const operation_reader *reader, const dasim_message *o, const char *field)
 {
-    void *body = g_malloc0(reader->indication->size);
-    const record r = {.body = body, .size = reader->indication->size};
-    int64_t zero =
-        read_value(reader, reader->indication->fields, reader->indication_value, &r, NULL);
+    void *body = g_malloc0(o->size);
+    const record r = {.body = body, .size = o->size};
+    int64_t zero = read_value(reader, o->fields, fields_or_value(o, field), &r, NULL);
     g_free(body);
     return zero;
 }

@@ -117,8 +117,9 @@ operation_step operations_read(const operation_reader *reader, const record *r, 
 /* Another value of the same operation; 0 if it does not have this one. */
 int64_t operations_field(const operation_reader *reader, const record *r, const char *name,
                          value_texts *texts);
-/* The value of an indication in which all bytes are 0: the empty list, the first name. */
-int64_t operations_zero(const operation_reader *reader);
+/* The field of an operation in which all bytes are 0: the empty list, the first name. NULL stands
+ * for the operation's value. */
+int64_t operations_zero(const operation_reader *reader, const dasim_message *o, const char *field);
 shown_value value_text_of(const value_texts *texts, int64_t value);
 void value_texts_clear(value_texts *texts);
 /* Appends all values of its fields_main_list() (int64_t). */

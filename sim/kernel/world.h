@@ -570,7 +570,7 @@ void world_each_undelivered(const world *w, message_visitor visit, void *context
 
 /* Calls on_post(data) immediately after the current event. */
 void world_post(world *w, uint32_t driver_index, uint64_t data);
-/* The same, but before all pending posts: the driver sees the state that they are going to change. */
+/* The same, but before all pending posts: the driver sees the state before they act. */
 void world_post_first(world *w, uint32_t driver_index, uint64_t data);
 
 /* A random draw of a driver; `purpose` is PURPOSE_DRIVER or higher. Parameters as for chooser. */

@@ -75,7 +75,10 @@ static char *without_zeros(char *text)
 char *number_text(double value, double half_width, number_unit unit)
 {
     char *text = fixed(value / unit.divisor, decimals_for(value, half_width, unit));
-    return half_width == 0 || isinf(half_width) ? without_zeros(text) : text;
+    /* "1" would say that 1.00001 messages per entry are exactly one. */
+    bool seems_integer = unit.divisor == 1 && fabs(value - round(value)) > 1e-9 &&
+                         g_ascii_strtod(text, NULL) == round(value);
+    return (half_width == 0 || isinf(half_width)) && !seems_integer ? without_zeros(text) : text;
 }
 
 /* A number of an interval that lies above 0 must not look like 0, even if the interval is wide. */

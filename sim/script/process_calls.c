@@ -544,15 +544,16 @@ static bool continues_write(const script *s, call_state *c)
     if (!has_more && c->written == 0) {
         return false;
     }
+    bool is_pipe = strcmp(s->out->world.stack[c->component].algorithm->name, "pipe") == 0;
     c->written += done;
     if (left == 0 || (!has_more && done != a->size)) {
         c->answer.value = (int64_t)c->written;
         c->written = 0;
         /* As in Linux, a socket leaves SIGPIPE to the next write, but a pipe does not. */
-        bool is_pipe = strcmp(s->out->world.stack[c->component].algorithm->name, "pipe") == 0;
         c->answer.flags &= is_pipe ? DASIM_CALL_SIGPIPE : 0;
         return false;
     }
+    a->flags |= is_pipe ? 0 : DASIM_CALL_CONTINUES;
     a->text += done;
     a->size = MIN(left, done);
     c->unwritten = left - a->size;

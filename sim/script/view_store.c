@@ -147,6 +147,10 @@ static void require_row_length(lua_State *L, int index, const shape *row)
                 "%s needs the field %s, too: how many of its values are in use", row->name,
                 row->row_length);
     }
+    if (lua_tointeger(L, -1) > row->count) {
+        fail_at(L, line_of_caller(L), "%s is %lld, but %s has room for %u", row->row_length,
+                (long long)lua_tointeger(L, -1), row->name, row->count);
+    }
     lua_pop(L, 1);
 }
 
@@ -201,8 +205,9 @@ static void store_row(lua_State *L, int index, const char *name, const shape *s,
         given++;
     }
     if (given > found) {
-        fail_at(L, line_of_caller(L), "%s has a key that is not a node from 0 to %u", name,
-                s->count - 1);
+        fail_at(L, line_of_caller(L), "%s has a key that is not a node from 0 to %u%s", name,
+                s->count - 1,
+                s->count < nodes ? "; its module declares no room for more values" : "");
     }
     if (found < s->count) {
         refuse_hidden_values(L, index, name);

@@ -483,6 +483,46 @@ cases.shutdown_ends_connect = {
   end,
 }
 
+cases.larger_backlog = {
+  server = function(p)
+    local l = listener(p, 80, 0)
+    p:sleep("1s")
+    assert(p:listen(l, 5))
+    p:sleep("1s")
+  end,
+  client = function(p)
+    for _ = 1, 3 do assert(p:connect(stream(p), 1, 80)) end
+  end,
+}
+
+cases.long_write_keeps_waiting = {
+  server = function() end,
+  client = function(p)
+    local a, b = p:socketpair("stream")
+    p:fork(function(child) assert(child:write(a, ("x"):rep(50000)) == 50000) end)
+    p:sleep("10ms")
+    p:nonblock(a, true)
+    p:close(a)
+    while p:read(b, 3000) ~= "" do p:sleep("1ms") end
+  end,
+}
+
+cases.unlink_wakes_no_connect = {
+  server = function() end,
+  client = function(p)
+    local l = p:socket("unix", "stream")
+    assert(p:bind(l, "name") and p:listen(l, 0) and p:connect(p:socket("unix", "stream"), "name"))
+    local child = p:fork(function(child)
+      child:connect(child:socket("unix", "stream"), "name")
+      error("the call has ended")
+    end)
+    p:sleep("10ms")
+    p:unlink("name")
+    p:sleep("10ms")
+    p:kill(child)
+  end,
+}
+
 cases.empty_read_leaves_a_datagram = {
   server = function() end,
   client = function(p)

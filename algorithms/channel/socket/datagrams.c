@@ -128,8 +128,10 @@ static int64_t send_to_name(dasim_node *self, wait *w, socket *s, const uint8_t 
     if (!given && s->remote == 0) {
         return -DASIM_ENOTCONN;
     }
-    socket *to = given ? name_find(self, text, name_size, DASIM_SOCKET_DATAGRAM, &error)
-                       : socket_find(self, s->remote);
+    socket *to = socket_find(self, given ? w->target : s->remote);
+    if (to == NULL && given) {
+        to = name_find(self, text, name_size, DASIM_SOCKET_DATAGRAM, &error);
+    }
     if (to == NULL && !given) { /* it was closed: its datagrams are removed */
         s->remote = s->first = s->used = s->packets = 0;
         s->phase = IDLE;
@@ -145,6 +147,7 @@ static int64_t send_to_name(dasim_node *self, wait *w, socket *s, const uint8_t 
     s->refused = has_room(self, to, size) ? 0 : size;
     if (is_full(to, s) || !has_room(self, to, size) ||
         dasim_wake_first(self, c->process, &w->wake)) {
+        w->target = to->id;
         return BLOCKED;
     }
     enqueue(self, to, (record){size, self->id, s->id}, text + name_size);

@@ -88,7 +88,8 @@ typedef struct wait {
     uint32_t base;      /* OUTPUT: the stored text begins at this byte */
     uint32_t rest;      /* OUTPUT: bytes at the end of the text for which there was no room */
     uint32_t wake;      /* see dasim_wake_first() */
-    uint32_t is_stored; /* 1: its first attempt is over */
+    uint32_t is_stored; /* 1: its first attempt is over, or it continues a write that has waited */
+    uint32_t target, unused; /* ID of the UNIX socket at which it waits for room; 0: none */
 } wait;
 
 typedef struct state {

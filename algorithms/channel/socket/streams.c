@@ -204,11 +204,16 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
 static int64_t connect_to_name(dasim_node *self, wait *w, socket *s, const uint8_t *text)
 {
     int64_t error;
-    const socket *l = name_find(self, text, w->call.size, DASIM_SOCKET_STREAM, &error);
+    const socket *l = socket_find(self, w->target);
+    if (l && is_full(self, l)) { /* in Linux, neither SHUTDOWN nor the loss of the name wakes it */
+        return BLOCKED;
+    }
+    l = name_find(self, text, w->call.size, DASIM_SOCKET_STREAM, &error);
     if (l == NULL || l->phase != LISTENING || (l->shut & INPUT)) {
         return l ? -DASIM_ECONNREFUSED : error;
     }
     if (is_full(self, l) || dasim_wake_first(self, w->call.process, &w->wake)) {
+        w->target = l->id;
         return BLOCKED;
     }
     if (s->phase != IDLE) {
@@ -277,7 +282,7 @@ static int64_t connect_to_port(dasim_node *self, const wait *w, socket *s)
         s->probed = socket_state(self)->is_probing ? -self->params[PROBE_EVERY] : 0;
         send_frame(self, s, OPEN, s->advertised);
     }
-    if (!s->fresh) {
+    if (!s->fresh && !w->is_stored) {
         return s->is_disconnecting ? -DASIM_EINVAL : -DASIM_EISCONN;
     }
     if (!waits && (begins || s->phase == CONNECTING)) {
@@ -300,6 +305,17 @@ int64_t stream_connect(dasim_node *self, wait *w, socket *s, const uint8_t *text
                                           : connect_to_port(self, w, s);
 }
 
+/* Completes as many connections as the backlog has room for. */
+static void complete_waiting(dasim_node *self, const socket *l)
+{
+    uint32_t count;
+    socket *next;
+    while ((next = stream_pending(self, l, false, &count)) != NULL && !is_full(self, l)) {
+        next->phase = CONNECTED;
+        send_frame(self, next, OPENED, next->advertised);
+    }
+}
+
 int64_t stream_listen(dasim_node *self, const dasim_call *c, socket *s)
 {
     if (s->type != DASIM_SOCKET_STREAM) {
@@ -317,6 +333,7 @@ int64_t stream_listen(dasim_node *self, const dasim_call *c, socket *s)
     }
     s->phase = LISTENING;
     s->backlog = (uint32_t)c->value;
+    complete_waiting(self, s);
     return 0;
 }
 
@@ -339,11 +356,7 @@ int64_t stream_accept(dasim_node *self, const dasim_call *c, socket *s)
         other->turn -= other->parent == s->id && other->turn > its->turn;
     }
     its->parent = its->turn = 0;
-    socket *next = stream_pending(self, s, false, &count);
-    if (next && !is_full(self, s)) {
-        next->phase = CONNECTED;
-        send_frame(self, next, OPENED, next->advertised);
-    }
+    complete_waiting(self, s);
     return 0;
 }
 

@@ -26,6 +26,7 @@ Test (numbers, the_interval_decides_the_number_of_decimals) {
 
 Test (numbers, without_an_interval_a_value_has_four_digits) {
     expect_text(number_text(2.25, 0, plain), "2.25");
+    expect_text(number_text(1.00001, 0, plain), "1.000");
     expect_text(number_text(9, 0, plain), "9");
     expect_text(number_text(1200, 0, plain), "1200");
     expect_text(number_text(0, 0, plain), "0");

@@ -44,7 +44,7 @@ Test (operation_values, a_value_can_have_records_or_an_entry_for_each_node) {
     const char *const records[] = {"list(2, { a = 0, b = 0 })", "list(2, { a = 0, b = 0 })"};
     const char *const rows[] = {"0", "per_node(0)"};
     judge_log("validity", records, "{ { a = 1, b = 2 } }", "{ { a = 1, b = 2 } }", NULL);
-    judge_log("agreement", records, "{}", "{ { a = 1, b = me.id } }", "v_a=[1] v_b=[1]");
+    judge_log("agreement", records, "{}", "{ { a = 1, b = me.id } }", "{a=[1] b=[1]}");
     judge_log("agreement", rows, "0", "{ [0] = 7, [1] = me.id }", "APPLIED [7 1]");
 }
 
@@ -53,8 +53,8 @@ Test (operation_values, nested_values_are_compared_completely) {
     const char *const records[] = {"0", "list(2, { a = 0, b = per_node(0) })"};
     judge_log("agreement", rows, "0", "{ { [1] = 5 } }", NULL);
     judge_log("agreement", rows, "0", "{ { [1] = me.id } }", "v=[0 1 0 0]");
-    judge_log("agreement", rows, "0", "me.id == 0 and {} or { {} }", "v_count=1");
-    judge_log("agreement", records, "0", "{ { b = { [1] = me.id } } }", "v_b=[0 1 0 0]");
+    judge_log("agreement", rows, "0", "me.id == 0 and {} or { {} }", "{count=1");
+    judge_log("agreement", records, "0", "{ { b = { [1] = me.id } } }", " b=[0 1 0 0]");
 }
 
 Test (operation_values, a_field_called_value_count_is_no_part_of_a_number) {

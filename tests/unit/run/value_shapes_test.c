@@ -91,11 +91,11 @@ Test (value_shapes, an_index_can_be_a_record) {
     expect_history("agreement", pairs, DECISION("", "") DECISION("", "index = { b = 1 }, cmd = 2"),
                    VERDICT_HOLDS, NULL);
     expect_history("agreement", pairs, DECISION("", "") DECISION("", "cmd = 2"), VERDICT_VIOLATED,
-                   "index_a=0 index_b=0: ");
+                   "index {a=0 b=0}: ");
     expect_history("validity", pairs, DECISION("", "index = { b = 1 }"), VERDICT_VIOLATED,
-                   "index_a=0 index_b=1");
+                   "index {a=0 b=1}");
     expect_history("termination", pairs, DECISION("index = { a = 7 }", ""), VERDICT_VIOLATED,
-                   "index_a=7 index_b=0");
+                   "index {a=7 b=0}");
 }
 
 Test (value_shapes, a_reason_shows_the_name_of_an_index) {
@@ -127,7 +127,8 @@ Test (value_shapes, a_register_can_have_records_as_keys_and_in_a_cas) {
                    NULL);
     expect_history("atomic_register", pairs, SWAP_AND_READ("key = { b = 1 }", ""), VERDICT_HOLDS,
                    NULL);
-    expect_history("atomic_register", pairs, SWAP_AND_READ("", ""), VERDICT_VIOLATED, "key_b=0");
+    expect_history("atomic_register", pairs, SWAP_AND_READ("", ""), VERDICT_VIOLATED,
+                   "key {a=0 b=0}");
 }
 
 Test (value_shapes, keys_or_values_of_different_kinds_give_no_violation) {
@@ -136,4 +137,18 @@ Test (value_shapes, keys_or_values_of_different_kinds_give_no_violation) {
     expect_history("atomic_register", REGISTER("key = pair", "value = 0"),
                    SWAP_AND_READ("", "value = 5"), VERDICT_INCONCLUSIVE,
                    "`from` and `to` of CAS must be");
+}
+
+Test (value_shapes, a_register_without_read_begins_with_a_record_of_zeros) {
+    expect_history("atomic_register",
+                   "requests = { CAS = { from = pair, to = pair } },"
+                   "indications = { CAS_OK = {} }, answers = { CAS = 'CAS_OK' }",
+                   "{ 'CAS', { to = { b = 5 } }, 'CAS_OK' }", VERDICT_HOLDS, NULL);
+}
+
+Test (value_shapes, records_with_other_members_are_not_compared) {
+    expect_history("validity",
+                   CONSENSUS("index = pair, value = 0", "index = { b = 0, c = 0 }, value = 0"),
+                   DECISION("index = { b = 1 }", "index = { b = 1 }"), VERDICT_INCONCLUSIVE,
+                   "same kind");
 }
