@@ -28,8 +28,19 @@ void load_progress(const client_load *self, world *w)
     counts->at_once = counts->progress_at == world_now(w) ? counts->at_once + 1 : 1;
     counts->progress_at = world_now(w);
     counts->idle_steps = 0;
+    counts->new_waits = 0;
     if (load_stops_time(self, w)) {
         world_stop(w);
+    }
+}
+
+void load_begin_wait(const client_load *self, world *w, int64_t after)
+{
+    enum { OF_A_NODE = 4 }; /* a request and a grant, and both again after a crash */
+    load_counts *counts = counts_of(self, w);
+    const int64_t from = duration_after(world_now(w), after);
+    if (++counts->new_waits <= (uint64_t)OF_A_NODE * world_nodes(w) && from > counts->waits_from) {
+        counts->waits_from = from;
     }
 }
 

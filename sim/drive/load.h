@@ -84,6 +84,8 @@ typedef struct load_counts {
     uint64_t setbacks;   /* entries that ended because the client lost its resource */
     int64_t idle_at;     /* the last idle step that can still lead to progress */
     uint64_t at_once;    /* works that were completed at `progress_at` */
+    int64_t waits_from;  /* see load_begin_wait() */
+    uint64_t new_waits;  /* calls of that function since `progress_at` */
 } load_counts;
 
 /* A process makes an idle step if it sleeps, reads, or tries again after a timeout. It can count
@@ -110,6 +112,11 @@ bool load_is_idle(const client_load *self, const world *w);
 /* To be called when a client has completed an entry, an access or a step. A run without a given
  * duration ends if no client does so for a long time (run/blocked.h). */
 void load_progress(const client_load *self, world *w);
+
+/* To be called when a client makes a request, or begins to hold a resource for `after` ns. The
+ * service has the whole `settle` from then on. Clients that begin again and again, after crashes or
+ * losses of a resource, no longer postpone this deadline. */
+void load_begin_wait(const client_load *self, world *w, int64_t after);
 
 /* Clients without end have completed so much work at the present time that the time will not
  * advance. This has stopped the world. */

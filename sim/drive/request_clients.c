@@ -411,6 +411,7 @@ static void send(request_clients *self, world *w, uint32_t node)
     c->op = r.op;
     c->phase = PHASE_WAITING;
     c->is_repeated = false;
+    load_begin_wait(&self->load, w, 0);
     if (!world_client_request(w, node, self->service.component, r.op,
                               r.size > 0 ? &r.argument : NULL, r.size, world_alarm_time(w))) {
         rest(self, w, node);

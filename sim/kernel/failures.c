@@ -247,6 +247,13 @@ const char *module_address_reason(const void *address)
     return running ? guard_explain_address(running, address) : NULL;
 }
 
+const char *module_self_reason(void)
+{
+    bool has_changed = running && running->view && running->handler.info &&
+                       running->view->self.api != running->handler.info->self.api;
+    return has_changed ? guard_changed_self : NULL;
+}
+
 uint32_t module_stack_mib = 8 - MODULE_STACK_RESERVE_MIB; /* Linux usually gives a process 8 MiB */
 
 static uintptr_t stack_bytes(void)

@@ -320,14 +320,16 @@ static const unsigned char *find_write(const world *w, guarded_part *part)
     return at;
 }
 
+const char guard_changed_self[] =
+    "it changed `self`, which it may only read; did it mean self->state?";
+
 static void report_write(world *w, const unsigned char *at, guarded_part part)
 {
     const component_info *l = &w->stack[w->handler.component];
     char text[sizeof w->g.failure.text];
     bool is_stable = part == GUARDED_BEFORE_STABLE || part == GUARDED_AFTER_STABLE;
     if (part == GUARDED_INPUT && at >= (const unsigned char *)&w->view->self) {
-        snprintf(text, sizeof text,
-                 "it changed `self`, which it may only read; did it mean self->state?");
+        snprintf(text, sizeof text, "%s", guard_changed_self);
     } else if (part == GUARDED_INPUT && at >= (const unsigned char *)&w->view->message) {
         snprintf(text, sizeof text, "it changed the envelope of a message, which it may only read");
     } else if (part == GUARDED_STATE || part == GUARDED_STABLE) {

@@ -73,6 +73,7 @@ void guard_check_kernel_data(world *w);
 void guard_remember_kernel_data(world *w);
 /* What a module has done that used an address near the blocks of the nodes; NULL: it is not. */
 const char *guard_explain_address(const world *w, const void *address);
+extern const char guard_changed_self[];    /* the words for a write to `self` */
 void view_reserve(world *w, size_t input); /* makes `view`, with room for an input of this size */
 void params_protect(world *w); /* copies the parameters of w->config to constant memory */
 void guards_free(world *w);

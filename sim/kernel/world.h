@@ -244,6 +244,8 @@ enum { NEAR_NULL = 2 << 20 }; /* lower addresses are those of members of a NULL 
 const char *module_null_reason(void);
 /* What the module that is running has done if it used an address near the states; NULL: not near */
 const char *module_address_reason(const void *address);
+/* Words for a crash that follows a write to the beginning of `self`; NULL: there was none. */
+const char *module_self_reason(void);
 /* The stack of the kernel begins here and grows towards lower addresses. */
 const void *module_stack(void);
 /* A handler may use so many MiB of the stack. The process needs MODULE_STACK_RESERVE_MIB more: for

@@ -263,6 +263,17 @@ void progress_watch_stopped(progress_watch *p, const session *s)
     }
 }
 
+/* The time from which `settle` counts: thinking and holding do not use it up. */
+static int64_t waits_from(const progress_watch *p, const session *s)
+{
+    int64_t from = p->since;
+    for (uint32_t i = 0; i < s->load_count; i++) {
+        const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
+        from = MAX(from, counts->waits_from);
+    }
+    return from;
+}
+
 /* Could a component still wait for a time that only it knows? Then the next round lasts until then,
  * or until the clients have waited twice as long. */
 static bool must_wait(progress_watch *p, const session *s)
@@ -270,11 +281,12 @@ static bool must_wait(progress_watch *p, const session *s)
     int64_t now = world_now(s->world), settle = settling_time(s);
     bool repeats = s->processes && processes_repeat(s->processes, s->world);
     uint64_t events = world_events(s->world) - p->events;
-    p->has_waited = now - p->since >= settle;
+    p->has_waited = now - waits_from(p, s) >= settle;
     if (p->has_waited || events > (repeats ? EVENTS_OF_LOOPS_MAX : EVENTS_MAX)) {
         return false;
     }
-    int64_t end = MIN(duration_after(p->since, settle), duration_after(now, now - p->since));
+    int64_t end =
+        MIN(duration_after(waits_from(p, s), settle), duration_after(now, now - p->since));
     p->round_end = MAX(p->round_end, end);
     return true;
 }

@@ -138,7 +138,14 @@ static void describe_access(const siginfo_t *info, void *context, char *text, si
 
 static void describe(int number, const siginfo_t *info, void *context, char *text, size_t size)
 {
-    if (number == SIGSEGV) {
+    /* After a write to `self`, the kind of the crash depends on addresses. But a long write that is
+     * still in progress has a better reason. */
+    if (number != SIGSYS && module_self_reason() && !module_address_reason(info->si_addr)) {
+        if (number == SIGSEGV) {
+            is_next_instruction(info->si_addr, context);
+        }
+        snprintf(text, size, "%s", module_self_reason());
+    } else if (number == SIGSEGV) {
         describe_access(info, context, text, size);
     } else if (number == SIGFPE) {
         snprintf(text, size, "it divided an integer by 0, or the most negative integer by -1");

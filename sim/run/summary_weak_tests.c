@@ -238,6 +238,18 @@ static void put_missing_reads(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* Nodes that send in batches can begin after the workload, when links no longer lose anything. */
+static void put_unused_loss(page *p, const scenario *s, const run_result *r)
+{
+    const uint64_t loss = s->world.network.usual.loss;
+    if (loss > 0 && loss < UINT64_MAX && world_luck(r->world).sent == 0 && r->metrics &&
+        r->metrics->sent_later > 0 && holds_by_final_reads(s, r)) {
+        put_remark(p, "unused_loss", "weak test",
+                   g_strdup("`loss` has applied to no message, because it ends with the workload; "
+                            "let the clients work until the nodes have sent messages"));
+    }
+}
+
 /* The line "chaos" of the summary is only the plan. */
 static void put_no_chaos(page *p, const run_result *r)
 {
@@ -276,5 +288,6 @@ void put_weak_tests(page *p, const scenario *s, const run_result *r)
     put_paused_client(p, s, r);
     put_failed_reads(p, s, r);
     put_missing_reads(p, s, r);
+    put_unused_loss(p, s, r);
     put_no_chaos(p, r);
 }

@@ -63,7 +63,8 @@ typedef struct state {
     uint16_t remark_kind;         /* the most important one that it has written */
     uint16_t may_need_files;      /* one of its errors can come from an attempt to change a file */
     uint32_t is_ready;            /* it has answered init; until then, requests wait */
-    uint32_t needs_topology;      /* it broadcasts, and has not got the topology yet */
+    uint16_t owes_topology;       /* it has got the topology, but not answered it */
+    uint16_t needs_topology;      /* it broadcasts, and has not got the topology yet */
     uint16_t sleeps;              /* it waits for a time, too, not only for the next line */
     uint8_t is_busy;              /* it is in a busy wait */
     uint8_t has_input;            /* it has not read all of its lines */
@@ -348,6 +349,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
                                                : "an error as the answer to topology",
                             body, "text", NULL);
     }
+    my->owes_topology &= number != my->topology;
     if (number == my->init && !my->is_ready) {
         my->is_ready = true;
         if (has_open_request(my) || my->needs_topology) { /* not while lines are carried out */
@@ -539,6 +541,7 @@ static void send_topology(dasim_node *self)
     static char body[EXTERNAL_TEXT_MAX - LINE_MAX_SIZE];
     state *my = self->state;
     my->needs_topology = false;
+    my->owes_topology = true;
     my->topology = ++((stable *)self->stable)->requests;
     char *end =
         body + sprintf(body, "{\"type\": \"topology\", \"msg_id\": %" PRIu64 ", \"topology\": {",
@@ -600,6 +603,27 @@ static bool all_are_silent(dasim_node *self)
         are = its->init != 0 && !its->written && !its->sleeps;
     }
     return are;
+}
+
+/* As in Maelstrom, the first requests wait until all programs have answered init and topology. They
+ * do not wait for a node with a fault, nor for one that has nothing to do. Returns true, and sets
+ * the timer, if they must wait. */
+static bool awaits_start(dasim_node *self)
+{
+    const int64_t wait_max = 1000 * DASIM_MS;
+    const world *w = module_context_of(self).world;
+    const int64_t now = world_now(w);
+    for (uint32_t node = 0; now < wait_max && node < self->nodes; node++) {
+        const state *its = state_of(w, node);
+        const bool starts = its->init == 1 && !world_is_paused(w, node) &&
+                            (!its->is_ready || its->needs_topology || its->owes_topology);
+        if (starts && (its->sleeps || (its->is_ready && its->needs_topology) ||
+                       world_look_ahead(w).last_message >= now)) {
+            dasim_arm(self, TIMER_REPEAT, DASIM_MS);
+            return true;
+        }
+    }
+    return false;
 }
 
 /* The usual first mistake: the lines are still in a buffer of the program. */
@@ -685,12 +709,13 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     open_request *open = find_room(self);
     *open = r;
-    if (my->is_ready && !my->needs_topology) {
+    if (my->is_ready && !my->needs_topology && !awaits_start(self)) {
         send_request(self, open);
     } else { /* as in Maelstrom */
         open->number = ++((stable *)self->stable)->requests;
         open->is_refused = true;
-        dasim_note(self, "the request waits until the program has answered init");
+        dasim_note(self, "the request waits until %s",
+                   my->is_ready ? "all programs have started" : "the program has answered init");
     }
     check_answers(self);
 }
@@ -705,6 +730,9 @@ static void on_timer(dasim_node *self, uint32_t timer)
     }
     if (my->needs_topology) {
         send_topology(self);
+    }
+    if (has_open_request(my) && awaits_start(self)) {
+        return;
     }
     for (uint32_t i = 0; i < OPEN_MAX; i++) {
         if (my->open[i].is_refused) {

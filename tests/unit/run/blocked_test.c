@@ -582,3 +582,19 @@ Test (blocked, a_callback_that_is_still_called_and_can_act_can_end_a_wait) {
                                  ""),
                   VERDICT_VIOLATED);
 }
+
+Test (blocked, the_time_to_think_does_not_use_up_settle) {
+    outcome o = perform(
+        "local a = algorithm { name = 'slow', provides = 'echo', state = { v = 0, n = 0 },\n"
+        "  requests = { ECHO = { value = 0 } }, indications = { ECHO_OK = { value = 0 } },\n"
+        "  answers = { ECHO = 'ECHO_OK' },\n"
+        "  on_request = { ECHO = function(me, m) me.v, me.n = m.value, 0 me:arm('t', 0) end },\n"
+        "  on_timer = { t = function(me) me.n = me.n + 1\n"
+        "    if me.n < 900 then me:arm('t', '10ms')\n"
+        "    else me:indicate('ECHO_OK', { value = me.v }) end end } }\n"
+        "return scenario { nodes = 1, run = a {}, settle = '10s',\n"
+        "  workload = request_clients { requests = 2, think = '1500ms' } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_answered")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
