@@ -121,6 +121,9 @@ static int verify(loading *l, bool one_of_many)
     if (!one_of_many || !v.same || v.failure) {
         append_ways(&v, text);
     }
+    if (v.failure && arguments_value(l->arguments, "quiet")) {
+        complain("%s: the run fails: %s", l->file, v.failure);
+    }
     bool written = arguments_value(l->arguments, "quiet") || cli_print(text);
     int status = !written ? EXIT_FILE : v.same && !v.failure ? EXIT_AS_EXPECTED : EXIT_VIOLATED;
     g_string_free(text, TRUE);

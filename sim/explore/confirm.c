@@ -1055,7 +1055,9 @@ static char *repeat_violation(exploration *x, catalogue *modules)
         }
         g_strlcpy(x->witness, words ? words : "", sizeof x->witness);
         if (words || (needs_run && !x->doubt[0])) {
-            doubt(x, words ? "" : why_not_repeated(x));
+            const bool passes = !words && can_become_true(x) && may_try_more(x) &&
+                                becomes_true_in_scenario(x, modules);
+            doubt(x, words ? "" : passes ? judge_true_again : why_not_repeated(x));
         }
         if (error && !words && needs_run) {
             g_snprintf(x->doubt, sizeof x->doubt,

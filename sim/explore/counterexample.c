@@ -144,24 +144,45 @@ static bool needs_no_latency(const exploration *x, const schedule *t, uint32_t f
     return needs;
 }
 
-/* The latency of a link, without the delays of single messages. If the search lacks ages, the run
- * can have other messages than it has found, and these need a latency of the scenario, too. */
-static int64_t latency_of(const exploration *x, const schedule *t, uint32_t from, uint32_t to)
+/* From sending to arrival. Messages that do not arrive in this run do it directly after its last
+ * step, if their link is fast enough. A copy counts from the sending of the message itself. */
+static int64_t time_in_flight(const exploration *x, const schedule *t, search_message m)
 {
-    return t->is_strict ? times_shortest_latency(&x->times, from * x->config.nodes + to)
-           : needs_no_latency(x, t, from, to) ? 0
-                                              : t->gap;
+    m.sent = m.is_copy ? search_original(&x->result, &m)->sent : m.sent;
+    if (schedule_is_overdue(x, &m)) {
+        return schedule_latency_before_wait(x, t, &m);
+    }
+    return (m.arrived ? schedule_arrival(x, t, &m) : schedule_end(x, t)) -
+           schedule_handled_at(x, t, m.sent);
 }
 
-/* Messages that do not arrive in this run do it directly after its last step. */
-static int64_t delay_of(const exploration *x, const schedule *t, const search_message *m)
+/* The latency of a link, without the delays of single messages. The run has further messages after
+ * the last step, or with a repaired algorithm. After a search with times, these must not be faster
+ * than in the scenario, apart from the small shifts that order the steps. */
+static int64_t find_latency(const exploration *x, const schedule *t, uint32_t from, uint32_t to)
 {
-    const int64_t after = schedule_end(x, t);
-    const int64_t latency =
-        schedule_is_overdue(x, m)
-            ? schedule_latency_before_wait(x, t, m)
-            : (m->arrived ? schedule_arrival(x, t, m) : after) - schedule_handled_at(x, t, m->sent);
-    return MAX(latency - latency_of(x, t, m->from, m->to), 0);
+    int64_t latency = t->is_strict || x->options.times.tick > 0
+                          ? times_shortest_latency(&x->times, from * x->config.nodes + to)
+                          : 0;
+    if (t->is_strict) {
+        return latency;
+    }
+    for (guint i = 0; latency > 0 && i < x->result.messages->len; i++) {
+        const search_message *m = &g_array_index(x->result.messages, search_message, i);
+        if (m->from == from && m->to == to && m->arrived > 0 && !m->is_lost) {
+            latency = MIN(latency, time_in_flight(x, t, *m));
+        }
+    }
+    return needs_no_latency(x, t, from, to) ? 0 : MAX(latency, t->gap);
+}
+
+static void set_latencies(const exploration *x, schedule *t)
+{
+    for (uint32_t from = 0; from < x->config.nodes; from++) {
+        for (uint32_t to = 0; to < x->config.nodes; to++) {
+            t->latency[from][to] = find_latency(x, t, from, to);
+        }
+    }
 }
 
 static void append_message(const exploration *x, const schedule *t, const search_message *m,
@@ -169,12 +190,10 @@ static void append_message(const exploration *x, const schedule *t, const search
 {
     const char *name = x->config.stack[m->component].algorithm->messages[m->type].name;
     const char *call = m->is_copy ? "duplicate" : m->is_lost ? "drop" : "delay";
-    search_message sent = *m;
-    /* A copy takes the additional time from the sending of the message itself. */
-    sent.sent = m->is_copy ? search_original(&x->result, m)->sent : m->sent;
     g_string_append_printf(out, "    %s(\"%s\", nth(%u), ", call, name, m->nth);
     if (!m->is_lost) {
-        write_quantity(out, DIMENSION_DURATION, delay_of(x, t, &sent));
+        write_quantity(out, DIMENSION_DURATION,
+                       MAX(time_in_flight(x, t, *m) - t->latency[m->from][m->to], 0));
         g_string_append(out, ", ");
     }
     g_string_append_printf(out, "{ from = %u, to = %u }),\n", m->from, m->to);
@@ -379,15 +398,15 @@ static char *links_of(const exploration *x, const schedule *t)
 {
     GString *out = g_string_new("{ latency = ");
     const uint32_t n = x->config.nodes;
-    const int64_t usual = latency_of(x, t, 0, 0);
+    const int64_t usual = t->latency[0][0];
     write_quantity(out, DIMENSION_DURATION, usual);
     g_string_append(out, x->options.fifo && (t->gap == 0 || explore_is_selective(x))
                              ? ", fifo = true"
                              : "");
     for (uint32_t i = 0; i < n * n; i++) {
-        if (i / n != i % n && latency_of(x, t, i / n, i % n) != usual) {
+        if (i / n != i % n && t->latency[i / n][i % n] != usual) {
             g_string_append_printf(out, ", link(%u, %u, { latency = ", i / n, i % n);
-            write_quantity(out, DIMENSION_DURATION, latency_of(x, t, i / n, i % n));
+            write_quantity(out, DIMENSION_DURATION, t->latency[i / n][i % n]);
             g_string_append(out, " })");
         }
     }
@@ -591,6 +610,7 @@ char *counterexample_text(const exploration *x, const scenario *s, uint32_t atte
     schedule t = {0};
     char *text = NULL;
     if (!goes_on(x) && schedule_make(&t, x, attempt)) {
+        set_latencies(x, &t);
         text = text_with_params(s);
     }
     if (text) {

@@ -6,10 +6,11 @@
 
 typedef struct schedule {
     int64_t *at;    /* ns, by index of the step; the last element is the end */
-    int64_t gap;    /* ns between steps at the same tick; usually the latency of the links, too */
+    int64_t gap;    /* ns between steps at the same tick */
     bool pauses;    /* a node also pauses to let steps come before a timer of 0, or a due one */
     uint32_t seed;  /* not 0: nodes pause in a random order */
     bool is_strict; /* the scenario must allow its times, see explore_lacks_ages() */
+    int64_t latency[SEARCH_NODES_MAX][SEARCH_NODES_MAX]; /* ns; counterexample.c sets it */
 } schedule;
 
 static inline const search_step *step_at(const exploration *x, guint i)
@@ -25,7 +26,7 @@ static inline bool step_is_timer(const search_step *s)
 /* Returns false if the order of the run is not possible in this attempt. The nodes start together
  * at time 0. In both cases, `at` is for g_free(). */
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt);
-/* Directly after the last step. The messages that are still in flight arrive then. */
+/* Directly after the last step. The messages that are still in flight arrive then or later. */
 int64_t schedule_end(const exploration *x, const schedule *t);
 /* Does a step come before a timer that is due, or before a message of its node to itself? */
 bool schedule_has_ties(const exploration *x);

@@ -451,6 +451,7 @@ static int me_random(lua_State *L)
     if (lua_type(L, 2) != LUA_TTABLE && lua_type(L, 2) != LUA_TUSERDATA) {
         fail_value(L, 2, &p, "", "a number or a list");
     }
+    value_require_list(L, 2, "argument 1 of me:random()");
     lua_Integer count = luaL_len(L, 2), wanted = 1;
     if (!lua_isnil(L, 3)) {
         wanted = take_integer(L, 3, &number, 0, count);

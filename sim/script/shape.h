@@ -48,10 +48,12 @@ struct shape {
     const char *row_length;  /* of a row in C: the member that has its length; NULL: none */
     const char *message;     /* of a list whose entries are messages, until shape_complete() */
     int line;                /* in which such a list is declared */
-    uint32_t moves; /* how often such a value was replaced, or entries of the list have moved: older
-                          * views are no longer valid */
-    int metatable;  /* of views of such a value; see view.c */
-    shape *alone;   /* of a list: the shape of an entry that was copied from it, and its size */
+    /* How often each such value was replaced, or has moved in its list: older views of it are no
+     * longer valid. Value `at` has the counter `at & moves_mask`. NULL: the shape has no views. */
+    uint32_t *moves;
+    uint32_t moves_mask;
+    int metatable; /* of views of such a value; see view.c */
+    shape *alone;  /* of a list: the shape of an entry that was copied from it, and its size */
     uint32_t alone_size;
 };
 
@@ -101,8 +103,8 @@ const shape *shape_member(const shape *of, const char *name);
 /* Does a one_of() anywhere in the shape have this name? */
 bool shape_has_choice(lua_State *L, const shape *s, const char *name);
 
-/* The value is replaced: views of it, and of what is inside it, are no longer valid. */
-void shape_replaced(const shape *s);
+/* `count` values from `at` on are replaced: views of them and their parts are no longer valid. */
+void shape_replaced(const shape *s, uint32_t at, uint32_t count);
 
 /* The units for sandbox_charge() to write, copy or compare a whole value; 0 if it is small. */
 uint64_t shape_cost(const shape *s);

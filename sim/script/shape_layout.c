@@ -405,12 +405,15 @@ bool shape_equal(lua_State *L, const shape *a, const unsigned char *a_block, uin
     return equal;
 }
 
-void shape_replaced(const shape *s)
+void shape_replaced(const shape *s, uint32_t at, uint32_t count)
 {
-    ((shape *)(uintptr_t)s)->moves++;
+    const uint32_t each = s->kind == SHAPE_RECORD ? 1 : s->count;
+    for (uint32_t i = 0; s->moves && i < count && i <= s->moves_mask; i++) {
+        s->moves[(at + i) & s->moves_mask]++;
+    }
     for (uint32_t i = 0; i < shape_part_count(s); i++) {
         if (!shape_is_leaf(&s->parts[i])) {
-            shape_replaced(&s->parts[i]);
+            shape_replaced(&s->parts[i], at * each, count * each);
         }
     }
 }

@@ -20,10 +20,15 @@ const char *shape_words(const shape *s)
     return s->name ? s->name : "the entry";
 }
 
+static uint32_t moves_of(const shape *s, uint32_t at)
+{
+    return s->moves[at & s->moves_mask];
+}
+
 bool view_is_valid(lua_State *L, int index)
 {
     const view *v = lua_touserdata(L, index);
-    return v && v->version == v->shape->moves;
+    return v && v->version == moves_of(v->shape, v->at);
 }
 
 /* The block in which the value of a view is. */
@@ -37,13 +42,13 @@ unsigned char *view_bytes(lua_State *L, const view *v)
     if (bytes == NULL) {
         fail_at(L, line_of_caller(L), "this value exists only while a handler runs");
     }
-    if (v->list && v->list->parts->moves != v->moves) {
+    if (v->list && moves_of(v->list->parts, v->entry) != v->moves) {
         fail_at(L, line_of_caller(L),
                 "this entry of %s was removed, replaced or has moved; use what remove() returns, "
                 "look it up again, or take it from a copy that sub(1) has made before",
                 shape_words(v->list));
     }
-    if (v->shape->moves != v->version) {
+    if (moves_of(v->shape, v->at) != v->version) {
         fail_at(
             L, line_of_caller(L),
             "%s was replaced after this value was taken from it, which refers to the field; use it "
@@ -87,7 +92,7 @@ static view *view_new(lua_State *L, const blocks *current, block_kind block, con
                 .shape = s,
                 .at = at,
                 .block = block,
-                .version = s->moves,
+                .version = moves_of(s, at),
                 .current = current};
     v->own = v->bytes;
     lua_rawgeti(L, LUA_REGISTRYINDEX, s->metatable);
@@ -144,10 +149,12 @@ void view_push_part(lua_State *L, const view *from, const unsigned char *bytes, 
     }
     view *v = view_new(L, from->current, from->block, part, at, 0);
     v->list = from->list;
+    v->entry = from->entry;
     v->moves = from->moves;
     if (from->shape->kind == SHAPE_LIST) {
         v->list = from->shape;
-        v->moves = from->shape->parts->moves;
+        v->entry = at;
+        v->moves = v->version;
     }
     if (from->block == BLOCK_OWN) { /* the bytes live as long as the first view */
         v->own = from->own;
@@ -468,7 +475,20 @@ static void prepare_list(lua_State *L, shape *s, const blocks *current)
     }
 }
 
-void view_prepare(lua_State *L, shape *s, const blocks *current)
+/* If there are more values than counters, a change of one also ends the views of a few others. */
+static void prepare_moves(lua_State *L, shape *s, uint64_t values)
+{
+    enum { COUNTERS_MAX = 1 << 14 };
+    uint32_t count = 1;
+    while (count < values && count < COUNTERS_MAX) {
+        count *= 2;
+    }
+    s->moves = script_allocate(L, count * sizeof *s->moves);
+    s->moves_mask = count - 1;
+}
+
+/* `values`: how many of this shape a block has. */
+static void prepare(lua_State *L, shape *s, const blocks *current, uint64_t values)
 {
     static const luaL_Reg methods[] = {{"add", list_add},
                                        {"remove", list_remove},
@@ -487,8 +507,9 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
     if (s->kind == SHAPE_LIST) {
         prepare_list(L, s, current);
     }
+    prepare_moves(L, s, values);
     for (uint32_t i = 0; i < shape_part_count(s); i++) {
-        view_prepare(L, &s->parts[i], current);
+        prepare(L, &s->parts[i], current, s->kind == SHAPE_RECORD ? values : values * s->count);
     }
     lua_newtable(L);
     if (s->kind == SHAPE_RECORD) {
@@ -533,6 +554,11 @@ void view_prepare(lua_State *L, shape *s, const blocks *current)
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
     s->metatable = luaL_ref(L, LUA_REGISTRYINDEX);
+}
+
+void view_prepare(lua_State *L, shape *s, const blocks *current)
+{
+    prepare(L, s, current, 1);
 }
 
 void record_fail(lua_State *L, const shape *of, int key, const char *more)

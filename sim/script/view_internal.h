@@ -13,8 +13,9 @@ typedef struct view {
     block_kind block;
     const blocks *current;
     const shape *list; /* the view is an entry of this list; NULL: it is not */
-    uint32_t moves;    /* of the list when the view was made */
-    uint32_t version;  /* `moves` of the shape when the view was made */
+    uint32_t entry;    /* its `at` in the list */
+    uint32_t moves;    /* of this entry when the view was made */
+    uint32_t version;  /* `moves` of the value when the view was made */
     unsigned char *own;
     _Alignas(8) unsigned char bytes[];
 } view;

@@ -116,7 +116,7 @@ int list_remove(lua_State *L)
     }
     leaf_set(s->used, bytes, v->at, used - (until - from));
     if (until > from) {
-        shape_replaced(s->parts);
+        shape_replaced(s->parts, first + from, used - from);
     }
     return 1;
 }
@@ -301,7 +301,7 @@ int list_set(lua_State *L)
     if (exact && i >= 1 && i == (lua_Integer)used && lua_isnil(L, 3)) { /* as with a Lua table */
         shape_clear(v->shape->parts, bytes, v->at * v->shape->count + used - 1);
         leaf_set(v->shape->used, bytes, v->at, used - 1);
-        shape_replaced(v->shape->parts);
+        shape_replaced(v->shape->parts, v->at * v->shape->count + used - 1, 1);
         return 0;
     }
     if (!exact || i < 1 || i > used) {

@@ -238,6 +238,18 @@ static void refuse_other_keys(lua_State *L, int index, const char *name, uint32_
     }
 }
 
+void value_require_list(lua_State *L, int index, const char *name)
+{
+    const view *v = view_at(L, index);
+    if (v && v->shape->kind == SHAPE_ROW) {
+        fail_at(L, line_of_caller(L), "%s is a per_node(), but must be a list", name);
+    }
+    sandbox_open_constant(L, index);
+    if (lua_istable(L, index)) {
+        refuse_other_keys(L, index, name, (uint32_t)lua_rawlen(L, index), "a list");
+    }
+}
+
 static void store_list(lua_State *L, int index, const char *name, const shape *s,
                        unsigned char *bytes, uint32_t at, uint32_t nodes)
 {
@@ -468,7 +480,7 @@ void value_replace(lua_State *L, int index, const char *name, const shape *s, un
         value_store(L, lua_gettop(L), name, s, bytes, at, nodes);
         lua_pop(L, 1);
     }
-    shape_replaced(s);
+    shape_replaced(s, at, 1);
 }
 
 /* ------------------------------------------------------------------------------- several nodes */

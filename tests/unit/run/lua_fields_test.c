@@ -229,3 +229,21 @@ Test (lua_fields, errors_say_what_to_write_instead) {
     boot("state = {}", "print(me.from)", "write m.from");
     watch(0, "print(run.OUT > 0)", "#run.history > 0");
 }
+
+Test (lua_fields, a_change_of_one_entry_leaves_references_to_others_valid) {
+    const char *state =
+        "state = { log = list(4, { v = per_node(0) }), rows = per_node(per_node(0)) }";
+#define HOLDS_SECOND "me.log = { {}, { v = { 7 } }, {} } local v = me.log[2].v "
+    boot(state, HOLDS_SECOND "me.log[1] = {} me.log:remove(3) assert(v[1] == 7)", NULL);
+    boot(state, HOLDS_SECOND "me.log[3].v = {} table.remove(me.log) assert(v[1] == 7)", NULL);
+    boot(state, HOLDS_SECOND "me.log:remove(1) v[1] = 1", "has moved");
+    boot(state, HOLDS_SECOND "me.log = {} v[1] = 1", "has moved");
+    boot(state, HOLDS_SECOND "me.log[2].v = {} v[1] = 1", "v was replaced");
+    boot(state, "local mine = me.rows[1] me.rows[0] = {} mine[1] = 1", NULL);
+    boot(state, "local mine = me.rows[1] me.rows[1] = {} mine[1] = 1", "was replaced");
+}
+
+Test (lua_fields, a_random_choice_leaves_no_entry_out) {
+    boot("state = {}", "me:random({ [0] = 1, 2 })", "has other keys than 1, 2");
+    boot("state = { v = per_node(0) }", "me:random(me.v)", "is a per_node(), but must be a list");
+}
