@@ -74,6 +74,10 @@ static void append_holders(const process_graph *g, GString *text, const process 
                           : count > 0               ? " holds"
                           : p->blocked.is_abandoned ? ", whose owner has ended"
                                                     : ", which no process holds");
+    if (p->body.awaits == AWAITS_RESOURCE &&
+        wait_graph_is_behind_write(g->locks, p->node, p->body.object)) {
+        g_string_append(text, ", behind a request to write it");
+    }
 }
 
 /* ", which b has taken". A process that has ended can also have received a signal. */

@@ -120,6 +120,13 @@ uint32_t wait_graph_oldest_writer(const wait_graph *self, uint32_t resource)
     return writer;
 }
 
+moment_of_run wait_graph_oldest_write(const wait_graph *self, uint32_t resource)
+{
+    const uint32_t node = wait_graph_oldest_writer(self, resource);
+    return node == NOBODY ? (moment_of_run){0}
+                          : find(&client_at(self, node)->to_write, resource)->since;
+}
+
 bool wait_graph_node_reads(const wait_graph *self, uint32_t node, uint32_t resource)
 {
     return only_reads(self, node, resource);

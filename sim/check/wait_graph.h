@@ -51,6 +51,9 @@ uint32_t wait_graph_reader(const wait_graph *g, uint32_t resource, uint32_t inde
  * a writer? */
 bool wait_graph_could_share(const wait_graph *g, uint32_t node, uint32_t resource);
 
+/* Does the node wait for a reader only because another node has requested to write? */
+bool wait_graph_is_behind_write(const wait_graph *g, uint32_t node, uint32_t resource);
+
 /* Does the edge begin at a reader that may wait for this writer, while readers hold the
  * resource? */
 bool wait_graph_may_be_behind(const wait_graph *g, wait_edge edge, uint32_t writer);

@@ -55,6 +55,8 @@ bool wait_graph_both_read(const wait_graph *self, wait_edge edge, uint32_t holde
 uint32_t wait_graph_writers(const wait_graph *self, uint32_t resource);
 /* The one with the oldest request; NOBODY: there is none. It visits all nodes. */
 uint32_t wait_graph_oldest_writer(const wait_graph *self, uint32_t resource);
+/* When it made this request; record 0: there is none. */
+moment_of_run wait_graph_oldest_write(const wait_graph *self, uint32_t resource);
 /* Is there a lock with which the client would wait for this holder? */
 bool wait_graph_may_wait_for(const wait_graph *self, wait_edge edge, uint32_t holder);
 /* If client `id` never receives the resource, is this holder the reason? Among readers, that needs

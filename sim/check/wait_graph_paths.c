@@ -150,6 +150,12 @@ bool wait_graph_could_share(const wait_graph *self, uint32_t node, uint32_t reso
            first_blocker(self, node, resource) == NULL;
 }
 
+bool wait_graph_is_behind_write(const wait_graph *self, uint32_t node, uint32_t resource)
+{
+    const member *holder = resource < self->resources ? first_blocker(self, node, resource) : NULL;
+    return holder && wait_graph_both_read(self, (wait_edge){node, resource}, holder->id);
+}
+
 /* The first resource that the client waits for because of a holder; NULL: there is none. */
 static const member *first_edge(const wait_graph *self, uint32_t id)
 {
@@ -277,6 +283,9 @@ bool wait_graph_reason(const wait_graph *self, uint32_t node, uint32_t resource,
         }
         const member *edge = next_edge(self, holder->id);
         take_later(&reason->since, holder->since);
+        if (wait_graph_both_read(self, (wait_edge){node, resource}, holder->id)) {
+            take_later(&reason->since, wait_graph_oldest_write(self, resource));
+        }
         if (edge == NULL) {
             reason->holder = holder->id;
             reason->text = holder_sentence(self, holder, resource);

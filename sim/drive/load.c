@@ -34,13 +34,14 @@ void load_progress(const client_load *self, world *w)
     }
 }
 
-void load_begin_wait(const client_load *self, world *w, int64_t after)
+void load_begin_wait(const client_load *self, world *w)
 {
-    enum { OF_A_NODE = 4 }; /* a request and a grant, and both again after a crash */
+    /* The requests of an entry and its hold, and all of them again after a crash. */
+    const uint64_t together = world_config_of(w)->together;
+    const uint64_t of_a_node = 2 * ((together > 0 ? together : 1) + 1);
     load_counts *counts = counts_of(self, w);
-    const int64_t from = duration_after(world_now(w), after);
-    if (++counts->new_waits <= (uint64_t)OF_A_NODE * world_nodes(w) && from > counts->waits_from) {
-        counts->waits_from = from;
+    if (++counts->new_waits <= of_a_node * world_nodes(w)) {
+        counts->waits_from = world_now(w);
     }
 }
 

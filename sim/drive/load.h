@@ -113,10 +113,10 @@ bool load_is_idle(const client_load *self, const world *w);
  * duration ends if no client does so for a long time (run/blocked.h). */
 void load_progress(const client_load *self, world *w);
 
-/* To be called when a client makes a request, or begins to hold a resource for `after` ns. The
+/* To be called when a client makes a request, or when it begins to hold its resources. The
  * service has the whole `settle` from then on. Clients that begin again and again, after crashes or
  * losses of a resource, no longer postpone this deadline. */
-void load_begin_wait(const client_load *self, world *w, int64_t after);
+void load_begin_wait(const client_load *self, world *w);
 
 /* Clients without end have completed so much work at the present time that the time will not
  * advance. This has stopped the world. */

@@ -132,7 +132,7 @@ static bool acquire_next(lock_clients *self, world *w, uint32_t node, clients_st
     const client *c = &s->clients[node];
     dasim_lock lock = {.resource = wanted_by(self, w, s, node)[c->next]};
     uint32_t op = only_reads(self, w, node, c->turns) ? DASIM_ACQUIRE_SHARED : DASIM_ACQUIRE;
-    load_begin_wait(&self->load, w, 0);
+    load_begin_wait(&self->load, w);
     return self->component < STACK_MAX &&
            world_request(w, node, self->component, op, &lock, sizeof lock);
 }
@@ -310,7 +310,7 @@ static void on_granted(lock_clients *self, world *w, uint32_t node, clients_stat
         c->phase = PHASE_HOLDING;
         int64_t hold =
             load_draw(w, CLIENT_TIME(&self->config, node, hold), PURPOSE_HOLD, node, c->turns);
-        load_begin_wait(&self->load, w, hold);
+        load_begin_wait(&self->load, w);
         load_wake(&self->load, w, node, hold, c->turns);
     }
 }

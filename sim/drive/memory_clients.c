@@ -85,7 +85,7 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     if (c->op == DASIM_WRITE) {
         access.value = memory_clients_value(node, ++c->writes);
     }
-    load_begin_wait(&self->load, w, 0);
+    load_begin_wait(&self->load, w);
     bool accepted = self->component < STACK_MAX &&
                     world_client_request(w, node, self->component, c->op, &access, sizeof access,
                                          world_alarm_time(w));

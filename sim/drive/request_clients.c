@@ -411,7 +411,7 @@ static void send(request_clients *self, world *w, uint32_t node)
     c->op = r.op;
     c->phase = PHASE_WAITING;
     c->is_repeated = false;
-    load_begin_wait(&self->load, w, 0);
+    load_begin_wait(&self->load, w);
     if (!world_client_request(w, node, self->service.component, r.op,
                               r.size > 0 ? &r.argument : NULL, r.size, world_alarm_time(w))) {
         rest(self, w, node);
@@ -445,6 +445,8 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
         give_up_send(w, node, self->service.component, c->op);
     } else if (c->is_last && postpones_last_read(self, w)) {
         load_wake(&self->load, w, node, s->reads_at - world_now(w), c->turns);
+    } else if (c->done == 0 && self->config.is_starting && self->config.is_starting(w)) {
+        load_wake(&self->load, w, node, DASIM_MS, c->turns);
     } else {
         send(self, w, node);
     }

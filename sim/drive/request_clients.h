@@ -52,6 +52,8 @@ typedef struct requests_config {
     int64_t timeout;    /* from a request until the client gives it up (give_up.h); 0: never */
     int64_t keys;       /* of a key-value store: they are 0 to `keys` - 1; 0: USUAL_KEYS */
     bool negative;      /* ADD has negative values, too */
+    /* A client puts off its first request while this is true; NULL: never. */
+    bool (*is_starting)(const world *w);
 } requests_config;
 
 /* The component that has such requests, and their numbers. */

@@ -234,6 +234,16 @@ static const lock_span *waiting_at(const why *y, uint32_t node, int32_t client, 
     return found;
 }
 
+static bool ends_with_grant(const why *y, const lock_span *wait)
+{
+    for (guint i = first_after(y, wait->last); wait->last > 0 && i < y->count; i++) {
+        if (lock_at(y, i)->kind == INTERVAL_HOLDING && lock_at(y, i)->first == wait->last) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Readers do not wait for each other, but for a client that waits to write, if it was first.
  * Readers of a file pass such a client. Processes of one node take turns at a resource, even if
  * they read. */
@@ -258,15 +268,35 @@ static int by_beginning(gconstpointer a, gconstpointer b)
 static GPtrArray *blockers_during(const why *y, const lock_span *wait)
 {
     GPtrArray *found = g_ptr_array_new();
+    const bool is_granted = ends_with_grant(y, wait);
     for (guint i = first_after(y, wait->first); i < y->count; i++) {
         const lock_span *lock = lock_at(y, i);
+        bool is_passed =
+            is_granted && lock->kind == INTERVAL_WAITING && ends_after(lock, wait->last);
         if (lock->resource == wait->resource && (wait->last == 0 || lock->first < wait->last) &&
-            is_in_front(lock, wait)) {
+            !is_passed && is_in_front(lock, wait)) {
             g_ptr_array_add(found, (void *)lock);
         }
     }
     g_ptr_array_sort(found, by_beginning);
     return found;
+}
+
+/* For a reader that waits for ever. A later request to write can have reached the lock first, and
+ * the lock can keep that of a client that has given up or crashed. */
+static void append_possible_writer(const why *y, const lock_span *wait, GString *text)
+{
+    for (guint i = y->count; i-- > 0;) {
+        const lock_span *lock = lock_at(y, i);
+        if (lock->kind == INTERVAL_WAITING && lock->resource == wait->resource && !lock->reads &&
+            !ends_with_grant(y, lock)) {
+            g_string_append(text, "  it can be behind the request of ");
+            append_client(text, lock);
+            g_string_append(text, ", which waits to write it");
+            append_span(y, text, lock);
+            return;
+        }
+    }
 }
 
 static void append_wait(const why *y, const lock_span *wait, const GPtrArray *blockers,
@@ -300,6 +330,9 @@ static void append_wait(const why *y, const lock_span *wait, const GPtrArray *bl
     if (blockers->len == 0 && has_holders && waits) {
         g_string_append_printf(text, "  no client %sholds it during this time\n",
                                wait->reads ? "that writes " : "");
+        if (wait->reads && wait->last == 0 && name == NULL) {
+            append_possible_writer(y, wait, text);
+        }
     }
 }
 

@@ -263,7 +263,7 @@ void progress_watch_stopped(progress_watch *p, const session *s)
     }
 }
 
-/* The time from which `settle` counts: thinking and holding do not use it up. */
+/* The time from which `settle` counts: the time before a request does not use it up. */
 static int64_t waits_from(const progress_watch *p, const session *s)
 {
     int64_t from = p->since;

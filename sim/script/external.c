@@ -605,21 +605,18 @@ static bool all_are_silent(dasim_node *self)
     return are;
 }
 
-/* As in Maelstrom, the first requests wait until all programs have answered init and topology. They
- * do not wait for a node with a fault, nor for one that has nothing to do. Returns true, and sets
- * the timer, if they must wait. */
-static bool awaits_start(dasim_node *self)
+bool external_awaits_topology(const world *w)
 {
-    const int64_t wait_max = 1000 * DASIM_MS;
-    const world *w = module_context_of(self).world;
-    const int64_t now = world_now(w);
-    for (uint32_t node = 0; now < wait_max && node < self->nodes; node++) {
+    const int64_t now = world_now(w), wait_max = 1000 * DASIM_MS;
+    if (now >= wait_max || find_component(world_config_of(w)) == world_config_of(w)->stack_size) {
+        return false;
+    }
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
         const state *its = state_of(w, node);
-        const bool starts = its->init == 1 && !world_is_paused(w, node) &&
-                            (!its->is_ready || its->needs_topology || its->owes_topology);
+        const bool starts = its->init == 1 && (its->needs_topology || its->owes_topology);
+        /* A program that has nothing to do would never answer. */
         if (starts && (its->sleeps || (its->is_ready && its->needs_topology) ||
                        world_look_ahead(w).last_message >= now)) {
-            dasim_arm(self, TIMER_REPEAT, DASIM_MS);
             return true;
         }
     }
@@ -709,13 +706,12 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     open_request *open = find_room(self);
     *open = r;
-    if (my->is_ready && !my->needs_topology && !awaits_start(self)) {
+    if (my->is_ready && !my->needs_topology) {
         send_request(self, open);
     } else { /* as in Maelstrom */
         open->number = ++((stable *)self->stable)->requests;
         open->is_refused = true;
-        dasim_note(self, "the request waits until %s",
-                   my->is_ready ? "all programs have started" : "the program has answered init");
+        dasim_note(self, "the request waits until the program has answered init");
     }
     check_answers(self);
 }
@@ -730,9 +726,6 @@ static void on_timer(dasim_node *self, uint32_t timer)
     }
     if (my->needs_topology) {
         send_topology(self);
-    }
-    if (has_open_request(my) && awaits_start(self)) {
-        return;
     }
     for (uint32_t i = 0; i < OPEN_MAX; i++) {
         if (my->open[i].is_refused) {

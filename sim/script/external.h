@@ -59,6 +59,9 @@ void external_begin_run(const volatile sig_atomic_t *interrupted);
 
 /* Does this component consist of programs? */
 bool external_is_algorithm(const dasim_algorithm *a);
+/* Does a program of a broadcast still work on its first init or topology? Until then, Maelstrom
+ * starts no client. Always false after the first second of a run. */
+bool external_awaits_topology(const world *w);
 
 /* Has the scenario nodes that are programs? */
 bool external_is_used(const scenario *s);

@@ -5,6 +5,7 @@
 #include "drive/request_clients.h"
 #include "observe/stack_name.h"
 #include "script/algorithm.h"
+#include "script/external.h"
 
 static const int64_t usual_final_read = INT64_C(10000000000); /* ns, as Maelstrom does it */
 
@@ -79,6 +80,7 @@ static int make_request_clients(lua_State *L)
     requests_config *config = script_allocate(L, sizeof *config);
     int64_t requests = 0;
     config->final_read = usual_final_read;
+    config->is_starting = external_awaits_topology;
     read_distribution(&r, "think", DIMENSION_DURATION, false, &config->think);
     read_distribution(&r, "start", DIMENSION_DURATION, false, &config->start);
     config->except = exceptions_read(&r, &config->start, &config->think, NULL);

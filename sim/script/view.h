@@ -54,7 +54,7 @@ void value_store(lua_State *L, int index, const char *name, const shape *s, unsi
  * me.log[1] }. Afterwards, views of the old value are no longer valid. */
 void value_replace(lua_State *L, int index, const char *name, const shape *s, unsigned char *bytes,
                    uint32_t at, uint32_t nodes);
-/* Fails if the table or view has other keys than 1, 2, ... `name`: for messages. */
+/* Fails if the table or view has other numbers as keys than 1, 2, ... `name`: for messages. */
 void value_require_list(lua_State *L, int index, const char *name);
 /* Two lists of a module in C can have one field for their length. Fails unless `list`, which was
  * just written, has the `length` that `other` had before. */

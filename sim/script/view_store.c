@@ -245,8 +245,16 @@ void value_require_list(lua_State *L, int index, const char *name)
         fail_at(L, line_of_caller(L), "%s is a per_node(), but must be a list", name);
     }
     sandbox_open_constant(L, index);
-    if (lua_istable(L, index)) {
-        refuse_other_keys(L, index, name, (uint32_t)lua_rawlen(L, index), "a list");
+    if (!lua_istable(L, index)) {
+        return;
+    }
+    const lua_Integer length = luaL_len(L, index);
+    for (lua_pushnil(L); lua_next(L, index); lua_pop(L, 1)) {
+        sandbox_charge(L, 1);
+        if (lua_isinteger(L, -2) && (lua_tointeger(L, -2) < 1 || lua_tointeger(L, -2) > length)) {
+            fail_at(L, line_of_caller(L), "%s has other keys than 1, 2, ..., but must be a list",
+                    name);
+        }
     }
 }
 

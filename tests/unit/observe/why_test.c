@@ -199,3 +199,14 @@ Test (why, a_free_resource_is_reported) {
                  "n1 waits for resource 0 from " S "10 s (#1) to the end\n"
                  "  no client holds it during this time\n");
 }
+
+Test (why, the_order_of_the_requests_need_not_be_that_of_the_lock) {
+    expect_waits("10O1 11G1 12A2 13O3 14G3", 4,
+                 "n3 waits for resource 0 from " S "13 s (#4) to " S "14 s (#5)\n"
+                 "  no client that writes holds it during this time\n");
+    expect_waits("10O1 11G1 12O3 13A2", 3,
+                 "n3 waits for resource 0 from " S "12 s (#3) to the end\n"
+                 "  no client that writes holds it during this time\n"
+                 "  it can be behind the request of n2, which waits to write it from " S
+                 "13 s (#4) to the end\n");
+}

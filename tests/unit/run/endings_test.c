@@ -363,6 +363,12 @@ static const struct ending {
      "a (line 2) waits in p:receive(); b (line 3) waits for resource 0, which a holds; c (line 4) "
      "waits "
      "for resource 0, because b waits to write it first"},
+    {"the request of a writer that has given up stays in front",
+     "nodes = 3, run = { mutex.read_write {}, channel.mailbox {} }",
+     A("p:lock(0, { shared = true }) p:receive()") B_ON_1(
+         "p:sleep('5ms') p:lock(0, { timeout = '2ms' })") "process(2, function(p) p:sleep('9ms') "
+                                                          "p:lock(0, { shared = true }) end)",
+     VERDICT_VIOLATED, "which a holds, behind a request to write it"},
     {"a writer that has given up, and now reads, holds nothing",
      "nodes = 2, run = mutex.read_write {}",
      A("p:lock(0, { shared = true })")

@@ -244,6 +244,7 @@ Test (lua_fields, a_change_of_one_entry_leaves_references_to_others_valid) {
 }
 
 Test (lua_fields, a_random_choice_leaves_no_entry_out) {
+    boot("state = {}", "me:random(table.pack(1, 2))", NULL);
     boot("state = {}", "me:random({ [0] = 1, 2 })", "has other keys than 1, 2");
     boot("state = { v = per_node(0) }", "me:random(me.v)", "is a per_node(), but must be a list");
 }
