@@ -9,7 +9,7 @@
  */
 
 const PIPE_CAPACITY = 65536;
-const ATTACH_ROBUST = 1024;
+const ATTACH_ROBUST = 1024, CALL_NO_EFFECT = 256, CALL_CONTINUES = 512;
 const CALL_PAIR = 4, POST_ALL = 1, WAIT_SHARED = 1, WAIT_UNLOCKED = 4, ATTACH_KIND = 15, ATTACH_MONITOR = 16384, ATTACH_KINDS = ['segment', 'file', 'semaphore', 'mutex'];
 const ERRORS = { /* as in dasim_channel.h */
     1: 'EPERM', 2: 'ENOENT', 3: 'ESRCH', 4: 'EINTR', 5: 'EIO', 6: 'ENXIO', 7: 'E2BIG', 9: 'EBADF', 10: 'ECHILD', 11: 'EAGAIN',
@@ -467,9 +467,15 @@ function endCall(run, system, answer, index) {
     }
     if (request.name === 'OUTPUT' && file?.writes && unblockWrite(file.writes, answer.process)) {
         addWrite(file.writes, request, answer);
+        /* After a datagram that was too large, a smaller one can fit. */
+        file.writes.isFull &&= !file.writes.keepsTexts || file.writes.blocked.length > 0;
+    }
+    const error = ERRORS[-answer.value];
+    if (error === 'ECONNREFUSED' && request.name === 'OUTPUT' && !request.address &&
+        file?.reads?.keepsTexts) { /* the socket drops the datagrams of its closed other end */
+        Object.assign(file.reads, { chunks: [], bytes: 0 });
     }
     /* A process that has waited for a condition in vain is in the monitor again; the next owner of a robust mutex is warned. */
-    const error = ERRORS[-answer.value];
     const isLocked = request.name === 'WAIT' &&
         (error === 'EOWNERDEAD' || (request.text && (request.hasWaited || error === 'ETIMEDOUT')));
     if (isFailure(answer) && !isLocked) {
@@ -552,7 +558,7 @@ const ENDS = {
         process.files.set(answer.descriptor, file ?? {});
     },
     INPUT(system, process, request, answer, file) {
-        if (file?.reads) {
+        if (file?.reads && !(answer.flags & CALL_NO_EFFECT)) {
             take(file.reads, file.reads.keepsTexts ? 1 : answer.value);
         }
         if (answer.value < request.value) {
@@ -647,11 +653,12 @@ function readInWords(run, request, answer, object) {
 
 /* A write that waits has two sentences. In a part of a run, a write without an answer need not have waited. */
 function writeInWords(run, request, answer) {
+    const data = request.flags & CALL_CONTINUES ? 'a further part of its data' : quoted(request);
     if (!answer && request.hasWaited) {
-        return `${request.partner < 0 && isPartOfRun(run) ? 'begins' : 'waits'} to write ${quoted(request)}`;
+        return `${request.partner < 0 && isPartOfRun(run) ? 'begins' : 'waits'} to write ${data}`;
     }
     const { value } = answer ?? run.calls.get(request.partner);
-    return `${answer ? 'has written' : 'writes'} ${value >= 0 && value < request.size ? `${countOf(value, 'byte')} of ` : ''}${quoted(request)}`;
+    return `${answer ? 'has written' : 'writes'} ${value >= 0 && value < request.size ? `${countOf(value, 'byte')} of ` : ''}${data}`;
 }
 
 function isQuietCall(run, index) {
@@ -727,6 +734,7 @@ function failureInWords(request, answer, object) {
     const error = ERRORS[-answer.value] ?? `error ${-answer.value}`, isMonitor = object.startsWith('monitor'), isLock = ['WAIT', 'POST'].includes(request.name);
     const does = isLock && request.text ? `${request.name === 'WAIT' ? 'wait for' : 'signal'} condition ${request.text}`
         : isLock ? `${lockVerb(request, object)} ${object}`
+        : request.name === 'OUTPUT' && request.flags & CALL_CONTINUES ? `write the rest to ${object}`
         : request.name === 'CLOSE' && request.text ? `remove ${object}` : failedCall(request).replace('{object}', () => object);
     const why = !isLock ? '' : error === 'EPERM' ? (request.text ? `it is not in ${object}` : isMonitor ? 'it is not in it' : 'it has not locked it')
         : error !== 'EAGAIN' || object === UNKNOWN_OBJECT ? ''
@@ -809,5 +817,5 @@ const CALL_WORDS = {
     CONNECT: (run, request, answer) => (answer ? 'is connected' : `connects to ${request.text ?? `port ${request.value % 65536} of n${Math.floor(request.value / 65536)}`}`),
     ACCEPT: (run, request, answer) => (answer ? 'accepts a connection' : 'waits for a connection'),
     SHUTDOWN: (run, request, answer, object) => `shuts down ${object} for ${['reading', 'writing'][request.value] ?? 'reading and writing'}`,
-    SELECT: (run, request, answer) => (!answer ? 'waits until it can read or write' : answer.value > 0 ? 'can read or write now' : 'cannot read or write before the timeout'),
+    SELECT: (run, request, answer) => (!answer ? 'waits until it can read or write' : answer.value > 0 ? 'can read or write now' : 'finds no descriptor ready before the timeout'),
 };

@@ -114,7 +114,8 @@ const isFull = (pipe) => pipe.isFull || pipe.bytes >= PIPE_CAPACITY;
 
 function stateOfPipe(pipe) {
     const count = countOf(pipe.bytes, 'byte');
-    return isFull(pipe) ? 'full' : pipe.bytes === 0 ? (mayHaveMore(pipe) ? 'unknown' : 'empty')
+    const isEmpty = pipe.bytes === 0 && !(pipe.keepsTexts && pipe.chunks.length > 0);
+    return isFull(pipe) ? 'full' : isEmpty ? (mayHaveMore(pipe) ? 'unknown' : 'empty')
         : mayHaveMore(pipe) ? `at least ${count}` : count;
 }
 

@@ -537,19 +537,33 @@ static void append_entry(GString *text, const entries *e, uint32_t index)
     }
 }
 
+/* The length of "log_entry_" for the fields log_entry_a and log_entry_b. */
+static size_t common_prefix(const dasim_field *fields, uint64_t parts)
+{
+    const char *first = fields[__builtin_ctzll(parts)].name;
+    size_t length = strlen(first);
+    for (; parts != 0; parts &= parts - 1) {
+        const char *name = fields[__builtin_ctzll(parts)].name;
+        while (length > 0 && (first[length - 1] != '_' || strncmp(first, name, length) != 0)) {
+            length--;
+        }
+    }
+    return length;
+}
+
 /* "[1 2]"; a record: "{a=[1 2] b=0}" */
 static char *text_of(const operation_reader *reader, const dasim_field *fields, value_fields value,
                      const record *r)
 {
     enum { ROOM = sizeof(shown_value) - sizeof "..." };
+    const size_t prefix = common_prefix(fields, value.parts);
     const bool is_record = (value.parts & (value.parts - 1)) != 0;
     GString *text = g_string_new(NULL);
     for (uint64_t left = value.parts; left != 0; left &= left - 1) {
         entries e = entries_of(reader, fields, (uint32_t)__builtin_ctzll(left), r);
         if (is_record) {
-            const char *member = first_member(fields, left);
             g_string_append_printf(text, "%s%s=", text->len > 0 ? " " : "{",
-                                   member ? member : e.field->name);
+                                   e.field->name + prefix);
         }
         const bool is_list = field_is_list(e.field);
         g_string_append(text, is_list ? "[" : "");

@@ -38,7 +38,7 @@ static void append_holders(const process_graph *g, GString *text, const process 
     process *holder;
     guint count = 0;
     if (p->could_share) {
-        g_string_append(text, ", which it could share with the readers that hold it");
+        g_string_append(text, ", which it could share with the readers that hold it at the end");
         return;
     }
     if (nth_blocker(g, p, 0, &holder) && holder && is_writer_in_front(holder, p)) {
@@ -74,6 +74,10 @@ static void append_holders(const process_graph *g, GString *text, const process 
                           : count > 0               ? " holds"
                           : p->blocked.is_abandoned ? ", whose owner has ended"
                                                     : ", which no process holds");
+    if (p->body.awaits == AWAITS_RESOURCE && count == 0 &&
+        wait_graph_last_end(g->locks, p->body.object).at.at > p->hopeless.at) {
+        g_string_append(text, " at the end");
+    }
     if (p->body.awaits == AWAITS_RESOURCE &&
         wait_graph_is_behind_write(g->locks, p->node, p->body.object)) {
         g_string_append(text, ", behind a request to write it");

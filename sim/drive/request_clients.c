@@ -33,6 +33,7 @@ typedef struct clients_state {
     int64_t reads_at;      /* last reads are postponed until then */
     int64_t deadline;      /* see request_clients_set_deadline(); 0: none */
     int64_t keys;          /* TXN: the lists to which clients have appended have lower keys */
+    int64_t late_start;    /* see request_clients_late_start() */
     int64_t last_read_at;  /* see request_clients_last_read_at() */
     uint64_t failed_reads; /* see request_clients_failed_reads() */
     client clients[];      /* by node */
@@ -446,6 +447,7 @@ static void on_alarm(void *context, world *w, uint32_t node, uint64_t data)
     } else if (c->is_last && postpones_last_read(self, w)) {
         load_wake(&self->load, w, node, s->reads_at - world_now(w), c->turns);
     } else if (c->done == 0 && self->config.is_starting && self->config.is_starting(w)) {
+        s->late_start = world_now(w) + DASIM_MS;
         load_wake(&self->load, w, node, DASIM_MS, c->turns);
     } else {
         send(self, w, node);
@@ -616,6 +618,11 @@ void request_clients_set_deadline(client_load *load, world *w, int64_t at)
 int64_t request_clients_postponed_until(const client_load *load, const world *w)
 {
     return state_of((const request_clients *)load, w)->reads_at;
+}
+
+int64_t request_clients_late_start(const client_load *load, const world *w)
+{
+    return state_of((const request_clients *)load, w)->late_start;
 }
 
 int64_t request_clients_last_read_at(const client_load *load, const world *w)

@@ -89,6 +89,8 @@ int64_t request_clients_postponed_until(const client_load *load, const world *w)
 /* When a client has most recently begun a last read; 0: never. Further polls do not count, because
  * they need not end. */
 int64_t request_clients_last_read_at(const client_load *load, const world *w);
+/* The time until which `is_starting` has put off a first request; 0: it has not. */
+int64_t request_clients_late_start(const client_load *load, const world *w);
 /* How many last reads have an answer that is not NAME_OK. */
 uint64_t request_clients_failed_reads(const client_load *load, const world *w);
 /* A node that is not paused, and whose client has not begun its last read; NOBODY: none. */

@@ -286,8 +286,12 @@ static GPtrArray *blockers_during(const why *y, const lock_span *wait)
  * the lock can keep that of a client that has given up or crashed. */
 static void append_possible_writer(const why *y, const lock_span *wait, GString *text)
 {
-    for (guint i = y->count; i-- > 0;) {
+    uint64_t last_grant = 0; /* the lock can have served a request that had ended before */
+    for (guint i = y->count; i-- > 0 && ends_after(lock_at(y, i), last_grant);) {
         const lock_span *lock = lock_at(y, i);
+        if (lock->kind == INTERVAL_HOLDING && lock->resource == wait->resource) {
+            last_grant = MAX(last_grant, lock->first);
+        }
         if (lock->kind == INTERVAL_WAITING && lock->resource == wait->resource && !lock->reads &&
             !ends_with_grant(y, lock)) {
             g_string_append(text, "  it can be behind the request of ");

@@ -250,6 +250,22 @@ static void put_unused_loss(page *p, const scenario *s, const run_result *r)
     }
 }
 
+static void put_late_clients(page *p, const scenario *s, const run_result *r)
+{
+    const int64_t start = s->workload.make == request_clients_make
+                              ? request_clients_late_start(r->session->load, r->world)
+                              : 0;
+    const bool follows_fault = r->has_fault && r->first_fault_at < start;
+    if (start > 0 && (follows_fault || (s->duration >= 0 && start > s->duration / 2)) &&
+        holds_by_final_reads(s, r)) {
+        put_remark(p, "late_clients", "weak test",
+                   g_strdup_printf("the clients have waited for init and topology until %s; %s",
+                                   duration_format(start).text,
+                                   follows_fault ? "faults before this time meet no request"
+                                                 : "set a longer `duration`"));
+    }
+}
+
 /* The line "chaos" of the summary is only the plan. */
 static void put_no_chaos(page *p, const run_result *r)
 {
@@ -289,5 +305,6 @@ void put_weak_tests(page *p, const scenario *s, const run_result *r)
     put_failed_reads(p, s, r);
     put_missing_reads(p, s, r);
     put_unused_loss(p, s, r);
+    put_late_clients(p, s, r);
     put_no_chaos(p, r);
 }

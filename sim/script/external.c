@@ -613,7 +613,8 @@ bool external_awaits_topology(const world *w)
     }
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         const state *its = state_of(w, node);
-        const bool starts = its->init == 1 && (its->needs_topology || its->owes_topology);
+        const bool starts = its->init == 1 && !world_is_paused(w, node) &&
+                            (its->needs_topology || its->owes_topology);
         /* A program that has nothing to do would never answer. */
         if (starts && (its->sleeps || (its->is_ready && its->needs_topology) ||
                        world_look_ahead(w).last_message >= now)) {

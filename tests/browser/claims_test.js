@@ -134,8 +134,8 @@ function bytesAreCounted() {
     const beforeExit = (own) => viewer.systemAt(own, own.count - 2).objects[0];
     const { bytes, chunks } = beforeExit(run);
     equal([bytes, chunks.map(({ text }) => text)], [3, ['you']], 'a read takes a whole datagram, also if it asks for less');
-    const nothing = withCalls('socket', 'local a, b = p:socketpair("datagram") p:write(a, "x") p:write(a, "yy") p:read(b, 0) assert(p:read(b, 9) == "yy")');
-    equal([nothing.about.status, beforeExit(nothing).bytes], ['done', 0], 'so does a read of 0 bytes');
+    const nothing = withCalls('socket', 'local a, b = p:socketpair("datagram") p:write(a, "x") p:write(a, "yy") p:receive_from(b, 0) assert(p:read(b, 9) == "yy")');
+    equal([nothing.about.status, beforeExit(nothing).bytes], ['done', 0], 'so does p:receive_from of 0 bytes');
 }
 
 function editsDoNoHarm() {

@@ -462,6 +462,11 @@ function onlyWrittenBytesAreCounted() {
     'a socket has no more bytes than its buffer');
     equal(labels('pipe', 'p:pipe()', ['p:read(r, 100)', 'p:read(r, 65000)']),
         ['full', 'full', '4,900 bytes'], 'the answer to a write makes the count exact');
+    const afterDatagram = (calls) => pipeLabels(runOfProcesses('socket',
+        `local a, b = p:socketpair("datagram") p:write(a, ("x"):rep(100)) ${calls} p:sleep("2ms")`), 1)[0];
+    equal(['p:read(b, 0)', 'p:write(a, ("x"):rep(8150), { timeout = "100us" })',
+        'p:read(b) p:write(a, "")'].map(afterDatagram),
+    ['100 bytes,empty', '100 bytes,empty', '0 bytes,empty'], 'the stage keeps track of datagrams');
 }
 
 function closedSocketsHaveNoBytes() {

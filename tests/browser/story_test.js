@@ -185,7 +185,7 @@ function callsAreToldTruly() {
         'parent starts first', 'parent waits for the end of first', 'first ends',
         'parent sees that first has ended', 'parent starts second',
         'parent waits for the end of second', 'second ends', 'parent sees that second has ended',
-        'parent creates two connected sockets', 'parent waits until it can read or write', 'parent cannot read or write before the timeout',
+        'parent creates two connected sockets', 'parent waits until it can read or write', 'parent finds no descriptor ready before the timeout',
         'parent writes “” to the socket', 'parent reads “” from the socket', 'parent writes “line↵” to the socket', 'parent reads “line↵” from the socket',
         'parent cannot bind the socket: EAFNOSUPPORT', 'parent cannot remove x: ENOENT', 'parent ends',
     ], 'the story of a process says what its calls did');

@@ -368,7 +368,9 @@ static const struct ending {
      A("p:lock(0, { shared = true }) p:receive()") B_ON_1(
          "p:sleep('5ms') p:lock(0, { timeout = '2ms' })") "process(2, function(p) p:sleep('9ms') "
                                                           "p:lock(0, { shared = true }) end)",
-     VERDICT_VIOLATED, "which a holds, behind a request to write it"},
+     VERDICT_VIOLATED,
+     "a (line 2) waits in p:receive(); p3 (line 4) waits for resource 0, which a holds, behind a "
+     "request to write it"},
     {"a writer that has given up, and now reads, holds nothing",
      "nodes = 2, run = mutex.read_write {}",
      A("p:lock(0, { shared = true })")

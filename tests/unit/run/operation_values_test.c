@@ -53,7 +53,7 @@ Test (operation_values, nested_values_are_compared_completely) {
     const char *const records[] = {"0", "list(2, { a = 0, b = per_node(0) })"};
     judge_log("agreement", rows, "0", "{ { [1] = 5 } }", NULL);
     judge_log("agreement", rows, "0", "{ { [1] = me.id } }", "v=[0 1 0 0]");
-    judge_log("agreement", rows, "0", "me.id == 0 and {} or { {} }", "{count=1");
+    judge_log("agreement", rows, "0", "me.id == 0 and {} or { {} }", "{v_count=1");
     judge_log("agreement", records, "0", "{ { b = { [1] = me.id } } }", " b=[0 1 0 0]");
 }
 
