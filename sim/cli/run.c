@@ -418,7 +418,7 @@ const command command_run = {
         "the\n"
         "first line of the handler of record 57. Build the module with the option -g.\n\n"
         "Exit status: 0 all verdicts as expected; 1 a property is violated, or not violated as\n"
-        "expected, or an algorithm fails, also if it has no more room for its data; 2 wrong usage\n"
+        "expected, or an algorithm fails, also if a module in C has no more room; 2 wrong usage\n"
         "or invalid scenario; 3 inconclusive, for example because the run has reached a limit of\n"
         "dasim, or a property does not apply;\n"
         "4 a file cannot be read or written. After SIGINT, the results so far are written;\n"

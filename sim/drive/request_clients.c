@@ -66,16 +66,22 @@ static bool takes_numbers(const dasim_message *r, size_t size)
     return takes;
 }
 
-/* The number of a request that the algorithm declares; 0: there is none with this name and size. */
-static uint32_t find_request(const dasim_algorithm *a, const char *name, size_t size)
+/* NULL: the algorithm declares no such request. */
+static const dasim_message *request_named(const dasim_algorithm *a, const char *name)
 {
-    uint32_t op = DASIM_OWN;
     const dasim_message *r = a->requests;
     while (r && r->name && strcmp(r->name, name) != 0) {
         r++;
-        op++;
     }
-    return r && r->name && takes_numbers(r, size) && operation_answers(a, op) > 0 ? op : 0;
+    return r && r->name ? r : NULL;
+}
+
+/* The number of a request that the algorithm declares; 0: there is none with this name and size. */
+static uint32_t find_request(const dasim_algorithm *a, const char *name, size_t size)
+{
+    const dasim_message *r = request_named(a, name);
+    const uint32_t op = r ? DASIM_OWN + (uint32_t)(r - a->requests) : 0;
+    return r && takes_numbers(r, size) && operation_answers(a, op) > 0 ? op : 0;
 }
 
 typedef struct request_form {
@@ -193,11 +199,8 @@ static bool lacks_failed_cas(const dasim_algorithm *a, uint32_t request)
 /* NULL: clients can send this request, or it is neither declared nor needed. */
 static char *flaw_of(const dasim_algorithm *a, const request_form *form, bool is_needed)
 {
-    const dasim_message *r = a->requests;
-    while (r && r->name && strcmp(r->name, form->name) != 0) {
-        r++;
-    }
-    bool is_declared = r && r->name;
+    const dasim_message *r = request_named(a, form->name);
+    bool is_declared = r != NULL;
     const bool has_key = is_declared && field_named(r->fields, "key");
     form = has_key && strcmp(form->name, write_of_key.name) == 0 ? &write_of_key : form;
     if (is_declared ? !fits(r, form) : is_needed) {
@@ -238,6 +241,12 @@ static char *unlisted_answer(const dasim_algorithm *a, const request_service *se
     return NULL;
 }
 
+static bool has_plain_read(const dasim_algorithm *a)
+{
+    const dasim_message *r = request_named(a, plain_read.name);
+    return r && fits(r, &plain_read);
+}
+
 char *request_service_flaw(const world_config *config, bool needs_read)
 {
     request_service found;
@@ -249,7 +258,7 @@ char *request_service_flaw(const world_config *config, bool needs_read)
             flaw = flaw_of(a, &write_of_key, true); /* its only field is the key */
         } else if (found.has_keys) {
             flaw = flaw_of(a, &read_of_key, false);
-        } else if (needs_read && found.committed == 0) {
+        } else if ((needs_read || has_plain_read(a)) && found.committed == 0) {
             flaw = flaw_of(a, &plain_read, false);
         }
         flaw = flaw ? flaw : unlisted_answer(a, &found);

@@ -72,7 +72,8 @@ uint32_t request_service_candidates(const world_config *config);
 bool request_service_find(const world_config *config, request_service *found);
 
 /* What the clients need for a request that a component declares, but that they cannot send; to be
- * freed. NULL: there is no such request. READ counts only with `needs_read`. */
+ * freed. NULL: there is no such request. A READ with other fields counts only with `needs_read`,
+ * because it can be meant for processes. */
 char *request_service_flaw(const world_config *config, bool needs_read);
 /* The clients send only one kind of change. If their component has others, too, this is a sentence
  * that names them; to be freed. Otherwise NULL. */

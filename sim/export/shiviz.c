@@ -205,9 +205,13 @@ static void end(void *self, const world *w, const export_end *how)
                                " events are left out: more than %d nodes\n",
                                s->others, NODES_MAX);
     }
-    if (export_cut(how) && s->clocks) {
-        clock_of(s, s->last)[s->last]++;
-        append_head(s, s->last, how->ended_at);
+    if (export_cut(how)) {
+        if (s->clocks) {
+            clock_of(s, s->last)[s->last]++;
+            append_head(s, s->last, how->ended_at);
+        } else {
+            g_string_append_printf(s->out.text, "n0 {\"n0\":%d}\n0 ", s->others > 0 ? 2 : 1);
+        }
         g_string_append(s->out.text, "cut here: ");
         append_visible(s->out.text, export_cut(how));
         g_string_append_c(s->out.text, '\n');

@@ -144,8 +144,18 @@ static const requests_config *only_request_clients(const scenario *s)
 static void put_no_reads(page *p, const scenario *s, const run_result *r)
 {
     const requests_config *clients = only_request_clients(s);
-    if (clients && clients->reads == 0 &&
-        (holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &polls_in_order))) {
+    request_service service;
+    if (!clients || clients->reads > 0 || !request_service_find(&s->world, &service)) {
+        return;
+    }
+    char *flaw = service.read == 0 ? request_service_flaw(&s->world, true) : NULL;
+    if (flaw) {
+        put_remark(p, "no_reads", "weak test",
+                   g_strdup_printf("the clients never read, not even at the end: they need %s",
+                                   flaw));
+        g_free(flaw);
+    } else if (service.read > 0 &&
+               (holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &polls_in_order))) {
         put_remark(p, "no_reads", "weak test",
                    g_strdup("the clients read only at the end, so they can hardly see old data; "
                             "set `reads` of request_clients, for example to \"50%\""));

@@ -202,8 +202,13 @@ static void refuse_rest(const builder *b, int table, const char *key, const name
                     "provides = \"%s\"",
                     b->d->algorithm.name, key, name, service, b->d->algorithm.provides, service);
         }
+        const char *advice = did_you_mean(name, known->list, hint);
+        const dasim_use *uses = b->d->algorithm.uses;
+        if (*advice == '\0' && uses && uses->service && strcmp(key, "on_message") == 0) {
+            advice = "; for an indication of a service in `uses`, write on_indication";
+        }
         fail_at(b->L, line, "%s.%s: there is no %.60s; the names are %s%s", b->d->algorithm.name,
-                key, name, name_set_words(known, words), did_you_mean(name, known->list, hint));
+                key, name, name_set_words(known, words), advice);
     }
     lua_settop(b->L, table - 1);
 }

@@ -2,6 +2,7 @@
  * error with this text. Messages are built in buffers on the stack, because lua_error() does not
  * return. */
 #include "script/script.h"
+#include "script/view.h"
 #include "text/escape.h"
 
 #include <lauxlib.h>
@@ -146,7 +147,7 @@ static const char *handle_words(lua_State *L, int index, char buffer[128])
             return words[kind];
         }
     }
-    return "a message or a part of `me`";
+    return view_words(L, index);
 }
 
 const char *describe(lua_State *L, int index, char buffer[128])

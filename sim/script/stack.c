@@ -100,10 +100,16 @@ static const dasim_algorithm *module_named(lua_State *L, const char *name)
     return modules ? catalogue_load(modules, name, NULL) : NULL;
 }
 
+static int make_component(lua_State *L);
+
 /* The component on top of the Lua stack; it must provide `service`. */
 static component *take_component(lua_State *L, const location *p, const char *service)
 {
     const component_handle *h = handle_at(L, -1, HANDLE_COMPONENT);
+    if (lua_tocfunction(L, -1) == make_component) {
+        fail_at(L, location_line(L, p),
+                "%s is an algorithm without its parameters; write {} after it", p->name);
+    }
     if (h == NULL) {
         fail_value(L, -1, p, "", "%s.NAME { ... }", service);
     }

@@ -25,6 +25,15 @@ static uint32_t moves_of(const shape *s, uint32_t at)
     return s->moves[at & s->moves_mask];
 }
 
+const char *view_words(lua_State *L, int index)
+{
+    const view *v = view_at(L, index);
+    return v == NULL                      ? "a message or a part of `me`"
+           : v->shape->kind == SHAPE_LIST ? "a list"
+           : v->shape->kind == SHAPE_ROW  ? "a row such as per_node()"
+                                          : "a message or a record";
+}
+
 bool view_is_valid(lua_State *L, int index)
 {
     const view *v = lua_touserdata(L, index);

@@ -45,6 +45,8 @@ void value_mark_per_page(lua_State *L, bool has_nodes, uint32_t pages);
 void value_mark_list(lua_State *L);
 /* __index of such a list. It gives only methods. */
 int value_get_missing_of_list(lua_State *L);
+/* What kind of value a view refers to, for messages: "a list". */
+const char *view_words(lua_State *L, int index);
 /* False if the value is no view, or refers to a field that was replaced. */
 bool view_is_valid(lua_State *L, int index);
 /* Writes the value at `index`. `name`: for messages. Missing fields get their defaults. */
