@@ -241,7 +241,7 @@ static bool name_earlier_fault(const process_graph *g, const world *w, GString *
     return false;
 }
 
-/* Returns the words for a noted_fault that can explain this wait, to be freed; NULL: there is none.
+/* Returns the words for a fault that can explain this wait, to be freed; NULL: there is none.
  * If only certain processes can end a wait, the reason already says what became of them. */
 static char *noted_cause(const process_graph *g, const process *p, uint64_t *number)
 {
@@ -255,12 +255,17 @@ static char *noted_cause(const process_graph *g, const process *p, uint64_t *num
         return g_strdup_printf(POSSIBLE_CAUSE "node %" PRIu32 " reported at %s that %s; ", p->node,
                                duration_format(warning->when.at).text, warning->text);
     }
-    const bool awaits_its_node =
-        p->blocked.scope == BLOCKED_BY_NODE && !p->blocked.is_taken && p->node == kill->node;
-    if ((awaits_any || awaits_its_node) && kill->text) {
+    const bool awaits_its_node = p->blocked.scope == BLOCKED_BY_NODE && !p->blocked.is_taken;
+    if ((awaits_any || (awaits_its_node && p->node == kill->node)) && kill->text) {
         *number = kill->when.record;
         return g_strdup_printf(POSSIBLE_CAUSE "%s was killed at %s; ", kill->text,
                                duration_format(kill->when.at).text);
+    }
+    const moment_of_run crash = g->last_crashes[p->node];
+    if (awaits_its_node && crash.record > 0) { /* it has lost semaphores and other processes */
+        *number = crash.record;
+        return g_strdup_printf(POSSIBLE_CAUSE "node %" PRIu32 " crashed at %s; ", p->node,
+                               duration_format(crash.at).text);
     }
     return NULL;
 }

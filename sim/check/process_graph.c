@@ -50,6 +50,7 @@ process_graph *process_graph_new(const world *w)
     map_init(&g->sides, sizeof(uint64_t));
     g->nodes = world_nodes(w);
     g->continuing = g_new0(uint32_t, g->nodes + 1u);
+    g->last_crashes = g_new0(moment_of_run, g->nodes);
     g->warnings = g_new0(noted_fault, g->nodes);
     g->paused = g_new0(moment_of_run, g->nodes);
     return g;
@@ -127,6 +128,7 @@ void process_graph_free(process_graph *g)
         g_free(g->warnings[node].text);
     }
     g_free(g->warnings);
+    g_free(g->last_crashes);
     g_free(g->kill.text);
     g_free(g);
 }
@@ -191,6 +193,7 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
             ended_cycle cycle = wait_graph_ended_cycle(g->locks, r);
             g->crashed = cycle.end.record > 0 ? cycle : g->crashed;
             g->crash = *r;
+            g->last_crashes[r->node] = (moment_of_run){r->number, r->at};
         } else {
             descriptors_record(g->descriptors, w, r);
         }

@@ -86,10 +86,11 @@ typedef struct process_graph {
     bool is_final;         /* a node that is paused now is never resumed */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
-    ended_cycle crashed;   /* the last cycle of locks that a crash has ended */
-    noted_fault kill;      /* the last one */
-    noted_fault *warnings; /* by node: the first one */
-    int64_t reported_at;   /* the time at which `processes` are described */
+    ended_cycle crashed;         /* the last cycle of locks that a crash has ended */
+    noted_fault kill;            /* the last one */
+    moment_of_run *last_crashes; /* by node; record 0: none */
+    noted_fault *warnings;       /* by node: the first one */
+    int64_t reported_at;         /* the time at which `processes` are described */
     bool loops_can_end; /* assume that a process of another node changes a variable of each loop */
     finding earlier;    /* the most serious wait before a crash or a kill; without a reason: none */
 } process_graph;
