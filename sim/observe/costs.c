@@ -94,6 +94,7 @@ void costs_complete(costs *c, int64_t at, bool is_early)
     if (c->ended++ == 0 && is_early) {
         c->early_end = at;
     }
+    c->ended_first += is_early && at == c->early_end;
     c->completed += !is_early;
     c->ended_in_duration += at <= c->duration;
 }
@@ -162,7 +163,7 @@ static costs_rate steady_rate(const costs *c, costs_rate plain)
     __int128 error = (__int128)cut.completed * plain.time - (__int128)plain.completed * cut.time;
     uint64_t clients = MAX(map_count(&c->requesters), c->in_progress_max);
     bool is_close = ABS(error) <= (__int128)clients * cut.time;
-    return is_close && plain.completed >= 10 ? cut : plain;
+    return is_close && plain.completed >= STEADY_REQUESTS_MIN ? cut : plain;
 }
 
 costs_rate costs_rate_with_late(costs_rate plain, costs_rate all)
@@ -172,23 +173,29 @@ costs_rate costs_rate_with_late(costs_rate plain, costs_rate all)
     return is_close ? all : plain;
 }
 
-costs_rate costs_rate_of(const costs *c, int64_t total)
+costs_rate costs_rate_from(const costs *c, costs_rate all, uint64_t late)
 {
     if (c->warm_up == 0) {
-        return (costs_rate){c->ended, total};
+        return all;
     }
-    const costs_rate plain = {c->ended_in_duration, MIN(total, c->duration - c->warm_up)};
+    const costs_rate plain = {all.completed - late, MIN(all.time, c->duration - c->warm_up)};
     if (c->is_steady) {
         return steady_rate(c, plain);
     }
-    const costs_rate whole = costs_rate_with_late(plain, (costs_rate){c->ended, total});
-    if (c->has_faults || c->early_end == 0 || whole.completed < 2) {
+    const costs_rate whole = costs_rate_with_late(plain, all);
+    const bool can_hide_fault = c->has_faults && c->early_end > c->warm_up;
+    if (can_hide_fault || c->early_end == 0 || whole.completed <= c->ended_first) {
         return whole;
     }
-    /* Only a part of the time of the first request is after the warm-up, so `whole` is too high. */
-    costs_rate rest = {whole.completed - 1, whole.time - (c->early_end - c->warm_up)};
+    /* Only a part of the time of the first requests is measured, so `whole` is too high. */
+    costs_rate rest = {whole.completed - c->ended_first, whole.time - (c->early_end - c->warm_up)};
     bool is_lower = (__int128)rest.completed * whole.time < (__int128)whole.completed * rest.time;
     return is_lower ? rest : whole;
+}
+
+costs_rate costs_rate_of(const costs *c, int64_t total)
+{
+    return costs_rate_from(c, (costs_rate){c->ended, total}, c->ended - c->ended_in_duration);
 }
 
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)

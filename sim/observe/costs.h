@@ -54,6 +54,8 @@ typedef struct message_count {
     int64_t last_sent_at; /* also in the warm-up; 0 if none was sent */
 } message_count;
 
+enum { STEADY_REQUESTS_MIN = 10 }; /* for a rate between cuts */
+
 /* From the worst to the best. A cut is just before a request, or at the end of a tenth. */
 typedef enum cut_kind {
     CUT_MISSING,
@@ -86,6 +88,7 @@ typedef struct costs {
     costs_cut begin, end;       /* in the first and in the last tenth */
     uint32_t passed;            /* how many of these two tenths have ended */
     int64_t early_end;     /* of the first completed request, if it is from the warm-up; else 0 */
+    uint64_t ended_first;  /* requests from the warm-up that have ended at `early_end` */
     costs_cut first, last; /* before the first request, and the last one with as many others */
     uint64_t others;       /* requests in progress at these two */
     const costs_cut *from, *until; /* between which messages count; NULL: there are no cuts */
@@ -135,5 +138,8 @@ typedef struct costs_rate {
 costs_rate costs_rate_with_late(costs_rate plain, costs_rate all);
 /* `total`: from the warm-up to the end of the measured part. */
 costs_rate costs_rate_of(const costs *c, int64_t total);
+/* The same for a caller that counts the requests of the measured part itself. `late`: those of
+ * `all` that have ended after the `duration`. */
+costs_rate costs_rate_from(const costs *c, costs_rate all, uint64_t late);
 
 #endif

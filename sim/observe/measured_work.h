@@ -8,7 +8,8 @@
  * - or, if that is later, when the last request is completed that was made before.
  *
  * A request of a service of the user, such as BROADCAST, can cause messages after its client has
- * finished. The work ends when the last of them arrives, unless they go on for ever.
+ * finished, and so can the call of an election. The work ends when the last of them arrives, unless
+ * they go on for ever.
  *
  * A run can go on: for a property, until clients have stopped waiting, or for a last read. What
  * happens then belongs to the verdicts, not to the costs. Only the messages that follow from the
@@ -18,6 +19,11 @@
 #define DASIM_OBSERVE_MEASURED_WORK_H
 
 #include "observe/metrics.h"
+
+/* The kinds of the remarks about many messages that are in flight at this moment. With the second
+ * one, the costs of requests can also lack the answers to them. */
+#define MISSING_DELAYS_REMARK "missing_delays"
+#define MISSING_COSTS_REMARK "missing_costs"
 
 void measured_work_begin(metrics *m);
 void measured_work_free(metrics *m);
@@ -29,7 +35,7 @@ static inline bool measured_work_changes(const metrics *m, const world *w, const
 }
 /* If so, this must be called before the record is counted: it counts only if the work goes on. */
 void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
-/* A client makes a request of such a service. */
+/* A client makes such a request. */
 void measured_work_requested(metrics *m);
 /* A request from the time `since` is completed now. */
 void measured_work_completed(metrics *m, int64_t since, int64_t now);

@@ -65,12 +65,8 @@ static bool answers_have_end(const metrics *m)
 static metric_value result_rate_of(const metrics *m)
 {
     int64_t end = MAX(answers_have_end(m) ? m->worked_until : 0, m->answers.last_at);
-    costs_rate rate = {results_of(m), end - m->warm_up};
-    if (0 < m->warm_up && m->warm_up < m->duration && m->duration < end) {
-        const costs_rate plain = {rate.completed - m->answers.late_results,
-                                  m->duration - m->warm_up};
-        rate = costs_rate_with_late(plain, rate);
-    }
+    const costs_rate all = {results_of(m), end - m->warm_up};
+    const costs_rate rate = costs_rate_from(&m->answer_costs, all, m->answers.late_results);
     return rate.time > 0 ? per_second(rate.completed, rate.time) : no_value;
 }
 
@@ -347,7 +343,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "`duration` has ended, or until the last answer to a request that is in progress then; if "
      "clients do not finish and there is no `duration`, until the last answer" RESULTS
      "; with a `warm_up`, answers after it to requests from before it count, and slow answers "
-     "after the `duration` do not prolong the time",
+     "after the `duration` do not prolong the time; it is then an estimate, as for entries",
      PER_SECOND, .line = LINE_WITH_OTHERS, .read = answers_per_second},
     {"messages_per_answer", "messages per answer",
      "`messages_sent`, of all components, per answered request; no value if clients also use a "

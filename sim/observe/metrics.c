@@ -346,10 +346,25 @@ static void follow_early_requests(metrics *m, const record *r)
     }
 }
 
+static void follow_answer_rate(metrics *m, const record *r, bool is_answer, int64_t since)
+{
+    if (!is_answer) {
+        if (r->at >= m->warm_up && responses_has_begun(m->responses, r, &since)) {
+            costs_request(&m->answer_costs, r->node, r->at, responses_open(m->responses) - 1, NULL);
+        }
+    } else if (r->at > m->warm_up && since <= MIN(m->final_reads_after, m->work_ends_at) &&
+               responses_last_kind(m->responses) == RESPONSE_RESULT) {
+        costs_complete(&m->answer_costs, r->at, since < m->warm_up);
+    }
+}
+
 static void on_response(metrics *m, const record *r)
 {
-    int64_t since;
+    int64_t since = 0;
     const bool is_answer = responses_on_record(m->responses, r, &since);
+    if (m->warm_up > 0) {
+        follow_answer_rate(m, r, is_answer, since);
+    }
     if (m->follows_early && !m->has_lock && !m->accesses) {
         follow_early_requests(m, r);
     }
@@ -422,12 +437,24 @@ static bool memory_is_busy(const metrics *m)
     return m->accesses && accesses_open(m->accesses) > 0;
 }
 
+static bool service_is_busy(const metrics *m)
+{
+    return m->responses && responses_open(m->responses) > 0;
+}
+
+static int64_t end_of_part(const metrics *m)
+{
+    const int64_t end = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
+    return MIN(end, costs_next(&m->answer_costs));
+}
+
 /* Not inline: it happens twice in a run. */
 static NOINLINE void pass_part(metrics *m, int64_t now)
 {
     costs_pass(&m->lock_costs, now, lock_is_busy(m), m->messages);
     costs_pass(&m->memory_costs, now, memory_is_busy(m), m->messages);
-    m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
+    costs_pass(&m->answer_costs, now, service_is_busy(m), NULL);
+    m->part_ends_at = end_of_part(m);
 }
 
 void metrics_note_fault(metrics *m, int64_t at)
@@ -452,6 +479,13 @@ static bool is_fault(const record *r)
     return (RECORDS(r->kind) & kinds) || (r->kind == RECORD_LOST && r->reason == REASON_DROPPED);
 }
 
+/* Is it a request whose messages can go on after its client has finished? */
+static bool can_outlive_client(const metrics *m, const record *r)
+{
+    return r->kind == RECORD_REQUEST &&
+           (r->type >= DASIM_OWN || (m->election && leadership_is_call(m->election, r)));
+}
+
 static NOINLINE void on_other(metrics *m, const world *w, const record *r)
 {
     if (is_fault(r)) {
@@ -469,8 +503,7 @@ static NOINLINE void on_other(metrics *m, const world *w, const record *r)
     default:
         if (m->has_lock) {
             metrics_lock_record(m, r);
-        } else if (r->kind == RECORD_REQUEST && r->type >= DASIM_OWN && !m->accesses &&
-                   world_is_heard(w, r->component)) {
+        } else if (can_outlive_client(m, r) && !m->accesses && world_is_heard(w, r->component)) {
             measured_work_requested(m);
         }
     }
@@ -574,13 +607,16 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
         costs_init(&m->memory_costs, world_below(w, world_component(w, DASIM_MEMORY)),
                    m->message_total, m->warm_up, m->duration);
     }
+    if (m->responses) {
+        costs_init(&m->answer_costs, 0, 0, m->warm_up, m->duration);
+    }
     uint32_t lock = world_component(w, DASIM_MUTEX);
     if (lock < STACK_MAX && world_is_heard(w, lock)) {
         metrics_lock_begin(m, w, lock);
     }
     m->follows_early = m->warm_up > 0 && (m->has_lock || m->accesses || m->responses);
     m->service_records = service_records(m);
-    m->part_ends_at = MIN(costs_next(&m->lock_costs), costs_next(&m->memory_costs));
+    m->part_ends_at = end_of_part(m);
     return m;
 }
 
@@ -597,6 +633,7 @@ void metrics_free(metrics *m)
     accesses_free(m->accesses);
     metrics_lock_free(m);
     costs_clear(&m->memory_costs);
+    costs_clear(&m->answer_costs);
     early_messages_free(m->early);
     g_free(m->messages);
     recent_clear(&m->in_flight);
@@ -620,6 +657,18 @@ const message_count *metrics_messages(const metrics *m, uint32_t *count)
 {
     *count = m->message_total;
     return m->messages;
+}
+
+/* Cuts need many results. They also cannot see whether they are at the same place of a pattern of
+ * results and other answers, such as aborts. */
+static void end_answer_rate(metrics *m, bool have_ended, bool has_faults)
+{
+    const answer_counts *a = &m->answers;
+    const uint64_t results = a->of[RESPONSE_RESULT];
+    const bool can_cut = !have_ended && results >= a->late_results + STEADY_REQUESTS_MIN &&
+                         results == histogram_count(m->response);
+    costs_end(&m->answer_costs, results, !can_cut, has_faults || m->first_fault_at < a->last_at, 0,
+              service_is_busy(m), NULL);
 }
 
 void metrics_end(metrics *m, int64_t worked_until)
@@ -649,6 +698,7 @@ void metrics_end(metrics *m, int64_t worked_until)
     costs_end(&m->memory_costs, accessed, have_ended, has_faults, uncertain, memory_is_busy(m),
               m->messages);
     measured_work_end(m, worked_until);
+    end_answer_rate(m, have_ended, has_faults);
     /* Clients can have gone on after their last entry, with requests that timed out. */
     for (uint32_t i = 0; have_ended && worked_until > m->completed_at && i < m->message_total;
          i++) {

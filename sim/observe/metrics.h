@@ -91,6 +91,7 @@ typedef struct metrics {
     responses *responses;      /* NULL: no service with answers */
     histogram *response;       /* their times */
     answer_counts answers;
+    costs answer_costs; /* only for their rate, with a warm-up */
 
     /* Private to these files. */
     int64_t warm_up, last;

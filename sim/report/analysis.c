@@ -173,6 +173,17 @@ static void take_censored(void *into, guint cell, sqlite3_stmt *row)
     }
 }
 
+static void take_remark(void *into, guint cell, sqlite3_stmt *row)
+{
+    analysis_cell *c = into;
+    (void)cell;
+    for (size_t i = 0; i < ANALYSIS_GAPS; i++) {
+        if (g_strcmp0((const char *)sqlite3_column_text(row, 0), analysis_gaps[i].source) == 0) {
+            c->gaps[i] += (uint64_t)sqlite3_column_int64(row, 1);
+        }
+    }
+}
+
 static int ascending(const void *first, const void *second)
 {
     uint64_t a = *(const uint64_t *)first, b = *(const uint64_t *)second;
@@ -224,7 +235,7 @@ static void take_metric(void *into, guint cell, sqlite3_stmt *row)
     g_array_index(v->runs, observation, run) = value;
     m->is_notable |= value.numerator != 0 || (metric_is_own(m->kind) && value.denominator > 0);
     for (size_t i = 0; i < ANALYSIS_GAPS; i++) {
-        c->gaps[i] += value.numerator > 0 && g_str_equal(m->kind->name, analysis_gaps[i].metric);
+        c->gaps[i] += value.numerator > 0 && g_str_equal(m->kind->name, analysis_gaps[i].source);
     }
     c->unanswered += value.numerator > 0 && g_str_equal(m->kind->name, "unanswered");
     c->not_agreed += value.numerator > 0 && g_str_equal(m->kind->name, "not_agreed");
@@ -343,6 +354,7 @@ static const char select_checked[] =
     "(SELECT property FROM verdicts WHERE cell = ?1 AND verdict <> 2) ORDER BY name";
 static const char select_reported[] =
     "SELECT name FROM properties WHERE id IN (SELECT property FROM verdicts WHERE cell = ?1)";
+static const char select_remarks[] = "SELECT kind, runs FROM remarks WHERE cell = ?1";
 static const char select_censored[] =
     "SELECT remark_label, runs FROM remarks WHERE cell = ?1 AND kind = '" CENSORED_REMARK "'";
 static const char select_metrics[] =
@@ -457,6 +469,7 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
                each_row(s, c, i, select_censored, c->id, take_censored, error) &&
+               each_row(s, c, i, select_remarks, c->id, take_remark, error) &&
                each_row(s, c->checked, i, select_checked, c->id, take_name, error) &&
                each_row(s, c->reported, i, select_reported, c->id, take_name, error);
         g_array_sort(c->seeds, ascending);

@@ -6,6 +6,7 @@
 #define DASIM_REPORT_ANALYSIS_H
 
 #include "observe/censored_times.h"
+#include "observe/measured_work.h"
 #include "statistics/statistics.h"
 #include "sweep/result.h"
 #include "sweep/store.h"
@@ -13,13 +14,14 @@
 #define ANALYSIS_CHAOS "--chaos"
 #define ANALYSIS_MODULES "modules"
 
-/* A metric that counts requests which other metrics leave out, and which no verdict shows. */
+/* Requests or messages that metrics leave out, and that no verdict shows. */
 typedef struct analysis_gap {
-    const char *metric, *words;     /* "3 of 10 runs WORDS" in a figure */
+    const char *source; /* the metric that counts them, or the kind of the remark about them */
+    const char *words;  /* "3 of 10 runs WORDS" in a figure */
     const char *mark, *explanation; /* of a cell that takes no part in comparisons of `affected` */
     const char *affected[12];
 } analysis_gap;
-enum { ANALYSIS_GAPS = 7 };
+enum { ANALYSIS_GAPS = 9 };
 extern const analysis_gap analysis_gaps[ANALYSIS_GAPS];
 
 typedef struct analysis_cell {
@@ -55,7 +57,7 @@ typedef struct analysis_cell {
     uint64_t limited;    /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
-    uint64_t gaps[ANALYSIS_GAPS];       /* runs in which the metric of each gap is not 0 */
+    uint64_t gaps[ANALYSIS_GAPS];       /* runs with each gap */
     uint64_t censored[TIME_KINDS];      /* runs with a censored time of each kind */
 } analysis_cell;
 

@@ -151,6 +151,9 @@ uint64_t analysis_censored(const analysis_cell *c, const analysis_metric *m)
 #define TOTALS "messages_sent", "messages_received", "messages_lost", METRIC_LOSSES, "bytes_sent"
 static const char given_up[] = "the cell has given up waits, writes or requests. Values that can "
                                "look better for this\nreason take no part in comparisons.";
+static const char undelivered[] =
+    "many messages were in flight when the measured time ended. Values that can lack them,\n"
+    "or the answers to them, take no part in comparisons. Try a longer run.";
 
 const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
     {"waits_given_up", "gave up waits", "given up", given_up, {TOTALS, "waiting_ns"}},
@@ -176,6 +179,13 @@ const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
      "the lock has taken the resource from holders, for example when a lease expired.\n"
      "Waiting and holding times can look better for this reason, and take no part in comparisons.",
      .affected = {"waiting_ns", "holding_ns"}},
+    {MISSING_DELAYS_REMARK, "ended with many messages in flight", "undelivered", undelivered,
+     .affected = {"message_delay_ns", "messages_received"}},
+    {MISSING_COSTS_REMARK, "ended before all messages of their requests had arrived", "undelivered",
+     undelivered,
+     .affected = {"message_delay_ns", "messages_received", "messages_sent", "bytes_sent",
+                  "messages_per_entry", "messages_per_access", "messages_per_read",
+                  "messages_per_write", "messages_per_answer"}},
 };
 
 const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)

@@ -159,7 +159,7 @@ GPtrArray *report_choose_metrics(const analysis *a, const char *const *names)
         }
     }
     for (size_t i = 0; names == NULL && i < ANALYSIS_GAPS; i++) {
-        const analysis_metric *m = find_metric(a, analysis_gaps[i].metric);
+        const analysis_metric *m = find_metric(a, analysis_gaps[i].source);
         if (m && m->is_notable) {
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
@@ -338,7 +338,9 @@ static bool has_estimates(const analysis *a, guint cell, guint run)
     int64_t entries = value_in_run(a, "entries", cell, run).numerator;
     int64_t reads = value_in_run(a, "reads", cell, run).numerator;
     int64_t writes = value_in_run(a, "writes", cell, run).numerator;
-    return are_estimates(entries, value_in_run(a, "entries_per_second", cell, run),
+    bool has_warm_up = value_in_run(a, "long_early_waits", cell, run).denominator > 0;
+    return (has_warm_up && value_in_run(a, "answers_per_second", cell, run).numerator > 0) ||
+           are_estimates(entries, value_in_run(a, "entries_per_second", cell, run),
                          value_in_run(a, "messages_per_entry", cell, run)) ||
            are_estimates((int64_t)((uint64_t)reads + (uint64_t)writes),
                          value_in_run(a, "accesses_per_second", cell, run),

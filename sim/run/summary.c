@@ -8,6 +8,7 @@
 #include "base/plural.h"
 #include "drive/shortened.h"
 #include "observe/censored_times.h"
+#include "observe/measured_work.h"
 #include "observe/metric_table.h"
 #include "check/operations.h"
 #include "drive/chaos.h"
@@ -769,6 +770,9 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
     put_epilogue(&p, r);
     put_remarks(&p, s, r);
     put_missing_measures(&p, s, r);
+    if (r->metrics && !measured_work_is_in_warm_up(r->metrics)) {
+        put_undelivered(&p, r->metrics);
+    }
     g_string_free(p.text, TRUE);
     shorten_remarks(p.remarks);
     *count = p.remarks->len;

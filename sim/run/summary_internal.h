@@ -68,6 +68,8 @@ void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t
 void put_metrics(page *p, const scenario *s, const run_result *r);
 /* The part of them that names each measure() without a value. */
 void put_missing_measures(page *p, const scenario *s, const run_result *r);
+/* The part of them that counts the messages in flight at the end, if they are many. */
+void put_undelivered(page *p, const metrics *m);
 
 /* What can have made a timeout of the component wrong until this moment. NULL: nothing. To be
  * freed. */

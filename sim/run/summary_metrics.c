@@ -414,12 +414,14 @@ static bool can_miss_answers(const metrics *m, uint64_t undelivered)
 
 /* Without this line, a link that is overloaded would seem to deliver everything. Most runs end with
  * a few messages in flight. Lost copies of duplicated messages can make the count too small. */
-static void put_undelivered(page *p, const metrics *m)
+void put_undelivered(page *p, const metrics *m)
 {
     enum { COUNT_MIN = 100, ONE_IN = 10 };
     const uint64_t count = m->sent - MIN(m->sent, histogram_count(m->delay) + m->lost);
     const bool misses_answers = can_miss_answers(m, count);
-    if (misses_answers || (count >= COUNT_MIN && count >= m->sent / ONE_IN)) {
+    const bool are_many = count >= COUNT_MIN && count >= m->sent / ONE_IN;
+    const char *kind_of_many = misses_answers ? MISSING_COSTS_REMARK : MISSING_DELAYS_REMARK;
+    if (misses_answers || are_many) {
         GString *words = g_string_new(NULL);
         append_grouped(words, count);
         g_string_append(words, " of ");
@@ -427,10 +429,8 @@ static void put_undelivered(page *p, const metrics *m)
         g_string_append(words, " messages when the measured time ended; the message delay leaves "
                                "them out");
         g_string_append(words, misses_answers ? ", and costs can lack the answers to them" : "");
-        put_label(p, "not yet delivered");
-        put_wrapped(p, words->str, LABEL_WIDTH + 2);
-        g_string_append_c(p->text, '\n');
-        g_string_free(words, TRUE);
+        put_remark(p, are_many ? kind_of_many : "undelivered_messages", "not yet delivered",
+                   g_string_free(words, FALSE));
     }
 }
 
@@ -490,7 +490,10 @@ void put_missing_measures(page *p, const scenario *s, const run_result *r)
         if (kind && metric_read(kind, r->metrics).denominator == 0) {
             put_title(p, kind);
             g_string_append(p->text, "no value\n");
-            keep_remark(p, "missing_measure", kind->name, "measure() has returned no value");
+            keep_remark(p, "missing_measure", kind->name,
+                        r->status == RUN_CALLBACK
+                            ? "it has no value, and a function of the scenario has failed"
+                            : "measure() has returned no value");
         }
     }
 }

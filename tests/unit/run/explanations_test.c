@@ -1,6 +1,7 @@
 /* What the summary and the JSON object say about the faults of a run. */
 #include "base/duration.h"
 #include "observe/clock_history.h"
+#include "observe/metric_table.h"
 #include "test_run.h"
 
 #include <criterion/criterion.h>
@@ -1615,4 +1616,65 @@ Test (explanations, a_harmless_suspicion_does_not_hide_that_of_a_paused_node) {
 Test (explanations, a_needless_repair_that_was_tried_early_has_its_planned_time) {
     expect_words(LOCK("coordinator {}", "at('2s', crash(0)), at('3s', recover(0))"),
                  "it was planned for 3.00 s, but tried when faults stopped", true);
+}
+
+/* Five clients get one answer for each round trip. */
+#define ECHOES(latency, warm_up)                                                                   \
+    "return scenario { nodes = 5, duration = '2s', workload = request_clients {}, "                \
+    "links = { latency = '" latency "' }, warm_up = '" warm_up "', run = algorithm { "             \
+    "name = 'a', requests = { ECHO = { value = 0 } }, indications = { ECHO_OK = {} }, "            \
+    "answers = { ECHO = 'ECHO_OK' }, messages = { Q = {}, A = {} }, "                              \
+    "on_request = { ECHO = function(me) me:send((me.id + 1) % 5, 'Q') end }, "                     \
+    "on_message = { Q = function(me, m) me:send(m.from, 'A') end, "                                \
+    "A = function(me) me:indicate('ECHO_OK') end } } {} }"
+
+static void expect_rate(const char *text, const char *name, int64_t count, int64_t milliseconds)
+{
+    outcome o = perform(text, 1, NULL);
+    const metric_value rate = metric_read(metric_find(name), o.result->metrics);
+    cr_expect_gt(rate.denominator, 0);
+    cr_expect_eq(rate.numerator * milliseconds, rate.denominator * count * 1000, "%s", text);
+    outcome_clear(&o);
+}
+
+Test (explanations, a_round_that_begins_in_the_warm_up_does_not_raise_the_rate_of_answers) {
+    expect_rate(ECHOES("49ms", "1s"), "answers_per_second", 5, 98);
+    expect_rate(ECHOES("50ms", "999ms"), "answers_per_second", 5, 100);
+    expect_rate(ECHOES("80ms", "930ms"), "answers_per_second", 5, 160);
+    expect_rate(ECHOES("150ms", "1s"), "answers_per_second", 5, 300);
+}
+
+Test (explanations, a_rate_with_faults_does_not_count_both_ends_of_the_measured_time) {
+    expect_rate("return scenario { nodes = 3, run = mutex.read_write { coordinator = 0 }, "
+                "duration = '2s', warm_up = '1s', links = { latency = '40ms' }, "
+                "workload = lock_clients { clients = { 1, 2 }, shared = '100%', hold = '20ms' }, "
+                "faults = { at('1ms', step_clock(0, '1ms')) } }",
+                "entries_per_second", 2, 100);
+}
+
+Test (explanations, an_election_counts_in_full_although_its_process_ends_earlier) {
+    expect_words("return scenario { nodes = 8, run = election.chang_roberts {}, processes = { "
+                 "process(0, function(p) p:elect() p:sleep('100ms') p:elect() end) } }",
+                 "ELECTION 30, ELECTED 16", true);
+}
+
+#define LATE_WAITER(post, crashed)                                                                 \
+    "return scenario { nodes = 2, run = channel.shared_memory {}, processes = { "                  \
+    "process(0, function(p) local s = p:semaphore('s', 0) " post " end), "                         \
+    "process(0, { on_recover = true }, function(p) "                                               \
+    "local s = p:semaphore('s', 0) p:sleep('10ms') p:wait(s) end) }, "                             \
+    "faults = { at('5ms', crash(" crashed ", { lasts = '1ms' })) } }"
+
+Test (explanations, a_crash_can_explain_a_later_wait_on_its_own_node) {
+    expect_words(LATE_WAITER("p:post(s)", "0"), "possible cause: node 0 crashed at 5.00 ms", true);
+    expect_words(LATE_WAITER("", "1"), "possible cause", false);
+}
+
+Test (explanations, clients_that_cannot_send_the_read_of_an_algorithm_say_so) {
+    expect_words("return scenario { nodes = 1, workload = request_clients { requests = 1 }, "
+                 "run = algorithm { name = 'a', indications = { ADD_OK = {} }, "
+                 "requests = { ADD = { value = 0 }, READ = { id = 0 } }, "
+                 "answers = { ADD = 'ADD_OK' }, on_request = { READ = function() end, "
+                 "ADD = function(me) me:indicate('ADD_OK') end } } {} }",
+                 "never read, not even at the end: they need the request READ = {}", true);
 }

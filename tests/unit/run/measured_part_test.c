@@ -231,7 +231,8 @@ Test (measured_part, leaders_and_elections_after_the_duration_do_not_count) {
 }
 
 /* The lock grants 100 entries per second, except while the coordinator is paused. That gives 110
- * entries in 1.599 s, and 143 or 188 in 2.019 s. */
+ * entries in 1.599 s, and 142 or 187 in 2.019 s.
+ * The entry that ends exactly at 1 s is none of them. */
 Test (measured_part, a_rate_contains_the_whole_time_of_a_fault) {
 #define PAUSED(entries, rest, at)                                                                  \
     LOCK("", TWO_CLIENTS("hold = '8ms'" entries),                                                  \
@@ -240,8 +241,8 @@ Test (measured_part, a_rate_contains_the_whole_time_of_a_fault) {
         const char *claim, *text, *per_second;
     } pauses[] = {
         {"across the end of the warm-up", PAUSED(", entries = 100", "", "900ms"), "68.793"},
-        {"in the middle", PAUSED("", "duration = '3s', ", "1500ms"), "70.827"},
-        {"in the last tenth", PAUSED("", "duration = '3s', ", "2850ms"), "93.115"},
+        {"in the middle", PAUSED("", "duration = '3s', ", "1500ms"), "70.332"},
+        {"in the last tenth", PAUSED("", "duration = '3s', ", "2850ms"), "92.620"},
         {"after the clients have finished", PAUSED(", entries = 100", "", "9s"), "100.000"},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(pauses); i++) {
@@ -274,7 +275,7 @@ Test (measured_part, every_kind_of_fault_makes_a_rate_one_of_the_whole_time) {
         outcome o = perform(text, 1, NULL);
         cr_expect_eq(o.result->metrics->lock_costs.is_steady, !kinds[i].counts, "%s", text);
         if (i == 0) {
-            expect_metric(o.result->metrics, "entries_per_second", "98.020", "198 in 2.02 s");
+            expect_metric(o.result->metrics, "entries_per_second", "97.525", "197 in 2.02 s");
         }
         outcome_clear(&o);
         g_free(text);
