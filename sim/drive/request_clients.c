@@ -34,6 +34,7 @@ typedef struct clients_state {
     int64_t deadline;      /* see request_clients_set_deadline(); 0: none */
     int64_t keys;          /* TXN: the lists to which clients have appended have lower keys */
     int64_t late_start;    /* see request_clients_late_start() */
+    int64_t answered_at;   /* see request_clients_answered_at() */
     int64_t last_read_at;  /* see request_clients_last_read_at() */
     uint64_t failed_reads; /* see request_clients_failed_reads() */
     client clients[];      /* by node */
@@ -486,6 +487,7 @@ static void on_indication(void *context, world *w, uint32_t node, uint32_t compo
     bool had_finished = has_finished(self, c);
     request_learn(&self->service, w, c->op, op, arg, size, &c->memory);
     c->done++;
+    s->answered_at = c->is_last ? s->answered_at : world_now(w);
     s->failed_reads += c->is_last && !g_str_has_suffix(a->indications[op - DASIM_OWN].name, "_OK");
     s->counts.unfinished -= !had_finished && has_finished(self, c);
     if (c->is_last && c->is_outdated) {
@@ -632,6 +634,11 @@ int64_t request_clients_postponed_until(const client_load *load, const world *w)
 int64_t request_clients_late_start(const client_load *load, const world *w)
 {
     return state_of((const request_clients *)load, w)->late_start;
+}
+
+int64_t request_clients_answered_at(const client_load *load, const world *w)
+{
+    return state_of((const request_clients *)load, w)->answered_at;
 }
 
 int64_t request_clients_last_read_at(const client_load *load, const world *w)

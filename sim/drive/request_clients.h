@@ -87,6 +87,8 @@ bool request_clients_has_client(const void *config, uint32_t node);
 void request_clients_set_deadline(client_load *load, world *w, int64_t at);
 /* The time to which messages have postponed the last reads; 0: they have not. */
 int64_t request_clients_postponed_until(const client_load *load, const world *w);
+/* The latest answer to a request that is no last read; 0: there is none. */
+int64_t request_clients_answered_at(const client_load *load, const world *w);
 /* When a client has most recently begun a last read; 0: never. Further polls do not count, because
  * they need not end. */
 int64_t request_clients_last_read_at(const client_load *load, const world *w);

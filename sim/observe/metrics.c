@@ -11,6 +11,7 @@
 #include "plugin/plugin.h"
 
 #include <glib.h>
+#include <string.h>
 
 /* ------------------------------------------------------------------------------- messages */
 
@@ -373,6 +374,7 @@ static void on_response(metrics *m, const record *r)
     }
     const response_kind kind = responses_last_kind(m->responses);
     m->answers.last_at = r->at;
+    m->answers.last_of_work_at = since > m->final_reads_after ? m->answers.last_of_work_at : r->at;
     m->answers.late_results += kind == RESPONSE_RESULT && m->duration >= 0 && r->at > m->duration;
     if (since < m->warm_up) {
         responses_note_early_answer(m->responses, r);
@@ -486,6 +488,17 @@ static bool can_outlive_client(const metrics *m, const record *r)
            (r->type >= DASIM_OWN || (m->election && leadership_is_call(m->election, r)));
 }
 
+/* Does it report a process that still makes steps at the end of the run? */
+static bool shows_endless_process(const record *r)
+{
+    process_body body;
+    if (r->kind != RECORD_PROCESS || r->body == NULL || r->size < sizeof body) {
+        return false;
+    }
+    memcpy(&body, r->body, sizeof body);
+    return r->type != PROCESS_ENDED && r->type != PROCESS_WAITS && !is_before_death(&body);
+}
+
 static NOINLINE void on_other(metrics *m, const world *w, const record *r)
 {
     if (is_fault(r)) {
@@ -501,6 +514,12 @@ static NOINLINE void on_other(metrics *m, const world *w, const record *r)
         m->is_of_timer = true;
         break;
     default:
+        if (m->responses) {
+            m->has_endless_process |= shows_endless_process(r);
+            /* The messages of a final read do not follow from the last entry or access. */
+            m->is_of_timer |=
+                m->at_end_of_work && can_outlive_client(m, r) && world_is_heard(w, r->component);
+        }
         if (m->has_lock) {
             metrics_lock_record(m, r);
         } else if (can_outlive_client(m, r) && !m->accesses && world_is_heard(w, r->component)) {

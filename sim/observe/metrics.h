@@ -44,9 +44,10 @@ typedef struct answer_counts {
     uint64_t early_results;      /* results after the warm-up for requests from it */
     /* Of `sent`, by message_owner, as long as a message can belong to such a request. */
     uint64_t messages[OWNER_KINDS];
-    uint64_t final_results; /* of final reads, see metrics_begin_final_reads() */
-    uint64_t late_results;  /* of all these results: those after the `duration` */
-    int64_t last_at;        /* ns */
+    uint64_t final_results;  /* of final reads, see metrics_begin_final_reads() */
+    uint64_t late_results;   /* of all these results: those after the `duration` */
+    int64_t last_at;         /* ns */
+    int64_t last_of_work_at; /* the same without final reads */
 } answer_counts;
 
 typedef struct metrics {
@@ -102,6 +103,7 @@ typedef struct metrics {
     int64_t requested_at;      /* of a request that has followed it; -1: none */
     int64_t worked_until;      /* of metrics_end() */
     bool has_ended;            /* metrics_end() was called */
+    bool has_endless_process;  /* one was still making steps when the run ended */
     int64_t final_reads_after; /* INT64_MAX: there are none yet */
     int64_t work_ends_at, clients_end_at; /* these four: of measured_work.c */
     bool has_own_request;

@@ -399,6 +399,17 @@ static char *run_settling(execution *x, int64_t since)
     return slow;
 }
 
+/* Final reads always follow the first phase, so they do not show that it has ended too early. */
+static int64_t last_progress_of_work(const session *s)
+{
+    if (!has_final_reads(s->scenario) || s->processes == NULL ||
+        !s->load->is_complete(s->load, s->world)) {
+        return session_last_progress(s);
+    }
+    const load_counts *counts = world_driver_state(s->world, processes_load(s->processes)->driver);
+    return MAX(counts->progress_at, request_clients_answered_at(s->load, s->world));
+}
+
 /* Were the clients blocked? If they have made progress after all, or if they have finished and more
  * faults or losses could have led to the same end, nothing is known about the missing entries. */
 static void judge_guess(execution *x)
@@ -406,10 +417,10 @@ static void judge_guess(execution *x)
     const session *s = x->session;
     if (x->is_blocked && x->result->status == RUN_DONE && session_is_idle(s) &&
         (progress_watch_can_miss_work(&x->progress, s) ||
-         session_last_progress(s) > x->unseen.from)) {
+         last_progress_of_work(s) > x->unseen.from)) {
         x->result->status = RUN_LIMIT;
         x->result->settled = false;
-        if (session_last_progress(s) > x->unseen.from) {
+        if (last_progress_of_work(s) > x->unseen.from) {
             execution_end_early(
                 x, RUN_LIMIT,
                 g_strdup_printf("%s; %s %s", x->result->explanation,
@@ -425,7 +436,7 @@ static void judge_guess(execution *x)
  * longer true if a client has made progress since then. */
 static void correct_words_about_loops(execution *x)
 {
-    int64_t progress = session_last_progress(x->session);
+    int64_t progress = last_progress_of_work(x->session);
     if (x->result->settled && progress > x->unseen.from) {
         execution_end_early(
             x, RUN_LIMIT,

@@ -610,17 +610,23 @@ static void put_unchecked_promises(page *p, const scenario *s, const run_result 
     }
 }
 
-/* Without this line, a run without verdicts would look like a test that was passed. */
+/* Without this line, a run without verdicts on its results would look like a passed test. */
 static void put_no_property(page *p, const scenario *s, const run_result *r)
 {
+    bool checks_results = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const property *each = g_array_index(r->verdicts, run_verdict, i).property;
+        checks_results |= each != &every_request_answered && each != &every_process_ends;
+    }
     char *offer =
-        r->verdicts->len > 0
+        checks_results
             ? NULL
             : verdicts_offer(r->world, (const property *const *)(void *)s->properties->pdata,
                              (const expectation *)(const void *)s->expectations->data,
                              s->expectations->len);
     if (offer) {
-        put_remark(p, "no_property", "no property checked", offer);
+        put_remark(p, "no_property",
+                   r->verdicts->len > 0 ? "results not checked" : "no property checked", offer);
     }
 }
 

@@ -103,7 +103,10 @@ static void check_form(lua_State *L, const char *name, const char *example,
 {
     const char *wrong = distribution_fault(&h->distribution);
     if (wrong) {
-        fail_at(L, h->head.line, "%s(): %s; write for example %s", name, wrong, example);
+        const bool is_too_long = h->dimension == DIMENSION_DURATION && h->distribution.a >= 0 &&
+                                 h->distribution.b >= 0 && g_str_has_suffix(wrong, "2^53");
+        fail_at(L, h->head.line, "%s(): %s%s; write for example %s", name, wrong,
+                is_too_long ? " ns (104 days)" : "", example);
     }
 }
 

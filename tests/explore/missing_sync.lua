@@ -2,7 +2,7 @@
 -- explore --faults 'restart 1' | 1 | node 1 crashes.*; it loses what it has written
 -- explore --faults 'restart 1' --set sync=late | 1 | after it has sent 1 message; it loses
 -- explore --faults 'restart 1' --set sync=early | 0 | a handler crashes only where it sends
--- explore --faults 'restart 1' --set sync=never | 0 | never synced keeps all its stable storage
+-- explore --faults 'restart 1' --set sync=never | 0 | loses no stable storage before its first sync
 -- explore --faults 'crash 1' | 0 | a crash loses all unsynced writes or none
 local sync = param("sync", "boot")
 

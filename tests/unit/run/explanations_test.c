@@ -1678,3 +1678,33 @@ Test (explanations, clients_that_cannot_send_the_read_of_an_algorithm_say_so) {
                  "ADD = function(me) me:indicate('ADD_OK') end } } {} }",
                  "never read, not even at the end: they need the request READ = {}", true);
 }
+
+/* Node 1 adds five times in 50 ms; only its final read sends a message. It also has a process. */
+#define COUNTER(more_algorithms, steps, more_keys)                                                 \
+    "local a = algorithm { name = 'a', requests = { ADD = { value = 0 }, READ = {} }, "            \
+    "indications = { ADD_OK = {}, READ_OK = { value = 0 } }, messages = { M = {} }, "              \
+    "answers = { ADD = 'ADD_OK', READ = 'READ_OK' }, on_message = { M = function() end }, "        \
+    "on_request = { ADD = function(me) me:indicate('ADD_OK') end, "                                \
+    "READ = function(me) me:send(0, 'M') me:indicate('READ_OK') end } } "                          \
+    "return scenario { nodes = 2, run = { a {}, " more_algorithms " }, preempt = false, "          \
+    "workload = request_clients { clients = { 1 }, think = '10ms', requests = 5 }, "               \
+    "processes = { process(1, function(p) " steps " end) }, " more_keys " }"
+
+Test (explanations, a_server_in_a_loop_changes_neither_the_verdicts_nor_the_rate_of_answers) {
+    const char *text = COUNTER("", "p:serve() while true do p:sleep('1s') end", "");
+    expect_words(text, "every_request_answered holds", true);
+    expect_rate(text, "answers_per_second", 5, 50);
+    expect_rate(COUNTER("mutex.coordinator {}", "p:serve() while true do p:sleep('1s') end", ""),
+                "answers_per_second", 5, 50);
+}
+
+Test (explanations, a_final_read_is_no_message_of_the_last_entry) {
+    expect_words(COUNTER("mutex.coordinator { coordinator = 0 }",
+                         "p:sleep('1s') p:lock(0) p:unlock(0)", ""),
+                 "\"messages_sent\":3,", true);
+}
+
+Test (explanations, automatic_properties_do_not_hide_a_forgotten_promise) {
+    expect_words(COUNTER("", "", ""), "results not checked `promises` or `expect` can name", true);
+    expect_words(COUNTER("", "", "expect = { exact_sum = 'any' }"), "results not checked", false);
+}

@@ -63,6 +63,8 @@ static const struct {
      "exponential(): min must not be greater than max"},
     {"exponential(\"-1ms\")",
      "exponential(): the mean is negative or beyond 2^53; write for example exponential(\"2ms\")"},
+    {"exponential(\"3000h\")", "exponential(): the mean is negative or beyond 2^53 ns (104 days); "
+                               "write for example exponential(\"2ms\")"},
     {"weibull(\"1ms\", \"2\")",
      "argument 2 of weibull() is \"2\", but must be a number without a unit"},
     {"weibull(\"1ms\", 1e100)",
