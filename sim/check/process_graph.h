@@ -101,6 +101,12 @@ void process_graph_record(process_graph *g, const world *w, const record *r);
 /* Forgets the processes that were reported before a crash or a kill. */
 void process_graph_end_report(process_graph *g, const world *w);
 
+/* The record shows the process before a crash or a kill, not at the end of the run. */
+static inline bool is_before_death(const process_body *body)
+{
+    return (body->future & (FUTURE_CRASH | FUTURE_KILL)) != 0;
+}
+
 /* The node of the process is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 

@@ -564,6 +564,9 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
         end->missed_faults_left_out =
             (uint32_t)code_number(c, end->missed_faults_left_out, UINT32_MAX);
     }
+    if (has_more(c)) {
+        end->final_reads_from = (int64_t)code_number(c, (uint64_t)end->final_reads_from, INT64_MAX);
+    }
 }
 
 static void code_end(coder *c, export_end *end)

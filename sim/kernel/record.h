@@ -170,12 +170,6 @@ typedef struct process_body {
     uint32_t future;  /* process_future */
 } process_body;
 
-/* The record shows the process before a crash or a kill, not at the end of the run. */
-static inline bool is_before_death(const process_body *body)
-{
-    return (body->future & (FUTURE_CRASH | FUTURE_KILL)) != 0;
-}
-
 /* The link on which a message was lost, if its route has several. Otherwise both IDs are 0. */
 typedef struct route_hop {
     uint16_t from, to;

@@ -211,6 +211,14 @@ void world_set_worked_until(world *w, int64_t at)
     w->head.worked_until = at;
 }
 
+void world_set_final_reads_from(world *w, int64_t at)
+{
+    w->head.final_reads_from = at;
+    if (at > 0 && w->head.worked_until >= at) {
+        w->head.worked_until = at - 1;
+    }
+}
+
 bool world_is_interrupted(const world *w)
 {
     return *w->interrupt != 0;

@@ -31,7 +31,7 @@ typedef struct coming_message {
 
 /* A world begins with this, so that observers need no call for each record to read it. */
 typedef struct world_head {
-    int64_t worked_until;
+    int64_t worked_until, final_reads_from;
     coming_message coming;
 } world_head;
 
@@ -295,6 +295,13 @@ void world_set_worked_until(world *w, int64_t at);
 static inline int64_t world_worked_until(const world *w)
 {
     return ((const world_head *)(const void *)w)->worked_until;
+}
+/* From this time on, all new requests of clients are final reads; so the work has ended before it.
+ * 0: there are none, or none yet. */
+void world_set_final_reads_from(world *w, int64_t at);
+static inline int64_t world_final_reads_from(const world *w)
+{
+    return ((const world_head *)(const void *)w)->final_reads_from;
 }
 
 /* The epilogue of a run (sim/run/README.md) begins. Only observers need to know that. */

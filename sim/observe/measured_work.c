@@ -92,10 +92,10 @@ static void end_aftermath(metrics *m, int64_t now)
     }
 }
 
-void measured_work_requested(metrics *m)
+void measured_work_requested(metrics *m, int64_t now)
 {
     m->has_own_request = true;
-    m->is_of_timer = false;
+    m->is_of_timer = is_final_read(m, now); /* its messages follow from no work */
     if (m->at_end_of_work) { /* a final read, whose messages must not count */
         m->at_end_of_work->has_aftermath = false;
     }
@@ -159,7 +159,7 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
 void measured_work_end(metrics *m, int64_t worked_until)
 {
     end_aftermath(m, INT64_MAX);
-    bool goes_on = worked_until < 0 || worked_until > m->work_ends_at;
+    bool goes_on = worked_until < 0 ? m->final_reads_from == 0 : worked_until > m->work_ends_at;
     if (m->at_end_of_work && !goes_on) {
         restore_counts(m, m->at_end_of_work);
     }

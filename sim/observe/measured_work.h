@@ -35,8 +35,12 @@ static inline bool measured_work_changes(const metrics *m, const world *w, const
 }
 /* If so, this must be called before the record is counted: it counts only if the work goes on. */
 void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
-/* A client makes such a request. */
-void measured_work_requested(metrics *m);
+static inline bool is_final_read(const metrics *m, int64_t requested_at)
+{
+    return m->final_reads_from > 0 && requested_at >= m->final_reads_from;
+}
+/* A client makes a request of a service of the user, or calls an election. */
+void measured_work_requested(metrics *m, int64_t now);
 /* A request from the time `since` is completed now. */
 void measured_work_completed(metrics *m, int64_t since, int64_t now);
 /* At the end of the run: forgets what does not count. `worked_until` as for metrics_end(). */

@@ -59,18 +59,14 @@ static uint64_t results_of(const metrics *m)
 /* If clients hang in a run without a `duration`, dasim decides when it ends. */
 static bool answers_have_end(const metrics *m)
 {
-    return m->worked_until >= 0 && (m->duration >= 0 || !responses_are_stuck(m->responses));
+    return (m->worked_until >= 0 || m->final_reads_from > 0) &&
+           (m->duration >= 0 || !responses_are_stuck(m->responses));
 }
 
 static metric_value result_rate_of(const metrics *m)
 {
-    const bool has_end = answers_have_end(m) && (m->duration >= 0 || !m->has_endless_process);
-    int64_t end = MAX(has_end ? m->worked_until : 0, m->answers.last_at);
-    costs_rate all = {results_of(m), end - m->warm_up};
-    if (m->worked_until < 0) { /* no end of the work has kept the final reads out */
-        all = (costs_rate){all.completed - m->answers.final_results,
-                           m->answers.last_of_work_at - m->warm_up};
-    }
+    const int64_t end = MAX(answers_have_end(m) ? m->worked_until : 0, m->answers.last_at);
+    const costs_rate all = {results_of(m), end - m->warm_up};
     const costs_rate rate = costs_rate_from(&m->answer_costs, all, m->answers.late_results);
     return rate.time > 0 ? per_second(rate.completed, rate.time) : no_value;
 }

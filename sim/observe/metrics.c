@@ -11,7 +11,6 @@
 #include "plugin/plugin.h"
 
 #include <glib.h>
-#include <string.h>
 
 /* ------------------------------------------------------------------------------- messages */
 
@@ -353,7 +352,7 @@ static void follow_answer_rate(metrics *m, const record *r, bool is_answer, int6
         if (r->at >= m->warm_up && responses_has_begun(m->responses, r, &since)) {
             costs_request(&m->answer_costs, r->node, r->at, responses_open(m->responses) - 1, NULL);
         }
-    } else if (r->at > m->warm_up && since <= MIN(m->final_reads_after, m->work_ends_at) &&
+    } else if (r->at > m->warm_up && since <= m->work_ends_at && !is_final_read(m, since) &&
                responses_last_kind(m->responses) == RESPONSE_RESULT) {
         costs_complete(&m->answer_costs, r->at, since < m->warm_up);
     }
@@ -374,12 +373,11 @@ static void on_response(metrics *m, const record *r)
     }
     const response_kind kind = responses_last_kind(m->responses);
     m->answers.last_at = r->at;
-    m->answers.last_of_work_at = since > m->final_reads_after ? m->answers.last_of_work_at : r->at;
     m->answers.late_results += kind == RESPONSE_RESULT && m->duration >= 0 && r->at > m->duration;
     if (since < m->warm_up) {
         responses_note_early_answer(m->responses, r);
         m->answers.early_results += kind == RESPONSE_RESULT && r->at > m->warm_up;
-    } else if (since > m->final_reads_after) {
+    } else if (is_final_read(m, since)) {
         m->answers.final_results += kind == RESPONSE_RESULT;
     } else {
         measured_work_completed(m, since, r->at);
@@ -469,11 +467,6 @@ void metrics_note_stop(metrics *m)
     recovery_note_stop(m->recovery, m->duration);
 }
 
-void metrics_begin_final_reads(metrics *m, int64_t at)
-{
-    m->final_reads_after = MIN(m->final_reads_after, at);
-}
-
 static bool is_fault(const record *r)
 {
     const uint32_t kinds = RECORDS(RECORD_CRASH) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_SLOW) |
@@ -486,17 +479,6 @@ static bool can_outlive_client(const metrics *m, const record *r)
 {
     return r->kind == RECORD_REQUEST &&
            (r->type >= DASIM_OWN || (m->election && leadership_is_call(m->election, r)));
-}
-
-/* Does it report a process that still makes steps at the end of the run? */
-static bool shows_endless_process(const record *r)
-{
-    process_body body;
-    if (r->kind != RECORD_PROCESS || r->body == NULL || r->size < sizeof body) {
-        return false;
-    }
-    memcpy(&body, r->body, sizeof body);
-    return r->type != PROCESS_ENDED && r->type != PROCESS_WAITS && !is_before_death(&body);
 }
 
 static NOINLINE void on_other(metrics *m, const world *w, const record *r)
@@ -514,16 +496,11 @@ static NOINLINE void on_other(metrics *m, const world *w, const record *r)
         m->is_of_timer = true;
         break;
     default:
-        if (m->responses) {
-            m->has_endless_process |= shows_endless_process(r);
-            /* The messages of a final read do not follow from the last entry or access. */
-            m->is_of_timer |=
-                m->at_end_of_work && can_outlive_client(m, r) && world_is_heard(w, r->component);
+        if (can_outlive_client(m, r) && world_is_heard(w, r->component)) {
+            measured_work_requested(m, r->at);
         }
         if (m->has_lock) {
             metrics_lock_record(m, r);
-        } else if (can_outlive_client(m, r) && !m->accesses && world_is_heard(w, r->component)) {
-            measured_work_requested(m);
         }
     }
 }
@@ -543,6 +520,7 @@ static ALWAYS_INLINE void count_record(metrics *m, const world *w, const record 
 static NOINLINE void count_with_checks(metrics *m, const world *w, const record *r)
 {
     count_agreement(m, r->at);
+    m->final_reads_from = world_final_reads_from(w);
     if (measured_work_changes(m, w, r)) {
         measured_work_changed(m, world_worked_until(w), r);
     }
@@ -602,7 +580,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->warm_up = warm_up > 0 ? warm_up : 0;
     m->end = m->duration = duration;
     m->completed_at = m->requested_at = m->lost_by_chance_at = -1;
-    m->first_fault_at = m->final_reads_after = INT64_MAX;
+    m->first_fault_at = INT64_MAX;
     recent_init(&m->in_flight);
     measured_work_begin(m);
     m->warm_up_delays.min = INT64_MAX;

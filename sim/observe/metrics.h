@@ -44,10 +44,9 @@ typedef struct answer_counts {
     uint64_t early_results;      /* results after the warm-up for requests from it */
     /* Of `sent`, by message_owner, as long as a message can belong to such a request. */
     uint64_t messages[OWNER_KINDS];
-    uint64_t final_results;  /* of final reads, see metrics_begin_final_reads() */
-    uint64_t late_results;   /* of all these results: those after the `duration` */
-    int64_t last_at;         /* ns */
-    int64_t last_of_work_at; /* the same without final reads */
+    uint64_t final_results; /* of final reads, which have no response time */
+    uint64_t late_results;  /* of all these results: those after the `duration` */
+    int64_t last_at;        /* ns */
 } answer_counts;
 
 typedef struct metrics {
@@ -103,8 +102,7 @@ typedef struct metrics {
     int64_t requested_at;      /* of a request that has followed it; -1: none */
     int64_t worked_until;      /* of metrics_end() */
     bool has_ended;            /* metrics_end() was called */
-    bool has_endless_process;  /* one was still making steps when the run ended */
-    int64_t final_reads_after; /* INT64_MAX: there are none yet */
+    int64_t final_reads_from; /* see world_final_reads_from() */
     int64_t work_ends_at, clients_end_at; /* these four: of measured_work.c */
     bool has_own_request;
     struct work_counts *at_end_of_work;
@@ -165,9 +163,6 @@ observer metrics_observer(metrics *m);
 void metrics_note_fault(metrics *m, int64_t at);
 /* dasim has ended faults early, so that clients can finish; see recovery_note_stop(). */
 void metrics_note_stop(metrics *m);
-/* Requests after this time are the final reads of request_clients. They have no response time, and
- * do not prolong the measured work. Only the first call counts. */
-void metrics_begin_final_reads(metrics *m, int64_t at);
 /* The clients have worked until this time (measured_work.h); -1: it is not known. To be called
  * before results are read. */
 void metrics_end(metrics *m, int64_t worked_until);

@@ -12,7 +12,6 @@
 #include "base/duration.h"
 #include "confine/limits.h"
 #include "drive/chaos.h"
-#include "drive/request_clients.h"
 #include "script/external.h"
 
 #include <inttypes.h>
@@ -79,6 +78,7 @@ static void move_to_restored_world(execution *x)
     }
     world_save(old->world, image);
     world_set_worked_until(new->world, world_worked_until(old->world));
+    world_set_final_reads_from(new->world, world_final_reads_from(old->world));
     if (world_is_in_epilogue(old->world)) {
         world_begin_epilogue(new->world);
     }
@@ -280,15 +280,6 @@ static bool run_experiment(execution *x, int64_t end)
     }
 }
 
-/* Final reads follow the first phase, even if a client never finishes. But the rate of entries or
- * accesses must not contain the time that dasim needs to notice such a client. */
-static bool work_ends_with_first_phase(const execution *x)
-{
-    const world *w = x->session->world;
-    return x->scenario->workload.make == request_clients_make && !clients_use(w, DASIM_MUTEX) &&
-           !clients_use(w, DASIM_MEMORY);
-}
-
 /* The measured work ends when all clients have finished and no request is planned, otherwise with
  * the `duration` (observe/measured_work.h). Whether events are left after a hang makes no
  * difference. */
@@ -299,7 +290,7 @@ static int64_t end_of_work(const execution *x, bool ended_early)
         return MAX(x->completed_at, MIN(now, faults_last_request(x->session->faults)));
     }
     if (duration < 0) {
-        return work_ends_with_first_phase(x) ? now : -1;
+        return -1;
     }
     /* An endless loop would have gone on reading until the `duration`. */
     const session *s = x->session;

@@ -304,10 +304,9 @@ static bool stop_and_settle(execution *x, bool follows_duration, bool wakes_node
         note_unfinished_work(x);
     }
     if (has_final_reads(x->scenario)) {
-        request_clients_set_deadline(x->session->load, x->session->world, x->settles_until);
-        if (x->result->metrics) {
-            metrics_begin_final_reads(x->result->metrics, world_now(x->session->world));
-        }
+        world *w = x->session->world;
+        request_clients_set_deadline(x->session->load, w, x->settles_until);
+        world_set_final_reads_from(w, duration_after(x->result->stopped_at, 1));
     }
     session_drain(x->session);
     /* A node that has just recovered or resumed handles the events that are due, even if no
