@@ -55,6 +55,15 @@ bool operation_is_answer(const dasim_algorithm *a, uint32_t indication)
     return i && i->answers;
 }
 
+bool algorithm_has_answers(const dasim_algorithm *a)
+{
+    const dasim_message *o = a->indications;
+    while (o && o->name && o->answers == NULL) {
+        o++;
+    }
+    return o && o->name;
+}
+
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request)
 {
     const dasim_message *r = find_declared(a->requests, request);

@@ -39,6 +39,8 @@ bool operation_belongs(const dasim_algorithm *a, const char *service, uint32_t o
 bool operation_completes(const dasim_algorithm *a, uint32_t indication, uint32_t request);
 /* Does the indication complete any request that the algorithm declares? */
 bool operation_is_answer(const dasim_algorithm *a, uint32_t indication);
+/* Has the algorithm such an indication? */
+bool algorithm_has_answers(const dasim_algorithm *a);
 /* The number of indications that complete such a request. */
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request);
 

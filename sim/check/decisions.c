@@ -99,8 +99,9 @@ static bool is_log(const operation_reader *reader)
 
 static bool is_probably_index(const operation_reader *reader, const char *further)
 {
-    return further && (is_log(reader) || (g_str_equal(reader->request->name, "BEGIN") &&
-                                          operations_share(reader, further)));
+    return further &&
+           (is_log(reader) || g_str_has_prefix(further, "index_") ||
+            (g_str_equal(reader->request->name, "BEGIN") && operations_share(reader, further)));
 }
 
 static void start(void *state, const world *w)

@@ -1,8 +1,9 @@
 /*
- * Every live client of request_clients gets its answer. No algorithm has to promise this.
+ * Every request of a live client gets its answer. With request_clients, no algorithm has to promise
+ * this. Without them, a request can be meant to get none, so the property must be named.
  *
- * Records do not show who makes a request, so those of request() to the same component count, too,
- * if they have an answer. A node needs as many answers as it has requests of each kind. If it has
+ * Records do not show who makes a request, so all requests to the component count for which it
+ * declares an answer. A node needs as many answers as it has requests of each kind. If it has
  * only a part of them, the reason counts them, and the last request dates the violation. A crash
  * ends the requests of its node. The violation begins as in every_request_granted.c.
  */
@@ -32,16 +33,30 @@ typedef struct answers {
     waiting_requests deferred;
 } answers;
 
+/* STACK_MAX: there is none. */
+static uint32_t judged_component(const world_config *config)
+{
+    const uint32_t component = config->answering > 0
+                                   ? config->answering - 1
+                                   : property_component(config, &every_request_answered);
+    return component < STACK_MAX && stack_is_heard(config, component) &&
+                   algorithm_has_answers(config->stack[component].algorithm)
+               ? component
+               : STACK_MAX;
+}
+
 static const char *missing(const world_config *config)
 {
-    return config->answering > 0 ? NULL : "the property needs workload = request_clients { ... }";
+    return judged_component(config) < STACK_MAX
+               ? NULL
+               : "the property needs an algorithm in `run` that declares `answers`";
 }
 
 static void *make(const property *p, const world *w)
 {
     (void)p;
     answers *self = g_new0(answers, 1);
-    self->component = world_config_of(w)->answering - 1;
+    self->component = judged_component(world_config_of(w));
     self->algorithm = world_config_of(w)->stack[self->component].algorithm;
     self->nodes = world_nodes(w);
     while (self->algorithm->requests && self->algorithm->requests[self->kinds].name) {
@@ -115,7 +130,9 @@ static void judge(void *state, const world *w, run_end end, finding *result)
     uint32_t count = 0;
     for (gsize i = 0; i < (gsize)self->nodes * self->kinds; i++) {
         uint64_t issued = self->pending[i].record;
-        if (issued > 0 && operation_answers(self->algorithm, DASIM_OWN + i % self->kinds) > 0) {
+        if (issued > 0 &&
+            !node_set_has(world_config_of(w)->byzantine, (uint32_t)(i / self->kinds)) &&
+            operation_answers(self->algorithm, DASIM_OWN + i % self->kinds) > 0) {
             first = count++ == 0 || issued < self->pending[first].record ? i : first;
         }
     }
@@ -150,17 +167,21 @@ static void destroy(void *state)
 const property every_request_answered = {
     .name = "every_request_answered",
     .subject = "request of a live client",
-    .statement = "after faults stop, every live client of request_clients gets its answer",
-    .detail = "Each request() and p:ask to the same service needs its answer, too.\n"
+    .statement = "after faults stop, every request of a live client gets its answer",
+    .detail = "It is about a service that declares `answers`: each request of request_clients,\n"
+              "request() and p:ask counts. With request_clients, it is always checked;\n"
+              "otherwise `promises` or `expect` must name it.\n"
               "An answer NAME_UNCERTAIN, with which the service gives a request up, counts, too.\n"
               "So does a `timeout` of the client, except that of a final read, which it repeats.\n"
               "The line \"given up\" of `dasim run` shows that.",
     .reference = CACHIN "section 4.2, termination",
     .liveness = true,
+    .fits = algorithm_has_answers,
     .missing = missing,
     .make = make,
     .on_record = on_record,
     .records = SETBACK_RECORDS | WAITING_REQUEST_RECORDS | RECORDS(RECORD_INDICATION),
+    .deciding = RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION) | RECORDS(RECORD_CRASH),
     .judge = judge,
     .destroy = destroy,
 };

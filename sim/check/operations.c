@@ -268,7 +268,7 @@ const char *operations_further_field(const operation_reader *r)
     const char *first = NULL;
     for (uint64_t left = further_parts(r); left != 0; left &= left - 1) {
         const char *name = r->indication->fields[__builtin_ctzll(left)].name;
-        if (operations_share(r, name)) {
+        if (operations_share(r, name) || g_str_has_prefix(name, "index_")) {
             return name;
         }
         first = first ? first : name;

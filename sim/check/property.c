@@ -101,7 +101,7 @@ bool property_fits(const property *p, const dasim_algorithm *a)
 uint32_t property_candidates(const world_config *config, const property *p)
 {
     uint32_t promising = 0, fitting = 0;
-    for (uint32_t i = 0; (p->service || p->operations) && i < config->stack_size; i++) {
+    for (uint32_t i = 0; (p->service || p->operations || p->fits) && i < config->stack_size; i++) {
         const dasim_algorithm *a = config->stack[i].algorithm;
         promising |= (uint32_t)property_is_promised_by(p, a) << i;
         fitting |= (uint32_t)property_fits(p, a) << i;
@@ -115,6 +115,11 @@ uint32_t property_component(const world_config *config, const property *p)
     uint32_t candidates = property_candidates(config, p);
     bool is_clear = candidates != 0 && !stack_are_several(candidates);
     return is_clear ? (uint32_t)__builtin_ctz(candidates) : STACK_MAX;
+}
+
+bool property_must_be_named(const property *p, const world_config *config)
+{
+    return p->operations || (p == &every_request_answered && config->answering == 0);
 }
 
 char *property_never_tested(const property *p, const world_config *config)

@@ -133,6 +133,9 @@ static inline const char *property_missing(const property *p, const world_config
     return p->missing ? p->missing(config) : NULL;
 }
 
+/* Is it judged only if a component promises it, or if the scenario expects it? */
+bool property_must_be_named(const property *p, const world_config *config);
+
 /* The remark about a run without the `subject` of the property. The caller frees it. */
 char *property_never_tested(const property *p, const world_config *config);
 

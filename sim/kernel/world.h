@@ -296,8 +296,8 @@ static inline int64_t world_worked_until(const world *w)
 {
     return ((const world_head *)(const void *)w)->worked_until;
 }
-/* From this time on, all new requests of clients are final reads; so the work has ended before it.
- * 0: there are none, or none yet. */
+/* From this time on, all new requests of clients are final reads; 0: there are none, or none yet.
+ * If the work has no end so far, it ends just before. */
 void world_set_final_reads_from(world *w, int64_t at);
 static inline int64_t world_final_reads_from(const world *w)
 {

@@ -95,8 +95,9 @@ static void end_aftermath(metrics *m, int64_t now)
 void measured_work_requested(metrics *m, int64_t now)
 {
     m->has_own_request = true;
-    m->is_of_timer = is_final_read(m, now); /* its messages follow from no work */
-    if (m->at_end_of_work) { /* a final read, whose messages must not count */
+    /* The messages of a final read must not count. */
+    m->is_of_timer = is_final_read(m, now);
+    if (m->at_end_of_work) {
         m->at_end_of_work->has_aftermath = false;
     }
 }

@@ -26,21 +26,12 @@ struct responses {
     map unanswered; /* number of a request -> its time */
 };
 
-static bool has_answers(const dasim_algorithm *a)
-{
-    const dasim_message *o = a->indications;
-    while (o && o->name && o->answers == NULL) {
-        o++;
-    }
-    return o && o->name;
-}
-
 responses *responses_new(const world *w)
 {
     const world_config *config = world_config_of(w);
     responses *x = NULL;
     for (uint32_t i = 0; i < config->stack_size; i++) {
-        if (world_is_heard(w, i) && has_answers(config->stack[i].algorithm)) {
+        if (world_is_heard(w, i) && algorithm_has_answers(config->stack[i].algorithm)) {
             x = x ? x : g_new0(responses, 1);
             x->algorithms[i] = config->stack[i].algorithm;
         }

@@ -161,26 +161,19 @@ static void take_name(void *into, guint cell, sqlite3_stmt *row)
     g_ptr_array_add(into, text_of(row, 0));
 }
 
-static void take_censored(void *into, guint cell, sqlite3_stmt *row)
-{
-    analysis_cell *c = into;
-    (void)cell;
-    const char *title = (const char *)sqlite3_column_text(row, 0);
-    for (time_kind kind = 0; kind < TIME_KINDS; kind++) {
-        if (g_strcmp0(title, metric_find(censored_metrics[kind])->title) == 0) {
-            c->censored[kind] += (uint64_t)sqlite3_column_int64(row, 1);
-        }
-    }
-}
-
+/* Columns: the kind of the remark, its label, the number of runs. */
 static void take_remark(void *into, guint cell, sqlite3_stmt *row)
 {
     analysis_cell *c = into;
     (void)cell;
+    const char *kind = (const char *)sqlite3_column_text(row, 0);
+    const char *label = (const char *)sqlite3_column_text(row, 1);
+    const uint64_t runs = (uint64_t)sqlite3_column_int64(row, 2);
+    for (time_kind i = 0; g_strcmp0(kind, CENSORED_REMARK) == 0 && i < TIME_KINDS; i++) {
+        c->censored[i] += g_strcmp0(label, metric_find(censored_metrics[i])->title) == 0 ? runs : 0;
+    }
     for (size_t i = 0; i < ANALYSIS_GAPS; i++) {
-        if (g_strcmp0((const char *)sqlite3_column_text(row, 0), analysis_gaps[i].source) == 0) {
-            c->gaps[i] += (uint64_t)sqlite3_column_int64(row, 1);
-        }
+        c->gaps[i] += g_strcmp0(kind, analysis_gaps[i].source) == 0 ? runs : 0;
     }
 }
 
@@ -234,7 +227,7 @@ static void take_metric(void *into, guint cell, sqlite3_stmt *row)
     observation value = {sqlite3_column_int64(row, 2), sqlite3_column_int64(row, 3)};
     g_array_index(v->runs, observation, run) = value;
     m->is_notable |= value.numerator != 0 || (metric_is_own(m->kind) && value.denominator > 0);
-    for (size_t i = 0; i < ANALYSIS_GAPS; i++) {
+    for (size_t i = 0; !metric_is_own(m->kind) && i < ANALYSIS_GAPS; i++) {
         c->gaps[i] += value.numerator > 0 && g_str_equal(m->kind->name, analysis_gaps[i].source);
     }
     c->unanswered += value.numerator > 0 && g_str_equal(m->kind->name, "unanswered");
@@ -354,9 +347,7 @@ static const char select_checked[] =
     "(SELECT property FROM verdicts WHERE cell = ?1 AND verdict <> 2) ORDER BY name";
 static const char select_reported[] =
     "SELECT name FROM properties WHERE id IN (SELECT property FROM verdicts WHERE cell = ?1)";
-static const char select_remarks[] = "SELECT kind, runs FROM remarks WHERE cell = ?1";
-static const char select_censored[] =
-    "SELECT remark_label, runs FROM remarks WHERE cell = ?1 AND kind = '" CENSORED_REMARK "'";
+static const char select_remarks[] = "SELECT kind, remark_label, runs FROM remarks WHERE cell = ?1";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
@@ -468,7 +459,6 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, c->seeds, i, select_seeds, c->id, take_seed, error) &&
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
-               each_row(s, c, i, select_censored, c->id, take_censored, error) &&
                each_row(s, c, i, select_remarks, c->id, take_remark, error) &&
                each_row(s, c->checked, i, select_checked, c->id, take_name, error) &&
                each_row(s, c->reported, i, select_reported, c->id, take_name, error);

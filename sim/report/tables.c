@@ -160,7 +160,7 @@ GPtrArray *report_choose_metrics(const analysis *a, const char *const *names)
     }
     for (size_t i = 0; names == NULL && i < ANALYSIS_GAPS; i++) {
         const analysis_metric *m = find_metric(a, analysis_gaps[i].source);
-        if (m && m->is_notable) {
+        if (m && m->is_notable && !metric_is_own(m->kind)) {
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
     }

@@ -176,7 +176,8 @@ bool verdicts_is_optional(const world *w, const property *p, const expectation *
 /* Every process is expected to end, and the scenario's own properties to hold. */
 static bool is_promised(const world *w, const property *p)
 {
-    return has_promise(w, p) || (p->service == NULL && p->operations == NULL && applies(w, p));
+    return has_promise(w, p) ||
+           (p->service == NULL && !property_must_be_named(p, world_config_of(w)) && applies(w, p));
 }
 
 static const expectation *find_expectation(const checker *c, const char *name)
@@ -187,7 +188,8 @@ static const expectation *find_expectation(const checker *c, const char *name)
 /* Generic properties make sense only for algorithms that are made for them. */
 static bool is_asked(const checker *c, const world *w, const property *p)
 {
-    return p->operations == NULL || is_promised(w, p) || find_expectation(c, p->name);
+    return !property_must_be_named(p, world_config_of(w)) || is_promised(w, p) ||
+           find_expectation(c, p->name);
 }
 
 GPtrArray *verdicts_expected(const world *w, const property *const *properties,
@@ -210,7 +212,7 @@ GPtrArray *verdicts_without_expectation(const world *w, const property *const *p
     const checker c = {.expectations = expectations, .expectation_count = count};
     GPtrArray *others = g_ptr_array_new();
     for (const property *const *p = properties; *p; p++) {
-        if (is_asked(&c, w, *p) && applies(w, *p) && !is_promised(w, *p) &&
+        if ((*p)->operations == NULL && applies(w, *p) && !is_promised(w, *p) &&
             !find_expectation(&c, (*p)->name)) {
             g_ptr_array_add(others, (gpointer)(uintptr_t)*p);
         }
@@ -224,7 +226,7 @@ char *verdicts_offer(const world *w, const property *const *properties,
     const checker c = {.expectations = expectations, .expectation_count = count};
     GString *text = g_string_new(NULL);
     for (const property *const *p = properties; *p; p++) {
-        if (!is_asked(&c, w, *p) && applies(w, *p) &&
+        if ((*p)->operations && !is_asked(&c, w, *p) && applies(w, *p) &&
             world_is_heard(w, property_component(world_config_of(w), *p))) {
             g_string_append(text, text->len > 0 ? ", " : "`promises` or `expect` can name ");
             g_string_append(text, (*p)->name);

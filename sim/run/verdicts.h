@@ -28,7 +28,7 @@ bool verdicts_outlive_clients(const world *w, const property *const *properties,
  * promises: those that `apply` to this world, or the others. */
 GPtrArray *verdicts_expected(const world *w, const property *const *properties,
                              const expectation *expectations, size_t count, bool apply);
-/* The properties (const property *) that a run reports with "no expectation". */
+/* The properties (const property *) that apply but have no expectation, except generic ones. */
 GPtrArray *verdicts_without_expectation(const world *w, const property *const *properties,
                                         const expectation *expectations, size_t count);
 /* Words that name the generic properties which fit the operations of the clients, but which nothing

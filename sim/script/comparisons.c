@@ -782,8 +782,11 @@ static void check_operation_name(lua_State *L, const fact *f, bool is_of_run)
         fail_at(L, f->line, "no operation has the name \"%.60s\"; did you mean '%s'?", f->text,
                 similar);
     }
-    if (is_of_run && names_a_crash(f->text) && !is_message(of, f->text) &&
-        !source_mentions(&of->text, f->text) && !source_makes_text(&of->text, f->text)) {
+    /* Another algorithm of the file can declare CRASHED, but no name in small letters. */
+    const bool can_be_declared =
+        g_ascii_isupper(*f->text) &&
+        (source_mentions(&of->text, f->text) || source_makes_text(&of->text, f->text));
+    if (is_of_run && names_a_crash(f->text) && !is_message(of, f->text) && !can_be_declared) {
         fail_at(L, f->line,
                 "no operation has the name \"%s\", because `run` contains only requests and "
                 "indications; run.nodes[i].crashes says how often a node has crashed",

@@ -174,7 +174,7 @@ static bool counts_byzantine(const scenario *s, const property *p)
     if (p->knows_byzantine || scenario_owns(p) || (e && e->verdict == EXPECT_ANY)) {
         return false;
     }
-    if (p->service == NULL && p->operations == NULL) {
+    if (p->service == NULL && !property_must_be_named(p, &s->world)) {
         return !property_missing(p, &s->world) && has_byzantine_client(s);
     }
     bool is_expected = e != NULL;
@@ -182,7 +182,7 @@ static bool counts_byzantine(const scenario *s, const property *p)
         is_expected |=
             stack_is_heard(&s->world, i) && property_is_promised_by(p, s->world.stack[i].algorithm);
     }
-    return is_expected;
+    return is_expected && (p != &every_request_answered || has_byzantine_client(s));
 }
 
 static void byzantine_check(const reader *r, const scenario *s)

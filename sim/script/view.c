@@ -398,6 +398,15 @@ static int refuse_as_number(lua_State *L)
             "For vector clocks, write a <= b and a ~= b instead of a < b");
 }
 
+void value_refuse_arithmetic(lua_State *L)
+{
+    for (const char *const *name = (const char *const[]){"__lt", "__add", "__sub", NULL}; *name;
+         name++) {
+        lua_pushcfunction(L, refuse_as_number);
+        lua_setfield(L, -2, *name);
+    }
+}
+
 /* Two different views can have equal values. */
 static int is_equal(lua_State *L)
 {
@@ -555,11 +564,7 @@ static void prepare(lua_State *L, shape *s, const blocks *current, uint64_t valu
     lua_setfield(L, -2, "__tostring");
     lua_pushcfunction(L, refuse_to_join);
     lua_setfield(L, -2, "__concat");
-    for (const char *const *name = (const char *const[]){"__lt", "__add", "__sub", NULL}; *name;
-         name++) {
-        lua_pushcfunction(L, refuse_as_number);
-        lua_setfield(L, -2, *name);
-    }
+    value_refuse_arithmetic(L);
     lua_pushboolean(L, 0);
     lua_setfield(L, -2, "__metatable");
     s->metatable = luaL_ref(L, LUA_REGISTRYINDEX);

@@ -108,6 +108,7 @@ static void new_metatable(lua_State *L, lua_CFunction equal)
     lua_setfield(L, -2, "__eq");
     lua_pushcfunction(L, value_as_text);
     lua_setfield(L, -2, "__tostring");
+    value_refuse_arithmetic(L);
     lua_pushboolean(L, false); /* otherwise all nodes could share variables in it */
     lua_setfield(L, -2, "__metatable");
 }

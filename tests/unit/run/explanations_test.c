@@ -1658,6 +1658,35 @@ Test (explanations, an_election_counts_in_full_although_its_process_ends_earlier
                  "ELECTION 30, ELECTED 16", true);
 }
 
+Test (explanations, an_election_counts_in_full_beside_a_lock) {
+    const char *both = "return scenario { nodes = 8, run = { election.bully {}, "
+                       "mutex.coordinator { coordinator = 0 } }, processes = { "
+                       "process(0, function(p) p:lock(0) p:unlock(0) p:elect() end) } }";
+    outcome o = perform(both, 1, NULL);
+    cr_expect_gt(o.result->metrics->sent, 0);
+    cr_expect_eq(o.result->metrics->received, o.result->metrics->sent);
+    outcome_clear(&o);
+}
+
+/* Node 0 answers only the first ECHO. */
+#define ONE_ECHO(more)                                                                             \
+    "return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', "                 \
+    "state = { count = 0 }, requests = { ECHO = {} }, indications = { ECHO_OK = {} }, "            \
+    "answers = { ECHO = 'ECHO_OK' }, on_request = { ECHO = function(me) "                          \
+    "me.count = me.count + 1 if me.count == 1 then me:indicate('ECHO_OK') end end } } {}, " more   \
+    "}"
+#define ECHO_AT(time) "at('" time "', request(0, 'ECHO')), "
+#define EXPECTS_ANSWERS "expect = { every_request_answered = 'holds' }, "
+
+Test (explanations, a_scenario_without_request_clients_can_expect_answers) {
+    expect_words(ONE_ECHO(EXPECTS_ANSWERS "faults = { " ECHO_AT("1ms") "}"),
+                 "every_request_answered holds", true);
+    expect_words(ONE_ECHO(EXPECTS_ANSWERS "faults = { " ECHO_AT("1ms") ECHO_AT("2ms") "}"),
+                 "node 0 has been waiting for an answer to ECHO since 2.00 ms", true);
+    expect_words(ONE_ECHO("faults = { " ECHO_AT("1ms") ECHO_AT("2ms") "}"),
+                 "every_request_answered", false);
+}
+
 #define LATE_WAITER(post, crashed)                                                                 \
     "return scenario { nodes = 2, run = channel.shared_memory {}, processes = { "                  \
     "process(0, function(p) local s = p:semaphore('s', 0) " post " end), "                         \

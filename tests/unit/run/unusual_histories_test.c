@@ -407,7 +407,7 @@ Test (unusual_histories, the_reason_says_which_declaration_does_not_fit) {
                         "expect = { every_request_answered = 'holds' } }",
                         1, NULL);
     cr_expect_str_eq(verdict_of(&o, "every_request_answered")->finding.reason,
-                     "the property needs workload = request_clients { ... }");
+                     "the property needs an algorithm in `run` that declares `answers`");
     outcome_clear(&o);
 }
 

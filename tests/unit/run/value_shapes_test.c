@@ -98,6 +98,15 @@ Test (value_shapes, an_index_can_be_a_record) {
                    "index {a=7 b=0}");
 }
 
+Test (value_shapes, an_index_with_one_member_gives_no_false_violation) {
+    static const char single[] = CONSENSUS("value = 0", "index = { a = 0 }, ballot = 0, value = 0");
+    expect_history("agreement", single,
+                   DECISION("", "") DECISION("", "index = { a = 1 }, value = 2"),
+                   VERDICT_INCONCLUSIVE, "at least two members");
+    expect_history("agreement", single, DECISION("", "") DECISION("", "value = 2"),
+                   VERDICT_VIOLATED, NULL);
+}
+
 Test (value_shapes, a_reason_shows_the_name_of_an_index) {
     expect_history("agreement", CONSENSUS("value = 0", "index = one_of('x', 'y'), value = 0"),
                    DECISION("", "") DECISION("", "value = 2"), VERDICT_VIOLATED, "index x: ");
