@@ -25,8 +25,14 @@ void fault_indicated(void *self, world *w, uint32_t node, uint32_t component, ui
         access_tags_answer(&mark->tags, usual_tag(f), op, arg);
     }
     fault_state *s = fault_state_of(f, w);
-    s->answers += s->answers < s->questions &&
-                  operation_is_answer(world_config_of(w)->stack[component].algorithm, op);
+    const bool is_answer = operation_is_answer(world_config_of(w)->stack[component].algorithm, op);
+    s->answers += is_answer && s->answers < s->questions;
+    s->news += !is_answer && op >= DASIM_OWN && s->news < s->own_requests * world_nodes(w);
+}
+
+uint64_t faults_news(const faults *f)
+{
+    return fault_state_of(f, f->world)->news;
 }
 
 bool faults_are_being_answered(const faults *f, uint64_t *answers)
@@ -47,6 +53,7 @@ void fault_make_request(faults *f, world *w, uint32_t node, uint32_t index)
     p->made++;
     const dasim_algorithm *a = world_config_of(w)->stack[r->component].algorithm;
     fault_state_of(f, w)->questions += operation_answers(a, r->op) > 0;
+    fault_state_of(f, w)->own_requests += r->op >= DASIM_OWN;
     dasim_access access;
     const void *argument = r->argument;
     if (is_access(w, r->component, r->op, r->size)) {

@@ -247,6 +247,9 @@ bool faults_request_waits(const faults *f, world *w);
 /* Does a service of the user still owe answers to request()s, and has it given one since the last
  * call? `answers` is its count between the calls, and 0 at first. */
 bool faults_are_being_answered(const faults *f, uint64_t *answers);
+/* The count of its other indications, such as DELIVER. They could go on for ever, so only one for
+ * each request() and node counts. */
+uint64_t faults_news(const faults *f);
 /* Can the scenario make a request(), in `faults` or with act()? */
 bool faults_can_request(const faults *f);
 /* For observers: the line of the request() that writes the present record; 0: there is none. */

@@ -111,6 +111,7 @@ typedef struct fault_state {
     uint64_t first;              /* 1 + faults_first(); 0: nothing has happened yet */
     int64_t last_end;            /* time of the last end so far */
     uint64_t questions, answers; /* requests for which a service of the user has an answer */
+    uint64_t own_requests, news; /* all requests to such a service, and its other indications */
     uint64_t stop_record;        /* the last record before the end of the first faults_stop() */
     int64_t stopped_at;          /* the time of that call */
     uint32_t last;               /* TARGET_LAST: ID + 1; 0: there was none yet */

@@ -385,11 +385,8 @@ static bool user_algorithm_changes(const execution *x)
 void execution_note_cut_safety(execution *x)
 {
     const world *w = x->session->world;
-    const bool has_had_duration =
-        x->scenario->duration >= 0 && world_now(w) >= x->scenario->duration;
     if (!world_is_in_epilogue(w)) {
-        x->result->safety_cut_at =
-            !has_had_duration && user_algorithm_changes(x) ? world_now(w) : -1;
+        x->result->safety_cut_at = user_algorithm_changes(x) ? world_now(w) : -1;
     }
 }
 

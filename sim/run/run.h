@@ -70,7 +70,7 @@ typedef struct run_result {
     run_status status;
     char *explanation;    /* why the run ended before its workload was complete; NULL: it did not */
     char *measure_remark; /* why measure() has no value, or an uncertain one; NULL: neither */
-    /* Simulated time at which dasim, not `duration` or `settle`, has ended the run, although an
+    /* Simulated time at which dasim, not `settle`, has ended the run, although an
      * algorithm of the user could still change; -1: it has not. */
     int64_t safety_cut_at;
     char *property_remark; /* why a longer run can change a property(); NULL: no reason */

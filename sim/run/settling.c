@@ -135,7 +135,7 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
     bool counts = round_end <= end || !x->needs_whole_settle || arrival >= end ||
                   !session_is_idle(x->session) || arrival <= world_now(x->session->world);
     round_end = counts ? round_end : arrival;
-    uint64_t answers = 0;
+    uint64_t answers = 0, news = 0;
     faults_are_being_answered(x->session->faults, &answers);
     while (!is_idle(x, *rounds) && !has_reached(x, end, status)) {
         if (!execution_run_round(x, MIN(end, round_end), &status)) {
@@ -152,9 +152,11 @@ static bool settle(execution *x, int64_t end, uint32_t *rounds, uint32_t *quiet)
             counts = true;
             progress = session_last_progress(x->session);
             round_end = settling_round_end(x->session);
+            news = *rounds <= ROUNDS_WATCHED ? faults_news(x->session->faults) : news;
             if (*rounds + 1 == ROUNDS_AFTER_CLIENTS &&
-                faults_are_being_answered(x->session->faults, &answers)) {
-                *rounds = *quiet = 0; /* an overloaded service is working off its queue */
+                (faults_are_being_answered(x->session->faults, &answers) ||
+                 faults_news(x->session->faults) > news)) {
+                *rounds = *quiet = 0; /* a service is working off its queue */
             }
             if (++*rounds >= ROUNDS_AFTER_CLIENTS && *quiet >= quiet_rounds_needed(x)) {
                 round_end =

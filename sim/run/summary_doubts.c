@@ -37,6 +37,17 @@ static void put_counted_set(page *p, const scenario *s)
     }
 }
 
+static void put_lost_write(page *p, const scenario *s)
+{
+    if (s->lost_write_line > 0) {
+        put_remark(p, "lost_write", "only a copy",
+                   g_strdup_printf("line %d stores a copy of a table in `me`, so the assignment "
+                                   "in line %d does not change the node; to change the node, take "
+                                   "the value from `me` again, as in e = me.pending[#me.pending]",
+                                   s->copying_line, s->lost_write_line));
+    }
+}
+
 /* "link(1, any()) in line 4" */
 static void append_link(GString *text, const link_rule *rule, int line)
 {
@@ -243,6 +254,7 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_doubtful_functions(p, s, r);
     put_unused_variable(p, s);
     put_counted_set(p, s);
+    put_lost_write(p, s);
     put_replaced_link(p, s);
     put_no_bytes(p, r);
     put_timer_without_unit(p, s, r);
@@ -260,5 +272,6 @@ void summary_append_doubts(const scenario *s, GString *text)
     put_useless_cases(&p, s);
     put_unused_variable(&p, s);
     put_counted_set(&p, s);
+    put_lost_write(&p, s);
     put_replaced_link(&p, s);
 }

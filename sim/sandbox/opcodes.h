@@ -50,7 +50,9 @@ enum opcode {
     OP_CALL = 68,
     OP_RETURN = 70,
     OP_RETURN1 = 72,
+    OP_FORLOOP = 73,
     OP_TFORPREP = 75,
+    OP_TFORLOOP = 77,
     OP_SETLIST = 78,
     OP_CLOSURE = 79,
     OP_EXTRAARG = 82 /* belongs to the instruction before it */

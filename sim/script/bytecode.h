@@ -40,6 +40,7 @@ typedef enum fact_kind {
     FACT_REMOVES_FOUND,    /* list:remove(list:find(x)), or the same with table.remove() */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
     FACT_READS_BELOW_ONE,  /* reads the entry `index` of `path`, written as [0] or [-1] */
+    FACT_LOSES_WRITE,      /* changes a new table after line `index` has copied it into `me` */
     FACT_CALLS_METHOD,     /* calls the method `name` of `object` */
     FACT_ONLY_TESTS,       /* calls the global function `name` before `and` or `then` */
     FACT_DISCARDS          /* calls the global function `name`, and does not use its result */

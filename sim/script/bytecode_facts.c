@@ -71,32 +71,11 @@ static bool is_written_out(const body *b, size_t n, uint32_t value, origin from)
     return from.in == b && origin_instruction(from).a == value && !flow_local(b, value, n);
 }
 
-/* The instruction that has loaded the function of this call, if it is a method or a field with this
- * name. */
-static origin member_called(origin call, const char *name)
-{
-    if (origin_instruction(call).operation != OP_CALL) {
-        return (origin){NULL};
-    }
-    const origin load = flow_origin(call.in, call.at, origin_instruction(call).a);
-    const decoded i = origin_instruction(load);
-    const bool has_name = i.operation == OP_GETFIELD || (i.operation == OP_SELF && i.k);
-    return has_name && text_is(load.in->constants[i.c], name) ? load : (origin){NULL};
-}
-
-/* The value before the colon, if this is a call of the method `name`. */
-static origin object_of_call(origin call, const char *name)
-{
-    const origin load = member_called(call, name);
-    const decoded i = origin_instruction(load);
-    return i.operation == OP_SELF ? flow_origin(load.in, load.at, i.b) : (origin){NULL};
-}
-
 /* #x, me.votes:count() */
 static bool is_count(origin value)
 {
     value_path object;
-    flow_path(object_of_call(value, "count"), &object);
+    flow_path(flow_object_of_call(value, "count"), &object);
     return origin_instruction(value).operation == OP_LEN ||
            (object.count > 0 && strcmp(object.root, "me") == 0);
 }
@@ -168,7 +147,7 @@ static void read_comparison(const input *in, const body *b, size_t n, uint32_t v
 static void read_compared_entry(const input *in, const body *b, size_t n, uint32_t value,
                                 compared with)
 {
-    const origin call = flow_origin(b, n, value), list = object_of_call(call, "find");
+    const origin call = flow_origin(b, n, value), list = flow_object_of_call(call, "find");
     if (list.in == NULL || !is_written_out(b, n, value, call) ||
         (with == COMPARED_NEGATIVE && loaded_integer(b, call.at - 1) < 0)) {
         return;
@@ -281,12 +260,12 @@ static void read_removal(const input *in, const body *b, size_t n)
 {
     const origin call = {b, n}, inner = {b, n - 1};
     const uint32_t first = decode(b, n).a + 1;
-    if (decode(b, n - 1).a != first + 1 || member_called(call, "remove").in == NULL) {
+    if (decode(b, n - 1).a != first + 1 || flow_member_called(call, "remove").in == NULL) {
         return;
     }
-    const origin object = object_of_call(call, "remove");
+    const origin object = flow_object_of_call(call, "remove");
     if (flow_is_same_value(object.in ? object : flow_origin(b, n, first),
-                           object_of_call(inner, "find"))) {
+                           flow_object_of_call(inner, "find"))) {
         in->report(in->context, &(fact){.kind = FACT_REMOVES_FOUND, .line = b->lines[n]});
     }
 }
@@ -295,11 +274,11 @@ static void read_removal(const input *in, const body *b, size_t n)
 static void read_position(const input *in, const body *b, size_t n)
 {
     const origin call = {b, n};
-    if (member_called(call, "remove").in == NULL) {
+    if (flow_member_called(call, "remove").in == NULL) {
         return;
     }
     const uint32_t first = decode(b, n).a + 1;
-    const origin object = object_of_call(call, "remove");
+    const origin object = flow_object_of_call(call, "remove");
     value_path list, position;
     flow_path(object.in ? object : flow_origin(b, n, first), &list);
     flow_path(flow_origin(b, n, first + 1), &position);
@@ -594,6 +573,11 @@ void bytecode_report(const input *in, const body *code, const variable *variable
                 read_removal(in, code, n);
             }
             read_find(in, code, n);
+            /* fall through */
+        case OP_SETTABLE:
+        case OP_SETI:
+        case OP_SETFIELD:
+            bytecode_read_store(in, code, n);
             break;
         case OP_EQK:
             if (b < code->constant_count &&

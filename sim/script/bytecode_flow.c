@@ -27,8 +27,7 @@ const local *flow_local(const body *b, uint32_t value, size_t n)
 
 /* --------------------------------------------------------------------------------------- jumps */
 
-/* Where a jump leads; 0 if the instruction is no jump. */
-static size_t jump_target(const body *b, size_t n)
+size_t flow_jump_target(const body *b, size_t n)
 {
     enum { OFFSET = (1 << 24) - 1 };
     return decode(b, n).operation == OP_JMP ? n + 1 + (instruction(b, n) >> 7) - OFFSET : 0;
@@ -39,7 +38,7 @@ static bool jumps_into(const body *b, size_t before, size_t first, size_t last)
 {
     charge(b, before);
     for (size_t n = 0; n < before; n++) {
-        size_t target = jump_target(b, n);
+        size_t target = flow_jump_target(b, n);
         if (target >= first && target <= last) {
             return true;
         }
@@ -47,22 +46,30 @@ static bool jumps_into(const body *b, size_t before, size_t first, size_t last)
     return false;
 }
 
-/* A jump follows each test. */
-static bool is_test(decoded i)
+bool flow_is_test(decoded i)
 {
     return i.operation > OP_JMP && i.operation <= OP_TESTSET;
+}
+
+bool flow_repeats(const body *b, size_t n, size_t first, size_t last)
+{
+    const uint32_t operation = decode(b, n).operation;
+    const size_t target = operation == OP_FORLOOP || operation == OP_TFORLOOP
+                              ? n + 1 - (instruction(b, n) >> 15)
+                              : flow_jump_target(b, n);
+    return target >= first && target <= last;
 }
 
 /* Where the code continues at instruction n: Lua replaces a jump to a jump. */
 static size_t after_jump(const body *b, size_t n)
 {
-    return decode(b, n).operation == OP_JMP ? jump_target(b, n) : n;
+    return decode(b, n).operation == OP_JMP ? flow_jump_target(b, n) : n;
 }
 
 /* The jump after the test leads to one of two instructions, which load false and true. */
 bool flow_keeps_result(const body *b, size_t test)
 {
-    const size_t target = jump_target(b, test + 1);
+    const size_t target = flow_jump_target(b, test + 1);
     const size_t load = decode(b, target).operation == OP_LFALSESKIP ? target : target - 1;
     const uint32_t next = decode(b, load + 2).operation;
     const bool is_returned =
@@ -99,6 +106,19 @@ static size_t last_write(const body *b, size_t end, uint32_t value)
     }
     charge(b, end - n);
     return n > 0 ? n - 1 : end;
+}
+
+bool flow_can_be_new_table(const body *b, size_t n, uint32_t value)
+{
+    size_t at = n;
+    while (at > 0 && !flow_writes(decode(b, at - 1), value)) {
+        at--;
+    }
+    charge(b, n - at);
+    const decoded i = decode(b, at - 1);
+    return i.operation == OP_NEWTABLE ||
+           (i.operation == OP_MOVE &&
+            origin_instruction(flow_origin(b, at - 1, i.b)).operation == OP_NEWTABLE);
 }
 
 static bool keeps_value(const body *b, const local *held, uint32_t value)
@@ -166,6 +186,24 @@ text flow_callee(origin call)
     decoded i = origin_instruction(load);
     bool has_name = i.operation == OP_GETTABUP || (i.operation == OP_SELF && i.k);
     return has_name ? call.in->constants[i.c] : none;
+}
+
+origin flow_member_called(origin call, const char *name)
+{
+    if (origin_instruction(call).operation != OP_CALL) {
+        return (origin){NULL};
+    }
+    const origin load = flow_origin(call.in, call.at, origin_instruction(call).a);
+    const decoded i = origin_instruction(load);
+    const bool has_name = i.operation == OP_GETFIELD || (i.operation == OP_SELF && i.k);
+    return has_name && text_is(load.in->constants[i.c], name) ? load : (origin){NULL};
+}
+
+origin flow_object_of_call(origin call, const char *name)
+{
+    const origin load = flow_member_called(call, name);
+    const decoded i = origin_instruction(load);
+    return i.operation == OP_SELF ? flow_origin(load.in, load.at, i.b) : (origin){NULL};
 }
 
 /* The table that `for ... in pairs(table)` or ipairs() visits. */
@@ -358,7 +396,7 @@ static bool is_next_operand(const body *b, size_t n, size_t up)
         at++;
     }
     return at == up && test.k == (test.operation == OP_TEST) &&
-           jump_target(b, n + 1) == jump_target(b, up + 1);
+           flow_jump_target(b, n + 1) == flow_jump_target(b, up + 1);
 }
 
 /* Does the test jump if its value is false, as in `x and ...` and `x == true and ...`? */
@@ -384,8 +422,9 @@ static bool needs_up(const body *b, size_t n, origin read, bool can_compare)
             test.a != get.a || !jumps_if_false(b, test, can_compare)) {
             continue;
         }
-        bool is_joined = at + 2 < n ? jump_target(b, at + 2) > n && !jumps_into(b, at, at + 1, n)
-                                    : is_next_operand(b, n, at + 1);
+        bool is_joined = at + 2 < n
+                             ? flow_jump_target(b, at + 2) > n && !jumps_into(b, at, at + 1, n)
+                             : is_next_operand(b, n, at + 1);
         if (is_joined && flow_is_same_value(flow_origin(b, at, get.b), table)) {
             return true;
         }
@@ -403,12 +442,12 @@ static bool is_only_way(const body *b, size_t test, size_t branch)
 {
     charge(b, b->count);
     for (size_t n = 0; n < b->count; n++) {
-        if (n != test + 1 && jump_target(b, n) == branch) {
+        if (n != test + 1 && flow_jump_target(b, n) == branch) {
             return false;
         }
     }
     const bool is_else =
-        decode(b, branch - 1).operation == OP_JMP && !is_test(decode(b, branch - 2));
+        decode(b, branch - 1).operation == OP_JMP && !flow_is_test(decode(b, branch - 2));
     return branch == test + 2 || is_else;
 }
 
@@ -418,7 +457,7 @@ bool flow_needs_nil(const body *b, size_t n, origin read)
         return false;
     }
     const decoded test = decode(b, n);
-    const size_t target = jump_target(b, n + 1), next = after_jump(b, n + 2);
+    const size_t target = flow_jump_target(b, n + 1), next = after_jump(b, n + 2);
     const size_t absent = test.k ? target : next, present = test.k ? next : target;
     const decoded first = decode(b, absent);
     const bool is_assertion = /* assert(a.x ~= nil), if a.x == nil then error("...") end */
@@ -441,7 +480,7 @@ bool flow_needs_nil(const body *b, size_t n, origin read)
  * ends with a value in the register of the test. */
 static bool skips_operand(const body *b, size_t test)
 {
-    size_t end = jump_target(b, test + 1);
+    size_t end = flow_jump_target(b, test + 1);
     uint32_t value = decode(b, test).a;
     if (end <= test + 2) {
         return false;
@@ -478,8 +517,8 @@ static bool is_read_again(const body *b, size_t test, size_t first, size_t end)
 static size_t test_leading_to(const body *b, size_t first, size_t target)
 {
     for (size_t n = b->count; n-- > first;) {
-        if (is_test(decode(b, n)) &&
-            (jump_target(b, n + 1) == target || after_jump(b, n + 2) == target)) {
+        if (flow_is_test(decode(b, n)) &&
+            (flow_jump_target(b, n + 1) == target || after_jump(b, n + 2) == target)) {
             return n;
         }
     }
@@ -504,7 +543,7 @@ test_purpose flow_purpose(const body *b, size_t test)
 {
     decoded i = decode(b, test);
     bool jumps_if_present = i.k == (i.operation == OP_TEST);
-    size_t target = jump_target(b, test + 1), next = after_jump(b, test + 2);
+    size_t target = flow_jump_target(b, test + 1), next = after_jump(b, test + 2);
     size_t present = jumps_if_present ? target : next, absent = jumps_if_present ? next : target;
     charge(b, 3 * (b->count - test));
     if (i.operation == OP_TEST && skips_operand(b, test) &&
@@ -532,7 +571,7 @@ bool flow_decides_alone(const body *b, size_t test)
 bool flow_ignores_entry(const body *b, size_t test)
 {
     const decoded i = decode(b, test), read = decode(b, test - 1);
-    const size_t end = jump_target(b, test + 1);
+    const size_t end = flow_jump_target(b, test + 1);
     bool ignores = i.operation == OP_TEST && !i.k && end > test + 2 && read.a == i.a &&
                    (read.operation == OP_GETTABLE || read.operation == OP_GETI) &&
                    !flow_local(b, i.a, test) && flow_decides_alone(b, test);

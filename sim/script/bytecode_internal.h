@@ -82,10 +82,23 @@ static inline decoded origin_instruction(origin of)
 
 const local *flow_local(const body *b, uint32_t value, size_t n);
 bool flow_writes(decoded i, uint32_t value);
+/* Where a jump leads; 0 if the instruction is no jump. */
+size_t flow_jump_target(const body *b, size_t n);
+/* A jump follows each test. */
+bool flow_is_test(decoded i);
+/* Does instruction n end a loop that begins at one of those from `first` to `last`? */
+bool flow_repeats(const body *b, size_t n, size_t first, size_t last);
+/* Does the last assignment before instruction n give the value a table { ... }? */
+bool flow_can_be_new_table(const body *b, size_t n, uint32_t value);
 /* The only instruction that can have made the value. It is never a copy of a local variable. */
 origin flow_origin(const body *b, size_t n, uint32_t value);
 /* The global function or method that the instruction calls; no text if there is none. */
 text flow_callee(origin call);
+/* The instruction that has loaded the function of this call, if it is a method or a field with this
+ * name. */
+origin flow_member_called(origin call, const char *name);
+/* The value before the colon, if this is a call of the method `name`. */
+origin flow_object_of_call(origin call, const char *name);
 void flow_path(origin of, value_path *path);
 /* The table of a loop with pairs() or ipairs(), if the value is a copy of the key of this loop.
  * Then it sets `key` to the name of that variable. */
@@ -120,6 +133,9 @@ static inline bool text_is(text t, const char *name)
 {
     return t.bytes && t.size == strlen(name) && memcmp(t.bytes, name, t.size) == 0;
 }
+
+/* bytecode_stores.c. Instruction n is a call, or an assignment to an entry or a field of a table. */
+void bytecode_read_store(const input *in, const body *b, size_t n);
 
 /* Reports the facts that the instructions of the function show. */
 void bytecode_report(const input *in, const body *code, const variable *variables);

@@ -275,6 +275,10 @@ static void on_fact(void *context, const fact *f)
     if (f->kind == FACT_COUNTS_SET) {
         note_counted_set(L, f);
     }
+    if (f->kind == FACT_LOSES_WRITE && script_of(L)->out->lost_write_line == 0) {
+        script_of(L)->out->lost_write_line = f->line; /* only a remark: that can be meant */
+        script_of(L)->out->copying_line = f->index;
+    }
     if (f->kind == FACT_COMPARES_COUNT && !source_mentions(&script_of(L)->text, "__len")) {
         fail_at(L, f->line,
                 "the result of # or count() is a number, so it is never %s; compare it with a "

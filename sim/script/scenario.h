@@ -85,6 +85,8 @@ typedef struct scenario {
     int unused_line;         /* of this variable */
     const char *counted_set; /* a set or a table by node that is used as a list; NULL: none */
     int counted_line;        /* of its first # or ipairs() */
+    int lost_write_line;     /* changes a table that `me` has only as a copy; 0: none does */
+    int copying_line;        /* has made that copy */
     bool has_read_clock;     /* a process has called p:clock(), which shows steps */
     replaced_link replaced_link;
     GPtrArray *cases;      /* const scenario_case *: the key `reach`, sorted by name */

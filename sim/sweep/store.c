@@ -123,19 +123,25 @@ static const char *reason_of(const store *s, bool *is_full)
     }
 }
 
+/* For g_free(). */
+static char *refuse_expression(const char *object)
+{
+    return g_strdup_printf(
+        "the added table or index '%.63s' contains an expression; a file can come "
+        "from anybody, so dasim does not compute it; remove it with DROP, or use "
+        "a view instead",
+        object);
+}
+
 /* Because of protect(), SQLite calls a schema malformed if a table or an index uses a function that
  * it does not count as harmless. Returns the words for that, for g_free(), or NULL. */
 static char *refused_function(sqlite3 *db)
 {
     char object[64], function[64];
-    if (sscanf(sqlite3_errmsg(db), "malformed database schema (%63[^)]) - unsafe use of %63[^(]",
-               object, function) != 2) {
-        return NULL;
-    }
-    return g_strdup_printf("the added table or index '%s' uses %s(); a file can come from anybody, "
-                           "so dasim runs no such function for it; remove '%s' with DROP, or use "
-                           "a view instead",
-                           object, function, object);
+    return sscanf(sqlite3_errmsg(db), "malformed database schema (%63[^)]) - unsafe use of %63[^(]",
+                  object, function) == 2
+               ? refuse_expression(object)
+               : NULL;
 }
 
 void store_set_error(store *s, GError **error)
@@ -286,24 +292,57 @@ static bool check_schema(store *s, GError **error)
     return name == NULL;
 }
 
-/* INSERT OR IGNORE skips rows that are stored already. With a unique index that somebody has added
- * to such a table, it would also skip new rows. */
-static bool accepts_new_rows(store *s, GError **error)
+/* SQLite computes generated columns and the expressions of indexes when it checks the file and when
+ * it adds a row. One of them can take hours, and no signal ends it. */
+static bool has_no_expression(store *s, GError **error)
 {
     static const char sql[] =
+        "WITH t AS MATERIALIZED (SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage) "
+        "SELECT t.name FROM t, pragma_table_xinfo(t.name) c WHERE c.hidden > 1 UNION ALL "
+        "SELECT i.name FROM t, pragma_index_list(t.name) i, pragma_index_xinfo(i.name) c "
+        "WHERE i.partial OR c.cid = -2";
+    sqlite3_stmt *row = store_statement(s, sql);
+    const int code = row ? sqlite3_step(row) : SQLITE_ERROR;
+    if (code == SQLITE_ROW) {
+        const char *name = (const char *)sqlite3_column_text(row, 0);
+        char *reason = refuse_expression(name ? name : "");
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE, "%s: %s", s->file, reason);
+        g_free(reason);
+    } else if (code != SQLITE_DONE) {
+        store_set_error(s, error);
+    }
+    sqlite3_reset(row);
+    return code == SQLITE_DONE;
+}
+
+/* INSERT OR IGNORE skips rows that are stored already. With a unique index that somebody has added
+ * to such a table, it would also skip new rows. And each added index makes each new row larger. */
+static bool accepts_new_rows(store *s, GError **error)
+{
+    enum { INDEXED_COLUMNS_MAX = 100 };
+    static const char count_unique[] =
         "SELECT count(*) FROM sqlite_schema t, pragma_index_list(t.name) i "
         "WHERE t.name IN ('sweeps', 'cells', 'parameters', 'modules', 'properties', 'metrics', "
         "'runs', 'failures') AND i.\"unique\" AND i.origin = 'c'";
-    int64_t added = integer_of(s, sql);
-    if (added < 0) {
+    static const char count_columns[] =
+        "SELECT count(*) FROM sqlite_schema i, pragma_index_info(i.name) "
+        "WHERE i.type = 'index' AND i.sql NOT NULL";
+    const int64_t unique = integer_of(s, count_unique);
+    const int64_t columns = unique < 0 ? -1 : integer_of(s, count_columns);
+    if (columns < 0) {
         store_set_error(s, error);
-    } else if (added > 0) {
+    } else if (unique > 0) {
         g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
                     "%s: a unique index was added to the tables of dasim, so new results could be "
                     "lost; remove it with DROP INDEX, or write to another file",
                     s->file);
+    } else if (columns > INDEXED_COLUMNS_MAX) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+                    "%s: added indexes have more than %d columns, so new results could fill the "
+                    "disk; remove some with DROP INDEX, or write to another file",
+                    s->file, INDEXED_COLUMNS_MAX);
     }
-    return added == 0;
+    return unique == 0 && columns >= 0 && columns <= INDEXED_COLUMNS_MAX;
 }
 
 /* Reads a number of the header. Unlike integer_of(), it allows -1, which a file can contain. */
@@ -350,7 +389,9 @@ static bool check_file(store *s, store_mode mode, GError **error)
                     s->file, (int)version, SCHEMA_VERSION);
         return false;
     }
-    return check_schema(s, error) && (mode == STORE_READ || accepts_new_rows(s, error)) &&
+    return check_schema(s, error) && has_no_expression(s, error) &&
+           (mode == STORE_READ || accepts_new_rows(s, error)) &&
+           execute_all(s, "PRAGMA ignore_check_constraints = ON", error) && /* of added tables */
            store_check(s, error);
 }
 

@@ -108,6 +108,44 @@ static bool log_fits(const char *name, GError **error)
     return !is_old;
 }
 
+/* A writer undoes what a journal contains. Then SQLite gives the database the size in its header,
+ * and deletes the "super-journal" whose name is at its end: any file. dasim writes no such name.
+ * See "The Rollback Journal" in SQLite's description of its file format. */
+static bool journal_is_harmless(const char *name, GError **error)
+{
+    static const char magic[8] = "\xd9\xd5\x05\xf9\x20\xa1\x63\xd7";
+    struct {
+        char magic[8];
+        uint32_t records, nonce, pages, sector_size, page_size; /* big-endian */
+    } header;
+    enum { PAGE_SIZE_MAX = 1 << 16 };
+    char end[sizeof magic], *file = g_strconcat(name, "-journal", NULL);
+    struct stat own, database;
+    const int journal = open(file, O_RDONLY | O_CLOEXEC);
+    bool is = true;
+    if (journal >= 0 && fstat(journal, &own) == 0 && stat(name, &database) == 0 &&
+        pread(journal, &header, sizeof header, 0) == sizeof header &&
+        pread(journal, end, sizeof end, own.st_size - (off_t)sizeof end) == sizeof end) {
+        /* 0 stands for the page size of the database. */
+        const uint64_t page = header.page_size ? GUINT32_FROM_BE(header.page_size) : PAGE_SIZE_MAX;
+        const bool fits =
+            memcmp(header.magic, magic, sizeof magic) != 0 || /* SQLite does not read the size */
+            GUINT32_FROM_BE(header.pages) * page <= (uint64_t)(database.st_size + own.st_size);
+        is = fits && memcmp(end, magic, sizeof magic) != 0;
+    }
+    if (!is) {
+        g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+                    "%s: dasim has not written this journal, and it could change other files or "
+                    "fill the disk; remove it to use %s as it is now",
+                    file, name);
+    }
+    if (journal >= 0) {
+        close(journal);
+    }
+    g_free(file);
+    return is;
+}
+
 /* SQLite keeps its other files beside the target of a link. Readers write to FILE-shm, too. */
 bool store_can_use_files(const char *file, bool writes, GError **error)
 {
@@ -123,7 +161,7 @@ bool store_can_use_files(const char *file, bool writes, GError **error)
         static const uint32_t version = 3007000; /* in the byte order of the machine */
         can = can_replace(name, "-shm", &version, error);
     }
-    can = can && log_fits(name, error);
+    can = can && journal_is_harmless(name, error) && log_fits(name, error);
     free(real);
     return can;
 }
