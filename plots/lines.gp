@@ -11,7 +11,11 @@ do for [i = 1:series] {
         set label label[i] at graph 1.04, to[i] left textcolor rgb series_colour(i)
     }
 }
-keys = width < 10 ? 1 + loads : loads > 1 ? 2 : 1 # lines of text
+# gnuplot gives the key as many columns as fit into the width of the diagram.
+widest = 13
+do for [i = 1:loads] { widest = strlen(load[i]) > widest ? strlen(load[i]) : widest }
+columns = int((0.85 - text_width(longest)) / text_width(widest + 7))
+keys = width < 10 || columns < 2 ? 1 + loads : loads > 1 ? 2 : 1 # lines of text
 note = published > 0 ? text_height(1) : 0
 if (published > 0) {
     set label 'Messages of a node to itself are not counted.' at screen 0.03, 0.02 + legend + note / 2 \

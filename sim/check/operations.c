@@ -241,6 +241,17 @@ bool operations_are_in(const dasim_algorithm *a, const operation_names *names)
            find_one(a, false, names->indications, &unused);
 }
 
+/* In BEGIN = { tx = 0 } and DECIDED = { tx = 0 }, the only field can be a value or an index. */
+static bool is_shared_number(const operation_reader *r)
+{
+    if (r->indication_value.parts == 0 || r->indication_value.is_list ||
+        r->indication_value.has_names || !g_str_equal(r->request->name, "BEGIN")) {
+        return false;
+    }
+    const char *name = first_name(r->indication, r->indication_value);
+    return !g_str_equal(name, "value") && operations_has_field(r->request, name);
+}
+
 /* One bit for each further field of the indication, see operations_further_field(). */
 static uint64_t further_parts(const operation_reader *r)
 {
@@ -252,7 +263,8 @@ static uint64_t further_parts(const operation_reader *r)
                           !is_counter(fields, fields[i].name);
         parts |= (uint64_t)is_further << i;
     }
-    return fields_have(r->indication->fields, "index") ? 0 : parts & ~r->indication_value.parts;
+    const uint64_t value = is_shared_number(r) ? 0 : r->indication_value.parts;
+    return fields_have(r->indication->fields, "index") ? 0 : parts & ~value;
 }
 
 bool operations_share(const operation_reader *r, const char *field)

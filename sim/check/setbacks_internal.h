@@ -57,6 +57,7 @@ struct setbacks {
     followups *followups;
     reason_notes *notes;   /* only during judge() */
     prolonging prolonging; /* the same */
+    bool is_cut;           /* a failure has ended the run, which explains any wait */
 };
 
 /* Some faults have no record in the run. A record of one of these kinds stands for them. */

@@ -114,6 +114,7 @@ static const char *fault_of(const world *w, const record *r)
 void setbacks_begin_reason(setbacks *s, run_end end)
 {
     s->notes = end.notes;
+    s->is_cut = end.cuts_event;
     s->prolonging = end.unrecorded.last_prolonging;
 }
 
@@ -344,7 +345,7 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
             prepend(s, w, &deferred, text);
         }
         prepend(s, w, &found.silence, text);
-    } else if (found.count == 0 && !wait->is_common) {
+    } else if (found.count == 0 && !wait->is_common && !s->is_cut) {
         prepend_kept_token(s, w, text);
     }
     prepend_suspects(s, w, wait, &found, text);

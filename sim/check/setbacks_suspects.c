@@ -425,7 +425,8 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
     }
     rank_stops(&k, w, true);
     record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
-    if (best <= FAULT_REMOTE && !wait->is_common && !(wait->ignored >> silence.component & 1)) {
+    if (best <= FAULT_REMOTE && !wait->is_common && !s->is_cut &&
+        !(wait->ignored >> silence.component & 1)) {
         found->silence = silence;
         take_later(&found->since, (moment_of_run){silence.number, silence.at});
     }

@@ -106,9 +106,11 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
     }
     if (r->requests < r->most / 2) {
         g_string_append_printf(text,
-                               "  seed %" G_GUINT64_FORMAT " has only these, but another run has "
+                               "  seed %" G_GUINT64_FORMAT
+                               " has only %zu request%s, but another run has "
                                "%zu: its clients wait forever, or they request less often\n",
-                               grid_seed(g, r->shortest), r->most);
+                               grid_seed(g, r->shortest), r->requests, plural_s(r->requests),
+                               r->most);
     }
     if (r->cut == r->length) {
         g_string_append(text, "  the runs are too short, or the times never become stable\n");

@@ -81,7 +81,7 @@ void complexity_append_figure(const GPtrArray *all, const char *data, GString *s
         "set logscale xy 2\nset format y '%%g'\nset label 'nodes' at graph 1,0 right offset "
         "character -0.5,0.7\n"
         "set xrange [1.8:*]\nset offsets graph 0.05, graph 0.05, graph 0.1, graph 0.05\n"
-        "set key outside bottom center vertical Left reverse maxrows 6 samplen 1.5\n"
+        "set key outside bottom center vertical Left reverse maxcols 1 samplen 1.5\n"
         "set multiplot layout %u,2 \\\n"
         "  title 'Points are measured, dashed lines are the published formulas.' font face(1, 0)\n",
         MAX(panels, 1));

@@ -400,6 +400,10 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             return;
         }
         if (next.kind == OPERATION_END) {
+            /* Children can end again and again. For others, it is progress beside any loop. */
+            if (id < self->config.count && s->counts.idle_steps > IDLE_STEPS_MAX) {
+                load_progress(&self->load, w);
+            }
             process_end(self, w, id, (uint32_t)next.value);
             load_check_end(&self->load, w);
             return;

@@ -88,7 +88,8 @@ static void on_local_lock(void *self, const interval *found, const char *name)
             break; /* they are in the order of their ends */
         }
         if (call->kind == INTERVAL_CALLING && call->node == found->node &&
-            call->client == found->client && call->last == found->last) {
+            call->client == found->client &&
+            (call->first == found->first || call->last == found->last)) {
             g_array_remove_index(p->intervals, i);
             break;
         }

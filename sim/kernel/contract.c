@@ -72,13 +72,13 @@ __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *wh
         return misuse(self, "%s %" PRIu32 ", but entry 0 of %s is empty, which ends the list", what,
                       number, list);
     }
-    const bool may_have_gap = count > 0 && number > count && number - count <= AFTER_GAP_MAX;
+    const bool may_have_gap = count > 0 && number >= count && number - count <= AFTER_GAP_MAX;
     char hint[96] = "";
     if (*pattern_reason(number)) {
         snprintf(hint, sizeof hint, "%s", pattern_reason(number));
     } else if (has_own_operation(handler_of(self)->info, number)) {
         snprintf(hint, sizeof hint, "; this is the number of one of its requests or indications");
-    } else if (exchanged && may_have_gap) {
+    } else if (exchanged && may_have_gap && number > count) {
         snprintf(hint, sizeof hint, "; are %s exchanged, or is entry %" PRIu32 " missing?",
                  exchanged, count);
     } else if (exchanged && number > count) {
@@ -394,7 +394,8 @@ static NOINLINE void send_with_checks(dasim_node *self, uint32_t to, uint32_t ty
     handler *h = enter(self);
     if (UNLIKELY(to >= h->world->node_count)) {
         misuse(self, "it sent a message to %s, but the nodes are 0 to %" PRIu32 "%s",
-               node_words(to).text, h->world->node_count - 1, pattern_reason(to));
+               to == DASIM_NO_NODE ? "DASIM_NO_NODE or -1" : node_words(to).text,
+               h->world->node_count - 1, pattern_reason(to));
     } else if (LIKELY(can_send(self, to, type, body, size))) {
         h->in_module = false;
         if (LIKELY(may_send(h))) {

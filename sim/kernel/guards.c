@@ -109,8 +109,12 @@ static const char *explain_constant(const world *w, const void *address)
  * arithmetic. The element lies gigabytes away, far beyond the pages that protect the block. */
 static bool is_element_minus_one(const unsigned char *block, size_t size, const void *address)
 {
+    /* The blocks of foreign modules are so large that an address in a library could fit by chance.
+     * But they have fixed addresses, from which libraries are further away than this. */
+    enum { ELEMENT_SIZE_MAX = 4096 };
     uint64_t first = (uintptr_t)block, at = (uintptr_t)address;
-    return at >= first + UINT32_MAX && (at - first) % UINT32_MAX < size;
+    return at >= first + UINT32_MAX && (at - first) / UINT32_MAX <= ELEMENT_SIZE_MAX &&
+           (at - first) % UINT32_MAX < size;
 }
 
 static const char *explain_minus_one(const world *w, const void *address)

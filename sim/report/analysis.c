@@ -71,6 +71,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->violated = g_ptr_array_new_with_free_func(g_free);
     c->checked = g_ptr_array_new_with_free_func(g_free);
+    c->chaos_kinds = g_ptr_array_new_with_free_func(g_free);
     c->reported = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_add(a->cells, c);
 }
@@ -159,6 +160,12 @@ static void take_name(void *into, guint cell, sqlite3_stmt *row)
 {
     (void)cell;
     g_ptr_array_add(into, text_of(row, 0));
+}
+
+static void take_count(void *into, guint cell, sqlite3_stmt *row)
+{
+    (void)cell;
+    *(uint64_t *)into = (uint64_t)sqlite3_column_int64(row, 0);
 }
 
 /* Columns: the kind of the remark, its label, the number of runs. */
@@ -348,6 +355,11 @@ static const char select_checked[] =
 static const char select_reported[] =
     "SELECT name FROM properties WHERE id IN (SELECT property FROM verdicts WHERE cell = ?1)";
 static const char select_remarks[] = "SELECT kind, remark_label, runs FROM remarks WHERE cell = ?1";
+/* For faults that happened in part, see missed_faults.c. */
+static const char select_missed[] =
+    "SELECT count(DISTINCT r.seed) FROM runs r, json_each(r.missed_faults) k "
+    "WHERE r.cell = ?1 AND json_extract(k.value, '$.text') NOT GLOB 'did not happen *'";
+static const char select_chaos_kinds[] = "SELECT kind FROM chaos_kinds WHERE cell = ?1 ORDER BY 1";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
     "JOIN metrics k ON k.id = m.metric WHERE cell = ?1";
@@ -367,6 +379,7 @@ static void cell_free(void *data)
     g_free(c->builds);
     g_ptr_array_free(c->violated, TRUE);
     g_ptr_array_free(c->checked, TRUE);
+    g_ptr_array_free(c->chaos_kinds, TRUE);
     g_ptr_array_free(c->reported, TRUE);
     g_free(c->label);
     g_free(c->settings);
@@ -460,6 +473,8 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, c->failed_seeds, i, select_failed, c->id, take_seed, error) &&
                each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
                each_row(s, c, i, select_remarks, c->id, take_remark, error) &&
+               each_row(s, &c->missed, i, select_missed, c->id, take_count, error) &&
+               each_row(s, c->chaos_kinds, i, select_chaos_kinds, c->id, take_name, error) &&
                each_row(s, c->checked, i, select_checked, c->id, take_name, error) &&
                each_row(s, c->reported, i, select_reported, c->id, take_name, error);
         g_array_sort(c->seeds, ascending);

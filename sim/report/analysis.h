@@ -57,6 +57,8 @@ typedef struct analysis_cell {
     uint64_t limited;    /* runs that a limit has ended, for example `events` */
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
+    uint64_t missed;                    /* runs in which a fault of the scenario did not happen */
+    GPtrArray *chaos_kinds;             /* char *: the kinds of faults that --chaos has drawn */
     uint64_t gaps[ANALYSIS_GAPS];       /* runs with each gap */
     uint64_t censored[TIME_KINDS];      /* runs with a censored time of each kind */
 } analysis_cell;
@@ -172,6 +174,10 @@ bool analysis_takes_part(const analysis *a, const analysis_metric *m, guint cell
  * char *, borrowed. `cells` are the indexes of the `count` cells of the group. */
 GPtrArray *analysis_unchecked(const analysis *a, const analysis_metric *m, const guint *cells,
                               guint count, guint cell);
+/* Words about the faults of this cell if another one of `cells` has had others, for example "missed
+ * a fault in 3 runs"; to be freed. NULL: the cells that take part have had the same faults. */
+char *analysis_other_faults(const analysis *a, const analysis_metric *m, const guint *cells,
+                            guint count, guint cell);
 
 /* Returns true if the runs of the cell have tried to check the property, so that it does not help
  * to name it in `expect`. */

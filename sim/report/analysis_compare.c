@@ -1,6 +1,7 @@
 /* Groups of cells that differ in one parameter, and the best value in each group. */
 #include "report/analysis.h"
 
+#include "base/plural.h"
 #include "check/property.h"
 
 #include <string.h>
@@ -243,6 +244,40 @@ GPtrArray *analysis_unchecked(const analysis *a, const analysis_metric *m, const
         }
     }
     return names;
+}
+
+static bool have_same_chaos(const analysis_cell *first, const analysis_cell *second)
+{
+    bool have = first->chaos_kinds->len == second->chaos_kinds->len;
+    for (guint i = 0; have && i < first->chaos_kinds->len; i++) {
+        have = analysis_has_name(second->chaos_kinds, first->chaos_kinds->pdata[i]);
+    }
+    return have;
+}
+
+char *analysis_other_faults(const analysis *a, const analysis_metric *m, const guint *cells,
+                            guint count, guint cell)
+{
+    if (!analysis_takes_part(a, m, cell)) {
+        return NULL;
+    }
+    const analysis_cell *own = a->cells->pdata[cell];
+    for (guint i = 0; i < count; i++) {
+        const analysis_cell *other =
+            analysis_takes_part(a, m, cells[i]) ? a->cells->pdata[cells[i]] : own;
+        if (own->missed * other->seeds->len > other->missed * own->seeds->len) {
+            return g_strdup_printf("missed a fault in %" G_GUINT64_FORMAT " run%s", own->missed,
+                                   plural_s(own->missed));
+        }
+        /* A user who compares values of --chaos knows that the faults differ. */
+        if (own->seeds->len == other->seeds->len && !have_same_chaos(own, other) &&
+            g_str_equal(analysis_value(own, ANALYSIS_CHAOS),
+                        analysis_value(other, ANALYSIS_CHAOS))) {
+            return g_strdup_printf("with %u kind%s of faults", own->chaos_kinds->len,
+                                   plural_s(own->chaos_kinds->len));
+        }
+    }
+    return NULL;
 }
 
 /* A sweep checks each liveness property that applies, unless it is generic: see verdicts_needed()

@@ -152,6 +152,21 @@ static void append_share(GString *text, uint64_t count, uint64_t runs, const cha
     }
 }
 
+/* It is enough to compare one cell with all others. */
+static bool mixes_faults(const plot_frame *f, const analysis_metric *m)
+{
+    const guint *cells = (const guint *)(const void *)f->cells->data, count = f->cells->len;
+    guint first = 0;
+    while (first < count && !analysis_takes_part(f->analysis, m, cells[first])) {
+        first++;
+    }
+    char *words =
+        first < count ? analysis_other_faults(f->analysis, m, cells, count, cells[first]) : NULL;
+    const bool mixes = words != NULL;
+    g_free(words);
+    return mixes;
+}
+
 /* The line below the title; "" if there is nothing to report about the runs of the chosen cells. */
 static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool has_intervals)
 {
@@ -167,6 +182,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
         single += values == 1;
         censored += analysis_censored(c, m);
         sum.unanswered += c->unanswered;
+        sum.missed += c->missed;
         for (size_t k = 0; k < ANALYSIS_GAPS; k++) {
             sum.gaps[k] += c->gaps[k];
         }
@@ -206,6 +222,11 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
     append_share(text, censored, runs,
                  "had a censored time: it ended only after losses and faults had stopped");
     append_share(text, sum.limited, runs, "ended early, at a limit");
+    append_share(text, sum.missed, runs, "missed a fault of the scenario");
+    if (sum.missed == 0 && mixes_faults(f, m)) {
+        g_string_append(text, text->len > 0 ? "; " : "");
+        g_string_append(text, "--chaos has given the cells different kinds of faults");
+    }
     append_share(text, sum.unanswered, runs, "left requests unanswered");
     for (size_t k = 0; k < ANALYSIS_GAPS; k++) {
         append_share(text, sum.gaps[k], runs, analysis_gaps[k].words);

@@ -33,7 +33,8 @@ static void add_remark(text_table *t, const analysis *a, sqlite3_stmt *row)
 }
 
 /* Other tables have the replaced properties, the runs without a fault of --chaos, and the runs with
- * a violation, which three kinds of remarks only explain. */
+ * a violation, which four kinds of remarks only explain. A broken assumption is still shown if it
+ * can explain most of the unexpected runs of a cell. */
 bool report_append_remarks(store *s, const analysis *a, text_table_style style, GString *out,
                            GError **error)
 {
@@ -41,7 +42,9 @@ bool report_append_remarks(store *s, const analysis *a, text_table_style style, 
         "SELECT min(l.key), sum(m.runs), m.seed, m.remark_label, m.text "
         "FROM json_each(?1) l JOIN remarks m ON m.cell = l.value WHERE m.kind NOT IN "
         "('replaced_property', 'broken_assumption', 'timeout_rule', 'wrong_suspicion', "
-        "'lost_storage', 'no_chaos') "
+        "'lost_storage', 'no_chaos') OR (m.kind = 'broken_assumption' AND "
+        "(SELECT count(*) FROM runs WHERE cell = m.cell AND exit_status = 1) BETWEEN 1 AND 2 * "
+        "m.runs) "
         "GROUP BY m.kind, m.remark_label, m.signature ORDER BY m.kind, m.remark_label, m.signature",
         "rll",
         {"runs", "first of them", "its remark", NULL},

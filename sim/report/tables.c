@@ -521,6 +521,14 @@ void report_explain_marks(comparison_marks marks, GString *out)
         }
         g_ptr_array_free(marks.unchecked, TRUE);
     }
+    if (marks.mixes_faults) {
+        g_string_append(
+            out,
+            "\ndifferent faults: The cells of a row have not had the same faults, so a value can "
+            "be the best just\nbecause it had fewer. Choose faults that happen in every cell. "
+            "`--chaos allowed` gives each algorithm\nthe kinds that it tolerates; to compare "
+            "algorithms, name the kinds instead.\n");
+    }
     if (marks.mixes_elections) {
         g_string_append(
             out,
@@ -598,10 +606,10 @@ void report_explain_missing(const analysis *a, const GPtrArray *compared, GStrin
 }
 
 /* `cell`: its index, or G_MAXUINT if there is none. `unchecked`: of analysis_unchecked() for a best
- * value, NULL for the others. */
+ * value, NULL for the others. `remark`: of analysis_other_faults(). */
 static void add_compared_value(text_table *t, const analysis *a, const analysis_metric *m,
                                guint cell, estimate mean, const GPtrArray *unchecked,
-                               number_unit unit)
+                               const char *remark, number_unit unit)
 {
     if (cell == G_MAXUINT || !analysis_has_values(&m->cells[cell])) {
         text_table_add(t, "-");
@@ -618,6 +626,9 @@ static void add_compared_value(text_table *t, const analysis *a, const analysis_
     }
     if (unchecked && unchecked->len > 0) {
         g_string_append(text, c->violating > 0 ? "; not checked" : " not checked");
+    }
+    if (remark) {
+        g_string_append_printf(text, ", %s", remark);
     }
     text_table_take_as(t, unchecked ? TEXT_CELL_BEST : TEXT_CELL_PLAIN, g_string_free(text, FALSE));
     g_free(value);
@@ -736,7 +747,10 @@ static void add_group(text_table *t, const analysis *a, const analysis_compariso
     for (guint i = 0; i < count; i++) {
         GPtrArray *unchecked =
             is_first[i] && !are_equal ? analysis_unchecked(a, m, cells, count, cells[i]) : NULL;
-        add_compared_value(t, a, m, cells[i], means[i], unchecked, unit);
+        char *remark = analysis_other_faults(a, m, cells, count, cells[i]);
+        add_compared_value(t, a, m, cells[i], means[i], unchecked, remark, unit);
+        marks->mixes_faults |= remark != NULL;
+        g_free(remark);
         if (unchecked) {
             note_unchecked(marks, c->values->pdata[i], a->cells->pdata[cells[i]], unchecked);
             g_ptr_array_free(unchecked, TRUE);

@@ -59,6 +59,7 @@ void report_append_metric(const analysis *a, const analysis_metric *m, text_tabl
 typedef struct comparison_marks {
     bool lacks_runs;      /* a row leaves out runs */
     bool mixes_elections; /* the times to agree of a row are of different numbers of elections */
+    bool mixes_faults;    /* the cells of a row have had different faults */
     GPtrArray *unchecked; /* char *: a best value and the properties for which it was not checked,
                            * "raft: agreement_on_leader"; NULL: there is none */
     bool can_expect;      /* `expect` may be able to add one of these checks */

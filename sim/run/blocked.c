@@ -291,11 +291,27 @@ static bool must_wait(progress_watch *p, const session *s)
     return true;
 }
 
-bool progress_watch_round(progress_watch *p, const session *s)
+/* Has a process ended, or is it at a stage of its `for` loops at which no check has seen it? */
+static bool sees_new_stage(map *stages, const session *s)
+{
+    uint64_t known = map_count(stages);
+    for (uint32_t i = 0; i < session_process_count(s); i++) {
+        process_status status;
+        bool works = process_status_of(s->processes, s->world, i, &status) &&
+                     status.step != PROCESS_ENDED && !scenario_process_serves(s->scenario, i);
+        uint32_t stage = works ? (uint32_t)scenario_process_for_loops(s->scenario, i) : UINT32_MAX;
+        map_put(stages, (uint64_t)i << 32 | stage, 0);
+    }
+    return map_count(stages) > known;
+}
+
+bool progress_watch_round(progress_watch *p, map *stages, const session *s)
 {
     uint64_t awaited = faults_awaited(s->faults);
     bool has_ended = session_is_complete(s);
-    bool has_hope = last_hope(s) > p->since || awaited != p->awaited;
+    /* After the many idle steps of one process, those of another one give no hope any more. */
+    bool has_hope = last_hope(s) > p->since || awaited != p->awaited ||
+                    (progress_watch_sees_loop(s) && !is_stuck(s) && sees_new_stage(stages, s));
     bool awaits_work = has_ended && !p->goes_on; /* a request, or the recovery of a client */
     p->fresh_starts = has_hope ? 0 : p->fresh_starts;
     if (has_hope || (awaits_work && p->fresh_starts < ROUNDS_WITH_CHANGES_MAX)) {
@@ -345,20 +361,6 @@ static bool only_processes_work(const session *s, int64_t since)
         only = s->loads[i] == processes_load(s->processes) || counts->progress_at < since;
     }
     return only;
-}
-
-/* Has a process ended, or is it at a stage of its `for` loops at which no check has seen it? */
-static bool sees_new_stage(map *stages, const session *s)
-{
-    uint64_t known = map_count(stages);
-    for (uint32_t i = 0; i < session_process_count(s); i++) {
-        process_status status;
-        bool works = process_status_of(s->processes, s->world, i, &status) &&
-                     status.step != PROCESS_ENDED && !scenario_process_serves(s->scenario, i);
-        uint32_t stage = works ? (uint32_t)scenario_process_for_loops(s->scenario, i) : UINT32_MAX;
-        map_put(stages, (uint64_t)i << 32 | stage, 0);
-    }
-    return map_count(stages) > known;
 }
 
 bool progress_watch_gives_up(progress_watch *p, map *stages, const session *s)

@@ -75,8 +75,8 @@ progress_watch progress_watch_begin(const session *s, bool goes_on, uint64_t bud
  * given duration whose processes cannot continue. */
 void progress_watch_stopped(progress_watch *p, const session *s);
 /* To be called at the end of a round; begins the next one. True: the clients are blocked, or they
- * have ended and nothing new happens. */
-bool progress_watch_round(progress_watch *p, const session *s);
+ * have ended and nothing new happens. `stages`: as for progress_watch_gives_up(). */
+bool progress_watch_round(progress_watch *p, map *stages, const session *s);
 /* To be called after `budget.next_check` events. True: the watch gives up.
  * `stages`: the same map in each call; it remembers how far the processes have been. */
 bool progress_watch_gives_up(progress_watch *p, map *stages, const session *s);

@@ -34,7 +34,7 @@ bool execution_end_round(execution *x)
     if (x->progress.rounds >= ROUNDS_WATCHED) {
         repetition_look(&x->repetition, x->session, repetition_needed(x->session));
     }
-    return progress_watch_round(&x->progress, x->session);
+    return progress_watch_round(&x->progress, x->stages, x->session);
 }
 
 /* At the end of a round of the second phase. */

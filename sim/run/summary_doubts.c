@@ -124,7 +124,7 @@ static void put_deadline(page *p, const scenario *s, const run_result *r)
     bool is_missed = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        is_missed |= v->property->liveness && is_surprise(v);
+        is_missed |= v->property->liveness && is_surprise(v) && !v->finding.lacks_request;
     }
     if (is_missed && s->has_settle && r->settled && r->ended_at - r->stopped_at >= s->settle &&
         world_look_ahead(r->world).last_message >= r->ended_at) {

@@ -409,7 +409,7 @@ static bool can_miss_answers(const metrics *m, uint64_t undelivered)
     const uint64_t requests = costs_completed(&m->lock_costs) + costs_completed(&m->memory_costs) +
                               m->answers.of[RESPONSE_RESULT];
     return m->duration >= 0 && m->clients_end_at >= m->duration && requests > 0 &&
-           undelivered > m->sent / requests && undelivered >= m->sent / ONE_IN;
+           undelivered > m->sent / requests && undelivered * ONE_IN >= m->sent;
 }
 
 /* Without this line, a link that is overloaded would seem to deliver everything. Most runs end with
@@ -419,7 +419,7 @@ void put_undelivered(page *p, const metrics *m)
     enum { COUNT_MIN = 100, ONE_IN = 10 };
     const uint64_t count = m->sent - MIN(m->sent, histogram_count(m->delay) + m->lost);
     const bool misses_answers = can_miss_answers(m, count);
-    const bool are_many = count >= COUNT_MIN && count >= m->sent / ONE_IN;
+    const bool are_many = count >= COUNT_MIN && count * ONE_IN >= m->sent;
     const char *kind_of_many = misses_answers ? MISSING_COSTS_REMARK : MISSING_DELAYS_REMARK;
     if (misses_answers || are_many) {
         GString *words = g_string_new(NULL);

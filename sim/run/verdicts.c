@@ -86,7 +86,11 @@ char *verdicts_missing_part(const world *w, const property *p)
     const dasim_algorithm *a = judged_algorithm(config, p);
     uint32_t candidates = property_candidates(config, p);
     if (p->service && !is_provided(config, p)) {
-        return g_strdup_printf("the property needs an algorithm that provides %s", p->service);
+        const bool means_local = p == &no_deadlock && world_component(w, DASIM_CHANNEL) < STACK_MAX;
+        return g_strdup_printf("the property needs an algorithm that provides %s%s", p->service,
+                               means_local ? "; deadlocks of p:mutex(), semaphores and pipes "
+                                             "violate every_process_ends"
+                                           : "");
     }
     if (a == NULL && candidates != 0) {
         return explain_tie(config, p, candidates);

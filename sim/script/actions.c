@@ -221,6 +221,10 @@ static void members_take(lua_State *L, int index, uint32_t group, action_handle 
             member_plan *member = &chosen[h->plan.action.chosen_count++];
             memcpy(&member->who, &later->plan, sizeof member->who); /* with its zero padding */
             member->group = (uint16_t)group;
+        } else if (lua_istable(L, -1)) {
+            fail_at(L, r.line,
+                    "partition() has a group inside a group; give each group as an argument of its "
+                    "own: partition({0, 1}, {2, 3}), or partition(table.unpack(groups))");
         } else {
             uint32_t node = (uint32_t)take_integer(L, -1, &p, 0, max);
             h->members[h->plan.member_count][0] = node;

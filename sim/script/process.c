@@ -200,6 +200,24 @@ static bool returns_action(const script *s, const process_handle *h, GError **er
     return result != NULL;
 }
 
+/* process(0, philosopher) instead of process(0, philosopher(1)) would end without a step. */
+static bool returns_function(const script *s, const process_handle *h, GError **error)
+{
+    lua_State *L = h->thread.lua;
+    lua_Debug function;
+    if (lua_gettop(L) == 0 || !lua_isfunction(L, 1) || lua_iscfunction(L, 1) ||
+        !lua_checkstack(L, 4)) {
+        return false;
+    }
+    lua_pushvalue(L, 1);
+    lua_getinfo(L, ">S", &function);
+    g_set_error(error, SANDBOX_ERROR, SANDBOX_ERROR_RAISED,
+                "%s:%d: the process returns this function instead of running it; if another "
+                "function makes it, call that one, as in process(0, philosopher(1))",
+                s->out->file, function.linedefined);
+    return true;
+}
+
 /* Unlike the result of main() in C, that of a child is not its status. It is no error, because the
  * function can end with `return c:write(...)`. */
 static void note_returned_status(const script *s, process_handle *h)
@@ -225,7 +243,9 @@ static sandbox_outcome go_on(script *s, process_handle *h, const answer *last, G
     if (outcome == THREAD_ENDED) {
         note_returned_status(s, h);
     }
-    return outcome == THREAD_ENDED && returns_action(s, h, error) ? THREAD_FAILED : outcome;
+    const bool is_mistake =
+        outcome == THREAD_ENDED && (returns_action(s, h, error) || returns_function(s, h, error));
+    return is_mistake ? THREAD_FAILED : outcome;
 }
 
 void scenario_resume(scenario *of, const world *w, uint32_t process, const answer *last,

@@ -48,6 +48,10 @@ static int take_address(lua_State *L, call_asked *a)
     const script *s = script_of(L);
     const char *method = a->form->method;
     location node = method_argument(method, 2), port = method_argument(method, 3);
+    if (lua_type(L, 3) == LUA_TSTRING && lua_type(L, 4) == LUA_TNUMBER &&
+        lua_gettop(L) >= (a->form->call == DASIM_CONNECT ? 4 : 5)) {
+        fail_value(L, 3, &node, "", "the number of a node, because a port follows");
+    }
     if (lua_type(L, 3) == LUA_TSTRING) {
         take_socket_name(L, a);
         return 4;

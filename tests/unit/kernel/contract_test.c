@@ -417,18 +417,20 @@ static void long_argument(dasim_node *self)
     dasim_indicate(self, 1, arg, sizeof arg);
 }
 
+#define MAY_HAVE_GAP(entry) "; is its entry " #entry " missing? An empty entry ends the list"
+
 static const struct {
     void (*misuse)(dasim_node *self);
     const char *words;
 } misuses[] = {
     {failed_check, "self->id == 0 && \"first check\""},
-    {wrong_type, "it sent message type 1, but .messages has only 1"},
-    {wrong_broadcast, "it sent message type 1, but .messages has only 1"},
+    {wrong_type, "it sent message type 1, but .messages has only 1" MAY_HAVE_GAP(1)},
+    {wrong_broadcast, "it sent message type 1, but .messages has only 1" MAY_HAVE_GAP(1)},
     {wrong_size, "it sent NUMBER with 9 bytes, but .messages declares .size = 8"},
     {no_body, "it passed NULL as the address of 8 bytes"},
     {wrong_receiver, "it sent a message to node 2, but the nodes are 0 to 1"},
-    {wrong_timer, "it used timer 3, but .timers has only 3"},
-    {wrong_disarm, "it used timer 3, but .timers has only 3"},
+    {wrong_timer, "it used timer 3, but .timers has only 3" MAY_HAVE_GAP(3)},
+    {wrong_disarm, "it used timer 3, but .timers has only 3" MAY_HAVE_GAP(3)},
     {wrong_service, "it sent a request to service 0, but there are no .uses"},
     {no_service, "it sent a request to service 4294967295, but there are no .uses"},
     {long_argument, "it passed an argument of 1048577 bytes, but the maximum is 1048576"},

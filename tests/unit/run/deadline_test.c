@@ -89,8 +89,27 @@ Test (deadline, a_safety_property_is_checked_for_all_of_a_given_settle) {
 Test (deadline, without_settle_a_remark_says_that_the_nodes_can_still_change) {
     expect_agreement(1, "", VERDICT_HOLDS, true);
     expect_agreement(1, "expect = { termination = 'holds' }", VERDICT_HOLDS, true);
+    expect_agreement(1, "duration = '10ms'", VERDICT_HOLDS, true);
+    expect_agreement(0, "duration = '10ms'", VERDICT_HOLDS, false);
     expect_agreement(0, "", VERDICT_HOLDS, false);
     expect_agreement(0, "expect = { termination = 'holds' }", VERDICT_HOLDS, false);
+}
+
+/* Node 1 gets one value in each round trip. The last of 100 is the first one again. */
+Test (deadline, a_run_goes_on_while_a_backlog_is_delivered) {
+    expect_safety(
+        "local a = algorithm { name = 'a', provides = 'b', promises = { 'no_duplication' },\n"
+        "  requests = { BROADCAST = { value = 0 } }, indications = { DELIVER = { value = 0 } },\n"
+        "  messages = { DATA = { value = 0 }, ACK = { value = 0 } }, on_request = {\n"
+        "    BROADCAST = function(me, m) if m.value == 1 then me:send(1, 'DATA', m) end end },\n"
+        "  on_message = { ACK = function(me, m)\n"
+        "      if m.value < 100 then me:send(1, 'DATA', { value = m.value + 1 }) end end,\n"
+        "    DATA = function(me, m) me:send(0, 'ACK', m)\n"
+        "      me:indicate('DELIVER', { value = m.value < 100 and m.value or 1 }) end } }\n"
+        "local faults = {}\n"
+        "for i = 1, 100 do faults[i] = at('1ms', request(0, 'BROADCAST', { value = i })) end\n"
+        "return scenario { nodes = 2, run = a {}, duration = '2ms', faults = faults }",
+        "no_duplication", VERDICT_VIOLATED, false);
 }
 
 Test (deadline, the_wait_for_a_distant_fault_ends_with_a_remark) {

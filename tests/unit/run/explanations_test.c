@@ -1737,3 +1737,31 @@ Test (explanations, automatic_properties_do_not_hide_a_forgotten_promise) {
     expect_words(COUNTER("", "", ""), "results not checked `promises` or `expect` can name", true);
     expect_words(COUNTER("", "", "expect = { exact_sum = 'any' }"), "results not checked", false);
 }
+
+/* The first process makes more than a million steps while the second one sleeps. */
+Test (explanations, a_long_spin_hides_neither_the_for_loop_nor_the_end_of_another_process) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, preempt = false, "
+                 "processes = { process(0, function(p) local flag = p:attach('flag', 'rw') "
+                 "while p:read(flag, 0) == 0 do end end), process(0, function(p) "
+                 "local f = p:attach('f', 'rw', { file = true }) p:sleep('101ms') "
+                 "for i = 0, 59 do p:read(f, i) end end) } }",
+                 "no client has made progress since 110 ms; ", true);
+}
+
+Test (explanations, no_deadlock_names_the_property_for_mutexes_of_processes) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+                 "process(0, function(p) end) }, expect = { no_deadlock = 'holds' } }",
+                 "and pipes violate every_process_ends", true);
+}
+
+#define FAILS_LATE(check)                                                                          \
+    "return scenario { nodes = 2, workload = lock_clients { clients = { 1 }, entries = 1 }, "      \
+    "run = algorithm { name = 'a', provides = 'mutex', messages = { M = {} }, "                    \
+    "on_request = { ACQUIRE = function(me) me:send(0, 'M') me:arm('t', '5ms') end, "               \
+    "RELEASE = function() end }, on_message = { M = function() end }, "                            \
+    "on_timer = { t = function(me) me:check(" check ") end } } {} }"
+
+Test (explanations, a_wait_that_a_failure_has_cut_is_blamed_on_no_other_step) {
+    expect_words(FAILS_LATE("me.id == 1"), "sent nothing", true);
+    expect_words(FAILS_LATE("me.id == 0"), "sent nothing", false);
+}

@@ -107,6 +107,13 @@ Test (value_shapes, an_index_with_one_member_gives_no_false_violation) {
                    VERDICT_VIOLATED, NULL);
 }
 
+Test (value_shapes, the_only_field_of_a_commit_can_be_an_index) {
+    expect_history("agreement",
+                   "requests = { BEGIN = { tx = 0 } }, indications = { DECIDED = { tx = 0 } }",
+                   "{ 'BEGIN', {}, 'DECIDED' }, { 'BEGIN', { tx = 1 }, 'DECIDED', { tx = 1 } }",
+                   VERDICT_INCONCLUSIVE, "if `tx` tells decisions apart");
+}
+
 Test (value_shapes, a_reason_shows_the_name_of_an_index) {
     expect_history("agreement", CONSENSUS("value = 0", "index = one_of('x', 'y'), value = 0"),
                    DECISION("", "") DECISION("", "value = 2"), VERDICT_VIOLATED, "index x: ");

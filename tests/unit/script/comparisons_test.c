@@ -710,3 +710,36 @@ Test (comparisons, a_set_that_is_used_as_a_list_is_noted) {
     cr_expect(!counts_a_set("t[e.name] = true t[#t + 1] = e.name", "return #t"));
     cr_expect(!counts_a_set("t[e.name] = true table.insert(t, e.name)", "return #t"));
 }
+
+static bool loses_write(const char *code)
+{
+    char *text = g_strdup_printf("local function f(me, m) %s end\n"
+                                 "return scenario { nodes = 2, run = mutex.coordinator {}, "
+                                 "duration = '1s' }",
+                                 code);
+    scenario *s = load_text(text);
+    cr_assert(s, "%s", load_message);
+    const bool loses = s->lost_write_line == 1;
+    scenario_free(s);
+    g_free(text);
+    return loses;
+}
+
+Test (comparisons, a_write_to_a_table_that_the_node_has_copied_is_noted) {
+    cr_expect(loses_write("local e = { n = 0 } me.q:add(e) e.n = 1"));
+    cr_expect(loses_write("local e = { n = 0 } table.insert(me.q, 1, e) e.n = 1"));
+    cr_expect(loses_write("local e = { n = 0 } me.q[m.i] = e if m.ok then e.n = 1 end"));
+    cr_expect(loses_write("local t = {} me.q = t for i = 1, 3 do t[i] = i end"));
+    cr_expect(loses_write("local e = me.q:find(m) if not e then e = {} me.q:add(e) end e.n = 1"));
+}
+
+Test (comparisons, a_table_can_be_changed_for_another_use) {
+    cr_expect(!loses_write("local e = {} e.n = 1 me.q:add(e)"));
+    cr_expect(!loses_write("local e = {} me.q:add(e) e = me.q[#me.q] e.n = 1"));
+    cr_expect(!loses_write("local e = {} me.q:add(e) e.n = 1 me:send(0, 'M', e)"));
+    cr_expect(!loses_write("local e = {} for i = 1, 3 do me.q:add(e) e.n = i end"));
+    cr_expect(!loses_write("local e = {} if m.ok then me.q:add(e) else e.n = 1 end"));
+    cr_expect(!loses_write("local e = {} if m.ok then me.r = e return end e.n = 1"));
+    cr_expect(!loses_write("local e = me.q[1] me.r = e e.n = 1"));
+    cr_expect(!loses_write("local e, all = {}, {} all[1] = e e.n = 1"));
+}
