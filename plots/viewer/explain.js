@@ -282,6 +282,19 @@ function hasNoRecord(run, { reason, record, at }) {
     return /^".*?" is false at the end of the run/.test(reason ?? '') && record === run.about.records && at === run.about.ended;
 }
 
+/* If an indication contradicts those of other nodes, as two decisions do, either one can be wrong. Returns the earlier ones: for each
+ * of the nodes, the one whose time the reason names, or else its last one. */
+function earlierSides(run, violation, nodes) {
+    const { index, reason } = violation;
+    if (!isSafety(violation) || run.kind[index] !== KIND.INDICATION || serviceOf(run, index) === 'memory') {
+        return [];
+    }
+    return nodes.filter((node) => node !== run.node[index]).flatMap((node) => {
+        const alike = run.events.subarray(run.eventStart[node], run.eventStart[node + 1]).filter((i) => i < index && run.whatOf[i] === run.whatOf[index]);
+        return alike.findLast((i) => reason.includes(` at ${formatDuration(run.at[i])}`)) ?? alike.at(-1) ?? [];
+    });
+}
+
 /* { text, nodes, anchors, because, fact, textAtEnd, leaders }: anchors are the events from which
  * the nodes concluded that they may act.
  * textAtEnd also names the clients that begin to wait in vain later. */
@@ -326,7 +339,7 @@ function whatHappened(run, violation) {
     if (hasNoRecord(run, violation)) {
         return { text, nodes, anchors: [] };
     }
-    return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index] };
+    return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index, ...earlierSides(run, violation, nodes)] };
 }
 
 /* { what, because, fact, before, isLater, isGuess, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation

@@ -158,7 +158,10 @@ function labelPipes(pen, run, { middle, size }, boxes) {
 
 function drawMemory(pen, run, area, memory, box) {
     const { size } = area, words = [...memory.words.keys()].sort((a, b) => a - b).slice(0, CELLS_MAX), count = Math.max(words.length, 1);
-    const wide = Math.min(box.width / count, 6 * size), left = area.middle - wide * count / 2;
+    pen.font = font(1.2 * size, '650');
+    const longest = Math.max(1, ...words.map((word) => pen.measureText(String(memory.words.get(word))).width));
+    const wide = Math.min(box.width / count, Math.max(6 * size, longest + 6)), left = area.middle - wide * count / 2;
+    const digitSize = 1.2 * size * Math.min(1, (wide - 6) / longest); /* a long number must not reach into the next word */
     writeClear(pen, `${memory.kind} ${memory.name}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
     for (let i = 0; i < count; i++) {
         pen.fillStyle = colours.panel;
@@ -166,7 +169,7 @@ function drawMemory(pen, run, area, memory, box) {
         pen.strokeStyle = colours.ink;
         pen.lineWidth = 1.8;
         pen.strokeRect(left + i * wide, box.y, wide, box.height);
-        write(pen, words.length > 0 ? String(memory.words.get(words[i])) : '', left + (i + 0.5) * wide, box.y + box.height / 2, colours.ink, font(1.2 * size, '650'), 'center');
+        write(pen, words.length > 0 ? String(memory.words.get(words[i])) : '', left + (i + 0.5) * wide, box.y + box.height / 2, colours.ink, font(digitSize, '650'), 'center');
         if (words.length > 1) {
             writeClear(pen, String(words[i]), left + (i + 0.5) * wide, box.y + box.height + 0.6 * size, colours.muted, 0.8 * size);
         }

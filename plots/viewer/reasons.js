@@ -631,6 +631,9 @@ function roleInWords(run, node, index) {
 
 /* The word after the name of the message on the stage, or ''. It says no more than the sentence. */
 function markOfReason(run, { kind, m, latency }) {
+    if (kind === 'twice') {
+        return 'duplicated';
+    }
     return kind === 'changed' || (kind === 'late' && isDelayed(run, m, latency) && slowReceiver(run, m) < 0 && !hasSlowSender(run, m, latency)) ? kind : '';
 }
 

@@ -161,6 +161,15 @@ function receiversInWords(run, all) {
     return shortNames(run, receivers, receivers.includes(run.node[all[0]]) ? run.nodes : run.nodes - 1);
 }
 
+/* What a fault has done to the message that this record receives: " again", ", changed: my value is 3", or ''. */
+function oddArrivalInWords(run, index) {
+    const { reason } = run.what[run.whatOf[index]], sent = run.cause[index], first = sent >= 0 ? run.firstMessage[sent] : -1;
+    const hasCopies = first >= 0 && run.messageSend[first + 1] === sent;
+    const again = hasCopies && arrivalsOf(run, sent, index).length > 1 ? ' again' : '';
+    const content = reason === 'changed' && (run.what[run.whatOf[index]].words.includes('{') ? wordsOf(run, index) : bodyOf(run, index).replaceAll('=', ' '));
+    return `${again}${['changed', 'corrupt'].includes(reason) ? `, ${reason}` : ''}${content ? `: ${content}` : ''}`;
+}
+
 /* `all`: the indices of the records that share this sentence. */
 function tellRecords(run, all) {
     const index = all[0], what = run.what[run.whatOf[index]], isMany = new Set(all.map((i) => run.node[i])).size > 1;
@@ -171,7 +180,10 @@ function tellRecords(run, all) {
     }
     switch (what.kind) {
     case 'SEND': return { who: `${who} → ${receiversInWords(run, all)}`, label: what.label, text: wordsOf(run, index), tone: '' };
-    case 'RECEIVE': return { who, label: what.label, text: `receives ${what.label} from n${run.peer[index]}`, tone: 'quiet' };
+    case 'RECEIVE': {
+        const odd = oddArrivalInWords(run, index);
+        return { who, label: odd ? undefined : what.label, text: `receives ${what.label} from n${run.peer[index]}${odd}`, tone: odd ? 'lost' : 'quiet' };
+    }
     case 'LOST': return { who: `${who} → ${receiversInWords(run, all)}`, label: what.label,
         text: `${lostText(run, index) ?? ''} is lost${what.link ? ` between n${what.link[0]} and n${what.link[1]}` : ''}${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
     case 'REQUEST': case 'INDICATION': {

@@ -93,11 +93,23 @@ function factsAt(run, node, index) {
     return isOfScenario ? lastChange(run, component, node, index) : [];
 }
 
-/* There is room for three objects. Those that a violation names come first. */
+/* The first three different objects that clients access. */
+function firstObjectsUsed(run) {
+    const used = new Set();
+    for (let i = 0; i < run.count && used.size < 3; i++) {
+        if (run.kind[i] === KIND.REQUEST && serviceOf(run, i) === 'memory' && fieldOf(run, i, 'object') !== undefined) {
+            used.add(Number(fieldOf(run, i, 'object')));
+        }
+    }
+    return [...used];
+}
+
+/* There is room for three objects. Those that a violation names come first, then those that are used. */
 function copiesShown(run, count) {
     const named = run.violations.flatMap(({ reason }) => [...(reason ?? '').matchAll(/\b(object|page) (\d+)/g)])
         .map(([, word, number]) => Number(number) * (word === 'page' ? objectsPerPage(run) : 1));
-    return [...new Set([...named, 0, 1, 2])].filter((object) => object < count).slice(0, 3).sort((a, b) => a - b);
+    run.objectsUsed ??= count > 3 ? firstObjectsUsed(run) : [];
+    return [...new Set([...named, ...run.objectsUsed, 0, 1, 2])].filter((object) => object < count).slice(0, 3).sort((a, b) => a - b);
 }
 
 function copiesAt(run, node, index) {

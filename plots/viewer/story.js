@@ -50,7 +50,10 @@ function isTold(run, index) {
     if (isBackground(run, index)) {
         return lostText(run, index) !== null;
     }
-    return kind !== KIND.RECEIVE && !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index) && !isPassedOn(run, index) &&
+    if (kind === KIND.RECEIVE) {
+        return oddArrivalInWords(run, index) !== '';
+    }
+    return !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index) && !isPassedOn(run, index) &&
         !isIdleSync(run, index);
 }
 
@@ -66,7 +69,7 @@ function entryKey(run, index) {
     if (kind === KIND.CLOCK) {
         return `${what} ${bodyOf(run, index)} ${isLong ? '' : clockChange(run, index)}`;
     }
-    const isSingle = [KIND.NOTE, KIND.CLIENT, KIND.LINKS].includes(kind) || callOf(run, index);
+    const isSingle = [KIND.NOTE, KIND.CLIENT, KIND.LINKS, KIND.RECEIVE].includes(kind) || callOf(run, index);
     return isSingle || isLong ? null : `${what} ${run.what[what].label === 'GRANTED' ? operationInWords(run, index).text : ''} ${bodyOf(run, index)}`;
 }
 

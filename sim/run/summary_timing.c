@@ -17,6 +17,7 @@
 #include "plugin/plugin.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 enum { FAULTS_NAMED_MAX = 3 };
 /* If it is not known how much of a timeout is needed, an error of this part of it can matter. */
@@ -571,7 +572,8 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     GString *text = g_string_new(NULL);
     int64_t delay = slowest.delay - append_faults(text, &t, r, until);
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
-    if (delay > 0 && !was_in_time) {
+    const bool is_named = strstr(text->str, "slowest message") != NULL; /* together with a clock */
+    if (delay > 0 && !was_in_time && !is_named) {
         bool is_alone = text->len == 0;
         bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */
         g_string_append_printf(text, "%s%sthe slowest message took %s",

@@ -59,6 +59,7 @@ const CAUSES = {
     copy_and_loss: /^Node 2 waits for the resource and never gets it\. Node 1 was granted .* without a request, .* Before that, REQUEST .* from node 2 .* was lost at 20\.0 ms\.$/,
     cut_off: /^All nodes wait for the resource and never get it\. Before that, all links from node 1 were cut at 6\.00 ms\.$/,
     down_bystander: /^The access of node 2 to the memory never ends\. /,
+    earlier_decision: /^Node 0 has DECIDE 9 .* Before that, node 0 crashed at 6\.00 ms and recovered/,
     many_accesses: /^8 accesses to the memory never end\. /,
     forgetful_sender: /^Node 0 has 0\. A possible cause: node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     forgotten_value: /^Node 1 reads 0\. Before that, node 1 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
@@ -108,6 +109,14 @@ function lastRecordsAreNotBlamed() {
     equal(told(`${delay}, at("9ms", join(3))`, 'only three have heard it', 'late = { 3 },'),
         `A possible cause: node 3 was down until it started at 9.00 ms. ${slow}`, 'so does a fault that has kept a message away');
     equal(told(drop, 'node 2 has no answer'), lost, 'if nothing has happened to the node that the property names, all nodes count');
+}
+
+function changedMessagesAndCopiesAreTold() {
+    const run = runOfText('copies', `local news = algorithm { name = "news", messages = { NEWS = { "it is {value}", value = 0 } },
+            on_boot = function(me) me:broadcast("NEWS", { value = 1 }) end, on_message = { NEWS = function() end } }
+        return scenario { nodes = 2, run = news {}, duration = "1s", faults = { duplicate("NEWS", nth(1), "2ms"), change("NEWS", nth(2), { value = 3 }) } }`);
+    const told = viewer.entriesOf(run).map(({ all }) => viewer.tellRecords(run, all).text).filter((text) => text.startsWith('receives'));
+    equal(told, ['receives NEWS from n1, changed: it is 3', 'receives NEWS from n0 again'], 'the story tells of a changed message and of a copy');
 }
 
 /* Many messages are slow in this run, but the second token appears with the recovery. */
@@ -519,7 +528,7 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { lastRecordsAreNotBlamed, recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+module.exports = { changedMessagesAndCopiesAreTold, lastRecordsAreNotBlamed, recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, symptomsHideNoFault, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
