@@ -630,6 +630,7 @@ static void destroy(void *state)
 
 const property atomic_register = {
     .name = "atomic_register",
+    .uses_real_time = true,
     .subject = "completed read or compare-and-set, or no write",
     .statement =
         "one order in real time explains all reads, writes and compare-and-sets of a value "

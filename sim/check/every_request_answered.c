@@ -3,32 +3,45 @@
  * this. Without them, a request can be meant to get none, so the property must be named.
  *
  * Records do not show who makes a request, so all requests to the component count for which it
- * declares an answer. A node needs as many answers as it has requests of each kind. If it has
- * only a part of them, the reason counts them, and the last request dates the violation. A crash
- * ends the requests of its node. The violation begins as in every_request_granted.c.
+ * declares an answer. A node needs as many answers as it has requests of each kind, and a request()
+ * needs one with its `key`. The pairing of observe/pairing.h says which request has none; it dates
+ * the violation. A crash ends the requests of its node. The violation begins as in
+ * every_request_granted.c.
  */
 #include "check/setbacks.h"
 
+#include "base/map.h"
 #include "base/plural.h"
 #include "base/service.h"
+#include "observe/pairing.h"
 
-typedef struct pending_request {
-    uint64_t record; /* 0: there is none */
-    int64_t since;
-    uint32_t other;       /* the last answer to another kind of request since then; 0: none */
-    uint32_t count;       /* of this kind without an answer */
-    uint64_t last_record; /* of the last of them */
-    int64_t last_since;
-    int64_t first_since; /* the node has had a pending request of this kind since then */
-    uint64_t answered;   /* in this time */
-} pending_request;
+/* The requests of one kind on one node, since its last crash. */
+typedef struct request_counts {
+    uint32_t missing;      /* answers */
+    uint32_t other;        /* the last answer to another kind of request since `since`; 0: none */
+    int64_t since;         /* answers have been missing since then */
+    uint64_t answered;     /* in this time */
+    moment_of_run last;    /* request */
+    bool has_skipped;      /* the pairing has guessed that an answer was for an earlier request */
+    bool has_other_values; /* ... because of its values, or no request has had its `key` */
+} request_counts;
+
+/* A request for which the pairing has found no answer. */
+typedef struct open_request {
+    int64_t at;       /* first, for map_each() */
+    gsize index;      /* in `counts` */
+    bool is_given_up; /* its client has asked again */
+} open_request;
 
 typedef struct answers {
     const dasim_algorithm *algorithm;
     uint32_t component, nodes;
-    uint32_t kinds;           /* requests that the algorithm declares */
-    pending_request *pending; /* [node][kind] */
-    uint64_t served;          /* see endless_wait */
+    uint32_t kinds;         /* requests that the algorithm declares */
+    request_counts *counts; /* [node][kind] */
+    uint64_t *crashes;      /* by node: the record of its last one */
+    map open;               /* record -> open_request */
+    pairing *pairing;
+    uint64_t served; /* see endless_wait */
     setbacks *setbacks;
     waiting_requests deferred;
 } answers;
@@ -62,95 +75,188 @@ static void *make(const property *p, const world *w)
     while (self->algorithm->requests && self->algorithm->requests[self->kinds].name) {
         self->kinds++;
     }
-    self->pending = g_new0(pending_request, (gsize)self->nodes * self->kinds);
+    self->counts = g_new0(request_counts, (gsize)self->nodes * self->kinds);
+    self->crashes = g_new0(uint64_t, self->nodes);
+    map_init(&self->open, sizeof(open_request));
+    self->pairing = pairing_new(w, true);
     self->setbacks = setbacks_new(w, NULL);
     waiting_requests_init(&self->deferred, self->component);
     return self;
+}
+
+static void give_up(answers *self, uint64_t number)
+{
+    open_request *request = map_find(&self->open, number);
+    if (request) {
+        request->is_given_up = true;
+    }
+}
+
+static void on_request(answers *self, const record *r, gsize index)
+{
+    request_counts *counts = &self->counts[index];
+    if (counts->missing++ == 0) {
+        counts->since = r->at;
+        counts->answered = counts->other = 0;
+    }
+    counts->last = (moment_of_run){r->number, r->at};
+    give_up(self, pairing_request(self->pairing, r));
+    *(open_request *)map_at(&self->open, r->number) = (open_request){r->at, index};
+}
+
+static void on_answer(answers *self, const record *r, uint32_t op, gsize index)
+{
+    request_counts *counts = &self->counts[index];
+    const paired pair = pairing_answer(self->pairing, r, op);
+    const open_request *cause = map_find(&self->open, pair.origin);
+    const bool is_late = cause && cause->index == index && cause->is_given_up;
+    const uint64_t ended = is_late ? pair.origin : pair.request;
+    give_up(self, pair.request); /* if its client has taken a late answer */
+    map_take(&self->open, ended, NULL);
+    if (counts->missing > 0) {
+        counts->has_skipped |= pair.is_skipped;
+        counts->has_other_values |= pair.request == 0 && (!pair.is_skipped || pair.has_old_values);
+        setbacks_served(self->setbacks, ended > 0 ? ended : counts->last.record);
+        self->served = MAX(self->served, ended > 0 ? ended : counts->last.record);
+        counts->missing--;
+        counts->answered++;
+    }
 }
 
 static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     answers *self = state;
-    bool is_call = r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION;
+    const bool is_call = (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) &&
+                         r->component == self->component;
     setbacks_record(self->setbacks, r);
     waiting_requests_record(&self->deferred, r);
-    if (r->kind != RECORD_CRASH && !(is_call && r->component == self->component)) {
-        return;
-    }
-    for (uint32_t kind = 0; kind < self->kinds; kind++) {
-        pending_request *request = &self->pending[(gsize)r->node * self->kinds + kind];
-        uint32_t op = DASIM_OWN + kind;
+    pairing_record(self->pairing, r, is_call && r->kind == RECORD_REQUEST);
+    for (uint32_t kind = 0; (is_call || r->kind == RECORD_CRASH) && kind < self->kinds; kind++) {
+        const gsize index = (gsize)r->node * self->kinds + kind;
+        const uint32_t op = DASIM_OWN + kind;
         if (r->kind == RECORD_CRASH) {
-            request->record = 0;
-        } else if (r->kind == RECORD_REQUEST && r->type == op) {
-            *request = request->record > 0
-                           ? *request
-                           : (pending_request){r->number, r->at, .first_since = r->at};
-            request->count++;
-            request->last_record = r->number;
-            request->last_since = r->at;
-        } else if (r->kind == RECORD_INDICATION && request->record > 0 &&
-                   operation_completes(self->algorithm, r->type, op)) {
-            setbacks_served(self->setbacks, request->record);
-            self->served = MAX(self->served, request->record);
-            request->record = --request->count > 0 ? request->last_record : 0;
-            request->since = request->last_since;
-            request->answered++;
-        } else if (r->kind == RECORD_INDICATION && r->type >= DASIM_OWN &&
-                   self->algorithm->indications[r->type - DASIM_OWN].answers) {
-            request->other = r->type;
+            self->counts[index] = (request_counts){0};
+            self->crashes[r->node] = r->number;
+        } else if (r->kind == RECORD_REQUEST) {
+            if (r->type == op && operation_answers(self->algorithm, op) > 0) {
+                on_request(self, r, index);
+            }
+        } else if (operation_completes(self->algorithm, r->type, op)) {
+            on_answer(self, r, op, index);
+        } else if (operation_is_answer(self->algorithm, r->type)) {
+            self->counts[index].other = r->type;
         }
     }
 }
 
-static void append_wait(const answers *self, uint32_t node, const char *name,
-                        const pending_request *request, GString *reason)
+typedef struct open_search {
+    const answers *of;
+    moment_of_run *oldest;
+} open_search;
+
+static void take_if_older(void *context, uint64_t number, int64_t at)
 {
-    if (request->answered > 0) { /* the records do not show which request waits */
+    const open_search *search = context;
+    const answers *self = search->of;
+    const open_request *request = map_find(&self->open, number);
+    const request_counts *counts = &self->counts[request->index];
+    const bool can_wait = counts->missing > 0 ? at >= counts->since
+                                              : counts->has_other_values && !request->is_given_up;
+    moment_of_run *oldest = &search->oldest[request->index];
+    if (can_wait && number > self->crashes[request->index / self->kinds] &&
+        (oldest->record == 0 || number < oldest->record)) {
+        *oldest = (moment_of_run){number, at};
+    }
+}
+
+/* For each node and kind, the oldest request without an answer; record 0: none. To be freed. */
+static moment_of_run *oldest_open(const answers *self)
+{
+    const gsize count = (gsize)self->nodes * self->kinds;
+    open_search search = {self, g_new0(moment_of_run, count)};
+    for (gsize i = 0; i < count; i++) {
+        search.oldest[i] = self->counts[i].missing > 0 ? self->counts[i].last : search.oldest[i];
+    }
+    map_each(&self->open, take_if_older, &search);
+    return search.oldest;
+}
+
+static void append_wait(const answers *self, gsize index, GString *reason)
+{
+    const request_counts *counts = &self->counts[index];
+    const uint32_t node = (uint32_t)(index / self->kinds);
+    const char *name = self->algorithm->requests[index % self->kinds].name;
+    if (counts->missing == 0) {
+        g_string_append_printf(
+            reason,
+            "node %" PRIu32
+            " has had enough answers to %s, but none with the %s of one of these requests",
+            node, name, counts->has_skipped ? "values" : "`key`");
+    } else if (counts->answered > 0) {
         g_string_append_printf(reason,
                                "node %" PRIu32 " has had an answer to only %" PRIu64
                                " of its %" PRIu64 " requests %s since %s",
-                               node, request->answered, request->answered + request->count, name,
-                               duration_format(request->first_since).text);
-        return;
+                               node, counts->answered, counts->answered + counts->missing, name,
+                               duration_format(counts->since).text);
+    } else {
+        g_string_append_printf(reason,
+                               "node %" PRIu32 " has been waiting for an answer to %s since %s",
+                               node, name, duration_format(counts->since).text);
+        if (counts->other > 0) {
+            g_string_append_printf(reason, ", but received %s",
+                                   self->algorithm->indications[counts->other - DASIM_OWN].name);
+        }
     }
-    g_string_append_printf(reason, "node %" PRIu32 " has been waiting for an answer to %s since %s",
-                           node, name, duration_format(request->since).text);
-    if (request->other > 0) {
-        g_string_append_printf(reason, ", but received %s",
-                               self->algorithm->indications[request->other - DASIM_OWN].name);
-    }
+}
+
+/* Values other than a `key` can be results, so they do not prove for which request an answer is. */
+static bool is_doubtful(const request_counts *counts)
+{
+    return counts->missing == 0 && counts->has_skipped;
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)
 {
     const answers *self = state;
-    gsize first = 0;
+    moment_of_run *oldest = oldest_open(self);
+    gsize first = G_MAXSIZE, doubtful = G_MAXSIZE;
     uint32_t count = 0;
     for (gsize i = 0; i < (gsize)self->nodes * self->kinds; i++) {
-        uint64_t issued = self->pending[i].record;
-        if (issued > 0 &&
-            !node_set_has(world_config_of(w)->byzantine, (uint32_t)(i / self->kinds)) &&
-            operation_answers(self->algorithm, DASIM_OWN + i % self->kinds) > 0) {
-            first = count++ == 0 || issued < self->pending[first].record ? i : first;
+        if (oldest[i].record == 0 ||
+            node_set_has(world_config_of(w)->byzantine, (uint32_t)(i / self->kinds))) {
+            continue;
+        }
+        if (is_doubtful(&self->counts[i])) {
+            doubtful = MIN(doubtful, i);
+        } else if (count++ == 0 || oldest[i].record < oldest[first].record) {
+            first = i;
         }
     }
+    const gsize named = count > 0 ? first : doubtful;
+    const moment_of_run request = named < G_MAXSIZE ? oldest[named] : (moment_of_run){0};
+    g_free(oldest);
     *result = (finding){.verdict = VERDICT_HOLDS, .is_empty = self->served == 0};
     if (count == 0) {
         lasting_faults_judge_waiting(&self->deferred, w, end, result);
+    }
+    if (request.record == 0 || result->verdict != VERDICT_HOLDS) {
         return;
     }
-    pending_request oldest = self->pending[first];
-    uint32_t node = (uint32_t)(first / self->kinds);
     GString *reason = g_string_new(NULL);
-    append_wait(self, node, self->algorithm->requests[first % self->kinds].name, &oldest, reason);
+    append_wait(self, named, reason);
+    if (count == 0) {
+        g_string_append(reason, "; if a field says for which request an answer is, call it `key`");
+        *result = (finding){VERDICT_INCONCLUSIVE, request.record, request.at,
+                            g_string_free(reason, FALSE)};
+        return;
+    }
     if (count > 1) {
         g_string_append_printf(reason, "; %" PRIu32 " more %s no answer", count - 1,
                                plural_of(count - 1, "request has", "requests have"));
     }
     setbacks_begin_reason(self->setbacks, end);
-    endless_wait wait = {node, NOBODY, {oldest.record, oldest.since}, self->served};
+    endless_wait wait = {(uint32_t)(named / self->kinds), NOBODY, request, self->served};
     moment_of_run since = setbacks_find(self->setbacks, w, &wait, reason);
     *result = finding_at_end(end, since.record, since.at, reason);
 }
@@ -158,7 +264,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 static void destroy(void *state)
 {
     answers *self = state;
-    g_free(self->pending);
+    g_free(self->counts);
+    g_free(self->crashes);
+    map_clear(&self->open);
+    pairing_free(self->pairing);
     waiting_requests_clear(&self->deferred);
     setbacks_free(self->setbacks);
     g_free(self);

@@ -143,6 +143,7 @@ static const char *missing_of_sets(const world_config *config)
 
 const property every_value_read = {
     .name = "every_value_read",
+    .uses_real_time = true,
     .subject = "final read, or no added value",
     .statement = "each final read has each acknowledged value once, and no others",
     .detail = FINAL_READ,

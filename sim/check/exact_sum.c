@@ -168,6 +168,7 @@ static const char *missing_of_counters(const world_config *config)
 
 const property exact_sum = {
     .name = "exact_sum",
+    .uses_real_time = true,
     .subject = "final read, or no addition",
     .statement = "each final read gives the sum of the acknowledged additions",
     .detail = FINAL_READ,

@@ -18,6 +18,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
 
 const property linearizable = {
     .name = "linearizable",
+    .uses_real_time = true,
     .subject = "completed read, or no write",
     .statement = "each access takes effect at one instant between request and end",
     .reference = "M. Herlihy, J. Wing, \"Linearizability: A Correctness Condition for Concurrent "

@@ -718,6 +718,7 @@ const property polls_in_order = {
 
 const property polls_catch_up = {
     .name = "polls_catch_up",
+    .uses_real_time = true,
     .subject = "acknowledged message",
     .statement = "a final poll is empty only if it asks for no acknowledged message",
     .detail = FINAL_WORDS(

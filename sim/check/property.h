@@ -90,6 +90,7 @@ struct property {
     /* A later write can explain an earlier read, because the order need not be that of real time.
      * So a run can have this safety property although its beginning does not. */
     bool allows_later_writes;
+    bool uses_real_time; /* it matters whether an operation ends before another node begins one */
     bool checks_answers; /* a wrong answer violates it, so the run need not have stalled */
     bool
         outlives_clients; /* its verdict can change after all clients have ended: the run goes on */

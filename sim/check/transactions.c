@@ -692,7 +692,7 @@ static void judge_strictly(void *state, const world *w, run_end end, finding *re
         .operations = &of_transactions, .make = make, .on_record = on_record,                      \
         .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),   \
         .tie_records = INSTANT_RECORDS | CAUSE_RECORDS, .judge = its_judge, .destroy = destroy,    \
-        .allows_later_writes = !(in_real_time)                                                     \
+        .allows_later_writes = !(in_real_time), .uses_real_time = (in_real_time)                   \
     }
 
 #define NO_REAL_TIME "The order need not be that of real time; strictly_serializable checks this."

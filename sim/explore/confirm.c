@@ -993,6 +993,10 @@ static const char *why_not_repeated(const exploration *x)
                ? "a message waits for `accepts` in these steps, and no run that was tried repeats "
                  "the violation; a run handles such a message as soon as its node accepts it, but "
                  "the search lets other steps pass it"
+           : explore_orders_instant(x)
+               ? "in a run, operations of different nodes at the same instant overlap, but the "
+                 "search gives them an order; no run that was tried with the times of the scenario "
+                 "repeats this violation"
            : explore_lacks_ages(x)
                ? "the search does not know the age of all stored times in this run, and no run "
                  "that was tried with the latencies of the scenario repeats this violation"

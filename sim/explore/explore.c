@@ -541,6 +541,32 @@ bool explore_lacks_ages(const exploration *x)
     return lacks_ages(x, &x->result);
 }
 
+/* Does a client make a request at a tick at which an operation of another node can have ended?
+ * If latencies vary, only the steps before the first arrival have fixed times. */
+static bool has_request_at_answer(const GArray *steps, bool latencies_vary)
+{
+    const search_step *all = (const search_step *)(const void *)steps->data;
+    bool has = false;
+    for (guint i = 0; i < steps->len && !(latencies_vary && all[i].is_message); i++) {
+        const bool is_request = !all[i].is_message && input_action(all[i].input) != UINT32_MAX;
+        for (guint k = i; is_request && k-- > 0 && all[k].at == all[i].at;) {
+            const bool can_answer =
+                all[k].is_message || input_is_timer(all[k].input) || all[k].is_answered;
+            has |= all[k].node != all[i].node && can_answer;
+        }
+    }
+    return has;
+}
+
+bool explore_orders_instant(const exploration *x)
+{
+    const char *name = explore_violated(x);
+    const property *p = name ? property_find(name) : NULL;
+    return p && p->uses_real_time && x->options.times.tick > 0 && !x->options.processes &&
+           !times_of_clients_vary(&x->times, x->clients) &&
+           has_request_at_answer(x->result.steps, times_vary(&x->times, x->clients));
+}
+
 /* If the run is short, a search that remembers all its ages costs little. */
 static bool wants_ages(const exploration *x, const search_result *run)
 {

@@ -136,6 +136,10 @@ bool explore_less(const exploration *x, times_allowed allowed, exploration *less
  * the scenario does not allow can have the violation by chance. */
 bool explore_lacks_ages(const exploration *x);
 
+/* Can the violation rest on the order of a request and an answer at another node, although the
+ * scenario gives them the same time? In a run, such operations overlap. */
+bool explore_orders_instant(const exploration *x);
+
 /* Was the property searched? Then returns how far that search came, else NULL. */
 const search_extent *explore_extent(const exploration *x, const property *p);
 

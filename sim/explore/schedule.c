@@ -307,8 +307,9 @@ bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)
     s->pauses = a->pauses;
     s->seed = a->seed;
     /* Trials have found no error of ages in C, so there a step can be late to come after a tie. */
-    s->is_strict = explore_lacks_ages(x) &&
-                   ((x->result.omissions & OMITS_AGES) || attempt >= COUNTEREXAMPLE_EXACT);
+    s->is_strict = explore_orders_instant(x) ||
+                   (explore_lacks_ages(x) &&
+                    ((x->result.omissions & OMITS_AGES) || attempt >= COUNTEREXAMPLE_EXACT));
     s->at = g_new0(int64_t, count + 1);
     if (tick == 0 && (attempt == 1 || attempt == 2) && x->result.timers->len > 0) {
         s->gap = ms / 1000;

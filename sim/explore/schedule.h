@@ -9,7 +9,7 @@ typedef struct schedule {
     int64_t gap;    /* ns between steps at the same tick */
     bool pauses;    /* a node also pauses to let steps come before a timer of 0, or a due one */
     uint32_t seed;  /* not 0: nodes pause in a random order */
-    bool is_strict; /* the scenario must allow its times, see explore_lacks_ages() */
+    bool is_strict; /* the scenario must allow its times, see schedule_make() */
     int64_t latency[SEARCH_NODES_MAX][SEARCH_NODES_MAX]; /* ns; counterexample.c sets it */
 } schedule;
 

@@ -260,11 +260,17 @@ bool times_have_base(const times *t)
 
 bool times_vary(const times *t, const client_program *clients)
 {
-    bool vary = false;
+    bool vary = times_of_clients_vary(t, clients);
     for (uint32_t i = 0; i < t->links; i++) {
         const time_bounds latency = latency_in(t, i, ALLOWS_MORE);
         vary |= i / t->nodes != i % t->nodes && latency.min != latency.max;
     }
+    return vary;
+}
+
+bool times_of_clients_vary(const times *t, const client_program *clients)
+{
+    bool vary = false;
     for (uint32_t i = 0; i < t->nodes; i++) {
         vary |= clients[i].start.min != clients[i].start.max;
         for (uint32_t k = 0; k < clients[i].count; k++) {

@@ -51,6 +51,7 @@ bool times_have_latency(const times *t, uint32_t link, int64_t latency);
 bool times_have_base(const times *t);
 /* Does a link or a client have a time that is not always the same? */
 bool times_vary(const times *t, const client_program *clients);
+bool times_of_clients_vary(const times *t, const client_program *clients);
 /* Why ALLOWS_MORE contains runs that the scenario does not have; NULL: it contains none. */
 const char *times_excess(const times *t, const client_program *clients);
 /* Makes ticks shorter if there are then fewer such runs. Returns false if it does not. */

@@ -4,7 +4,7 @@
 
 #include <glib.h>
 
-enum { SERIES_MAX = 1 << 14, OPEN_MAX = 1 << 16, BOTH_DIRECTIONS = 3 };
+enum { SERIES_MAX = 1 << 14, OPEN_MAX = 1 << 16, LOSSES_MAX = 1 << 18, BOTH_DIRECTIONS = 3 };
 
 typedef struct open_series {
     loss_series series;
@@ -12,9 +12,16 @@ typedef struct open_series {
     uint32_t arrived; /* a bit for each direction, since the last loss */
 } open_series;
 
+typedef struct counted_loss {
+    uint64_t record;
+    uint32_t series; /* index in `all` */
+    uint32_t count;  /* of its series, with this loss */
+} counted_loss;
+
 struct series_log {
-    GArray *all; /* loss_series */
-    map open;    /* pair of nodes -> open_series */
+    GArray *all;    /* loss_series */
+    GArray *losses; /* counted_loss */
+    map open;       /* pair of nodes -> open_series */
     uint64_t longest;
 };
 
@@ -22,6 +29,7 @@ series_log *series_log_new(void)
 {
     series_log *log = g_new0(series_log, 1);
     log->all = g_array_new(FALSE, FALSE, sizeof(loss_series));
+    log->losses = g_array_new(FALSE, FALSE, sizeof(counted_loss));
     map_init(&log->open, sizeof(open_series));
     return log;
 }
@@ -30,6 +38,7 @@ void series_log_free(series_log *log)
 {
     if (log) {
         g_array_free(log->all, TRUE);
+        g_array_free(log->losses, TRUE);
         map_clear(&log->open);
     }
     g_free(log);
@@ -48,6 +57,10 @@ static void add_loss(series_log *log, open_series *open, const record *lost)
     } else if (log->all->len < SERIES_MAX || open->series.count > log->longest) {
         g_array_append_val(log->all, open->series);
         open->kept = log->all->len;
+    }
+    if (open->kept > 0 && log->losses->len < LOSSES_MAX) {
+        const counted_loss loss = {lost->number, open->kept - 1, (uint32_t)open->series.count};
+        g_array_append_val(log->losses, loss);
     }
     log->longest = MAX(log->longest, open->series.count);
 }
@@ -71,31 +84,49 @@ void series_log_add(series_log *log, const record *r)
     }
 }
 
+/* The kept series as they were at this moment. To be freed. */
+static loss_series *series_until(const series_log *log, moment_of_run until)
+{
+    loss_series *all = g_memdup2(log->all->data, log->all->len * sizeof *all);
+    const counted_loss *losses = (const counted_loss *)(const void *)log->losses->data;
+    const bool knows_counts =
+        log->losses->len < LOSSES_MAX || losses[LOSSES_MAX - 1].record >= until.record;
+    for (guint i = 0; i < log->all->len; i++) {
+        all[i].ended_at = MIN(all[i].ended_at, until.at);
+        all[i].count = knows_counts ? 1 : all[i].count;
+    }
+    for (guint i = 0; knows_counts && i < log->losses->len && losses[i].record < until.record;
+         i++) {
+        all[losses[i].series].count = losses[i].count;
+    }
+    return all;
+}
+
 static bool fits(const loss_series *series, uint64_t until, int64_t length)
 {
     return series->first.number < until && series->ended_at - series->first.at >= length;
 }
 
-uint32_t series_log_find(const series_log *log, uint64_t until, int64_t length, loss_series *found,
-                         uint32_t max)
+uint32_t series_log_find(const series_log *log, moment_of_run until, int64_t length,
+                         loss_series *found, uint32_t max)
 {
+    loss_series *all = series_until(log, until);
     const loss_series *longest = NULL;
     for (guint i = 0; i < log->all->len; i++) {
-        const loss_series *each = &g_array_index(log->all, loss_series, i);
-        if (fits(each, until, length) && (longest == NULL || each->count >= longest->count)) {
-            longest = each;
+        if (fits(&all[i], until.record, length) &&
+            (longest == NULL || all[i].count >= longest->count)) {
+            longest = &all[i];
         }
-    }
-    if (longest == NULL) {
-        return 0;
     }
     uint32_t count = 0;
-    found[count++] = *longest;
+    if (longest) {
+        found[count++] = *longest;
+    }
     for (guint i = log->all->len; i-- > 0;) {
-        const loss_series *each = &g_array_index(log->all, loss_series, i);
-        if (fits(each, until, length) && each != longest && count++ < max) {
-            found[count - 1] = *each;
+        if (fits(&all[i], until.record, length) && &all[i] != longest && count++ < max) {
+            found[count - 1] = all[i];
         }
     }
+    g_free(all);
     return count;
 }

@@ -7,6 +7,7 @@
 #define DASIM_OBSERVE_LOSS_SERIES_H
 
 #include "kernel/record.h"
+#include "observe/moment.h"
 
 typedef struct loss_series {
     record first; /* LOST, without its body */
@@ -20,11 +21,11 @@ series_log *series_log_new(void);
 void series_log_free(series_log *log);                 /* NULL is allowed */
 void series_log_add(series_log *log, const record *r); /* LOST or RECEIVE */
 
-/* Of the series that begin before the record `until` and last at least `length` ns: stores the one
- * with most losses in `found`, and then the latest other ones, at most `max` together. Returns the
+/* Of the series that have lasted at least `length` ns before `until`: stores the one with most
+ * losses up to then in `found`, and then the latest other ones, at most `max` together. Returns the
  * number of all of them. A long run keeps only its first series, and each later one that has most
- * losses so far. */
-uint32_t series_log_find(const series_log *log, uint64_t until, int64_t length, loss_series *found,
-                         uint32_t max);
+ * losses so far. If over 262,144 losses precede `until`, later ones count, too. */
+uint32_t series_log_find(const series_log *log, moment_of_run until, int64_t length,
+                         loss_series *found, uint32_t max);
 
 #endif

@@ -4,7 +4,7 @@
  *
  * - when all clients have finished,
  * - or else at the end of the `duration`,
- * - or else when request_clients begin to wait for their final reads,
+ * - or else when dasim stops request_clients; their final reads can follow,
  * - or, if that is later, when the last request is completed that was made before.
  *
  * A request of a service of the user, such as BROADCAST, can cause messages after its client has

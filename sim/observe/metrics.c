@@ -673,6 +673,7 @@ void metrics_end(metrics *m, int64_t worked_until)
     bool have_ended = worked_until >= 0 && (m->duration < 0 || worked_until < m->duration);
     count_agreement(m, INT64_MAX);
     m->worked_until = worked_until;
+    recovery_note_work(m->recovery, worked_until);
     if (m->has_lock && !m->has_ended) {
         metrics_lock_end(m);
     }

@@ -373,7 +373,11 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
         has_other_key =
             has_other_key && (find_number(q->open, p->origin.request) < none ||
                               find_like(&a, q->ended, 0, OTHER_VALUES) == q->ended->len);
-        return (paired){.has_other_key = has_other_key};
+        return (paired){.has_other_key = has_other_key,
+                        .origin = p->origin.request,
+                        .is_skipped = first < none,
+                        .has_old_values = first < none && !q->has_results &&
+                                          find_like(&a, q->open, 0, EQUAL_VALUES) == none};
     }
     q->has_results |= !has_client && compare(&a, request_at(q->open, found)) == OTHER_VALUES;
     bool has_rival = find_like(&a, q->open, first + 1, OTHER_VALUES) < none;
@@ -389,5 +393,6 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
                     number == p->origin.request,
                     has_other_key,
                     is_other ? p->origin.request : 0,
-                    is_guessed};
+                    is_guessed,
+                    p->origin.request};
 }

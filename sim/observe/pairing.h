@@ -31,6 +31,10 @@ typedef struct paired {
     /* A request in progress that has another `key`, but led to the answer; 0: there is none. */
     uint64_t other_cause;
     bool is_guessed; /* it is only the oldest of several requests that fit equally well */
+    uint64_t origin; /* the request, of any node, that led to the answer; 0: none is known */
+    /* Without a request, see `skips_late`: one in progress could have the answer ... */
+    bool is_skipped;
+    bool has_old_values; /* ... but only one that has ended has its values */
 } paired;
 
 /* `skips_late`: if no client waits, an answer that seems to be for a request that has ended belongs

@@ -106,7 +106,8 @@ struct recovery {
     moment_of_run delayed; /* the last note with REASON_WAITED, and the start of that wait */
     leadership *election;
     moment_of_run agreed; /* the last agreement on a leader that closed faults */
-    bool is_unmeasured;   /* the disagreement before it began after the measured work */
+    int64_t disagreed_at; /* the start of the disagreement before it ... */
+    bool is_unmeasured;   /* ... which is after the measured work */
     /* Of an election: the faults that no disagreement has followed yet. */
     map stopped; /* the nodes that they still keep down or paused */
     bool has_link_fault;
@@ -566,7 +567,8 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
         confirm_faults(y, &y->whole, UINT64_MAX);
     } else if (y->whole.open->len > 0) {
         y->agreed = (moment_of_run){r->number, r->at};
-        y->is_unmeasured = g_array_index(y->whole.open, fault, 0).since > work_ends_at;
+        y->disagreed_at = g_array_index(y->whole.open, fault, 0).since;
+        y->is_unmeasured = y->disagreed_at > work_ends_at;
         close_faults(&y->whole, r->at, r->number);
     }
 }
@@ -880,6 +882,11 @@ static uint64_t evaluate(const recovery *y)
 void recovery_note_stop(recovery *y, int64_t at)
 {
     y->stopped_at = at;
+}
+
+void recovery_note_work(recovery *y, int64_t until)
+{
+    y->is_unmeasured &= y->disagreed_at > until;
 }
 
 void recovery_note_cut(recovery *y)

@@ -92,6 +92,8 @@ void recovery_note_cut(recovery *y);
 /* dasim has ended faults early at this time; -1: at no known time. A fault that has begun at the
  * same instant has no time to recover. */
 void recovery_note_stop(recovery *y, int64_t at);
+/* Clients have worked until this time. The work can seem to end earlier, while they are down. */
+void recovery_note_work(recovery *y, int64_t until);
 
 const histogram *recovery_time(const recovery *y); /* ns; valid until the next call */
 uint64_t recovery_missing(const recovery *y);      /* up to now */

@@ -71,6 +71,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->failed_seeds = g_array_new(FALSE, FALSE, sizeof(uint64_t));
     c->violated = g_ptr_array_new_with_free_func(g_free);
     c->checked = g_ptr_array_new_with_free_func(g_free);
+    c->missed_faults = g_array_new(FALSE, FALSE, sizeof(missed_count));
     c->chaos_kinds = g_ptr_array_new_with_free_func(g_free);
     c->reported = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_add(a->cells, c);
@@ -166,6 +167,14 @@ static void take_count(void *into, guint cell, sqlite3_stmt *row)
 {
     (void)cell;
     *(uint64_t *)into = (uint64_t)sqlite3_column_int64(row, 0);
+}
+
+static void take_missed_fault(void *into, guint cell, sqlite3_stmt *row)
+{
+    (void)cell;
+    const missed_count missed = {sqlite3_column_int64(row, 0), sqlite3_column_int64(row, 1),
+                                 (uint64_t)sqlite3_column_int64(row, 2)};
+    g_array_append_val(into, missed);
 }
 
 /* Columns: the kind of the remark, its label, the number of runs. */
@@ -355,10 +364,14 @@ static const char select_checked[] =
 static const char select_reported[] =
     "SELECT name FROM properties WHERE id IN (SELECT property FROM verdicts WHERE cell = ?1)";
 static const char select_remarks[] = "SELECT kind, remark_label, runs FROM remarks WHERE cell = ?1";
-/* For faults that happened in part, see missed_faults.c. */
-static const char select_missed[] =
-    "SELECT count(DISTINCT r.seed) FROM runs r, json_each(r.missed_faults) k "
-    "WHERE r.cell = ?1 AND json_extract(k.value, '$.text') NOT GLOB 'did not happen *'";
+/* A fault that has happened in part does not count, see missed_faults.c. */
+#define MISSED_FAULTS                                                                              \
+    "FROM runs r, json_each(r.missed_faults) k "                                                   \
+    "WHERE r.cell = ?1 AND json_extract(k.value, '$.text') NOT GLOB 'did not happen *'"
+static const char select_missed[] = "SELECT count(DISTINCT r.seed) " MISSED_FAULTS;
+static const char select_missed_faults[] =
+    "SELECT json_extract(k.value, '$.line'), ifnull(json_extract(k.value, '$.nth'), 1), "
+    "count(DISTINCT r.seed) " MISSED_FAULTS " GROUP BY 1, 2 ORDER BY 1, 2";
 static const char select_chaos_kinds[] = "SELECT kind FROM chaos_kinds WHERE cell = ?1 ORDER BY 1";
 static const char select_metrics[] =
     "SELECT k.name, seed, numerator, denominator FROM measurements m "
@@ -379,6 +392,7 @@ static void cell_free(void *data)
     g_free(c->builds);
     g_ptr_array_free(c->violated, TRUE);
     g_ptr_array_free(c->checked, TRUE);
+    g_array_free(c->missed_faults, TRUE);
     g_ptr_array_free(c->chaos_kinds, TRUE);
     g_ptr_array_free(c->reported, TRUE);
     g_free(c->label);
@@ -474,6 +488,8 @@ static bool read_cells(store *s, analysis *a, GError **error)
                each_row(s, &found, i, select_violations, c->id, take_violation, error) &&
                each_row(s, c, i, select_remarks, c->id, take_remark, error) &&
                each_row(s, &c->missed, i, select_missed, c->id, take_count, error) &&
+               each_row(s, c->missed_faults, i, select_missed_faults, c->id, take_missed_fault,
+                        error) &&
                each_row(s, c->chaos_kinds, i, select_chaos_kinds, c->id, take_name, error) &&
                each_row(s, c->checked, i, select_checked, c->id, take_name, error) &&
                each_row(s, c->reported, i, select_reported, c->id, take_name, error);

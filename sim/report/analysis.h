@@ -24,6 +24,12 @@ typedef struct analysis_gap {
 enum { ANALYSIS_GAPS = 9 };
 extern const analysis_gap analysis_gaps[ANALYSIS_GAPS];
 
+/* In how many runs has the nth fault of this line of the scenario not happened? */
+typedef struct missed_count {
+    int64_t line, nth;
+    uint64_t runs;
+} missed_count;
+
 typedef struct analysis_cell {
     int64_t id;  /* in the database */
     char *label; /* "nodes=4 loss=1%": in what it differs from other cells; "" for a single one */
@@ -58,6 +64,7 @@ typedef struct analysis_cell {
     uint64_t not_agreed, not_recovered; /* runs in which these metrics are not 0 */
     uint64_t unanswered;                /* runs that have left a request without an answer */
     uint64_t missed;                    /* runs in which a fault of the scenario did not happen */
+    GArray *missed_faults;              /* missed_count, sorted by line and nth */
     GPtrArray *chaos_kinds;             /* char *: the kinds of faults that --chaos has drawn */
     uint64_t gaps[ANALYSIS_GAPS];       /* runs with each gap */
     uint64_t censored[TIME_KINDS];      /* runs with a censored time of each kind */

@@ -255,6 +255,37 @@ static bool have_same_chaos(const analysis_cell *first, const analysis_cell *sec
     return have;
 }
 
+static gint compare_faults(const void *left, const void *right)
+{
+    const missed_count *a = left, *b = right;
+    return a->line != b->line ? (a->line < b->line ? -1 : 1)
+                              : (a->nth > b->nth) - (a->nth < b->nth);
+}
+
+/* The largest number of runs in which `own` has missed a fault that `other` has had more often. */
+static uint64_t missed_more_often(const analysis_cell *own, const analysis_cell *other)
+{
+    uint64_t most = 0;
+    for (guint i = 0, k = 0; i < own->missed_faults->len; i++) {
+        const missed_count *here = &g_array_index(own->missed_faults, missed_count, i);
+        const uint64_t there = g_array_binary_search(other->missed_faults, here, compare_faults, &k)
+                                   ? g_array_index(other->missed_faults, missed_count, k).runs
+                                   : 0;
+        if (here->runs * other->seeds->len > there * own->seeds->len) {
+            most = MAX(most, here->runs);
+        }
+    }
+    return most;
+}
+
+/* With few runs, a cell that has fewer than another one can lack a kind by chance. */
+static bool can_compare_chaos(const analysis_cell *first, const analysis_cell *second)
+{
+    enum { RUNS_MIN = 20 };
+    return first->seeds->len == second->seeds->len ||
+           MIN(first->seeds->len, second->seeds->len) >= RUNS_MIN;
+}
+
 char *analysis_other_faults(const analysis *a, const analysis_metric *m, const guint *cells,
                             guint count, guint cell)
 {
@@ -265,12 +296,13 @@ char *analysis_other_faults(const analysis *a, const analysis_metric *m, const g
     for (guint i = 0; i < count; i++) {
         const analysis_cell *other =
             analysis_takes_part(a, m, cells[i]) ? a->cells->pdata[cells[i]] : own;
-        if (own->missed * other->seeds->len > other->missed * own->seeds->len) {
-            return g_strdup_printf("missed a fault in %" G_GUINT64_FORMAT " run%s", own->missed,
-                                   plural_s(own->missed));
+        const uint64_t missed = missed_more_often(own, other);
+        if (missed > 0) {
+            return g_strdup_printf("missed a fault in %" G_GUINT64_FORMAT " run%s", missed,
+                                   plural_s(missed));
         }
         /* A user who compares values of --chaos knows that the faults differ. */
-        if (own->seeds->len == other->seeds->len && !have_same_chaos(own, other) &&
+        if (can_compare_chaos(own, other) && !have_same_chaos(own, other) &&
             g_str_equal(analysis_value(own, ANALYSIS_CHAOS),
                         analysis_value(other, ANALYSIS_CHAOS))) {
             return g_strdup_printf("with %u kind%s of faults", own->chaos_kinds->len,

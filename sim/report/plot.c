@@ -124,8 +124,8 @@ static void set_long_labels(plot *p, const char *axis, double max, double span)
 
 void plot_set_range(plot *p, const char *axis, double min, double max, bool is_logarithmic)
 {
-    if (fabs(max - min) < fabs(max) * 1e-13) { /* gnuplot refuses ends with the same digits */
-        double margin = fabs(max) * 1e-5;
+    if (fabs(max - min) <= fabs(max) * 1e-13) { /* gnuplot refuses ends with the same digits */
+        double margin = fabs(max) > 0 ? fabs(max) * 1e-5 : 1;
         min -= margin;
         max += margin;
     }

@@ -34,18 +34,22 @@ static void add_remark(text_table *t, const analysis *a, sqlite3_stmt *row)
 
 /* Other tables have the replaced properties, the runs without a fault of --chaos, and the runs with
  * a violation, which four kinds of remarks only explain. A broken assumption is still shown if it
- * can explain most of the unexpected runs of a cell. */
+ * can explain most of the unexpected runs of a cell; the words after its semicolon can differ. */
 bool report_append_remarks(store *s, const analysis *a, text_table_style style, GString *out,
                            GError **error)
 {
     static const query_table table = {
-        "SELECT min(l.key), sum(m.runs), m.seed, m.remark_label, m.text "
-        "FROM json_each(?1) l JOIN remarks m ON m.cell = l.value WHERE m.kind NOT IN "
+        "SELECT min(m.key), sum(m.runs), m.seed, m.remark_label, m.text FROM "
+        "(SELECT l.key, cell, kind, remark_label, sum(runs) AS runs, min(seed) AS seed, text, "
+        "   iif(kind = 'broken_assumption', substr(signature, 1, instr(signature, ';')), "
+        "       signature) AS topic "
+        " FROM json_each(?1) l JOIN remarks ON cell = l.value "
+        " GROUP BY l.key, kind, remark_label, topic) m WHERE m.kind NOT IN "
         "('replaced_property', 'broken_assumption', 'timeout_rule', 'wrong_suspicion', "
         "'lost_storage', 'no_chaos') OR (m.kind = 'broken_assumption' AND "
         "(SELECT count(*) FROM runs WHERE cell = m.cell AND exit_status = 1) BETWEEN 1 AND 2 * "
         "m.runs) "
-        "GROUP BY m.kind, m.remark_label, m.signature ORDER BY m.kind, m.remark_label, m.signature",
+        "GROUP BY m.kind, m.remark_label, m.topic ORDER BY m.kind, m.remark_label, m.topic",
         "rll",
         {"runs", "first of them", "its remark", NULL},
         add_remark,

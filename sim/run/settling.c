@@ -305,15 +305,19 @@ static bool stop_and_settle(execution *x, bool follows_duration, bool wakes_node
     if (follows_duration) {
         note_unfinished_work(x);
     }
+    world *w = x->session->world;
     if (has_final_reads(x->scenario)) {
-        world *w = x->session->world;
         request_clients_set_deadline(x->session->load, w, x->settles_until);
+    }
+    /* Even without final reads, this ends the measured work if nothing else has ended it. */
+    if (has_final_reads(x->scenario) ||
+        (x->scenario->workload.make == request_clients_make && x->result->worked_until < 0)) {
         world_set_final_reads_from(w, duration_after(x->result->stopped_at, 1));
     }
     session_drain(x->session);
     /* A node that has just recovered or resumed handles the events that are due, even if no
      * client waits for it. */
-    if (wakes_node && is_idle(x, 0) && !execution_finish_time(x, world_now(x->session->world))) {
+    if (wakes_node && is_idle(x, 0) && !execution_finish_time(x, world_now(w))) {
         return false;
     }
     int64_t end;

@@ -156,7 +156,7 @@ static bool find_long_series(const run_result *r, uint32_t component, moment_of_
     const series_log *log = breaches_loss_series(r->breaches, component);
     const int64_t timeout = component_timeout(&world_config_of(r->world)->stack[component]);
     loss_series series;
-    if (log == NULL || series_log_find(log, until.record, timeout / 2, &series, 1) == 0) {
+    if (log == NULL || series_log_find(log, until, timeout / 2, &series, 1) == 0) {
         return false;
     }
     *first = series.first;
@@ -425,16 +425,16 @@ static void put_assumption(page *p, const scenario *s, uint32_t component, const
     g_free(assumed);
 }
 
-/* The last record at which a safety property that the component promises is violated, although the
- * scenario does not expect that; 0: there is none. */
-static uint64_t last_unsafe_record(const scenario *s, const run_result *r, uint32_t component)
+/* The last moment at which a safety property that the component promises is violated, although the
+ * scenario does not expect that; record 0: there is none. */
+static moment_of_run last_unsafe_moment(const scenario *s, const run_result *r, uint32_t component)
 {
-    uint64_t last = 0;
+    moment_of_run last = {0};
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         if (is_surprise(v) && !v->property->liveness &&
             is_promised(&s->world, component, v->property)) {
-            last = MAX(last, v->finding.record);
+            take_later(&last, (moment_of_run){v->finding.record, v->finding.at});
         }
     }
     return last;
@@ -458,7 +458,7 @@ static void append_losses(GString *text, const world *w, uint32_t index, const r
  * distinguish a series of losses from a crash. `length`: a shorter series does not count. Returns
  * the number of series. */
 static uint32_t append_series(GString *text, const run_result *r, const series_log *log,
-                              uint64_t until, int64_t length)
+                              moment_of_run until, int64_t length)
 {
     loss_series named[LOSSES_NAMED_MAX];
     const uint32_t count = series_log_find(log, until, length, named, LOSSES_NAMED_MAX);
@@ -512,17 +512,19 @@ static void put_losses(page *p, const scenario *s, const run_result *r, uint32_t
         return;
     }
     const series_log *log = breaches_loss_series(r->breaches, component);
-    const uint64_t unsafe = last_unsafe_record(s, r, component);
-    const uint64_t until = unsafe > 0 ? unsafe
-                                      : last_violation(&s->world, component, r->verdicts, false,
-                                                       last_timeout(r, component))
-                                            .record;
-    const int64_t length =
-        has_other_cause || unsafe == 0 ? component_timeout(&s->world.stack[component]) / 2 : 0;
+    const moment_of_run unsafe = last_unsafe_moment(s, r, component);
+    const moment_of_run until =
+        unsafe.record > 0
+            ? unsafe
+            : last_violation(&s->world, component, r->verdicts, false, last_timeout(r, component));
+    const int64_t length = has_other_cause || unsafe.record == 0
+                               ? component_timeout(&s->world.stack[component]) / 2
+                               : 0;
     GString *text = g_string_new("messages are lost until a timeout expires");
     const uint32_t count =
         log ? append_series(text, r, log, until, length)
-            : append_lost_heartbeats(text, r, breaches_suspicions(r->breaches, component), unsafe);
+            : append_lost_heartbeats(text, r, breaches_suspicions(r->breaches, component),
+                                     unsafe.record);
     g_string_append(text, count > LOSSES_NAMED_MAX ? "; " MORE_POSSIBLE : "");
     char *words = g_string_free(text, count == 0);
     if (words) {
@@ -1009,7 +1011,7 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
         g_string_append_printf(text, "; the first wrong suspicion was at %s",
                                duration_format(suspicion_log_get(log, 0)->when.at).text);
     }
-    const uint64_t unsafe = last_unsafe_record(s, r, component);
+    const uint64_t unsafe = last_unsafe_moment(s, r, component).record;
     if (blamed->losses > 0 && blamed->when.record > unsafe) {
         append_losses_before(text, r->world, 0, blamed); /* put_losses() has not named them */
     }

@@ -40,11 +40,12 @@ static void put_counted_set(page *p, const scenario *s)
 static void put_lost_write(page *p, const scenario *s)
 {
     if (s->lost_write_line > 0) {
-        put_remark(p, "lost_write", "only a copy",
-                   g_strdup_printf("line %d stores a copy of a table in `me`, so the assignment "
-                                   "in line %d does not change the node; to change the node, take "
-                                   "the value from `me` again, as in e = me.pending[#me.pending]",
-                                   s->copying_line, s->lost_write_line));
+        put_remark(
+            p, "lost_write", "only a copy",
+            g_strdup_printf("line %d stores a copy of a table in `me`; if line %d then "
+                            "assigns to that table, the node does not change; to change it, take "
+                            "the value from `me` again, as in e = me.pending[#me.pending]",
+                            s->copying_line, s->lost_write_line));
     }
 }
 

@@ -445,9 +445,10 @@ static timing timing_of_clocks(const timing *t, const run_result *r)
     return of_clocks;
 }
 
-/* Returns the length of the longest pause that is a possible cause and has ended. */
+/* Returns the length of the longest pause that is a possible cause and can have delayed the slowest
+ * message: the pause has ended before this message was delivered. */
 static int64_t append_faults(GString *text, const timing *t, const run_result *r,
-                             moment_of_run until)
+                             moment_of_run until, slow_message slowest)
 {
     uint32_t count, found = 0;
     int64_t longest = 0;
@@ -464,7 +465,7 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
              !clock_matters(&of_clocks, r->breaches, f->node, f->since.record))) {
             continue;
         }
-        if (f->kind == TIMING_PAUSE && f->amount < INT64_MAX) {
+        if (f->kind == TIMING_PAUSE && f->amount <= slowest.sent_at + slowest.delay - f->since.at) {
             longest = MAX(longest, f->amount);
         }
         if (is_byzantine(r, f->node)) {
@@ -484,7 +485,8 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
 }
 
 /* The slowest message that can have caused a timeout: a component waits only for its own messages
- * and for those below it. If there is none, its delay is less than half of the timeout. */
+ * and for those below it. If there is none, its delay is less than half of the timeout. Only the
+ * time until the violation counts for this choice. */
 static slow_message slowest_suspect(const timing *t, const run_result *r, moment_of_run until)
 {
     const uint32_t awaited = world_below(r->world, t->component);
@@ -496,13 +498,19 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
                    ? metrics_slowest_until(r->metrics, until.at)
                    : slowest;
     }
+    int64_t longest = -1;
     for (guint i = 0; i < all->len; i++) {
         const slow_message *m = &g_array_index(all, slow_message, i);
         const moment_of_run arrival = {m->arrival, m->sent_at + m->delay};
-        if (m->delay > slowest.delay && m->sent_at <= until.at && (awaited >> m->component & 1) &&
+        const int64_t in_flight =
+            m->delay < t->timeout / 2 ? 0 : MIN(m->delay, until.at - m->sent_at);
+        const bool is_slower =
+            in_flight > longest || (in_flight == longest && m->delay > slowest.delay);
+        if (is_slower && m->sent_at <= until.at && (awaited >> m->component & 1) &&
             breaches_overlaps_timeout(r->breaches, t->component, m->sent_at, arrival,
                                       until.record)) {
             slowest = *m;
+            longest = in_flight;
         }
     }
     return slowest;
@@ -570,7 +578,7 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     const int64_t sent_until = time_of_suspects(&t, r, until);
     const slow_message slowest = slowest_suspect(&t, r, (moment_of_run){until.record, sent_until});
     GString *text = g_string_new(NULL);
-    int64_t delay = slowest.delay - append_faults(text, &t, r, until);
+    int64_t delay = slowest.delay - append_faults(text, &t, r, until, slowest);
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
     const bool is_named = strstr(text->str, "slowest message") != NULL; /* together with a clock */
     if (delay > 0 && !was_in_time && !is_named) {

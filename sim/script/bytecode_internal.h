@@ -134,7 +134,7 @@ static inline bool text_is(text t, const char *name)
     return t.bytes && t.size == strlen(name) && memcmp(t.bytes, name, t.size) == 0;
 }
 
-/* bytecode_stores.c. Instruction n is a call, or an assignment to an entry or a field of a table. */
+/* bytecode_stores.c. Instruction n is a call, or an assignment to an entry or a field. */
 void bytecode_read_store(const input *in, const body *b, size_t n);
 
 /* Reports the facts that the instructions of the function show. */

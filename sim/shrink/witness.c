@@ -66,8 +66,7 @@ static void on_record(void *self, const world *of, const record *r)
                g_array_binary_search(w->messages, &wanted, by_number, &i)) {
         sent_message *m = &g_array_index(w->messages, sent_message, i);
         m->is_lost |=
-            r->kind == RECORD_LOST &&
-            (r->reason == REASON_LOSS || r->reason == REASON_CORRUPT || r->reason == REASON_QUEUE);
+            r->kind == RECORD_LOST && (r->reason == REASON_LOSS || r->reason == REASON_CORRUPT);
         m->copies++;
         m->by_rules = MAX(m->by_rules, world_copies_by_drivers(of, m->number));
         if (r->kind == RECORD_RECEIVE && m->delay < 0) {

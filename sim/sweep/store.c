@@ -105,7 +105,8 @@ static const char *reason_of(const store *s, bool *is_full)
         if (kind == SQLITE_READONLY_DBMOVED) {
             return "the file was removed or renamed while dasim wrote to it";
         }
-        return "cannot be written: the file, its folder, or its file -wal or -shm is read-only";
+        return "cannot be written: the file, its folder, or its file -wal or -shm is read-only, or "
+               "the header of the file is damaged";
     case SQLITE_CORRUPT: /* about a schema, SQLite quotes the damaged text, with all its lines */
         return g_str_has_prefix(sqlite3_errmsg(db), "malformed database schema")
                    ? "the file is damaged: malformed database schema"
@@ -292,12 +293,37 @@ static bool check_schema(store *s, GError **error)
     return name == NULL;
 }
 
+/* A table or view with such a name would replace a function with which dasim checks the file. SQLite
+ * ignores case, and reads any value of its schema as a string of C, so this does, too. */
+static bool hides_no_function(store *s, GError **error)
+{
+    static const char sql[] = "SELECT name FROM sqlite_schema";
+    sqlite3_stmt *row = store_statement(s, sql);
+    int code = row ? sqlite3_step(row) : SQLITE_ERROR;
+    for (; code == SQLITE_ROW; code = sqlite3_step(row)) {
+        const char *name = (const char *)sqlite3_column_text(row, 0);
+        if (name && (g_ascii_strncasecmp(name, "pragma_", strlen("pragma_")) == 0 ||
+                     g_ascii_strcasecmp(name, "json_each") == 0)) {
+            g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
+                        "%s: the added table or view '%.63s' has the name of a function of SQLite; "
+                        "remove it with DROP",
+                        s->file, name);
+            break;
+        }
+    }
+    if (code != SQLITE_ROW && code != SQLITE_DONE) {
+        store_set_error(s, error);
+    }
+    sqlite3_reset(row);
+    return code == SQLITE_DONE;
+}
+
 /* SQLite computes generated columns and the expressions of indexes when it checks the file and when
  * it adds a row. One of them can take hours, and no signal ends it. */
 static bool has_no_expression(store *s, GError **error)
 {
     static const char sql[] =
-        "WITH t AS MATERIALIZED (SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage) "
+        "WITH t AS MATERIALIZED (SELECT name FROM sqlite_schema WHERE rootpage) "
         "SELECT t.name FROM t, pragma_table_xinfo(t.name) c WHERE c.hidden > 1 UNION ALL "
         "SELECT i.name FROM t, pragma_index_list(t.name) i, pragma_index_xinfo(i.name) c "
         "WHERE i.partial OR c.cid = -2";
@@ -326,7 +352,7 @@ static bool accepts_new_rows(store *s, GError **error)
         "'runs', 'failures') AND i.\"unique\" AND i.origin = 'c'";
     static const char count_columns[] =
         "SELECT count(*) FROM sqlite_schema i, pragma_index_info(i.name) "
-        "WHERE i.type = 'index' AND i.sql NOT NULL";
+        "WHERE i.name <> i.tbl_name AND i.sql NOT NULL";
     const int64_t unique = integer_of(s, count_unique);
     const int64_t columns = unique < 0 ? -1 : integer_of(s, count_columns);
     if (columns < 0) {
@@ -389,7 +415,7 @@ static bool check_file(store *s, store_mode mode, GError **error)
                     s->file, (int)version, SCHEMA_VERSION);
         return false;
     }
-    return check_schema(s, error) && has_no_expression(s, error) &&
+    return hides_no_function(s, error) && check_schema(s, error) && has_no_expression(s, error) &&
            (mode == STORE_READ || accepts_new_rows(s, error)) &&
            execute_all(s, "PRAGMA ignore_check_constraints = ON", error) && /* of added tables */
            store_check(s, error);

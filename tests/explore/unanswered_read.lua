@@ -1,4 +1,4 @@
--- A register that answers no read after a write is still atomic. Only every_request_answered finds it.
+-- A register that answers no read after a write is atomic. Only every_request_answered finds it.
 -- explore | 0 | every_request_answered +holds in all runs
 -- explore --faults 'crash 1 of 1 2' | 0 | every_request_answered +holds in all runs
 -- explore --faults 'loss 1' | 1 | every_request_answered +violated

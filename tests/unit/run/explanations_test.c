@@ -1765,3 +1765,73 @@ Test (explanations, a_wait_that_a_failure_has_cut_is_blamed_on_no_other_step) {
     expect_words(FAILS_LATE("me.id == 1"), "sent nothing", true);
     expect_words(FAILS_LATE("me.id == 0"), "sent nothing", false);
 }
+
+/* Node 1 asks node 0 with the values 1 and 2 in this field. `answer` is the value in its answers. */
+#define TWO_GETS(field, answer, second, faults)                                                    \
+    "return scenario { nodes = 2, duration = '1s', links = { latency = '10ms' }, run = algorithm " \
+    "{ "                                                                                           \
+    "name = 'a', promises = { 'every_request_answered' }, answers = { GET = 'GET_OK' }, "          \
+    "requests = { GET = { " field " = 0 } }, indications = { GET_OK = { " field " = 0 } }, "       \
+    "messages = { Q = { n = 0 }, A = { n = 0 } }, "                                                \
+    "on_request = { GET = function(me, m) me:send(0, 'Q', { n = m." field " }) end }, "            \
+    "on_message = { Q = function(me, m) me:send(m.from, 'A', m) end, "                             \
+    "A = function(me, m) me:indicate('GET_OK', { " field " = " answer " }) end } } {}, "           \
+    "faults = { at('100ms', request(1, 'GET', { " field " = 1 })), "                               \
+    "at('" second "', request(1, 'GET', { " field " = 2 })), " faults " } }"
+#define COPY_AND_LOSS "duplicate('A', nth(1), '200ms'), drop('Q', nth(2))"
+
+Test (explanations, an_answer_for_another_request_does_not_count) {
+    expect_words(TWO_GETS("key", "m.n", "105ms", ""), "every_request_answered holds", true);
+    expect_words(TWO_GETS("key", "2", "105ms", ""), "every_request_answered violated", true);
+    expect_words(TWO_GETS("key", "m.n", "200ms", COPY_AND_LOSS), "every_request_answered violated",
+                 true);
+    expect_words(TWO_GETS("key", "m.n", "200ms", "duplicate('A', nth(1), '95ms')"),
+                 "every_request_answered holds", true);
+    expect_words(TWO_GETS("id", "m.n", "200ms", COPY_AND_LOSS),
+                 "every_request_answered inconclusive", true);
+    expect_words(TWO_GETS("value", "7", "105ms", ""), "every_request_answered holds", true);
+}
+
+Test (explanations, the_request_without_an_answer_dates_the_violation) {
+    expect_words(TWO_GETS("id", "m.n", "500ms", "drop('A', nth(1))"),
+                 "the A from node 0 to node 1 was lost at 110 ms", true);
+    expect_words(TWO_GETS("id", "m.n", "500ms", "drop('A', nth(1))"), "sent nothing", false);
+}
+
+#define TWO_HOLDERS(faults)                                                                        \
+    "return scenario { nodes = 5, duration = '2s', run = mutex.coordinator { request_timeout = "   \
+    "'10ms', alive_timeout = '50ms' }, workload = lock_clients { clients = { 1, 2, 3, 4 }, "       \
+    "hold = '100ms', entries = 1 }, faults = { " faults " } }"
+
+/* The violation is at 62 ms. */
+Test (explanations, the_part_of_a_fault_after_the_violation_hides_no_cause) {
+    const char *losses = TWO_HOLDERS("drop('HOLD', each(), { from = 1, until_ = '70ms' }), "
+                                     "drop('WAIT', each(), { to = 4, since = '50ms' })");
+    expect_words(losses, "expires; possible cause: HOLD from node 1 to node 0", true);
+    expect_words(losses, "lost at 51.0 ms, the first of 2 losses", true);
+    expect_words(TWO_HOLDERS("delay('HOLD', each(), '80ms', { from = 1, until_ = '70ms' }), "
+                             "at('61ms', pause(3, { lasts = '700ms' }))"),
+                 "the slowest message took 81.0 ms", true);
+}
+
+#define ECHO_CLIENT(others, more)                                                                  \
+    "return scenario { nodes = 4, run = { algorithm { name = 'a', requests = { ECHO = { value = "  \
+    "0 } }, "                                                                                      \
+    "indications = { ECHO_OK = { value = 0 } }, answers = { ECHO = 'ECHO_OK' }, "                  \
+    "messages = { Q = { value = 0 }, A = { value = 0 } }, "                                        \
+    "on_request = { ECHO = function(me, m) me:send(0, 'Q', m) end }, "                             \
+    "on_message = { Q = function(me, m) me:send(m.from, 'A', m) end, "                             \
+    "A = function(me, m) me:indicate('ECHO_OK', m) end } } {}, " others " }, "                     \
+    "workload = request_clients { clients = { 1 }, requests = 10, think = '1ms' }, " more " }"
+
+Test (explanations, answers_have_costs_beside_a_server_that_never_ends) {
+    expect_words(ECHO_CLIENT("", "processes = { process(0, function(p) p:serve() "
+                                 "while true do p:sleep('100ms') end end) }"),
+                 "\"messages_per_answer\":2.000", true);
+}
+
+Test (explanations, an_election_recovers_while_the_only_client_is_down) {
+    expect_words(ECHO_CLIENT("election.bully {}",
+                             "faults = { at('5ms', crash(1, { lasts = '1s' })) }"),
+                 "time to recover 2.00 ms", true);
+}
