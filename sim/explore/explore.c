@@ -343,8 +343,9 @@ static bool refuse_timed_processes(exploration *x, GError **error)
     } else {
         g_snprintf(text, sizeof text,
                    "what a node does depends on the time, and what the processes do depends on the "
-                   "answers that they get; try --untimed, %s",
-                   has_sockets ? "and for sockets time_wait = 0" : "or use dasim sweep");
+                   "answers that they get; %s",
+                   has_sockets ? "for sockets, try time_wait = 0; for timers, try --untimed"
+                               : "try --untimed, or use dasim sweep");
     }
     return refuse(x->scenario, error, "processes", text);
 }

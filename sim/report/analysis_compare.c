@@ -293,14 +293,11 @@ char *analysis_other_faults(const analysis *a, const analysis_metric *m, const g
         return NULL;
     }
     const analysis_cell *own = a->cells->pdata[cell];
+    uint64_t missed = 0;
     for (guint i = 0; i < count; i++) {
         const analysis_cell *other =
             analysis_takes_part(a, m, cells[i]) ? a->cells->pdata[cells[i]] : own;
-        const uint64_t missed = missed_more_often(own, other);
-        if (missed > 0) {
-            return g_strdup_printf("missed a fault in %" G_GUINT64_FORMAT " run%s", missed,
-                                   plural_s(missed));
-        }
+        missed = MAX(missed, missed_more_often(own, other));
         /* A user who compares values of --chaos knows that the faults differ. */
         if (can_compare_chaos(own, other) && !have_same_chaos(own, other) &&
             g_str_equal(analysis_value(own, ANALYSIS_CHAOS),
@@ -309,7 +306,9 @@ char *analysis_other_faults(const analysis *a, const analysis_metric *m, const g
                                    plural_s(own->chaos_kinds->len));
         }
     }
-    return NULL;
+    return missed == 0 ? NULL
+                       : g_strdup_printf("missed a fault in %" G_GUINT64_FORMAT " run%s", missed,
+                                         plural_s(missed));
 }
 
 /* A sweep checks each liveness property that applies, unless it is generic: see verdicts_needed()

@@ -144,8 +144,8 @@ int signal_broken_pipe(lua_State *L, int64_t value);
 /* -------------------------------------------------------------------- process_memory.c */
 
 /* Returns true if the value at `index` is a segment, a semaphore, ... Then the method is one of the
- * memory_ forms. Raises an error if the value is nil. */
-bool is_memory(lua_State *L, int index, const char *method);
+ * memory_ forms. Raises an error if the value is nil; it names the `expected` values. */
+bool is_memory(lua_State *L, int index, const char *method, const char *expected);
 /* The running process has opened an object by its name; see objects.c. */
 void objects_note(lua_State *L, const call_asked *asked, const descriptor_handle *d);
 /* The same for p:open(), before it waits. */

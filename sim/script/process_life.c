@@ -86,6 +86,10 @@ static int ask_fork(lua_State *L)
     process_handle *parent = s->running;
     location body = method_argument("p:fork", given - 1);
     method_check_count(L, 1, 2, "p:fork(function(c) ... end)");
+    if (given == 3 && lua_isfunction(L, 2) && lua_istable(L, 3)) {
+        fail_at(L, line_of_caller(L),
+                "p:fork(): the options come first: p:fork({ name = \"k\" }, function(c) ... end)");
+    }
     if (lua_type(L, given) != LUA_TFUNCTION) {
         fail_value(L, given, &body, "", "a function: p:fork(function(c) ... end)");
     }
@@ -156,7 +160,7 @@ static int ask_wait(lua_State *L)
     if (lua_type(L, 2) == LUA_TSTRING) {
         fail_value(L, 2, &p, "", "a semaphore, a monitor or a child; p:sleep() waits for a time");
     }
-    if (is_memory(L, 2, "p:wait")) {
+    if (is_memory(L, 2, "p:wait", "a semaphore, a monitor or a child")) {
         bool is_monitor = descriptor_at(L, 2)->kind == DESCRIPTOR_MONITOR;
         return call_ask(L, &memory_forms[is_monitor ? MEMORY_WAIT_CONDITION : MEMORY_WAIT]);
     }
@@ -258,7 +262,7 @@ static int ask_signal(lua_State *L)
     static const char example[] = "p:signal(\"SIGPIPE\", \"ignore\")";
     location which = method_argument("p:signal", 1), how = method_argument("p:signal", 2);
     process_handle *h = method_script(L, "signal")->running;
-    if (lua_type(L, 2) != LUA_TSTRING && is_memory(L, 2, "p:signal")) {
+    if (lua_type(L, 2) != LUA_TSTRING && is_memory(L, 2, "p:signal", "a monitor")) {
         if (descriptor_at(L, 2)->kind == DESCRIPTOR_SEMAPHORE) {
             fail_value(L, 2, &which, "", "a monitor; p:post() increases a semaphore");
         }

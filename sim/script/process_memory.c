@@ -9,13 +9,12 @@
 #include <string.h>
 
 /* nil and strings are what a call returns that has failed: `r, w = p:pipe()`. */
-bool is_memory(lua_State *L, int index, const char *method)
+bool is_memory(lua_State *L, int index, const char *method, const char *expected)
 {
     const descriptor_handle *d = descriptor_at(L, index);
     if (lua_isnil(L, index) || (lua_type(L, index) == LUA_TSTRING && !lua_isnumber(L, index))) {
         location p = method_argument(method, index - 1);
-        fail_value(L, index, &p, "",
-                   "a descriptor or a number (a call that fails returns nil and an error)");
+        fail_value(L, index, &p, "", "%s (a call that fails returns nil and an error)", expected);
     }
     return d && d->kind != DESCRIPTOR_BYTES;
 }

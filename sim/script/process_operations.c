@@ -28,6 +28,21 @@ static void need_service(lua_State *L, const char *service, const char *method)
     }
 }
 
+/* is_memory() for a method that also takes a number, if the scenario has this `service`. */
+static bool takes_memory(lua_State *L, const char *method, const char *service)
+{
+    const scenario *s = script_of(L)->out;
+    const bool needs_descriptor = !scenario_offers(s, service) && scenario_offers(s, DASIM_CHANNEL);
+    if (needs_descriptor && (lua_isnone(L, 2) || lua_type(L, 2) == LUA_TNUMBER)) {
+        location p = method_argument(method, 1);
+        fail_value(L, 2, &p, "",
+                   "a descriptor, such as the result of %s; a number needs run = %s.NAME { ... }",
+                   service_is(service, DASIM_MUTEX) ? "p:mutex()" : "p:pipe() or p:attach()",
+                   service);
+    }
+    return is_memory(L, 2, method, needs_descriptor ? "a descriptor" : "a descriptor or a number");
+}
+
 static uint32_t take_object(lua_State *L, const char *method)
 {
     location p = method_argument(method, 1);
@@ -265,8 +280,9 @@ static bool has_option(lua_State *L, const char *key)
 static int ask_lock(lua_State *L)
 {
     method_script(L, "lock");
+    const bool is_mutex = takes_memory(L, "p:lock", DASIM_MUTEX);
     method_check_count(L, 1, 2, "p:lock(0) or p:lock(0, { timeout = \"1s\" })");
-    if (is_memory(L, 2, "p:lock")) {
+    if (is_mutex) {
         if (has_option(L, "reentrant")) {
             fail_at(L, line_of_caller(L),
                     "p:lock: reentrant is an option for resources; for a mutex, write "
@@ -293,9 +309,10 @@ static int ask_try_lock(lua_State *L)
                 "p:try_lock has no options; a reader can call p:lock(0, { shared = true, "
                 "timeout = 0 })");
     }
-    method_check_count(L, 1, 1, "p:try_lock(0)");
-    return is_memory(L, 2, "p:try_lock") ? call_ask(L, &memory_forms[MEMORY_TRY_LOCK])
-                                         : lock(L, "p:try_lock", (lock_options){.tries = true});
+    const bool is_mutex = takes_memory(L, "p:try_lock", DASIM_MUTEX);
+    method_check_count(L, 1, 1, is_mutex ? "p:try_lock(m)" : "p:try_lock(0)");
+    return is_mutex ? call_ask(L, &memory_forms[MEMORY_TRY_LOCK])
+                    : lock(L, "p:try_lock", (lock_options){.tries = true});
 }
 
 G_GNUC_NORETURN static void fail_not_held(lua_State *L, const process_handle *h, uint32_t resource)
@@ -325,7 +342,7 @@ G_GNUC_NORETURN static void fail_not_held(lua_State *L, const process_handle *h,
 static int ask_unlock(lua_State *L)
 {
     const script *s = method_script(L, "unlock");
-    if (is_memory(L, 2, "p:unlock")) {
+    if (takes_memory(L, "p:unlock", DASIM_MUTEX)) {
         return call_ask(L, &memory_forms[MEMORY_UNLOCK]);
     }
     method_check_count(L, 1, 1, "p:unlock(0)");
@@ -349,7 +366,7 @@ static int ask_unlock(lua_State *L)
 static int ask_read(lua_State *L)
 {
     method_script(L, "read");
-    if (is_memory(L, 2, "p:read")) {
+    if (takes_memory(L, "p:read", DASIM_MEMORY)) {
         return call_ask(L, &memory_forms[MEMORY_READ]);
     }
     if (descriptor_at(L, 2)) {
@@ -365,7 +382,7 @@ static int ask_write(lua_State *L)
 {
     location p = method_argument("p:write", 2);
     method_script(L, "write");
-    if (is_memory(L, 2, "p:write")) {
+    if (takes_memory(L, "p:write", DASIM_MEMORY)) {
         return call_ask(L, &memory_forms[MEMORY_WRITE]);
     }
     if (descriptor_at(L, 2)) {

@@ -1,0 +1,18 @@
+/* Uses the number of a request as its index, as it is right for messages.
+ *
+ * scenario: asks.lua
+ * page: request_as_index declares no PING, because entry 0 of its .requests is empty
+ * status: 2
+ */
+#include <dasim.h>
+
+enum { PING = DASIM_OWN };
+
+static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t size)
+{
+    (void)self, (void)op, (void)arg, (void)size;
+}
+
+DASIM_ALGORITHM(.name = "request_as_index", .title = "a rogue", .provides = DASIM_MUTEX,
+                .on_request = on_request,
+                .requests = (const dasim_message[]){[PING] = {"PING"}, {0}});
