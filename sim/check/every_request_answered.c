@@ -24,6 +24,7 @@ typedef struct request_counts {
     moment_of_run last;    /* request */
     bool has_skipped;      /* the pairing has guessed that an answer was for an earlier request */
     bool has_other_values; /* ... because of its values, or no request has had its `key` */
+    bool has_keyless;      /* an answer without a `key` could have ended several requests */
 } request_counts;
 
 /* A request for which the pairing has found no answer. */
@@ -109,13 +110,18 @@ static void on_answer(answers *self, const record *r, uint32_t op, gsize index)
     request_counts *counts = &self->counts[index];
     const paired pair = pairing_answer(self->pairing, r, op);
     const open_request *cause = map_find(&self->open, pair.origin);
-    const bool is_late = cause && cause->index == index && cause->is_given_up;
-    const uint64_t ended = is_late ? pair.origin : pair.request;
+    const bool is_for_cause =
+        cause && cause->index == index && (cause->is_given_up || pair.is_skipped);
+    const uint64_t ended = is_for_cause ? pair.origin : pair.request;
     give_up(self, pair.request); /* if its client has taken a late answer */
     map_take(&self->open, ended, NULL);
     if (counts->missing > 0) {
+        /* An answer without a key can have ended the request for which a later one has the key. */
+        const bool has_other_key = ended == 0 && !pair.is_skipped && !counts->has_keyless;
+        counts->has_keyless |= pair.has_rival && !pair.has_key;
         counts->has_skipped |= pair.is_skipped;
-        counts->has_other_values |= pair.request == 0 && (!pair.is_skipped || pair.has_old_values);
+        counts->has_other_values |=
+            has_other_key || (ended == 0 && pair.has_old_values && !pair.has_key);
         setbacks_served(self->setbacks, ended > 0 ? ended : counts->last.record);
         self->served = MAX(self->served, ended > 0 ? ended : counts->last.record);
         counts->missing--;

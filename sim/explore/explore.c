@@ -563,7 +563,8 @@ bool explore_orders_instant(const exploration *x)
 {
     const char *name = explore_violated(x);
     const property *p = name ? property_find(name) : NULL;
-    return p && p->uses_real_time && x->options.times.tick > 0 && !x->options.processes &&
+    return p && p->uses_real_time && !judge_has_exact_times(x->options.judge) &&
+           x->options.times.tick > 0 && !x->options.processes &&
            !times_of_clients_vary(&x->times, x->clients) &&
            has_request_at_answer(x->result.steps, times_vary(&x->times, x->clients));
 }
@@ -757,12 +758,34 @@ static void check_ties(exploration *x)
     apply_times(x, NULL);
 }
 
+static bool messages_take_time(const exploration *x)
+{
+    const uint32_t nodes = x->config.nodes;
+    bool take = true;
+    for (uint32_t i = 0; i < nodes * nodes; i++) {
+        take &= i / nodes == i % nodes || times_shortest_latency(&x->times, i) > 0;
+    }
+    return take;
+}
+
+/* If the violation can rest on the order of operations that overlap, searches without this order. */
+static bool check_instants(exploration *x, GError **error)
+{
+    if (!x->options.judge || !explore_orders_instant(x) || has_free_times(x) ||
+        !messages_take_time(x)) {
+        return true;
+    }
+    judge_use_exact_times(x->options.judge);
+    search_again(x);
+    return finish_search(x, error);
+}
+
 /* Searches until the times fit. `e`: gets how far it came. */
 static bool search_once(exploration *x, search_extent *e, GError **error)
 {
     gint64 begin = g_get_monotonic_time();
     search_again(x);
-    bool fine = finish_search(x, error) && check_violation(x, error);
+    bool fine = finish_search(x, error) && check_instants(x, error) && check_violation(x, error);
     if (fine) {
         check_ties(x);
     }

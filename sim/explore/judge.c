@@ -67,7 +67,8 @@ struct property_judge {
     bool forgets;        /* all are about entries of a lock; then most of them can be forgotten, */
     map after;           /* and this is what then follows from a past and a fact */
     bool has_invariants;
-    bool has_instants; /* a property needs_instants(); then `after` is for PAST_TIME */
+    bool has_exact_times; /* see judge_use_exact_times() */
+    bool has_instants;    /* a property needs_instants(); then `after` is for PAST_TIME */
 };
 
 static judged *at(const property_judge *j, uint32_t i)
@@ -245,6 +246,16 @@ static bool needs_instants(const property *p)
     return p == &no_phantom_deadlock || p == &deadlock_detected;
 }
 
+void judge_use_exact_times(property_judge *j)
+{
+    j->has_exact_times = true;
+}
+
+bool judge_has_exact_times(const property_judge *j)
+{
+    return j && j->has_exact_times;
+}
+
 uint32_t judge_fact(property_judge *j, const world *w, const record *r)
 {
     if ((r->kind == RECORD_BOOT && !r->type) ||
@@ -323,7 +334,7 @@ static uint32_t add_fact(property_judge *j, uint32_t before, uint32_t fact)
     uint32_t other, rest = before, first = before, after = 0, *later;
     for (uint32_t i = 1; (j->commutes || j->forgets) && rest != 0; i++) {
         rest = past_before(j->past, rest, &other);
-        if (!commute(j, other, fact)) {
+        if (other == PAST_TIME || !commute(j, other, fact)) {
             break;
         }
         if (fact < other) {
@@ -396,10 +407,25 @@ static bool is_report(const property_judge *j, uint32_t fact)
     return r.kind == RECORD_INDICATION && r.type == DASIM_DEADLOCK;
 }
 
+/* For real time, it matters only whether time passes after an indication. */
+static bool has_new_indication(const property_judge *j, uint32_t number)
+{
+    uint32_t fact = 0;
+    bool has = false;
+    while (!has && number != 0 && fact != PAST_TIME) {
+        number = past_before(j->past, number, &fact);
+        has = fact != PAST_TIME && past_record(j->past, fact).kind == RECORD_INDICATION;
+    }
+    return has;
+}
+
 /* It matters only when the present instant has begun, and each instant with a report. So the last
  * PAST_TIME moves to the end if no report follows it: this keeps the number of states small. */
 uint32_t judge_after_time(property_judge *j, uint32_t before)
 {
+    if (j->has_exact_times) {
+        return has_new_indication(j, before) ? past_after(j->past, before, PAST_TIME) : before;
+    }
     if (!j->has_instants || before == 0) {
         return before;
     }
@@ -446,7 +472,9 @@ static void show_to(const property_judge *j, const judged *each, record r, uint6
 static void show(const property_judge *j, record r, uint64_t number, uint64_t first)
 {
     for (guint i = 0; i < j->all->len; i++) {
-        show_to(j, at(j, i), r, number, needs_instants(at(j, i)->property) ? first : number);
+        const property *p = at(j, i)->property;
+        const bool sees_instants = needs_instants(p) || (j->has_exact_times && p->uses_real_time);
+        show_to(j, at(j, i), r, number, sees_instants ? first : number);
     }
 }
 

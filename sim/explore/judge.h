@@ -35,6 +35,10 @@ uint32_t judge_selects(property_judge *j, const world *w, const record *r);
 uint32_t judge_after(property_judge *j, uint32_t before, uint32_t fact);
 /* What has happened after time has passed. In a search without times, it passes after each step. */
 uint32_t judge_after_time(property_judge *j, uint32_t before);
+/* In later searches, the operations of a tick have the same instant for properties that use real
+ * time. That is right only if all times are fixed, and messages take time. */
+void judge_use_exact_times(property_judge *j);
+bool judge_has_exact_times(const property_judge *j); /* NULL is allowed */
 
 /* `number`: of the past. Is judge_state() to be called? If not, all properties hold, whatever the
  * nodes are. */

@@ -352,6 +352,15 @@ static uint64_t end_named(pairing *p, request_queue *q)
     return 0;
 }
 
+static bool has_key(const dasim_field *fields)
+{
+    const dasim_field *f = fields;
+    while (f && f->name && !field_belongs_to(fields, f, "key")) {
+        f++;
+    }
+    return f && f->name;
+}
+
 paired pairing_answer(pairing *p, const record *r, uint32_t op)
 {
     request_queue *q = queue_of(p, r, op);
@@ -375,6 +384,7 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
                               find_like(&a, q->ended, 0, OTHER_VALUES) == q->ended->len);
         return (paired){.has_other_key = has_other_key,
                         .origin = p->origin.request,
+                        .has_key = has_key(a.fields),
                         .is_skipped = first < none,
                         .has_old_values = first < none && !q->has_results &&
                                           find_like(&a, q->open, 0, EQUAL_VALUES) == none};
@@ -394,5 +404,6 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
                     has_other_key,
                     is_other ? p->origin.request : 0,
                     is_guessed,
-                    p->origin.request};
+                    p->origin.request,
+                    .has_key = has_key(a.fields)};
 }

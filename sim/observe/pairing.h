@@ -35,6 +35,7 @@ typedef struct paired {
     /* Without a request, see `skips_late`: one in progress could have the answer ... */
     bool is_skipped;
     bool has_old_values; /* ... but only one that has ended has its values */
+    bool has_key;        /* the answer has this field */
 } paired;
 
 /* `skips_late`: if no client waits, an answer that seems to be for a request that has ended belongs

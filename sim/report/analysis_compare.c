@@ -262,9 +262,22 @@ static gint compare_faults(const void *left, const void *right)
                               : (a->nth > b->nth) - (a->nth < b->nth);
 }
 
-/* The largest number of runs in which `own` has missed a fault that `other` has had more often. */
+static uint64_t all_missed(const analysis_cell *cell)
+{
+    uint64_t count = 0;
+    for (guint i = 0; i < cell->missed_faults->len; i++) {
+        count += g_array_index(cell->missed_faults, missed_count, i).runs;
+    }
+    return count;
+}
+
+/* The largest number of runs in which `own` has missed a fault that `other` has had more often.
+ * Cells can have their faults in different lines, so `own` must also miss more of them in all. */
 static uint64_t missed_more_often(const analysis_cell *own, const analysis_cell *other)
 {
+    if (all_missed(own) * other->seeds->len <= all_missed(other) * own->seeds->len) {
+        return 0;
+    }
     uint64_t most = 0;
     for (guint i = 0, k = 0; i < own->missed_faults->len; i++) {
         const missed_count *here = &g_array_index(own->missed_faults, missed_count, i);

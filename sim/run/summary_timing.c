@@ -10,6 +10,7 @@
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
+#include "base/map.h"
 #include "kernel/short_timers.h"
 #include "script/units.h"
 #include "observe/breaches.h"
@@ -484,9 +485,23 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
     return longest;
 }
 
+/* The time at which a pause has ended -> its length. To be freed. */
+static map *pauses_by_end(const run_result *r)
+{
+    uint32_t count;
+    const timing_fault *all = breaches_timing_faults(r->breaches, &count);
+    map *pauses = map_new();
+    for (uint32_t i = count; i-- > 0;) {
+        if (all[i].kind == TIMING_PAUSE && all[i].amount < INT64_MAX) {
+            map_put(pauses, (uint64_t)(all[i].since.at + all[i].amount), all[i].amount);
+        }
+    }
+    return pauses;
+}
+
 /* The slowest message that can have caused a timeout: a component waits only for its own messages
- * and for those below it. If there is none, its delay is less than half of the timeout. Only the
- * time until the violation counts for this choice. */
+ * and for those below it. If there is none, its delay is less than half of the timeout. The time
+ * that a message has waited for the end of a pause does not count for this choice. */
 static slow_message slowest_suspect(const timing *t, const run_result *r, moment_of_run until)
 {
     const uint32_t awaited = world_below(r->world, t->component);
@@ -498,21 +513,23 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
                    ? metrics_slowest_until(r->metrics, until.at)
                    : slowest;
     }
+    map *pauses = pauses_by_end(r);
     int64_t longest = -1;
     for (guint i = 0; i < all->len; i++) {
         const slow_message *m = &g_array_index(all, slow_message, i);
         const moment_of_run arrival = {m->arrival, m->sent_at + m->delay};
-        const int64_t in_flight =
-            m->delay < t->timeout / 2 ? 0 : MIN(m->delay, until.at - m->sent_at);
-        const bool is_slower =
-            in_flight > longest || (in_flight == longest && m->delay > slowest.delay);
+        int64_t pause = 0;
+        map_get(pauses, (uint64_t)arrival.at, &pause);
+        const int64_t rest = m->delay - pause < t->timeout / 2 ? 0 : m->delay - pause;
+        const bool is_slower = rest > longest || (rest == longest && m->delay > slowest.delay);
         if (is_slower && m->sent_at <= until.at && (awaited >> m->component & 1) &&
             breaches_overlaps_timeout(r->breaches, t->component, m->sent_at, arrival,
                                       until.record)) {
             slowest = *m;
-            longest = in_flight;
+            longest = rest;
         }
     }
+    map_free(pauses);
     return slowest;
 }
 

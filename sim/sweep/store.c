@@ -305,7 +305,7 @@ static bool hides_no_function(store *s, GError **error)
         if (name && (g_ascii_strncasecmp(name, "pragma_", strlen("pragma_")) == 0 ||
                      g_ascii_strcasecmp(name, "json_each") == 0)) {
             g_set_error(error, STORE_ERROR, STORE_ERROR_FILE,
-                        "%s: the added table or view '%.63s' has the name of a function of SQLite; "
+                        "%s: the added object '%.63s' has the name of a function of SQLite; "
                         "remove it with DROP",
                         s->file, name);
             break;

@@ -1,5 +1,7 @@
 -- The writer waits exactly the latency. A read at the instant of its answer overlaps the write.
--- explore | 3 | operations of different nodes at the same instant overlap
+-- explore | 0 | atomic_register +holds in all runs
+-- explore --faults 'loss 1' | 0 | atomic_register +holds in all runs
+-- explore --faults 'loss 1' --set again=true | 1 | atomic_register +violated
 -- explore --set wait=5ms | 1 | atomic_register +violated
 -- explore --set read=10ms | 0 | atomic_register +holds in all runs
 local wait = param("wait", "7ms")
@@ -21,5 +23,6 @@ return scenario {
   nodes = 2, run = register {}, links = { latency = "7ms" }, duration = "1s",
   faults = {
     at("2ms", request(0, "WRITE", { value = 1 })), at(param("read", "9ms"), request(1, "READ")),
+    param("again", false) and at("50ms", request(1, "READ")) or nil,
   },
 }

@@ -1835,3 +1835,33 @@ Test (explanations, an_election_recovers_while_the_only_client_is_down) {
                              "faults = { at('5ms', crash(1, { lasts = '1s' })) }"),
                  "time to recover 2.00 ms", true);
 }
+
+/* The first GET has key 1 and value 5, and the other one the fields `second`. */
+#define ANSWERS_GETS(second, handler)                                                              \
+    "return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', "                 \
+    "promises = { 'every_request_answered' }, answers = { GET = { 'GET_OK', 'NOT_FOUND' } }, "     \
+    "requests = { GET = { key = 0, value = 0 } }, "                                                \
+    "indications = { GET_OK = { key = 0, value = 0 }, NOT_FOUND = {} }, "                          \
+    "on_request = { GET = function(me, m) " handler " end }, on_timer = { t = function(me) "       \
+    "me:indicate('NOT_FOUND') me:indicate('GET_OK', { key = 1 }) end } } {}, "                     \
+    "faults = { at('1ms', request(0, 'GET', { key = 1, value = 5 })), "                            \
+    "at('2ms', request(0, 'GET', " second ")) } }"
+
+Test (explanations, answers_without_a_key_or_with_a_result_count) {
+    expect_words(ANSWERS_GETS("{ key = 2 }", "me:arm('t', '5ms')"), "every_request_answered holds",
+                 true);
+    expect_words(ANSWERS_GETS("{ key = 1 }", "me:indicate('GET_OK', { key = 1, value = 5 })"),
+                 "every_request_answered holds", true);
+}
+
+/* The late heartbeat has been in flight for only 11 ms when node 1 suspects node 0. */
+Test (explanations, a_far_node_does_not_hide_a_late_heartbeat) {
+    expect_words(
+        "return scenario { nodes = 3, duration = '10s', run = mutex.ricart_agrawala { "
+        "failure_detector = failure_detector.heartbeat { interval = '40ms', timeout = '50ms' } }, "
+        "links = { latency = '1ms', link(2, any(), { latency = '30ms', both = true }) }, "
+        "workload = lock_clients { clients = { 0, 1 }, start = '100ms', think = '1ms', hold = "
+        "'500ms', entries = 1 }, "
+        "faults = { delay('HEARTBEAT', nth(8), '300ms', { from = 0, to = 1 }) } }",
+        "the slowest message took 301 ms", true);
+}
