@@ -202,7 +202,7 @@ function reasonWithoutTime(run, violation) {
     if (property && ELLIPSIS.test(reason)) {
         return `${capitalised(property[1])}, but ${reason}`;
     }
-    const isClause = reason.split(' ').length > 2, begins = asSentence(run, reason);
+    const isClause = reason.split(' ').length > 2, begins = property ? capitalised(reason) : asSentence(run, reason); /* "a" can be an article */
     return oldValueInWords(run, violation, reason) ?? raceInWords(reason) ?? overtakingInWords(reason) ?? (isClause ? begins
         : `It is not true that ${property?.[1] ?? `the run keeps ${inWords(violation.property)}`}${reason ? `: ${reason}` : ''}`);
 }
@@ -295,7 +295,7 @@ function earlierSides(run, violation, nodes) {
     });
 }
 
-/* { text, nodes, anchors, because, fact, textAtEnd, leaders }: anchors are the events from which
+/* { text, nodes, anchors, because, fact, textAtEnd, leaders, isContradiction }: anchors are the events from which
  * the nodes concluded that they may act.
  * textAtEnd also names the clients that begin to wait in vain later. */
 function whatHappened(run, violation) {
@@ -339,7 +339,8 @@ function whatHappened(run, violation) {
     if (hasNoRecord(run, violation)) {
         return { text, nodes, anchors: [] };
     }
-    return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index, ...earlierSides(run, violation, nodes)] };
+    const earlier = earlierSides(run, violation, nodes);
+    return { text, nodes: nodes.length > 0 ? nodes : run.node[index] >= 0 ? [run.node[index]] : [], anchors: [index, ...earlier], isContradiction: earlier.length > 0 };
 }
 
 /* { what, because, fact, before, isLater, isGuess, others, lasting, nodes, reasons }: clauses without a full stop. because: what the violation

@@ -417,7 +417,8 @@ function wordsOf(run, index) {
     const words = run.what[run.whatOf[index]].words;
     return words.replace(/\{([a-z0-9_]+)\}/g, (whole, name) => {
         const fields = [...bodyOf(run, index).matchAll(new RegExp(`(?:^| )${name}(?:_(\\w+))?=(\\[[^\\]]*\\]|[^ ]*)`, 'g'))];
-        const members = fields.filter(([, member]) => member !== 'count').map(([, member, values]) => `${member} ${values}`);
+        const isList = fields.some(([, member]) => member === 'count') && fields.some(([, , values]) => values.startsWith('['));
+        const members = fields.filter(([, , values]) => !isList || values.startsWith('[')).map(([, member, values]) => `${member} ${values}`);
         return fields.find(([, member]) => !member)?.[2] ?? (members.length > 0 ? `(${members.join(', ')})` : whole);
     });
 }

@@ -50,10 +50,11 @@ const FAR_LONGER = 8; /* a time is far longer than another one if it is at least
  * losses      the records of lost messages
  * isElection  is the property about leaders? Then a message of a lock that is still in flight explains nothing
  * hasHolders  are the anchors grants of a resource?
+ * lastStep    if two indications contradict each other: the cause of the later one, whose messages can change neither; or -1
  * lastTimer   the last timer in the causal past
  * isWaiting   does the property say that something never happens? Then a crash does not undo an earlier loss, for example
  *             that of a token */
-function sceneOf(run, violation, { nodes, anchors }) {
+function sceneOf(run, violation, { nodes, anchors, isContradiction }) {
     const named = namedRecord(run, violation), isLasting = !isSafety(violation), isDated = DATED.includes(violation.property) || violation.unrequested;
     const isOpen = isLasting && !isDated && !STOPS.includes(run.kind[named]);
     const index = isOpen ? run.count - 1 : Math.max(violation.index, named);
@@ -74,6 +75,7 @@ function sceneOf(run, violation, { nodes, anchors }) {
         overtaken: Number(/node (\d+) (?:still waits|has waited)/.exec(ORDERS.includes(violation.property) ? violation.reason : '')?.[1] ?? -1),
         steps: anchors.flatMap((anchor) => stepsTo(run, anchor, true)),
         hasHolders: ['mutual_exclusion', 'fencing_safe'].includes(violation.property),
+        lastStep: isContradiction ? run.cause[violation.index] : -1,
         hasTimedOut: anchors.some((anchor) => chainOf(run, anchor, 2).some(isTimer)),
         lastTimer: run.kind.findLastIndex((kind, i) => isTimer(i) && i <= reach[run.node[i]]),
     };
@@ -118,6 +120,9 @@ const isNamedMessage = (run, { named }, m) => named >= 0 && run.messageEnd[m] ==
 function concerns(run, scene, m) {
     const sent = run.messageSend[m], end = run.messageEnd[m], { nodes, reach, anchors } = scene, from = run.node[sent], to = run.peer[sent];
     const isKnown = end >= 0 && run.kind[end] === KIND.RECEIVE && end <= reach[to];
+    if (scene.lastStep >= 0 && run.cause[sent] === scene.lastStep) {
+        return false;
+    }
     if (nodes.includes(to) || isKnown || isNamedMessage(run, scene, m) || isMissing(run, scene, m)) {
         return true;
     }

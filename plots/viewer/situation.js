@@ -114,11 +114,11 @@ function copiesShown(run, count) {
 
 function copiesAt(run, node, index) {
     const value = run.fields.find((field) => field.name === 'value'), valid = run.fields.find((field) => field.name === 'valid');
-    if (!value) {
+    if (!value || value.count < run.about.resources) { /* then the field is no copy of each object */
         return [];
     }
     const state = stateAt(run, node, index);
-    return copiesShown(run, value.count).map((i) => {
+    return copiesShown(run, run.about.resources).map((i) => {
         const hasCopy = !valid || state.values[valid.slot + Math.floor(i / objectsPerPage(run))] !== 0;
         return `${run.about.resources > 1 ? `object ${i}` : 'value'}: ${hasCopy ? slotValue(value, value.slot + i, state) : 'no copy'}`;
     });

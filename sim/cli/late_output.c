@@ -145,7 +145,7 @@ bool late_output_fits_data(const scenario *s)
     char *real_from = realpath(from, NULL), *real_to = realpath(to, NULL);
     bool fits = g_strcmp0(real_from, real_to) == 0;
     if (!fits) {
-        complain("%s reads data files in its folder, so --out must name a file in the same folder",
+        complain("%s uses other files in its folder, so --out must name a file in the same folder",
                  s->file);
     }
     free(real_from);

@@ -65,6 +65,8 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
             held &= a->releases ? ~bit : UINT32_MAX;
             unreleased = owes ? unreleased | bit : unreleased & ~bit;
         }
+        held |=
+            s->node == node ? s->briefly_held & ~s->stray & unreleased : 0; /* granted and lost */
         if (s->node == node && s->is_granted) {
             now = schedule_handled_at(x, t, i); /* p:lock() returns */
             held |= UINT32_C(1) << x->clients[node].actions[s->action].resource;

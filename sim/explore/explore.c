@@ -438,11 +438,14 @@ static bool adapt_times(exploration *x, GError **error)
         return refuse(x->scenario, error, "run", text);
     }
     if (x->times.tick == 0 || x->options.times.memory > STEPS_NOW / 4) {
-        return refuse(x->scenario, error, "run",
-                      x->times.tick == 0 || r->problem == STEP_NEEDS_MEMORY
-                          ? depends_on_start
-                          : "its times are longer than three days; make all of them shorter by the "
-                            "same factor");
+        return refuse(
+            x->scenario, error, "run",
+            x->times.tick == 0 ? depends_on_start
+            : r->problem == STEP_NEEDS_MEMORY
+                ? "what a node does depends on the time since the start of the run, or on a time "
+                  "that is over a day old; in that case, make all times shorter by the same factor"
+                : "its times are longer than three days; make all of them shorter by the "
+                  "same factor");
     }
     return apply_times(x, error);
 }

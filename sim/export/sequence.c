@@ -192,7 +192,8 @@ static void note(sequence *s, const world *w, const record *r)
         g_string_append(s->out.text, r->kind == RECORD_CRASH    ? "crashes"
                                      : r->kind == RECORD_PAUSE  ? "is paused"
                                      : r->kind == RECORD_RESUME ? "resumes"
-                                                                : "recovers");
+                                     : r->type == 1             ? "recovers"
+                                                                : "starts");
     }
     g_string_append_c(s->out.text, '\n');
 }
@@ -206,7 +207,7 @@ static bool is_note(const world *w, const record *r)
 {
     return r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE || r->kind == RECORD_RESUME ||
            r->kind == RECORD_LINKS || (r->kind == RECORD_NOTE && r->reason != REASON_AGREE) ||
-           (r->kind == RECORD_BOOT && r->type == 1) ||
+           (r->kind == RECORD_BOOT && (r->type == 1 || r->at > 0)) ||
            (r->kind == RECORD_INDICATION && world_is_heard(w, r->component));
 }
 

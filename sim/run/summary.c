@@ -273,6 +273,8 @@ static void put_programs(page *p, const scenario *s, const run_result *r)
     if (r->world && r->status != RUN_CRASH && (r->exit_status != 0 || r->explanation)) {
         put_about_program(p, "missing_answer", external_missing_answer(s, r->world));
         put_about_program(p, "missing_answer", external_buffered_line(s, r->world));
+    } else if (r->world && r->status == RUN_DONE) { /* clients can have given all requests up */
+        put_about_program(p, "missing_answer", external_missing_start(s, r->world));
     }
 }
 

@@ -925,6 +925,20 @@ static char *find_obstacle(const scenario *s, const world *w)
     return NULL;
 }
 
+char *external_missing_start(const scenario *s, const world *w)
+{
+    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+        const state *its = state_of(w, node);
+        const bool has_had_time =
+            its->init == 1 && world_is_up(w, node) && !world_is_paused(w, node);
+        if (has_had_time && (!its->is_ready || its->owes_topology)) {
+            return g_strdup_printf("the program of node %" PRIu32 " has not answered %s", node,
+                                   its->is_ready ? "topology" : "init; " FLUSH_HINT);
+        }
+    }
+    return NULL;
+}
+
 char *external_missing_answer(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {

@@ -77,6 +77,8 @@ bool external_has_remarks(const scenario *s, const world *w);
 char *external_warning(const scenario *s, const world *w);
 char *external_ignored_answer(const scenario *s, const world *w);
 char *external_missing_answer(const scenario *s, const world *w);
+/* The same about the first program that has not answered its first init, or topology. */
+char *external_missing_start(const scenario *s, const world *w);
 
 /* The same about the first program with an error that a refused change of a file can cause. */
 char *external_file_hint(const scenario *s, const world *w);

@@ -122,9 +122,24 @@ static const char *member_of_stream(const char *object, uint32_t stream)
     return json_member(object, name);
 }
 
+/* Does the answer contain a message or an offset under a key that is no stream? */
+static bool has_other_stream(const char *answer)
+{
+    for (const char *v = json_next_value(answer, NULL); v; v = json_next_value(answer, v)) {
+        bool is_harmless = json_is_null(v) || (*v == '[' && json_element(v, NULL) == NULL);
+        for (uint32_t i = 0; i < STREAMS && !is_harmless; i++) {
+            is_harmless = v == member_of_stream(answer, i);
+        }
+        if (!is_harmless) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool offsets_read(const char *answer, program_reply *a)
 {
-    bool good = is_object(answer);
+    bool good = is_object(answer) && !has_other_stream(answer);
     a->argument.values.count = 0;
     for (uint32_t i = 0; i < STREAMS && good; i++) {
         const char *member = member_of_stream(answer, i);
@@ -137,7 +152,7 @@ bool offsets_read(const char *answer, program_reply *a)
 
 bool messages_read(const char *answer, program_reply *a)
 {
-    bool good = is_object(answer);
+    bool good = is_object(answer) && !has_other_stream(answer);
     a->argument.values.count = 0;
     for (uint32_t i = 0; i < STREAMS; i++) {
         const char *list = member_of_stream(answer, i);

@@ -519,9 +519,10 @@ static const char *result_words(const struct request_kind *k)
     return k->form == FORM_LIST          ? "a list of whole numbers"
            : k->form == FORM_ANY         ? "a value"
            : k->form == FORM_TRANSACTION ? "the operations of the request"
-           : k->form == FORM_POLL        ? "an object with lists of [offset, message]"
-           : k->form == FORM_ALL         ? "an object with only whole numbers"
-                                         : "a whole number";
+           : k->form == FORM_POLL
+               ? "an object of lists of [offset, message], only for known streams,"
+           : k->form == FORM_ALL ? "an object of whole numbers, only for known streams,"
+                                 : "a whole number";
 }
 
 static void reject(program_reply *a, const char *what, const char *wanted, const char *member)
@@ -551,7 +552,7 @@ static void reject_result(const struct request_kind *k, const char *body, progra
     if (strcmp(k->service, DASIM_MUTEX) == 0) {
         reject(a, "an answer", "a whole number from 0 to 2^64-1", "fencing");
     } else {
-        char wanted[80];
+        char wanted[100];
         snprintf(wanted, sizeof wanted, "%s%s", result_words(k),
                  has_large_number(json_member(body, k->result)) ? " (from -2^63 to 2^63-1)" : "");
         reject(a, "an answer", wanted, k->result);

@@ -40,7 +40,7 @@ typedef enum reply_kind {
 
 typedef struct program_reply {
     reply_kind kind;
-    char error[120];     /* REPLY_WRONG: what is wrong, for example "an answer without ..." */
+    char error[160];     /* REPLY_WRONG: what is wrong, for example "an answer without ..." */
     const char *member;  /* REPLY_WRONG: the name of the member that is wrong; NULL: none */
     const char *element; /* REPLY_WRONG: the wrong element of its list; NULL: none */
     int64_t code;        /* REPLY_REFUSED: of the error */

@@ -128,6 +128,15 @@ const char *json_element(const char *list, const char *previous)
     return *first == ']' ? NULL : first;
 }
 
+const char *json_next_value(const char *object, const char *previous)
+{
+    const char *p = previous ? skip_blanks(skip_value(previous))
+                    : object ? skip_blanks(object)
+                             : "";
+    const bool has_more = previous ? *p == ',' : *p == '{' && *skip_blanks(p + 1) != '}';
+    return has_more ? skip_name(skip_blanks(p + 1)) : NULL;
+}
+
 size_t json_size(const char *value)
 {
     return (size_t)(skip_value(value) - value);

@@ -25,6 +25,8 @@ const char *json_member(const char *object, const char *name);
 
 /* The first element of a list, or the one after `previous`; NULL: there is none. */
 const char *json_element(const char *list, const char *previous);
+/* The same for the values of the members of an object. */
+const char *json_next_value(const char *object, const char *previous);
 
 /* The number of characters of a value. */
 size_t json_size(const char *value);

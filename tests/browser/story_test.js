@@ -60,6 +60,7 @@ const CAUSES = {
     cut_off: /^All nodes wait for the resource and never get it\. Before that, all links from node 1 were cut at 6\.00 ms\.$/,
     down_bystander: /^The access of node 2 to the memory never ends\. /,
     earlier_decision: /^Node 0 has DECIDE 9 .* Before that, node 0 crashed at 6\.00 ms and recovered/,
+    loss_after_decisions: /^Node 1 has DECIDE 0 .* Before that, node 0 was paused from 2\.50 ms to 32\.5 ms\.$/,
     many_accesses: /^8 accesses to the memory never end\. /,
     forgetful_sender: /^Node 0 has 0\. A possible cause: node 0 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
     forgotten_value: /^Node 1 reads 0\. Before that, node 1 crashed at 60\.0 ms and recovered at 63\.0 ms without its state\.$/,
@@ -117,6 +118,18 @@ function changedMessagesAndCopiesAreTold() {
         return scenario { nodes = 2, run = news {}, duration = "1s", faults = { duplicate("NEWS", nth(1), "2ms"), change("NEWS", nth(2), { value = 3 }) } }`);
     const told = viewer.entriesOf(run).map(({ all }) => viewer.tellRecords(run, all).text).filter((text) => text.startsWith('receives'));
     equal(told, ['receives NEWS from n1, changed: it is 3', 'receives NEWS from n0 again'], 'the story tells of a changed message and of a copy');
+}
+
+function namesAreNotMistaken() {
+    const record = runOfText('record', `local a = algorithm { name = "a", messages = { M = { "{last} and {log}", last = { term = 0, count = 0 }, log = list(2, { term = 0, value = 0 }), log_start = 0 } },
+            on_boot = function(me) me:broadcast("M", { last = { term = 3, count = 4 }, log = { { term = 1, value = 2 } }, log_start = 7 }) end, on_message = { M = function() end } }
+        return scenario { nodes = 2, run = a {}, duration = "1s" }`);
+    const words = viewer.wordsOf(record, record.messageSend[0]);
+    claim(/count 4/.test(words) && /term \[1\]/.test(words) && !/start|count 1/.test(words), 'a record keeps its member count, and a list gets no other field', words);
+    const article = runOfText('article', `property("p", "all is well", function() return "a grant has come too late" end)
+        return scenario { nodes = 1, run = mutex.coordinator {}, processes = { process(0, { name = "a" }, function(p) p:lock(0) p:unlock(0) end) } }`);
+    const text = viewer.explanationInWords(viewer.explain(article, viewer.mainViolation(article)));
+    claim(text.startsWith('A grant'), 'the first word of a reason of the scenario is not taken for a process', text);
 }
 
 /* Many messages are slow in this run, but the second token appears with the recovery. */
@@ -528,7 +541,7 @@ function timesAreRoundedAsInTheSummary() {
     equal([1035, 1005000, -1035, 999500, 9995].map(viewer.formatDuration), ['1.04 µs', '1.01 ms', '-1.04 µs', '1.00 ms', '10.0 µs'], 'a half is rounded up');
 }
 
-module.exports = { changedMessagesAndCopiesAreTold, lastRecordsAreNotBlamed, recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
+module.exports = { namesAreNotMistaken, changedMessagesAndCopiesAreTold, lastRecordsAreNotBlamed, recoveryExplainsItsViolation, copyHidesNoRecovery, oldRecoveryIsNoCause, noDelayIsInvented, shortDelaysHideNoFault, partsBlameTheSameFault, listsOfRecordsAreFilledIn,
     timesAreRoundedAsInTheSummary, endsHaveTheirOwnCauses, partsHaveTheStatesOfTheRun, statesAreCompared,
     childrenAreNotConfused, unusualCallsHaveWords, lastingFaultsAreNamed, slowNodesAreNamed, symptomsHideNoFault, faultsWithoutEffectAreToldTruly,
     clientsAreNotConfused, sharedSentencesAreTrue, lossesComeFirst, crashesEndLocks, updatesAreTold, errorsAreToldTruly, partsAreToldTruly,
