@@ -771,7 +771,7 @@ static bool messages_take_time(const exploration *x)
     return take;
 }
 
-/* If the violation can rest on the order of operations that overlap, searches without this order. */
+/* If the violation can rest on an order of operations that overlap, searches without it. */
 static bool check_instants(exploration *x, GError **error)
 {
     if (!x->options.judge || !explore_orders_instant(x) || has_free_times(x) ||

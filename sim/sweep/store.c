@@ -293,8 +293,8 @@ static bool check_schema(store *s, GError **error)
     return name == NULL;
 }
 
-/* A table or view with such a name would replace a function with which dasim checks the file. SQLite
- * ignores case, and reads any value of its schema as a string of C, so this does, too. */
+/* A table or view with such a name would replace a function with which dasim checks the file. Like
+ * SQLite, this ignores case, and reads any value of the schema as a string of C. */
 static bool hides_no_function(store *s, GError **error)
 {
     static const char sql[] = "SELECT name FROM sqlite_schema";

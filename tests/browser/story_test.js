@@ -124,7 +124,7 @@ function namesAreNotMistaken() {
     const record = runOfText('record', `local a = algorithm { name = "a", messages = { M = { "{last} and {log}", last = { term = 0, count = 0 }, log = list(2, { term = 0, value = 0 }), log_start = 0 } },
             on_boot = function(me) me:broadcast("M", { last = { term = 3, count = 4 }, log = { { term = 1, value = 2 } }, log_start = 7 }) end, on_message = { M = function() end } }
         return scenario { nodes = 2, run = a {}, duration = "1s" }`);
-    const words = viewer.wordsOf(record, record.messageSend[0]);
+    const words = viewer.tellRecords(record, [record.messageSend[0]]).text;
     claim(/count 4/.test(words) && /term \[1\]/.test(words) && !/start|count 1/.test(words), 'a record keeps its member count, and a list gets no other field', words);
     const article = runOfText('article', `property("p", "all is well", function() return "a grant has come too late" end)
         return scenario { nodes = 1, run = mutex.coordinator {}, processes = { process(0, { name = "a" }, function(p) p:lock(0) p:unlock(0) end) } }`);

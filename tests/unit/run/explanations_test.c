@@ -1766,7 +1766,7 @@ Test (explanations, a_wait_that_a_failure_has_cut_is_blamed_on_no_other_step) {
     expect_words(FAILS_LATE("me.id == 0"), "sent nothing", false);
 }
 
-/* Node 1 asks node 0 with the values 1 and 2 in this field. `answer` is the value in its answers. */
+/* Node 1 asks node 0 with the values 1 and 2 in this field. Its answers have `answer` there. */
 #define TWO_GETS(field, answer, second, faults)                                                    \
     "return scenario { nodes = 2, duration = '1s', links = { latency = '10ms' }, run = algorithm " \
     "{ "                                                                                           \
