@@ -279,10 +279,12 @@ static NOINLINE void check_operands(lua_State *lua, lua_value userdata, lua_valu
 {
     lua_thread *thread = (lua_thread *)lua;
     int type = other.type & 0x0f;
-    bool is_checked = userdata.type == LUA_TLIGHTUSERDATA
-                          ? type == LUA_TNUMBER && sandbox_running
-                          : (type == LUA_TNUMBER || type == LUA_TSTRING || type == LUA_TTABLE) &&
-                                is_userdata_with_equal(&userdata);
+    bool is_checked =
+        userdata.type == LUA_TLIGHTUSERDATA ? type == LUA_TNUMBER && sandbox_running
+        : userdata.type == TYPE_TABLE
+            ? (type == LUA_TNUMBER || type == LUA_TSTRING) && is_refused_table(&userdata)
+            : (type == LUA_TNUMBER || type == LUA_TSTRING || type == LUA_TTABLE) &&
+                  is_userdata_with_equal(&userdata);
     if (!is_checked || !sandbox_running->check_equality)
         return;
     spend(CHECK_UNITS);
@@ -307,6 +309,10 @@ static NOINLINE int before_equality(lua_State *lua, const uint32_t *next)
     if (left->type == TYPE_USERDATA || left->type == LUA_TLIGHTUSERDATA)
         check_operands(lua, *left, *right);
     else if (right->type == TYPE_USERDATA || right->type == LUA_TLIGHTUSERDATA)
+        check_operands(lua, *right, *left);
+    else if (left->type == TYPE_TABLE)
+        check_operands(lua, *left, *right);
+    else if (right->type == TYPE_TABLE)
         check_operands(lua, *right, *left);
     return goes_on;
 }

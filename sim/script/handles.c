@@ -536,6 +536,10 @@ static int refuse_wrong_inequality(lua_State *L)
         run_check_equal_to_number(L, 1);
         return 0;
     }
+    if (lua_istable(L, 1)) {
+        value_check_equal_to_scalar(L);
+        return 0;
+    }
     char found[2][128];
     const handle *first = lua_touserdata(L, 1);
     if (first->kind == HANDLE_VIEW && lua_istable(L, 2)) {

@@ -36,6 +36,9 @@ void value_push(lua_State *L, const blocks *current, block_kind block, const sha
 void value_push_copy(lua_State *L, const shape *s, const unsigned char *bytes, uint32_t at);
 /* SANDBOX_CHECK_LIST of values whose indices are nodes or resources. */
 int value_refuse_as_list(lua_State *L);
+/* Argument 1 is a copy of a list or a row, and is compared with the number or string in argument 2.
+ * Raises an error, unless that can be a mark for "no list yet", such as 0, -1 or "none". */
+void value_check_equal_to_scalar(lua_State *L);
 /* For the metatable on top of the stack: <, + and - fail, and say what to write instead. */
 void value_refuse_arithmetic(lua_State *L);
 /* Gives the table on top of the stack this check, and the operators and methods of a copy of a row.

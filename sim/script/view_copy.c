@@ -286,6 +286,22 @@ static void mark_from_zero(lua_State *L, bool has_nodes, bool has_pages)
     lua_setmetatable(L, -2);
 }
 
+void value_check_equal_to_scalar(lua_State *L)
+{
+    char found[128];
+    if (luaL_getmetafield(L, 1, SANDBOX_CHECK_LIST) != LUA_TNIL) {
+        fail_at(
+            L, line_of_caller(L),
+            "a field with a value for each node, resource or page is never equal to %s; compare "
+            "one of its entries, as in holder[0]",
+            describe(L, 2, found));
+    }
+    if (lua_type(L, 2) == LUA_TNUMBER && lua_tonumber(L, 2) > 0) {
+        fail_at(L, line_of_caller(L), "a list is never equal to %s; use # for its length",
+                describe(L, 2, found));
+    }
+}
+
 void value_mark_from_zero(lua_State *L, bool has_nodes)
 {
     mark_from_zero(L, has_nodes, false);
