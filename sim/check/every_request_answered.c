@@ -12,19 +12,19 @@
 
 #include "base/map.h"
 #include "base/plural.h"
+#include "base/rng.h"
 #include "base/service.h"
 #include "observe/pairing.h"
 
 /* The requests of one kind on one node, since its last crash. */
 typedef struct request_counts {
-    uint32_t missing;      /* answers */
-    uint32_t other;        /* the last answer to another kind of request since `since`; 0: none */
-    int64_t since;         /* answers have been missing since then */
-    uint64_t answered;     /* in this time */
-    moment_of_run last;    /* request */
-    bool has_skipped;      /* the pairing has guessed that an answer was for an earlier request */
-    bool has_other_values; /* ... because of its values, or no request has had its `key` */
-    bool has_keyless;      /* an answer without a `key` could have ended several requests */
+    uint32_t missing;     /* answers */
+    uint32_t other;       /* the last answer to another kind of request since `since`; 0: none */
+    int64_t since;        /* answers have been missing since then */
+    uint64_t answered;    /* in this time */
+    moment_of_run last;   /* request */
+    int64_t missing_keys; /* request()s that have had no answer with their `key`, or without any */
+    bool has_old_values;  /* an answer without a `key` had those of a request that has ended */
 } request_counts;
 
 /* A request for which the pairing has found no answer. */
@@ -41,6 +41,7 @@ typedef struct answers {
     request_counts *counts; /* [node][kind] */
     uint64_t *crashes;      /* by node: the record of its last one */
     map open;               /* record -> open_request */
+    map *keys; /* see key_of() -> the count of request()s that lack an answer with this `key` */
     pairing *pairing;
     uint64_t served; /* see endless_wait */
     setbacks *setbacks;
@@ -79,6 +80,7 @@ static void *make(const property *p, const world *w)
     self->counts = g_new0(request_counts, (gsize)self->nodes * self->kinds);
     self->crashes = g_new0(uint64_t, self->nodes);
     map_init(&self->open, sizeof(open_request));
+    self->keys = map_new();
     self->pairing = pairing_new(w, true);
     self->setbacks = setbacks_new(w, NULL);
     waiting_requests_init(&self->deferred, self->component);
@@ -93,6 +95,14 @@ static void give_up(answers *self, uint64_t number)
     }
 }
 
+/* A hash of the node, its incarnation, the kind of request and the `key`; 0: there is no `key`. */
+static uint64_t key_of(const answers *self, const record *r, gsize index)
+{
+    const uint64_t key = pairing_key(self->pairing, r);
+    const uint64_t owner = rng_mix(index ^ RNG_SECRET_0, self->crashes[r->node] ^ RNG_SECRET_1);
+    return key == 0 ? 0 : rng_mix(owner ^ RNG_SECRET_0, key ^ RNG_SECRET_1) | 1;
+}
+
 static void on_request(answers *self, const record *r, gsize index)
 {
     request_counts *counts = &self->counts[index];
@@ -101,8 +111,26 @@ static void on_request(answers *self, const record *r, gsize index)
         counts->answered = counts->other = 0;
     }
     counts->last = (moment_of_run){r->number, r->at};
+    const uint64_t key = pairing_is_awaited(self->pairing, r) ? 0 : key_of(self, r, index);
+    if (key != 0) {
+        ++*(int64_t *)map_at(self->keys, key);
+        counts->missing_keys++;
+    }
     give_up(self, pairing_request(self->pairing, r));
     *(open_request *)map_at(&self->open, r->number) = (open_request){r->at, index};
+}
+
+/* Returns false if the answer has no `key`. Such an answer can be for any request. */
+static bool take_key(answers *self, const record *r, gsize index)
+{
+    request_counts *counts = &self->counts[index];
+    const uint64_t key = key_of(self, r, index);
+    int64_t *waiting = key != 0 ? map_find(self->keys, key) : NULL;
+    counts->missing_keys -= (key == 0 || waiting) && counts->missing_keys > 0;
+    if (waiting && --*waiting == 0) {
+        map_take(self->keys, key, NULL);
+    }
+    return key != 0;
 }
 
 static void on_answer(answers *self, const record *r, uint32_t op, gsize index)
@@ -115,13 +143,9 @@ static void on_answer(answers *self, const record *r, uint32_t op, gsize index)
     const uint64_t ended = is_for_cause ? pair.origin : pair.request;
     give_up(self, pair.request); /* if its client has taken a late answer */
     map_take(&self->open, ended, NULL);
+    const bool has_key = take_key(self, r, index);
     if (counts->missing > 0) {
-        /* An answer without a key can have ended the request for which a later one has the key. */
-        const bool has_other_key = ended == 0 && !pair.is_skipped && !counts->has_keyless;
-        counts->has_keyless |= pair.has_rival && !pair.has_key;
-        counts->has_skipped |= pair.is_skipped;
-        counts->has_other_values |=
-            has_other_key || (ended == 0 && pair.has_old_values && !pair.has_key);
+        counts->has_old_values |= ended == 0 && pair.has_old_values && !has_key;
         setbacks_served(self->setbacks, ended > 0 ? ended : counts->last.record);
         self->served = MAX(self->served, ended > 0 ? ended : counts->last.record);
         counts->missing--;
@@ -167,8 +191,10 @@ static void take_if_older(void *context, uint64_t number, int64_t at)
     const answers *self = search->of;
     const open_request *request = map_find(&self->open, number);
     const request_counts *counts = &self->counts[request->index];
-    const bool can_wait = counts->missing > 0 ? at >= counts->since
-                                              : counts->has_other_values && !request->is_given_up;
+    const bool can_wait =
+        counts->missing > 0
+            ? at >= counts->since
+            : (counts->missing_keys > 0 || counts->has_old_values) && !request->is_given_up;
     moment_of_run *oldest = &search->oldest[request->index];
     if (can_wait && number > self->crashes[request->index / self->kinds] &&
         (oldest->record == 0 || number < oldest->record)) {
@@ -198,7 +224,7 @@ static void append_wait(const answers *self, gsize index, GString *reason)
             reason,
             "node %" PRIu32
             " has had enough answers to %s, but none with the %s of one of these requests",
-            node, name, counts->has_skipped ? "values" : "`key`");
+            node, name, counts->missing_keys > 0 ? "`key`" : "values");
     } else if (counts->answered > 0) {
         g_string_append_printf(reason,
                                "node %" PRIu32 " has had an answer to only %" PRIu64
@@ -219,7 +245,7 @@ static void append_wait(const answers *self, gsize index, GString *reason)
 /* Values other than a `key` can be results, so they do not prove for which request an answer is. */
 static bool is_doubtful(const request_counts *counts)
 {
-    return counts->missing == 0 && counts->has_skipped;
+    return counts->missing == 0 && counts->missing_keys == 0;
 }
 
 static void judge(void *state, const world *w, run_end end, finding *result)
@@ -273,6 +299,7 @@ static void destroy(void *state)
     g_free(self->counts);
     g_free(self->crashes);
     map_clear(&self->open);
+    map_free(self->keys);
     pairing_free(self->pairing);
     waiting_requests_clear(&self->deferred);
     setbacks_free(self->setbacks);

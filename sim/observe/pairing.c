@@ -176,30 +176,55 @@ void pairing_record(pairing *p, const record *r, bool is_request)
     }
 }
 
-static bool is_awaited(const pairing *p, const record *r)
+bool pairing_is_awaited(const pairing *p, const record *r)
 {
     return r->cause > 0 && r->reason != REASON_PLANNED && !(p->used >> r->component & 1) &&
            operation_answers(p->algorithms[r->component], r->type) > 0;
 }
 
-/* One byte, which is the same for fields with the same numbers. */
-static uint64_t hash_field(const pairing *p, const record *r, const dasim_field *fields, uint32_t i)
+/* It is the same for fields with the same numbers. `by_name`: or with the same names of values. */
+static uint64_t hash_values(const pairing *p, const record *r, const dasim_field *fields,
+                            uint32_t i, bool by_name)
 {
     uint32_t count = field_present(r->body, r->size, fields, i, p->nodes, p->resources);
     uint32_t offset = field_offset(fields, i, p->nodes, p->resources);
     uint64_t hash = 0;
     for (uint32_t n = 0; n < count; n++) {
-        uint64_t value = (uint64_t)field_value(r->body, &fields[i], offset, n);
-        hash = rng_mix(hash ^ RNG_SECRET_0, value ^ RNG_SECRET_1);
+        const int64_t value = field_value(r->body, &fields[i], offset, n);
+        const char *name = by_name && fields[i].values ? field_value_name(&fields[i], value) : NULL;
+        hash = rng_mix(hash ^ RNG_SECRET_0,
+                       (name ? g_str_hash(name) : (uint64_t)value) ^ RNG_SECRET_1);
     }
-    return hash & UINT8_MAX;
+    return hash;
+}
+
+/* One byte of it. */
+static uint64_t hash_field(const pairing *p, const record *r, const dasim_field *fields, uint32_t i)
+{
+    return hash_values(p, r, fields, i, false) & UINT8_MAX;
+}
+
+uint64_t pairing_key(const pairing *p, const record *r)
+{
+    const dasim_message *o =
+        operation_of(p->algorithms[r->component], r->kind == RECORD_REQUEST, r->type);
+    uint64_t sum = 0; /* the members of a record can have any order */
+    bool has_key = false;
+    for (uint32_t i = 0; o && o->fields && o->fields[i].name; i++) {
+        if (field_belongs_to(o->fields, &o->fields[i], "key")) {
+            has_key = true;
+            sum += rng_mix(g_str_hash(o->fields[i].name) ^ RNG_SECRET_0,
+                           hash_values(p, r, o->fields, i, true) ^ RNG_SECRET_1);
+        }
+    }
+    return has_key ? sum | 1 : 0;
 }
 
 uint64_t pairing_request(pairing *p, const record *r)
 {
     request_queue *q = queue_of(p, r, r->type);
     uint64_t given_up = 0;
-    if (is_awaited(p, r)) {
+    if (pairing_is_awaited(p, r)) {
         guint before = find_number(q->open, q->awaited);
         given_up =
             before < q->open->len && !is_of_program(p, r) ? end_request(q, before, false) : 0;
@@ -352,15 +377,6 @@ static uint64_t end_named(pairing *p, request_queue *q)
     return 0;
 }
 
-static bool has_key(const dasim_field *fields)
-{
-    const dasim_field *f = fields;
-    while (f && f->name && !field_belongs_to(fields, f, "key")) {
-        f++;
-    }
-    return f && f->name;
-}
-
 paired pairing_answer(pairing *p, const record *r, uint32_t op)
 {
     request_queue *q = queue_of(p, r, op);
@@ -384,7 +400,6 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
                               find_like(&a, q->ended, 0, OTHER_VALUES) == q->ended->len);
         return (paired){.has_other_key = has_other_key,
                         .origin = p->origin.request,
-                        .has_key = has_key(a.fields),
                         .is_skipped = first < none,
                         .has_old_values = first < none && !q->has_results &&
                                           find_like(&a, q->open, 0, EQUAL_VALUES) == none};
@@ -404,6 +419,5 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
                     has_other_key,
                     is_other ? p->origin.request : 0,
                     is_guessed,
-                    p->origin.request,
-                    .has_key = has_key(a.fields)};
+                    p->origin.request};
 }

@@ -35,7 +35,6 @@ typedef struct paired {
     /* Without a request, see `skips_late`: one in progress could have the answer ... */
     bool is_skipped;
     bool has_old_values; /* ... but only one that has ended has its values */
-    bool has_key;        /* the answer has this field */
 } paired;
 
 /* `skips_late`: if no client waits, an answer that seems to be for a request that has ended belongs
@@ -47,6 +46,10 @@ void pairing_free(pairing *p);
 void pairing_record(pairing *p, const record *r, bool is_request);
 /* Returns the number of the request that its client has given up for this one; 0: none. */
 uint64_t pairing_request(pairing *p, const record *r);
+/* Does a client take the next answer to this request, whatever it contains? */
+bool pairing_is_awaited(const pairing *p, const record *r);
+/* A hash of the `key` of a request or an answer; 0: it has no such field. */
+uint64_t pairing_key(const pairing *p, const record *r);
 /* `op`: the kind of request that this indication answers. */
 paired pairing_answer(pairing *p, const record *r, uint32_t op);
 

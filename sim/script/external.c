@@ -933,7 +933,9 @@ char *external_missing_start(const scenario *s, const world *w)
             its->init == 1 && world_is_up(w, node) && !world_is_paused(w, node);
         if (has_had_time && (!its->is_ready || its->owes_topology)) {
             return g_strdup_printf("the program of node %" PRIu32 " has not answered %s", node,
-                                   its->is_ready ? "topology" : "init; " FLUSH_HINT);
+                                   its->is_ready
+                                       ? "topology"
+                                       : "init; if it has had time to start, " FLUSH_HINT);
         }
     }
     return NULL;

@@ -1865,3 +1865,18 @@ Test (explanations, a_far_node_does_not_hide_a_late_heartbeat) {
         "faults = { delay('HEARTBEAT', nth(8), '300ms', { from = 0, to = 1 }) } }",
         "the slowest message took 301 ms", true);
 }
+
+Test (explanations, a_copy_of_an_answer_hides_no_request_with_another_key) {
+    expect_words(
+        "local function put(key, value) return at('1ms', request(0, 'PUT', { key = key, value = "
+        "value })) end "
+        "return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', "
+        "promises = { 'every_request_answered' }, answers = { PUT = 'PUT_OK' }, "
+        "requests = { PUT = { key = 0, value = 0 } }, indications = { PUT_OK = { key = 0, value = "
+        "0 } }, "
+        "on_request = { PUT = function(me) me:arm('t', '5ms') end }, on_timer = { t = function(me) "
+        "for _, v in ipairs { 1, 1, 2 } do me:indicate('PUT_OK', { key = 1, value = v }) end end } "
+        "} {}, "
+        "faults = { put(2, 0), put(1, 1), put(1, 2) } }",
+        "every_request_answered violated", true);
+}
