@@ -114,7 +114,7 @@ typedef struct export_end {
     bool settled;                 /* the run lasted long enough to check liveness */
     bool has_events;              /* events were pending at the end */
     int64_t worked_until;         /* ns, see metrics_end() */
-    int64_t final_reads_from;     /* ns, see world_final_reads_from() */
+    int64_t clients_stopped_from; /* ns, see world_clients_stopped_from() */
     bool has_fault;               /* before the epilogue */
     int64_t first_fault_at;       /* ns, see metrics_note_fault() */
     unrecorded_faults unrecorded; /* before the epilogue */

@@ -565,7 +565,8 @@ static void code_later_parts(coder *c, export_end *end, export_verdict *verdicts
             (uint32_t)code_number(c, end->missed_faults_left_out, UINT32_MAX);
     }
     if (has_more(c)) {
-        end->final_reads_from = (int64_t)code_number(c, (uint64_t)end->final_reads_from, INT64_MAX);
+        end->clients_stopped_from =
+            (int64_t)code_number(c, (uint64_t)end->clients_stopped_from, INT64_MAX);
     }
 }
 

@@ -192,7 +192,7 @@ world *native_world(native_trace *t, GError **error)
     if (t->head->end.worked_until >= 0) {
         world_set_worked_until(t->world, t->head->end.worked_until);
     }
-    world_set_final_reads_from(t->world, t->head->end.final_reads_from);
+    world_set_clients_stopped_from(t->world, t->head->end.clients_stopped_from);
     if (t->head->keeps_clocks) {
         world_replay_clocks(t->world);
     }

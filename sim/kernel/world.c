@@ -211,9 +211,9 @@ void world_set_worked_until(world *w, int64_t at)
     w->head.worked_until = at;
 }
 
-void world_set_final_reads_from(world *w, int64_t at)
+void world_set_clients_stopped_from(world *w, int64_t at)
 {
-    w->head.final_reads_from = at;
+    w->head.clients_stopped_from = at;
     if (at > 0 && w->head.worked_until == INT64_MAX) {
         w->head.worked_until = at - 1;
     }

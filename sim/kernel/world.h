@@ -31,7 +31,7 @@ typedef struct coming_message {
 
 /* A world begins with this, so that observers need no call for each record to read it. */
 typedef struct world_head {
-    int64_t worked_until, final_reads_from;
+    int64_t worked_until, clients_stopped_from;
     coming_message coming;
 } world_head;
 
@@ -296,12 +296,12 @@ static inline int64_t world_worked_until(const world *w)
 {
     return ((const world_head *)(const void *)w)->worked_until;
 }
-/* From this time on, all new requests of clients are final reads; 0: there are none, or none yet.
- * If the work has no end so far, it ends just before. */
-void world_set_final_reads_from(world *w, int64_t at);
-static inline int64_t world_final_reads_from(const world *w)
+/* From this time on, the clients of the workload make no requests but final reads; 0: they were not
+ * stopped, or not yet. If the work has no end so far, it ends just before. */
+void world_set_clients_stopped_from(world *w, int64_t at);
+static inline int64_t world_clients_stopped_from(const world *w)
 {
-    return ((const world_head *)(const void *)w)->final_reads_from;
+    return ((const world_head *)(const void *)w)->clients_stopped_from;
 }
 
 /* The epilogue of a run (sim/run/README.md) begins. Only observers need to know that. */

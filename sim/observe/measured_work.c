@@ -160,7 +160,7 @@ static void restore_counts(metrics *m, const struct work_counts *kept)
 void measured_work_end(metrics *m, int64_t worked_until)
 {
     end_aftermath(m, INT64_MAX);
-    bool goes_on = worked_until < 0 ? m->final_reads_from == 0 : worked_until > m->work_ends_at;
+    bool goes_on = worked_until < 0 ? m->clients_stopped_from == 0 : worked_until > m->work_ends_at;
     if (m->at_end_of_work && !goes_on) {
         restore_counts(m, m->at_end_of_work);
     }

@@ -37,7 +37,7 @@ static inline bool measured_work_changes(const metrics *m, const world *w, const
 void measured_work_changed(metrics *m, int64_t clients_end_at, const record *r);
 static inline bool is_final_read(const metrics *m, int64_t requested_at)
 {
-    return m->final_reads_from > 0 && requested_at >= m->final_reads_from;
+    return m->clients_stopped_from > 0 && requested_at >= m->clients_stopped_from;
 }
 /* A client makes a request of a service of the user, or calls an election. */
 void measured_work_requested(metrics *m, int64_t now);

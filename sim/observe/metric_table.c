@@ -59,7 +59,7 @@ static uint64_t results_of(const metrics *m)
 /* If clients hang in a run without a `duration`, dasim decides when it ends. */
 static bool answers_have_end(const metrics *m)
 {
-    return (m->worked_until >= 0 || m->final_reads_from > 0) &&
+    return (m->worked_until >= 0 || m->clients_stopped_from > 0) &&
            (m->duration >= 0 || !responses_are_stuck(m->responses));
 }
 

@@ -520,7 +520,7 @@ static ALWAYS_INLINE void count_record(metrics *m, const world *w, const record 
 static NOINLINE void count_with_checks(metrics *m, const world *w, const record *r)
 {
     count_agreement(m, r->at);
-    m->final_reads_from = world_final_reads_from(w);
+    m->clients_stopped_from = world_clients_stopped_from(w);
     if (measured_work_changes(m, w, r)) {
         measured_work_changed(m, world_worked_until(w), r);
     }

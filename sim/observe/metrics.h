@@ -95,14 +95,14 @@ typedef struct metrics {
 
     /* Private to these files. */
     int64_t warm_up, last;
-    int64_t end;              /* of the measured part, see costs.h; -1: nothing is completed */
-    int64_t part_ends_at;     /* costs_next() */
-    int64_t first_fault_at;   /* INT64_MAX: there was none */
-    int64_t completed_at;     /* the last entry or access; -1: none */
-    int64_t requested_at;     /* of a request that has followed it; -1: none */
-    int64_t worked_until;     /* of metrics_end() */
-    bool has_ended;           /* metrics_end() was called */
-    int64_t final_reads_from; /* see world_final_reads_from() */
+    int64_t end;                  /* of the measured part, see costs.h; -1: nothing is completed */
+    int64_t part_ends_at;         /* costs_next() */
+    int64_t first_fault_at;       /* INT64_MAX: there was none */
+    int64_t completed_at;         /* the last entry or access; -1: none */
+    int64_t requested_at;         /* of a request that has followed it; -1: none */
+    int64_t worked_until;         /* of metrics_end() */
+    bool has_ended;               /* metrics_end() was called */
+    int64_t clients_stopped_from; /* see world_clients_stopped_from() */
     int64_t work_ends_at, clients_end_at; /* these four: of measured_work.c */
     bool has_own_request;
     struct work_counts *at_end_of_work;

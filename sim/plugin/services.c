@@ -406,14 +406,6 @@ bool operation_check(const dasim_algorithm *a, bool is_request, uint32_t op, con
     }
     const char *kind = is_request ? "request" : "indication";
     const dasim_message *o = operation_of(a, is_request, op);
-    const dasim_message *own = is_request ? a->requests : a->indications;
-    if (op >= DASIM_OWN && own && own->name == NULL) { /* as after [DECIDE] = {...} */
-        snprintf(error, error_size,
-                 "it sent %s %" PRIu32 ", but entry 0 of .%ss is empty, which ends the list; the "
-                 "index of an entry is its number minus DASIM_OWN",
-                 kind, op, kind);
-        return false;
-    }
     if (o == NULL) {
         snprintf(error, error_size, "it sent %s %" PRIu32 ", but the %ss of %s are: ", kind, op,
                  kind, a->provides);

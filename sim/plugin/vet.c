@@ -450,6 +450,12 @@ static bool vet_operations(const report *r, const dasim_algorithm *a, bool is_re
     if (!vet_messages(r, kind, list)) {
         return false;
     }
+    if (list && list->name == NULL) { /* as after {[PROPOSE] = {"PROPOSE"}} */
+        return refuse(r,
+                      "entry 0 of .%ss is empty, which ends the list; the index of an entry is its "
+                      "number minus DASIM_OWN, and an algorithm without %ss needs no list",
+                      kind, kind);
+    }
     uint32_t op = DASIM_OWN;
     for (const dasim_message *o = list; o && o->name; o++, op++) {
         if (op == OPERATIONS_MAX) {

@@ -139,7 +139,7 @@ export_end run_end_of(const scenario *s, const run_result *r)
         .settled = r->settled,
         .has_events = !r->no_events_left,
         .worked_until = r->worked_until,
-        .final_reads_from = world_final_reads_from(r->world),
+        .clients_stopped_from = world_clients_stopped_from(r->world),
         .has_fault = r->has_fault,
         .first_fault_at = r->first_fault_at,
         .unrecorded = r->unrecorded,

@@ -78,7 +78,7 @@ static void move_to_restored_world(execution *x)
     }
     world_save(old->world, image);
     world_set_worked_until(new->world, world_worked_until(old->world));
-    world_set_final_reads_from(new->world, world_final_reads_from(old->world));
+    world_set_clients_stopped_from(new->world, world_clients_stopped_from(old->world));
     if (world_is_in_epilogue(old->world)) {
         world_begin_epilogue(new->world);
     }

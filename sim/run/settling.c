@@ -312,7 +312,7 @@ static bool stop_and_settle(execution *x, bool follows_duration, bool wakes_node
     /* Even without final reads, this ends the measured work if nothing else has ended it. */
     if (has_final_reads(x->scenario) ||
         (x->scenario->workload.make == request_clients_make && x->result->worked_until < 0)) {
-        world_set_final_reads_from(w, duration_after(x->result->stopped_at, 1));
+        world_set_clients_stopped_from(w, duration_after(x->result->stopped_at, 1));
     }
     session_drain(x->session);
     /* A node that has just recovered or resumed handles the events that are due, even if no

@@ -367,7 +367,8 @@ static void append_timeout(GString *text, const timing *t, int64_t other)
     }
 }
 
-static void append_clock(GString *text, const timing *t, const wrong_clock *c)
+/* Returns true if the words name the slowest message. */
+static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
 {
     const bool is_fast = c->length < t->timeout;
     if (!is_fast && t->interval > 0) {
@@ -376,7 +377,7 @@ static void append_clock(GString *text, const timing *t, const wrong_clock *c)
                                "the slow clock of node %" PRIu32 " lengthens its interval to %s",
                                c->node, duration_format_beside(interval, t->timeout).text);
         append_timeout(text, t, interval);
-        return;
+        return false;
     }
     if (t->interval > 0) {
         g_string_append_printf(text, "the interval is %s, ", duration_format(t->interval).text);
@@ -389,6 +390,7 @@ static void append_clock(GString *text, const timing *t, const wrong_clock *c)
                            is_fast ? "fast" : "slow", c->node, is_fast ? "shortens" : "lengthens",
                            duration_format_beside(t->timeout, c->length).text,
                            duration_format_beside(c->length, t->timeout).text);
+    return is_fast;
 }
 
 static void append_fault(GString *text, const timing_fault *f)
@@ -407,22 +409,30 @@ static void append_fault(GString *text, const timing_fault *f)
     }
 }
 
+typedef struct causes {
+    uint32_t count;
+    bool names_slowest; /* together with a clock */
+    /* The length of the longest pause that is a possible cause and can have delayed the slowest
+     * message: the pause has ended before this message was delivered. */
+    int64_t longest_pause;
+} causes;
+
 /* Counts one more cause, and begins its words. Returns false if too many are named already. */
-static bool begin_cause(GString *text, uint32_t *found)
+static bool begin_cause(GString *text, causes *found)
 {
-    if (++*found <= FAULTS_NAMED_MAX) {
-        g_string_append(text, *found == 1 ? POSSIBLE_CAUSE : "; " ALSO_POSSIBLE);
+    if (++found->count <= FAULTS_NAMED_MAX) {
+        g_string_append(text, found->count == 1 ? POSSIBLE_CAUSE : "; " ALSO_POSSIBLE);
     }
-    return *found <= FAULTS_NAMED_MAX;
+    return found->count <= FAULTS_NAMED_MAX;
 }
 
 static void append_clocks(GString *text, const timing *t, const GArray *all, bool fit_suspicion,
-                          uint32_t *found)
+                          causes *found)
 {
     for (guint i = 0; i < all->len; i++) {
         const wrong_clock *c = &g_array_index(all, wrong_clock, i);
         if (c->fits_suspicion == fit_suspicion && begin_cause(text, found)) {
-            append_clock(text, t, c);
+            found->names_slowest |= append_clock(text, t, c);
         }
     }
 }
@@ -446,13 +456,11 @@ static timing timing_of_clocks(const timing *t, const run_result *r)
     return of_clocks;
 }
 
-/* Returns the length of the longest pause that is a possible cause and can have delayed the slowest
- * message: the pause has ended before this message was delivered. */
-static int64_t append_faults(GString *text, const timing *t, const run_result *r,
-                             moment_of_run until, slow_message slowest)
+static causes append_faults(GString *text, const timing *t, const run_result *r,
+                            moment_of_run until, slow_message slowest)
 {
-    uint32_t count, found = 0;
-    int64_t longest = 0;
+    uint32_t count;
+    causes found = {0};
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     const timing of_clocks = timing_of_clocks(t, r);
     GArray *clocks = t->drift < 0 ? wrong_clocks(&of_clocks, r, until)
@@ -467,7 +475,7 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
             continue;
         }
         if (f->kind == TIMING_PAUSE && f->amount <= slowest.sent_at + slowest.delay - f->since.at) {
-            longest = MAX(longest, f->amount);
+            found.longest_pause = MAX(found.longest_pause, f->amount);
         }
         if (is_byzantine(r, f->node)) {
             continue; /* but the delays that its pause explains are no slow messages */
@@ -475,14 +483,14 @@ static int64_t append_faults(GString *text, const timing *t, const run_result *r
         if (begin_cause(text, &found)) {
             append_fault(text, f);
         }
-        if (found == 1) {
+        if (found.count == 1) {
             append_timeout(text, t, 0);
         }
     }
     append_clocks(text, &of_clocks, clocks, false, &found);
     g_array_free(clocks, TRUE);
-    g_string_append(text, found > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
-    return longest;
+    g_string_append(text, found.count > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
+    return found;
 }
 
 /* The time at which a pause has ended -> its length. To be freed. */
@@ -595,10 +603,10 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     const int64_t sent_until = time_of_suspects(&t, r, until);
     const slow_message slowest = slowest_suspect(&t, r, (moment_of_run){until.record, sent_until});
     GString *text = g_string_new(NULL);
-    int64_t delay = slowest.delay - append_faults(text, &t, r, until, slowest);
+    const causes found = append_faults(text, &t, r, until, slowest);
+    int64_t delay = slowest.delay - found.longest_pause;
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
-    const bool is_named = strstr(text->str, "slowest message") != NULL; /* together with a clock */
-    if (delay > 0 && !was_in_time && !is_named) {
+    if (delay > 0 && !was_in_time && !found.names_slowest) {
         bool is_alone = text->len == 0;
         bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */
         g_string_append_printf(text, "%s%sthe slowest message took %s",
@@ -624,7 +632,7 @@ char *drift_words(uint32_t component, const run_result *r, moment_of_run until)
     if (t.drift < 0) {
         return NULL;
     }
-    uint32_t found = 0;
+    causes found = {0};
     GArray *clocks = wrong_clocks(&t, r, until);
     GString *text = g_string_new(NULL);
     char bound[32];
@@ -633,8 +641,8 @@ char *drift_words(uint32_t component, const run_result *r, moment_of_run until)
     append_clocks(text, &t, clocks, true, &found);
     append_clocks(text, &t, clocks, false, &found);
     g_array_free(clocks, TRUE);
-    g_string_append(text, found > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
-    return g_string_free(text, found == 0);
+    g_string_append(text, found.count > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");
+    return g_string_free(text, found.count == 0);
 }
 
 bool can_have_expired(const run_result *r, int64_t timeout, int64_t until)

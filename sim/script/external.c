@@ -925,17 +925,25 @@ static char *find_obstacle(const scenario *s, const world *w)
     return NULL;
 }
 
+static char *missing_init(uint32_t node)
+{
+    return g_strdup_printf("the program of node %" PRIu32
+                           " has not answered init; if it has had time to start, " FLUSH_HINT,
+                           node);
+}
+
 char *external_missing_start(const scenario *s, const world *w)
 {
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *its = state_of(w, node);
         const bool has_had_time =
             its->init == 1 && world_is_up(w, node) && !world_is_paused(w, node);
-        if (has_had_time && (!its->is_ready || its->owes_topology)) {
-            return g_strdup_printf("the program of node %" PRIu32 " has not answered %s", node,
-                                   its->is_ready
-                                       ? "topology"
-                                       : "init; if it has had time to start, " FLUSH_HINT);
+        if (has_had_time && !its->is_ready) {
+            return missing_init(node);
+        }
+        if (has_had_time && its->owes_topology) {
+            return g_strdup_printf("the program of node %" PRIu32 " has not answered topology",
+                                   node);
         }
     }
     return NULL;
@@ -946,7 +954,7 @@ char *external_missing_answer(const scenario *s, const world *w)
     for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
         const state *of_node = state_of(w, node);
         if (!of_node->is_ready && has_open_request(of_node)) {
-            return g_strdup_printf("the program of node %" PRIu32 " has not answered init", node);
+            return missing_init(node);
         }
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
             if (r->refusals > 0 && (request_is_answered(r) || r->is_refused)) {

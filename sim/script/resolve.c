@@ -281,24 +281,6 @@ void operation_refuse_shared(lua_State *L, int line, const char *method, bool is
     }
 }
 
-/* As after requests[] = {[PROPOSE] = {"PROPOSE"}} in C, where PROPOSE is at least DASIM_OWN. */
-static void refuse_empty_list(lua_State *L, int line, const char *method, bool is_request,
-                              const char *name)
-{
-    const scenario *s = script_of(L)->out;
-    for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        const dasim_algorithm *a = s->world.stack[i].algorithm;
-        const dasim_message *own = is_request ? a->requests : a->indications;
-        if (s->world.stack[i].offered && own && own->name == NULL &&
-            !(scenario_components_in_lua(s) >> i & 1)) {
-            fail_at(L, line,
-                    "%s: %s declares no %.40s, because entry 0 of its .%s is empty, which ends the "
-                    "list; the index of an entry is its number minus DASIM_OWN",
-                    method, a->name, name, is_request ? "requests" : "indications");
-        }
-    }
-}
-
 uint32_t operation_take(lua_State *L, int line, const char *method, bool is_request,
                         const char *name, uint32_t *op)
 {
@@ -314,7 +296,6 @@ uint32_t operation_take(lua_State *L, int line, const char *method, bool is_requ
                                    is_request ? NAMED_REQUEST : NAMED_INDICATION, &known);
             }
         }
-        refuse_empty_list(L, line, method, is_request, name);
         const char *wording = is_request ? "has a request" : "has an indication";
         fail_at(L, line, "%s: no algorithm that clients use %s %.40s; the %ss are %s%s", method,
                 wording, name, kind, name_set_words(&known, words),

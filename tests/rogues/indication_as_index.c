@@ -1,7 +1,6 @@
 /* Uses the number of an indication as its index, as it is right for messages.
  *
- * page: it sent indication 64, but entry 0 of .indications is empty, which ends the list
- * status: 1
+ * refused: entry 0 of .indications is empty, which ends the list; the index of an entry ...
  */
 #include <dasim.h>
 

@@ -1,8 +1,6 @@
 /* Uses the number of a request as its index, as it is right for messages.
  *
- * scenario: asks.lua
- * page: request_as_index declares no PING, because entry 0 of its .requests is empty
- * status: 2
+ * refused: entry 0 of .requests is empty, which ends the list; the index of an entry is its ...
  */
 #include <dasim.h>
 
