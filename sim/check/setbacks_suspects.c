@@ -51,7 +51,12 @@ static closeness closeness_of_stop(const setbacks *s, const world *w, const endl
     if (wait->is_common && last_message > wait->since.record && setback_lasts(w, r)) {
         return FAULT_NEAR;
     }
+    /* Others can be served while the answer waits at the paused node itself. */
+    const bool holds_answer = r->kind == RECORD_PAUSE && r->node == wait->node &&
+                              r->number < wait->served && setback_lasts(w, r) &&
+                              followups_has_message_for(s->followups, r->node);
     return r->number == wait->unreleased     ? FAULT_DIRECT
+           : holds_answer                    ? FAULT_NEAR
            : r->number < wait->served        ? FAULT_REMOTE
            : r->number == wait->holder_crash ? FAULT_DIRECT
            : takes_part                      ? FAULT_NEAR

@@ -7,6 +7,7 @@
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "explore/properties.h"
+#include "observe/names.h"
 #include "observe/stack_name.h"
 #include "plugin/plugin.h"
 #include "run/summary.h"
@@ -16,9 +17,25 @@
 
 #include <inttypes.h>
 
+/* A line with `words`, which can contain text of the scenario. */
+static void append_line(const char *before, const char *words, const char *after, GString *text)
+{
+    g_string_append(text, before);
+    gsize from = text->len;
+    append_visible(text, words);
+    mark_false_verdicts(text, from);
+    g_string_append_printf(text, "%s\n", after);
+}
+
 static void append_failure(const exploration *x, GString *text)
 {
     const module_failure *f = world_failure(x->world);
+    if (f->error == MODULE_NO_LINK) {
+        char *words = run_missing_link_words(&x->config, f);
+        append_line("  ", words, ".", text);
+        g_free(words);
+        return;
+    }
     gsize from = text->len;
     g_string_append_printf(text, "  %s %s %s of node %" PRIu32 ": ",
                            x->config.stack[f->component].algorithm->name,
@@ -34,16 +51,6 @@ static void append_failure(const exploration *x, GString *text)
         g_string_append(
             text, "  With --anonymous, no message has a sender. Does the algorithm need it?\n");
     }
-}
-
-/* A line with `words`, which can contain text of the scenario. */
-static void append_line(const char *before, const char *words, const char *after, GString *text)
-{
-    g_string_append(text, before);
-    gsize from = text->len;
-    append_visible(text, words);
-    mark_false_verdicts(text, from);
-    g_string_append_printf(text, "%s\n", after);
 }
 
 static void append_inconclusive(const search_extent *e, GString *text)
@@ -326,6 +333,23 @@ static void append_given_up(const exploration *x, GString *text)
     }
 }
 
+/* The steps do not show these messages, and their handlers are not tested. */
+static void append_undelivered(const exploration *x, GString *text)
+{
+    const record *m = &x->result.without_link;
+    if (m->number > 0) {
+        char *words = g_strdup_printf("the %s from node %" PRIu32 " to node %" PRIu32,
+                                      record_type_name(x->world, m), m->node, m->peer);
+        append_line(
+            "  no link                 messages are lost where the topology has no link, such as ",
+            words, "", text);
+        g_free(words);
+    }
+    if (x->unaccepted) {
+        append_line("  not accepted            ", x->unaccepted, "", text);
+    }
+}
+
 void explore_append_properties(const exploration *x, GString *text)
 {
     append_verdicts(x, text);
@@ -335,6 +359,7 @@ void explore_append_properties(const exploration *x, GString *text)
         append_without_expectation(x, text);
         append_given_up(x, text);
     }
+    append_undelivered(x, text);
 }
 
 static void append_mistake(const char *words, GString *text)
@@ -456,6 +481,27 @@ static bool has_endless_latency(const exploration *x)
     return has;
 }
 
+/* Properties of dasim whose past grows with each operation of a process. */
+static void append_growing_past(const exploration *x, GString *text)
+{
+    const gsize from = text->len;
+    for (uint32_t i = 0; x->options.processes && i < judge_count(x->options.judge); i++) {
+        const char *reason;
+        const property *p = judge_property(x->options.judge, i, &reason);
+        if (!reason && !scenario_owns(p) && p != &nodes_agree) {
+            g_string_append(text,
+                            text->len > from
+                                ? ", "
+                                : "  Some properties read past operations, so each operation "
+                                  "makes a new state. If one can repeat\n  without end, as in "
+                                  "a spin loop, the search has no end either: limit the loop, "
+                                  "or set these\n  properties to \"any\" in `expect`: ");
+            g_string_append(text, p->name);
+        }
+    }
+    g_string_append(text, text->len > from ? ".\n" : "");
+}
+
 /* The longest runs of the search can show why it has no end. Otherwise this is only a guess. */
 static void append_cause_of_limit(const exploration *x, const scenario *s, GString *text)
 {
@@ -474,6 +520,8 @@ static void append_cause_of_limit(const exploration *x, const scenario *s, GStri
                         "each of them makes a\n  new state. If one can repeat without end, as in a "
                         "spin loop, the search has no end either:\n  limit the loop or the "
                         "requests, or use assert() instead of the property.\n");
+    } else {
+        append_growing_past(x, text);
     }
     if (x->result.has_crowded_link) {
         g_string_append(text, "  In some states, four or more messages are in flight on one link. "

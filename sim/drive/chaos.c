@@ -131,6 +131,15 @@ static uint32_t crashes_survived(const world_config *config)
     return crashes;
 }
 
+static bool all_links_are_fifo(const network_config *network)
+{
+    bool are = network->usual.fifo;
+    for (uint32_t i = 0; i < network->rule_count; i++) {
+        are &= network->rules[i].quality.fifo;
+    }
+    return are;
+}
+
 uint32_t chaos_allowed(const world_config *config)
 {
     uint32_t assumes = 0, allowed = CHAOS_ALL;
@@ -160,7 +169,8 @@ uint32_t chaos_allowed(const world_config *config)
         allowed &= ~(1u << CHAOS_DUPLICATE);
     }
     if (assumes & DASIM_FIFO) {
-        allowed &= ~(1u << CHAOS_REORDER | (config->network.usual.fifo ? 0 : 1u << CHAOS_DELAY));
+        allowed &=
+            ~(1u << CHAOS_REORDER | (all_links_are_fifo(&config->network) ? 0 : 1u << CHAOS_DELAY));
     }
     if (assumes & DASIM_TIMELY) {
         allowed &=

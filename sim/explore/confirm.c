@@ -8,6 +8,7 @@
 #include "explore/judge.h"
 #include "explore/process_steps.h"
 #include "explore/schedule.h"
+#include "observe/names.h"
 #include "run/blocked.h"
 #include "run/run.h"
 #include "run/summary.h"
@@ -550,6 +551,16 @@ static void note_undecided(const exploration *x, const run_result *r)
     }
 }
 
+static void note_unaccepted(exploration *x, const run_result *r)
+{
+    record m;
+    if (r && x->tested && !x->unaccepted && r->no_events_left && world_refuses(r->world, &m)) {
+        x->unaccepted = g_strdup_printf("in the run with seed %" PRIu64 ", node %" PRIu32
+                                        " never accepts a message %s from node %" PRIu32,
+                                        r->seed, m.peer, record_type_name(r->world, &m), m.node);
+    }
+}
+
 /* A search assumes that each message arrives in the end. That is wrong if time stands still, for
  * example because a timer of 0 is armed again and again. Only liveness depends on it. */
 static bool can_be_stuck(const exploration *x, const run_result *r)
@@ -631,6 +642,7 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
         note_tested(x, r);
         note_beyond_limit(x, r);
         note_undecided(x, r);
+        note_unaccepted(x, r);
         run_result_free(r);
         if (!s->serves_all_seeds) {
             scenario_free(s);
@@ -867,12 +879,21 @@ static bool can_lack_requests(exploration *x, catalogue *modules)
     return can;
 }
 
+/* A run does not wait for a request that has no answer. */
+static bool can_prolong_run(const scenario *s, const action *a)
+{
+    return a->kind != ACTION_REQUEST || a->request.op < DASIM_OWN ||
+           operation_answers(s->world.stack[a->request.component].algorithm, a->request.op) > 0;
+}
+
 /* No run of the scenario goes on after this time. */
 static int64_t end_of_runs(const exploration *x)
 {
     const scenario *s = x->scenario;
-    bool can_settle = s->workload.make || s->process_count > 0 || s->faults->len > 0 ||
-                      x->options.election < STACK_MAX;
+    bool can_settle = s->workload.make || s->process_count > 0 || x->options.election < STACK_MAX;
+    for (guint i = 0; i < s->faults->len; i++) {
+        can_settle |= can_prolong_run(s, &g_array_index(s->faults, fault, i).action);
+    }
     for (guint i = 0; i < x->expected->len; i++) {
         const property *p = x->expected->pdata[i];
         can_settle |= p->liveness || scenario_owns(p);

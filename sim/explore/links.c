@@ -47,6 +47,12 @@ static bool has_one_latency(const link_quality *quality)
     return delay.min == delay.max && quality->reorder.probability == 0;
 }
 
+bool links_can_deliver(const world *w, uint32_t from, uint32_t to)
+{
+    return from != to && world_is_reachable(w, from, to) &&
+           total_losses(world_config_of(w), world_quality(w, from, to)) == 0;
+}
+
 int64_t links_matrix_delay(const world *w, uint32_t from, uint32_t to)
 {
     const network_config *network = &world_config_of(w)->network;
@@ -80,14 +86,13 @@ link_view link_view_of(const world *w, GArray *rules)
     for (uint32_t i = 0; i < n * n; i++) {
         link_rule rule = {i / n, i % n, {.loss = UINT64_MAX}};
         const link_quality *quality = world_quality(w, rule.from, rule.to);
-        if (rule.from == rule.to) {
+        if (rule.from != rule.to && total_losses(world_config_of(w), quality) != 0) {
+            g_array_append_val(rules, rule);
+        }
+        if (!links_can_deliver(w, rule.from, rule.to)) {
             continue;
         }
-        if (total_losses(world_config_of(w), quality) != 0) {
-            g_array_append_val(rules, rule);
-        } else {
-            view.left_out |= faults_of(world_config_of(w), quality);
-        }
+        view.left_out |= faults_of(world_config_of(w), quality);
         links++;
         fifo += quality->fifo;
         view.keeps_order = view.keeps_order && has_one_latency(quality);
@@ -101,7 +106,7 @@ link_view link_view_of(const world *w, GArray *rules)
         }
     }
     view.instant_cycles = nodes_in_cycles(instant, n);
-    view.is_fifo = fifo == links;
+    view.is_fifo = fifo == links && (links > 0 || n == 1);
     view.is_mixed = fifo > 0 && fifo < links;
     return view;
 }

@@ -27,6 +27,10 @@ typedef struct link_view {
  * messages. */
 link_view link_view_of(const world *w, GArray *rules);
 
+/* Do the two different nodes have a link that does not lose all messages? Only the latency and the
+ * order of such links matter. The world must not have begun. */
+bool links_can_deliver(const world *w, uint32_t from, uint32_t to);
+
 /* The part of the latency that comes from the `matrix`. */
 int64_t links_matrix_delay(const world *w, uint32_t from, uint32_t to);
 

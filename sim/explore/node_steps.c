@@ -128,6 +128,10 @@ static void on_record(void *self, world *w, const record *r)
     node_steps_note_trigger(s, r);
     s->used |= (uint32_t)(r->kind != RECORD_BOOT && r->kind != RECORD_CRASH) << r->component;
     s->lowest = MIN(s->lowest, r->component);
+    if (r->kind == RECORD_LOST && r->reason == REASON_NO_LINK && s->without_link.number == 0) {
+        s->without_link = *r;
+        s->without_link.body = NULL;
+    }
     if (s->judge == NULL) {
         return;
     }
@@ -699,6 +703,11 @@ void node_steps_omit(node_steps *s, omission kind)
 const char *node_steps_uncertain_answer(const node_steps *s)
 {
     return s->uncertain_answer;
+}
+
+record node_steps_without_link(const node_steps *s)
+{
+    return s->without_link;
 }
 
 uint32_t node_steps_omissions(const node_steps *s)

@@ -201,6 +201,8 @@ uint32_t node_steps_omissions(const node_steps *s);
 /* The name of an answer with which a step has given up the request of a client, such as
  * "WRITE_UNCERTAIN"; NULL: none has. */
 const char *node_steps_uncertain_answer(const node_steps *s);
+/* The loss of the first message for which the topology has no link; number 0: there was none. */
+record node_steps_without_link(const node_steps *s);
 void node_steps_omit(node_steps *s, omission kind);
 
 /* Do messages not say who has sent them? */

@@ -76,6 +76,7 @@ struct node_steps {
     bool has_extra_grants;        /* in any step so far */
     uint32_t omissions;           /* the same: OMITS_... */
     const char *uncertain_answer; /* see node_steps_uncertain_answer() */
+    record without_link;          /* see node_steps_without_link() */
     uint32_t doom;                /* of the present step, see `client` */
     uint32_t events;              /* of the present step that have begun */
     bool loses_unsynced;          /* see node_result */

@@ -816,6 +816,7 @@ static void finish(search *x, const GArray *cycle, search_result *result)
     }
     result->omissions = omissions_of(x);
     result->uncertain_answer = node_steps_uncertain_answer(x->steps.nodes);
+    result->without_link = node_steps_without_link(nodes);
     result->used = node_steps_used(nodes);
     result->readers_in_c = node_steps_readers_in_c(nodes);
     result->is_sampled = node_steps_are_sampled(nodes);

@@ -215,6 +215,7 @@ typedef struct search_result {
     uint32_t omissions; /* OMITS_... */
     uint32_t used;      /* see node_steps_used() */
     const char *uncertain_answer; /* see node_steps_uncertain_answer() */
+    record without_link;          /* see node_steps_without_link() */
 } search_result;
 
 /* `component`: the lock. The world must be new, and still belongs to the caller. `result` is to be

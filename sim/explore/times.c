@@ -159,6 +159,18 @@ static void add_latency(times *t, uint32_t link)
     }
 }
 
+/* The first link that can deliver a message; 0: there is none. */
+static uint32_t first_link(const world *w)
+{
+    const uint32_t n = world_nodes(w);
+    for (uint32_t i = 0; i < n * n; i++) {
+        if (links_can_deliver(w, i / n, i % n)) {
+            return i;
+        }
+    }
+    return 0;
+}
+
 const char *times_read(times *t, const scenario *s, const world *w, const client_program *clients,
                        const char **key)
 {
@@ -166,9 +178,12 @@ const char *times_read(times *t, const scenario *s, const world *w, const client
     uint32_t n = s->world.nodes;
     *t = (times){.nodes = n, .links = n * n};
     t->gap = s->process_count > 0 ? preempt_longest_gap(&s->preempt, INT64_MAX) : 0;
+    /* The other pairs of nodes get the times of the first link, so they add none of their own. */
+    const uint32_t first = first_link(w);
     for (uint32_t i = 0; i < t->links; i++) {
+        const uint32_t link = links_can_deliver(w, i / n, i % n) ? i : first;
         const char *reason =
-            latency_of(w, i / n, i % n, &t->latency[i], &t->unused[i], &t->base[i]);
+            latency_of(w, link / n, link % n, &t->latency[i], &t->unused[i], &t->base[i]);
         if (reason) {
             *key = "links";
             return reason;

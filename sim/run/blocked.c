@@ -584,7 +584,7 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
                               "p:sleep(), and one that is meant to go on p:serve()");
     } else if (setbacks(s) > p->setbacks) {
         g_string_append_printf(text,
-                               "; until then clients have acquired a resource and lost it "
+                               "; meanwhile, clients have acquired a resource and lost it "
                                "at least %" PRIu64 " time%s",
                                setbacks(s) - p->setbacks, plural_s(setbacks(s) - p->setbacks));
     } else if (settling_sees_overload(s)) {

@@ -6,6 +6,7 @@
 #include "kernel/short_timers.h"
 #include "observe/names.h"
 #include "run/marks.h"
+#include "run/run.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -122,16 +123,21 @@ static char *plain_failure_words(const char *name, const module_failure *f)
                            f->text, f->line, name, f->node, handler, duration_format(f->at).text);
 }
 
+char *run_missing_link_words(const world_config *config, const module_failure *f)
+{
+    const bool forwards = config->network.forwards;
+    return g_strdup_printf("%s sends a message from node %" PRIu32 " to node %" PRIu32
+                           ", but the topology has no %s between them: choose another topology%s",
+                           config->stack[f->component].algorithm->name, f->node, f->peer,
+                           forwards ? "path" : "link",
+                           forwards ? "" : " or routing = \"shortest\"");
+}
+
 char *failure_words(const session *s, const module_failure *f)
 {
     const char *name = s->scenario->world.stack[f->component].algorithm->name;
     if (f->error == MODULE_NO_LINK) {
-        bool forwards = s->scenario->world.network.forwards;
-        return g_strdup_printf(
-            "%s sends a message from node %" PRIu32 " to node %" PRIu32
-            ", but the topology has no %s between them: choose another topology%s",
-            name, f->node, f->peer, forwards ? "path" : "link",
-            forwards ? "" : " or routing = \"shortest\"");
+        return run_missing_link_words(&s->scenario->world, f);
     }
     char *plain = plain_failure_words(name, f);
     char *words = g_strconcat(plain, *f->calls ? "; last calls: " : NULL, f->calls, NULL);

@@ -118,4 +118,7 @@ typedef struct run_result {
 run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options, GError **error);
 void run_result_free(run_result *result); /* before scenario_free(); may be NULL */
 
+/* Explains a failure of the kind MODULE_NO_LINK. To be freed. */
+char *run_missing_link_words(const world_config *config, const module_failure *f);
+
 #endif

@@ -328,15 +328,29 @@ static bool check_hashes(store *s, GError **error)
     return fine;
 }
 
+/* Those of added tables are the business of the user. */
+static bool check_references(store *s, GError **error)
+{
+    bool are_right = true;
+    const char **tables = schema_tables();
+    for (const char **table = tables; *table && are_right; table++) {
+        char *sql =
+            g_strdup_printf("SELECT 'a row of ' || \"table\" || ' belongs to no row of ' || "
+                            "parent FROM pragma_foreign_key_check('%s') LIMIT 1",
+                            *table);
+        are_right = finds_nothing(s, sql, error);
+        g_free(sql);
+    }
+    g_free(tables);
+    return are_right;
+}
+
 bool store_check(store *s, GError **error)
 {
     /* quick_check would accept keys in the wrong order; new rows then destroy old ones */
     static const char structure[] =
         "SELECT replace(replace(integrity_check, '*** in database main ***' || char(10), ''), "
         "char(10), '; ') FROM pragma_integrity_check(1) WHERE integrity_check <> 'ok'";
-    static const char references[] =
-        "SELECT 'a row of ' || \"table\" || ' belongs to no row of ' || "
-        "parent FROM pragma_foreign_key_check LIMIT 1";
-    return finds_nothing(s, structure, error) && finds_nothing(s, references, error) &&
+    return finds_nothing(s, structure, error) && check_references(s, error) &&
            check_hashes(s, error) && check_runs(s, error);
 }

@@ -3,6 +3,7 @@
 #include "sweep/schema.h"
 
 #include "run/run_fields.h"
+#include "text/order.h"
 
 #include <string.h>
 
@@ -279,6 +280,22 @@ static GHashTable *expected_objects(void)
         sqlite3_close(new);
     }
     return objects;
+}
+
+const char **schema_tables(void)
+{
+    GPtrArray *names = g_ptr_array_new();
+    GHashTableIter i;
+    gpointer name, definition;
+    g_hash_table_iter_init(&i, expected_objects());
+    while (g_hash_table_iter_next(&i, &name, &definition)) {
+        if (g_str_has_prefix(definition, "table ")) {
+            g_ptr_array_add(names, name);
+        }
+    }
+    g_ptr_array_sort(names, compare_strings);
+    g_ptr_array_add(names, NULL);
+    return (const char **)g_ptr_array_free(names, FALSE);
 }
 
 bool schema_find_difference(sqlite3 *db, char **different)

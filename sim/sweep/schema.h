@@ -18,6 +18,8 @@ void schema_append(GString *sql);
 /* Finds the name of a table or view that the database lacks or has in another form, for g_free();
  * NULL: there is none. Additional ones are allowed. Returns false if SQLite has an error. */
 bool schema_find_difference(sqlite3 *db, char **different);
+/* The names of the tables of dasim in the order of the alphabet, and NULL. Free only the list. */
+const char **schema_tables(void);
 
 /* A table whose rows have a checksum. The expressions are SQL; `hash` contains no IDs, so merged
  * rows keep their checksum. That of `runs` is computed by result_hash(). */

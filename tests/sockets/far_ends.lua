@@ -483,6 +483,23 @@ cases.shutdown_ends_connect = {
   end,
 }
 
+-- The listener closes while a connection waits for room. That is a refusal, not an end of stream.
+cases.refused_while_waiting = {
+  server = function(p)
+    local l = listener(p, 80, 0)
+    p:sleep("1s")
+    p:close(l)
+    p:sleep("1s")
+  end,
+  client = function(p)
+    assert(p:connect(stream(p), 1, 80))
+    local s = p:socket("internet", "stream", { nonblock = true })
+    expect_error("EINPROGRESS", p:connect(s, 1, 80))
+    p:sleep("1500ms")
+    expect_error("ECONNREFUSED", p:read(s))
+  end,
+}
+
 cases.larger_backlog = {
   server = function(p)
     local l = listener(p, 80, 0)

@@ -369,7 +369,9 @@ static void stop_listening(dasim_node *self, const socket *l)
         while ((its = stream_pending(self, l, complete, &count)) != NULL) {
             its->id = complete ? its->id : 0; /* the other end has not learnt it */
             send_frame(self, its, RESET, 0);
-            send_frame(self, its, SHUT, BOTH);
+            if (its->domain == DASIM_SOCKET_UNIX) { /* there, RESET only sets the error */
+                send_frame(self, its, SHUT, BOTH);
+            }
             *its = (socket){0};
         }
     }

@@ -13,6 +13,14 @@ static uint32_t allowed(uint32_t assumes, bool fifo)
     return chaos_allowed(&config);
 }
 
+Test (chaos, no_delay_is_allowed_if_one_link_lacks_the_order_that_is_assumed) {
+    dasim_algorithm a = {.assumes = DASIM_FIFO};
+    const link_rule unordered = {0, 1};
+    world_config config = {.stack = {{.algorithm = &a}}, .stack_size = 1};
+    config.network = (network_config){.usual.fifo = true, .rules = &unordered, .rule_count = 1};
+    cr_expect_eq(chaos_allowed(&config), allowed(DASIM_FIFO, false));
+}
+
 Test (chaos, only_what_assumptions_do_not_exclude_is_allowed) {
     uint32_t links = 1u << CHAOS_CUT | 1u << CHAOS_PARTITION | 1u << CHAOS_LOSS;
     cr_expect_eq(allowed(0, false), CHAOS_ALL);

@@ -295,6 +295,14 @@ Test (possible_causes, include_a_cut_that_loses_the_grant_which_replaces_a_pause
         "2 was cut at 14.0 ms; ");
 }
 
+Test (possible_causes, of_a_paused_client_whose_grant_waits_are_only_its_pause) {
+    expect_cause(
+        "nodes = 3, run = mutex.coordinator { request_timeout = '30ms', lease = '100ms' }, "
+        "workload = lock_clients { clients = { 1, 2 }, hold = '50ms', entries = 3 }, "
+        "links = { latency = '10ms' }, faults = { at('65ms', pause(2)) }",
+        "every_request_granted", "node 2 was paused at 65.0 ms; node 2 has waited");
+}
+
 #define ELECTION "duration = '100ms', nodes = 4, run = election."
 
 Test (possible_causes, of_an_election_do_not_begin_with_a_paused_node_that_has_received_nothing) {
