@@ -697,13 +697,19 @@ static bool attempt_reaches(const exploration *x, catalogue *modules, guint inde
     return reaches;
 }
 
+enum { SEEDS_OF_KNOWN_CASE = 8 };
+
 static bool repeats_case(const exploration *x, catalogue *modules, guint index)
 {
     exploration of_case = *x;
     of_case.result = x->result.case_runs[index];
     bool repeats = false, may_try = of_case.result.steps != NULL;
+    /* If a random run has reached the case, only the number of its steps is at stake. */
+    const uint64_t most =
+        x->case_seeds && x->case_seeds[index] != 0 ? SEEDS_OF_KNOWN_CASE : SEEDS_MAX;
     for (uint32_t attempt = 0; may_try && attempt < COUNTEREXAMPLES; attempt++) {
-        for (uint64_t seed = 1; may_try && seed <= seeds_of(&of_case, attempt); seed++) {
+        const uint64_t seeds = MIN(seeds_of(&of_case, attempt), most);
+        for (uint64_t seed = 1; may_try && seed <= seeds; seed++) {
             repeats = attempt_reaches(&of_case, modules, index, attempt, seed);
             may_try = !repeats && may_try_more(x);
         }

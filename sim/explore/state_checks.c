@@ -356,6 +356,16 @@ static uint32_t idle_holders(const process_steps *p, const uint32_t *numbers, ui
     return idle;
 }
 
+/* Such a call changes nothing, so a loop that polls a word between these calls still only polls. */
+static bool kills_ended_process(const process_steps *p, const uint32_t *numbers, uint32_t process)
+{
+    uint32_t size;
+    const process_call *c =
+        process_steps_call(p, process_steps_view(p, numbers[process])->call, &size);
+    return c->kind == PROCESS_KILLS &&
+           (c->call.flags >= process_steps_count(p) || numbers[c->call.flags] == 0);
+}
+
 uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const uint32_t *row,
                                 uint32_t n)
 {
@@ -374,6 +384,7 @@ uint16_t state_doubtful_servers(const search_options *o, node_steps *s, const ui
             idle |= idle_holders(p, numbers, i, holders[i]);
             open |= (uint32_t)is_open_to_requests(p, d, numbers, i) << i;
             futile |= (uint32_t)(d->is_futile[i] && !process_waits(numbers[i])) << i;
+            futile |= (uint32_t)kills_ended_process(p, numbers, i) << i;
             servers |= (uint32_t)process_steps_view(p, numbers[i])->serves << i;
             users[i] = holders[i] == 0 ? users_of_polled(p, s, row, numbers, i) : 0;
         }
