@@ -886,6 +886,49 @@ static void check_crashes(lua_State *L, const fact *f)
     }
 }
 
+/* The names of the values of a field of a module in C; NULL if it has none, or if several
+ * components have such a field. */
+static const char *const *value_names(const script *of, const char *name)
+{
+    const char *const *values = NULL;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < 2 * of->out->world.stack_size; i++) {
+        const dasim_algorithm *a = of->out->world.stack[i / 2].algorithm;
+        for (const dasim_field *f = i % 2 ? a->stable : a->state; f && f->name; f++) {
+            if (strcmp(f->name, name) == 0) {
+                values = scenario_components_in_lua(of->out) >> i / 2 & 1 ? NULL : f->values;
+                count++;
+            }
+        }
+    }
+    return count == 1 ? values : NULL;
+}
+
+/* run.nodes[i].phase[0] == "held". A property can serve several algorithms, so this is a mistake
+ * only if the file neither declares this name nor compares anything with one of the right ones. */
+static void check_value_name(lua_State *L, const fact *f)
+{
+    const script *of = script_of(L);
+    const char *name = f->path->steps[2];
+    const bool is_text = f->kind == FACT_COMPARES && f->with == COMPARED_TEXT;
+    const char *const *values = is_text ? value_names(of, name) : NULL;
+    if (values == NULL || g_strv_contains(values, f->text) ||
+        source_can_declare_text(&of->text, f->text) ||
+        source_assigns_field(&of->text, NULL, name)) {
+        return;
+    }
+    name_set known = {0};
+    for (const char *const *value = values; *value; value++) {
+        if (source_compares_text(&of->text, *value)) {
+            return;
+        }
+        name_set_add(&known, *value);
+    }
+    char words[200];
+    fail_at(L, f->line, "%s is never \"%.60s\"; its values are %s", name, f->text,
+            name_set_words(&known, words));
+}
+
 /* run.nodes[i].term */
 static void judge_nodes(judgement *j)
 {
@@ -955,6 +998,7 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
         check_entry(L, f);
     } else if (is_run && path->count > 2 && strcmp(path->steps[0], "nodes") == 0) {
         check_crashes(L, f);
+        check_value_name(L, f);
         judge_nodes(&j);
     } else if (is_run && path->count > 2) {
         judge_operations(&j, path->steps[0]);
@@ -967,19 +1011,6 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     }
     if (f->with == COMPARED_TEXT && strcmp(path->steps[path->count - 1], "name") == 0) {
         check_operation_name(L, f, is_run);
-    }
-}
-
-void comparison_check_name(lua_State *L, const fact *f)
-{
-    const value_path *path = f->path;
-    if (f->with == COMPARED_TEXT && path->count == 3 && strcmp(path->root, "run") == 0 &&
-        strcmp(path->steps[0], "history") == 0 && strcmp(path->steps[2], "name") == 0) {
-        luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
-        check_operation_name(L, f, true);
-    } else if (strcmp(path->root, "run") == 0) {
-        luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
-        check_crashes(L, f);
     }
 }
 

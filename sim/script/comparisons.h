@@ -32,9 +32,7 @@ void comparison_check_list_use(const data_search *s, const lua_component *c, con
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
 /* The same for a FACT_COMPARES_LENGTH: #run.nodes[i].votes < QUORUM. */
 void comparison_check_length_in_watcher(const data_search *s, int watcher, const fact *f);
-/* A check that needs no algorithm in Lua: a FACT_COMPARES of a name in run.history. */
-void comparison_check_name(lua_State *L, const fact *f);
-/* The same for a FACT_READS_BELOW_ONE of a list of operations. */
+/* A FACT_READS_BELOW_ONE of a list of operations, in such a function. */
 void comparison_check_index(lua_State *L, const fact *f);
 
 /* A field of the state or of the stable storage; NULL: there is none. */

@@ -210,27 +210,34 @@ static void visit_watcher(search *s, int reference)
     s->watcher = 0;
 }
 
+/* Comparisons in these functions are checked even if no algorithm is in Lua. */
+static void search_watchers(search *s, const scenario *of)
+{
+    for (guint i = 0; i < of->properties->len; i++) {
+        visit_watcher(s, property_function(of->properties->pdata[i]));
+    }
+    for (guint i = 0; i < of->measures->len; i++) {
+        visit_watcher(s, property_function(of->measures->pdata[i]));
+    }
+    for (guint i = 0; i < of->cases->len; i++) {
+        visit_watcher(s, case_function(of->cases->pdata[i]));
+    }
+}
+
 /* Functions that run beside the handlers: for on(), call(), property(), `reach` and processes. */
 static void search_observers(search *s, const script *of)
 {
+    const bool has_lua = of->components->len > 0;
     s->reader = NULL;
-    for (guint i = 0; i < of->record_callbacks->len; i++) {
+    for (guint i = 0; has_lua && i < of->record_callbacks->len; i++) {
         data_search_visit(&s->data,
                           g_array_index(of->record_callbacks, record_callback, i).function);
     }
-    for (guint i = 0; i < of->functions->len; i++) {
+    for (guint i = 0; has_lua && i < of->functions->len; i++) {
         data_search_visit(&s->data, g_array_index(of->functions, planned_call, i).function);
     }
-    for (guint i = 0; i < of->out->properties->len; i++) {
-        visit_watcher(s, property_function(of->out->properties->pdata[i]));
-    }
-    for (guint i = 0; i < of->out->measures->len; i++) {
-        visit_watcher(s, property_function(of->out->measures->pdata[i]));
-    }
-    for (guint i = 0; i < of->out->cases->len; i++) {
-        visit_watcher(s, case_function(of->out->cases->pdata[i]));
-    }
-    for (uint32_t i = 0; i < of->out->process_count; i++) {
+    search_watchers(s, of->out);
+    for (uint32_t i = 0; has_lua && i < of->out->process_count; i++) {
         data_search_visit(&s->data, of->processes[i]->function);
     }
 }
@@ -259,9 +266,7 @@ void constants_protect(lua_State *L)
     for (guint i = 0; i < of->components->len; i++) {
         search_algorithm(&s, of->components->pdata[i]);
     }
-    if (of->components->len > 0) {
-        search_observers(&s, of);
-    }
+    search_observers(&s, of);
     protect_libraries(L);
     lua_Integer count = (lua_Integer)lua_rawlen(L, s.tables);
     for (lua_Integer i = 1; i <= count; i++) {

@@ -64,8 +64,6 @@ static void on_fact(data_search *data, const fact *f)
         check_use(s, s->global);
     } else if (s->user == NULL && f->kind == FACT_READS_BELOW_ONE) {
         comparison_check_index(L, f);
-    } else if (s->user == NULL && f->kind == FACT_COMPARES) {
-        comparison_check_name(L, f);
     } else if (f->kind == FACT_READS_GLOBAL) {
         lua_pushstring(L, f->name);
         check_use(s, f->name);
