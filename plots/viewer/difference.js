@@ -86,8 +86,10 @@ function firstDifferenceLink() {
 
 /* The verdicts before and after an edit. */
 function bothVerdictsInWords() {
+    const outcomes = app.runs.map(({ about }) => JSON.stringify([about.exitStatus, about.verdicts.map((v) => [v.property, v.verdict, v.asExpected])]));
+    const same = outcomes[0] === outcomes[1] ? 'The change makes no difference to records and verdicts.' : 'The records are the same, but the verdicts are not.';
     return [...app.runs.map((run) => h('span.of-run', h('b', `${run.side}:`), verdictsInWords(run))),
-        app.difference ? firstDifferenceLink() : h('span.quiet', 'The change makes no difference.')];
+        app.difference ? firstDifferenceLink() : h('span.quiet', same)];
 }
 
 /* ------------------------------------------------------------------------------ side by side */
@@ -118,12 +120,12 @@ function stateDifferences(index) {
     for (let node = 0; node < Math.min(a.nodes, b.nodes); node++) {
         const sides = [a, b].map((run) => {
             const last = Math.min(index, run.count - 1);
-            return { state: stateAt(run, node, last), isUp: hasVolatileState(run, node, last) };
+            return { state: stateAt(run, node, last), isUp: hasVolatileState(run, node, last), isStored: hasStableState(run, node, last) };
         });
         for (const field of a.fields) {
             for (let i = 0; i < field.count; i++) {
                 const slot = field.slot + i;
-                const values = sides.map(({ state, isUp }) => (isUp || field.isStable ? slotValue(field, slot, state) : 'down'));
+                const values = sides.map(({ state, isUp, isStored }) => ((field.isStable ? isStored : isUp) ? slotValue(field, slot, state) : field.isStable ? 'empty' : 'down'));
                 if (values[0] !== values[1] && found.length <= DIFFERENCES_LISTED_MAX) {
                     found.push([`n${node} ${field.name}${field.array ? `[${i}]` : ''}`, ...values]);
                 }

@@ -165,6 +165,7 @@ function renderHead() {
     const isEdit = runs[0].side === 'before', all = (fact) => [...new Set(runs.map(fact))].filter(Boolean).join(' and ');
     const settings = all((run) => run.about.settings);
     const byzantine = all(({ about: { byzantine: ids } }) => ids && `Byzantine node${ids.length > 1 ? 's' : ''} ${ids.join(', ')}`);
+    document.title = `${all((run) => run.about.scenario)}, seed ${all((run) => run.about.seed)}`;
     byId('facts').replaceChildren(h('b', all(algorithmOf)), ` · seed ${all((run) => run.about.seed)}`, settings && ` · ${settings}`,
         ` · ${all((run) => countOf(run.about.nodes, 'node'))}${byzantine && ` · ${byzantine}`} · ${all((run) => countOf(wholeRun(run).records, 'record'))} · ` +
         `${all(messagesInWords)} · ${all((run) => formatDuration(wholeRun(run).ended))}`);

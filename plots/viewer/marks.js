@@ -33,6 +33,10 @@ function drawSign(pen, kind, x, y, size) {
     case KIND.INDICATION: case KIND.CHECK:
         pen.rect(x - size * 0.8, y - size * 0.8, size * 1.6, size * 1.6);
         return pen.fill();
+    case KIND.LINKS:
+        pen.moveTo(x - size * 0.6, y + size);
+        pen.lineTo(x + size * 0.6, y - size);
+        return pen.stroke();
     case KIND.NOTE:
         pen.arc(x, y, size * 0.9, 0, 2 * Math.PI);
         return pen.stroke();

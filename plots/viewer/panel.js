@@ -99,11 +99,10 @@ function vectorOf(run, vector, own) {
 
 /* -------------------------------------------------------------------------------------- state */
 
-/* The same as changedAt(), but a node that starts had no volatile values before. */
+/* The same as changedAt(), but only for fields that had a value before. */
 function changesShown(run, node, index) {
-    const changed = changedAt(run, node, index);
-    const isStable = (slot) => run.fields.some((field) => field.isStable && field.slot <= slot && slot < field.slot + field.count);
-    return hasVolatileState(run, node, index - 1) ? changed : new Map([...changed].filter(([slot]) => isStable(slot)));
+    const fields = run.fields.filter((field) => hasField(run, field, node, index - 1));
+    return new Map([...changedAt(run, node, index)].filter(([slot]) => fields.some((field) => field.slot <= slot && slot < field.slot + field.count)));
 }
 
 function stateTables(run, index) {
@@ -112,13 +111,13 @@ function stateTables(run, index) {
         return [];
     }
     const state = stateAt(run, node, index), changed = changesShown(run, node, index);
-    const isUp = hasVolatileState(run, node, index), parts = [];
+    const parts = [];
     for (const component of run.about.stack) {
         for (const isStable of [false, true]) {
             const fields = run.fields.filter((f) => f.component === component.name && f.isStable === isStable);
             if (fields.length > 0) {
                 parts.push(h('h2', `${isStable ? 'Stable storage' : 'State'} of n${node} · ${component.name}`),
-                    !isStable && !isUp ? h('p.quiet', 'None: the node is down.') : h('table.state', fields.map((field) => h('tr', { title: field.help },
+                    !hasField(run, fields[0], node, index) ? h('p.quiet', isStable ? 'Empty.' : 'None: the node is down.') : h('table.state', fields.map((field) => h('tr', { title: field.help },
                         h('th', field.name), h('td.mono', fieldValue(run, field, state, changed))))));
             }
         }
@@ -225,9 +224,8 @@ function nodesTable(run, index) {
         .filter(Boolean).slice(0, 5).fill('…', 4).join(', ') || 'up';
     const rows = shown.map((n) => {
         const state = stateAt(run, n, index), changed = n === run.node[index] ? changesShown(run, n, index) : new Map();
-        const isUp = hasVolatileState(run, n, index);
         return h(n === run.node[index] ? 'tr.here' : 'tr', { 'data-node': n }, h('th', `n${n}`), h('td', doing(n)),
-            fields.map((field) => h('td.mono', isUp || field.isStable ? fieldValue(run, field, state, changed) : '')));
+            fields.map((field) => h('td.mono', hasField(run, field, n, index) ? fieldValue(run, field, state, changed) : '')));
     });
     return [h('h2', 'All nodes at this moment'),
         h('div.scroll', h('table.every', h('thead', h('tr', h('th', ''), h('th', 'status'),

@@ -8,6 +8,7 @@
  *   or go to one of its nodes. If the violation is one between several nodes, such a message, also a delayed one, must
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
  *   node that was overtaken, is the only such origin of a message that is missing.
+ * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
  * - A message that has only queued behind another reason on its link comes after that one.
  * - A slow message comes after a reason that has cost far more time, such as a long pause, unless that ended long ago.
  * - A property() that is false at the end and names no record is about the nodes that it names; if that gives no reason, about all.
@@ -328,6 +329,12 @@ function arrivalsOf(run, sent, index) {
     return times.sort((a, b) => a - b);
 }
 
+/* Has a message that was sent later reached the same node first, and caused the violation there? */
+function isPassed(run, scene, m) {
+    const sent = run.messageSend[m], arrival = run.cause[scene.index];
+    return run.kind[arrival] === KIND.RECEIVE && run.node[arrival] === run.peer[sent] && sent < run.cause[arrival];
+}
+
 /* Messages that were late, lost, changed or overtaken before the violation, or that are in flight at that moment. */
 function oddMessages(run, scene) {
     const { index, named } = scene, found = [], late = lateLatency(run), overtaking = findOvertaking(run);
@@ -367,7 +374,8 @@ function oddMessages(run, scene) {
         } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {
             add('late', Math.min(3, Math.log2(latency / run.usualLatency)) + (isAbsent ? 3 : isOver ? 0 : -20));
         } else if (!isOver && isAbsent && !(scene.isElection && serviceOf(run, sent) === 'mutex') && isInvolved(run, scene, m)) {
-            add('inFlight', scene.hasTimedOut && !isPausedBetween(run, to, sent, index) ? 35 : 0); /* a pause says more */
+            const hasExpired = scene.hasTimedOut && !isPausedBetween(run, to, sent, index); /* a pause says more */
+            add('inFlight', (hasExpired ? 35 : 0) + (isPassed(run, scene, m) ? 1 : 0));
         }
     }
     return withQueuesInOrder(run, found);
@@ -581,12 +589,14 @@ function withLossFirst(run, scene, reasons) {
 /* Has the fault lost a message that matters? A loss that the run has made up for weighs less than any fault. */
 const isLoss = (run, scene, { kind, fault, weight }) => (fault ? keepsAway(run, scene, fault) : kind === 'dropped' && weight >= WEIGHTS.crash);
 
-/* Many algorithms survive a slow message, a copy or a pause. So these must not hide a lost message, a cut or a
- * partition. The first such reason gets `isAlternative`. */
+/* Many algorithms survive a slow or changed message, a copy, a pause, or the loss of one type of message. So these must not hide
+ * a lost message of another type, a cut or a partition. The first such reason gets `isAlternative`. */
 function withLossBeside(run, scene, reasons) {
     const [best] = reasons, canHide = best && best.weight < WEIGHTS.named && !isHolderTimedOut(run, scene, best) &&
-        (isSlowMessage(best) || ['twice', 'pause'].includes(best.kind));
-    const loss = canHide && reasons.find((reason) => ['dropped', 'cut', 'partition'].includes(reason.kind) && isLoss(run, scene, reason));
+        (isSlowMessage(best) || ['twice', 'pause', 'changed', 'dropped'].includes(best.kind));
+    const isOtherLoss = ({ kind, index }) => kind === 'dropped' && run.whatOf[index] !== run.whatOf[best.index];
+    const isHidden = (reason) => (best.kind === 'dropped' ? isOtherLoss(reason) : ['dropped', 'cut', 'partition'].includes(reason.kind));
+    const loss = canHide && reasons.find((reason) => isHidden(reason) && isLoss(run, scene, reason));
     return reasons.map((reason) => (reason === loss ? { ...reason, isAlternative: true } : reason));
 }
 

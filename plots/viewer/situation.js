@@ -114,7 +114,8 @@ function copiesShown(run, count) {
 
 function copiesAt(run, node, index) {
     const value = run.fields.find((field) => field.name === 'value'), valid = run.fields.find((field) => field.name === 'valid');
-    if (!value || value.count < run.about.resources) { /* then the field is no copy of each object */
+    /* Only the role shows what `valid` means: in a memory of the user, it can be about other nodes. */
+    if (!value || value.count < run.about.resources || (valid && valid.role !== 'reader')) {
         return [];
     }
     const state = stateAt(run, node, index);

@@ -93,11 +93,22 @@ function isDown(run, node, index) {
         (f.lasts || index < f.to));
 }
 
-/* A node that is down, or has not started yet, has only its stable storage. Its other fields are 0, which means nothing. */
-function hasVolatileState(run, node, index) {
-    const first = run.events[run.eventStart[node]], startsLater = run.node[first] === node && first > index && run.kind[first] === KIND.BOOT;
-    return !startsLater && !isDown(run, node, index);
+function startsLater(run, node, index) {
+    const first = run.events[run.eventStart[node]];
+    return run.node[first] === node && first > index && run.kind[first] === KIND.BOOT;
 }
+
+/* A node that is down, or has not started yet, has only its stable storage. Its other fields are 0, which means nothing. */
+const hasVolatileState = (run, node, index) => !startsLater(run, node, index) && !isDown(run, node, index);
+
+/* Stable storage is empty before the first start, and after a crash that loses it. Its fields are then 0, not their defaults. */
+function hasStableState(run, node, index) {
+    const isEmpty = (f) => f.isLate || run.what[run.whatOf[f.from]].label === 'STABLE_LOST';
+    return !startsLater(run, node, index) &&
+        !run.faults.some((f) => f.what === 'down' && f.node === node && f.from <= index && (f.lasts || index < f.to) && isEmpty(f));
+}
+
+const hasField = (run, field, node, index) => (field.isStable ? hasStableState : hasVolatileState)(run, node, index);
 
 function isPaused(run, node, index) {
     return run.faults.some((f) => f.what === 'paused' && f.node === node && f.from <= index &&

@@ -51,7 +51,7 @@ static void append_subject(const world *w, const record *r, GString *text)
     if (r->kind == RECORD_CHECK) {
         record_append_body(w, r, text);
         if (r->type > 0) {
-            g_string_append_printf(text, " is false (line %" PRIu32 ")", r->type);
+            g_string_append_printf(text, " (the assertion in line %" PRIu32 " failed)", r->type);
         }
     } else if (r->kind == RECORD_NOTE) {
         record_append_body(w, r, text);

@@ -7,7 +7,7 @@ const { loadViewer } = require('./viewer');
 
 const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
-    'messagesInWords', 'copiesAt', 'situationInWords', 'lineOf', 'pointOfLost',
+    'messagesInWords', 'copiesAt', 'hasStableState', 'situationInWords', 'lineOf', 'pointOfLost',
     'routeOf', 'pointOfMessage', 'momentOfTime', 'lastSteps', 'namesProcess', 'waitsAt', 'positionOf',
     'placeOfSituation', 'timeShown', 'haveSameFields', 'hiddenDifferenceInWords', 'linkOfLoss');
 
@@ -124,6 +124,16 @@ function memoriesAreShownAsInTheSummary() {
         workload = programs { [1] = { read(3) }, [2] = { wait("5ms"), write(3, 7) } }, faults = { delay("INVALIDATE", nth(1), "9ms") } }`);
     equal(viewer.messagesInWords(run), '7 messages and 2 within nodes', 'messages of a node to itself are counted separately');
     equal(viewer.copiesAt(run, 2, run.count - 1).at(-1), 'object 3: 7', 'the stage shows the object of the violation');
+}
+
+function fieldsMeanOnlyWhatIsDeclared() {
+    const memory = runOfText('own_valid', `local home = algorithm { name = "home", provides = "memory", state = { value = 0, valid = per_node(false) },
+            on_request = { READ = function(me, m) me:indicate("READ_DONE", m) end, WRITE = function(me, m) me.value = m.value me:indicate("WRITE_DONE", m) end } }
+        return scenario { nodes = 2, run = home {}, workload = programs { [0] = { write(0, 7) } } }`);
+    equal(viewer.copiesAt(memory, 0, memory.count - 1), [], 'a field `valid` of the user does not say whether a node has a copy');
+    const run = runOfText('empty_disk', `local vote = algorithm { name = "vote", provides = "vote", stable = { term = 1 } }
+        return scenario { nodes = 3, run = vote {}, duration = "1s", faults = { at("2ms", crash(1, { stable = "lost" }), crash(2)) } }`);
+    equal([0, 1, 2].map((node) => viewer.hasStableState(run, node, run.count - 1)), [true, false, true], 'lost stable storage has no values');
 }
 
 const withCalls = (module, calls) => runOfText('bytes', `return scenario { nodes = 1, run = channel.${module} {},
@@ -612,6 +622,6 @@ module.exports = { partsFollowTheirClock, comparisonsNameTheirLimits, lossesOnRo
     deposedLeaderHasNoBar, writesSayWhatTheyDo, recordsStandInTheRowOfTheirProcess,
     clocksAreNamedIfTheyMatter, memoriesAreShownAsInTheSummary, callsHaveTheirOwnNames, rivalsHaveOneTerm, partsShowWhatTheyKnow, slidersChangeTheirValue,
     editsDoNoHarm, storyKeepsOrder, ownWordsAreKept, rivalsAreThoseOfTheVerdict, copiesAreCounted, partsMissNoMessage, firstDriftEnds, bytesAreCounted,
-    sentencesTellEqualNamesApart,
+    sentencesTellEqualNamesApart, fieldsMeanOnlyWhatIsDeclared,
     holdersExplainOnlyTheirWaits, holdersDoNotWait, onlyLinksOfTheTopologyAreDrawn, slowLinksKeepTheirMessage, firstDriftIsNamed, idleSyncIsNotTold,
     processesHoldFromTheirGrant };

@@ -79,6 +79,9 @@ const CAUSES = {
     two_resources: /^Node 1 waits for resource 0, node 2 waits for resource 1, and they never get them\./,
     two_delays: /^Node 2 has DELIVER 2 .* Before that, DATA .* from node 0 was delayed by 9\.00 ms on its way to node 2\.$/,
     two_orders: /^Node 0 has DELIVER 2 at 16\.0 ms, after 1, but node 1 in the other order\.$/,
+    passed_in_flight: /^Node 1 has DELIVER 2 .* Before that, the DATA \(“1”\) that node 0 sent at 1\.00 ms had not reached node 1 yet\.$/,
+    change_and_loss: /Another possible cause: ANSWER .*from node 1 to node 0 was lost/,
+    two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     two_violations: /^Node 0 names node 1, node 1 names node 1, node 2 names no leader, but the highest live node is 2; /,
 };
 
