@@ -114,7 +114,8 @@ MODULE_LDFLAGS := -shared -nostdlib -Wl,-z,defs -Wl,-z,relro -Wl,-z,now
 MODULE_LIBS := -ldasim-module -lgcc
 # A foreign module contains a C library under test, and calls some functions of the machine's.
 FOREIGN_LDFLAGS := $(MODULE_LDFLAGS) -Wl,-Bsymbolic -Wl,--exclude-libs,ALL
-FOREIGN_LIBS := -ldasim-foreign -Wl,--as-needed -lm -lc -lgcc
+# It always gets the abort() of dasim, because libgcc calls that function for -ftrapv.
+FOREIGN_LIBS := -Wl,-u,abort -ldasim-foreign -Wl,--as-needed -lm -lc -lgcc
 # An instrumented module needs the runtime of the sanitizer.
 MODULE_LINK := $(if $(strip $(INSTRUMENTS)),-shared $(INSTRUMENTS),$(MODULE_LDFLAGS) \
                    -L$(abspath $(BUILD_DIR)) $(MODULE_LIBS))

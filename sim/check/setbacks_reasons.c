@@ -395,6 +395,10 @@ bool setbacks_name_lost(const setbacks *s, const world *w, uint32_t node, uint32
                      .node = node,
                      .ignored = ~setbacks_components(w, component)};
     map_each(&s->lost, is_repeated ? consider_repeated : consider_received, &result);
+    if (result.found.number == 0 && !is_repeated) { /* a transport below still repeats its own */
+        result.ignored |= UINT32_C(1) << component;
+        map_each(&s->lost, consider_repeated, &result);
+    }
     if (result.found.number > 0) {
         prepend_cause(s, w, &result.found, true, text);
     }

@@ -140,16 +140,28 @@ static void append_crashes(const exploration *x, GString *text)
     }
 }
 
+/* The crash of a Byzantine node breaks no assumption. `chosen`: a bit for each node; 0: all. */
+static bool has_correct_node(const exploration *x, uint64_t chosen)
+{
+    bool can = false;
+    for (uint32_t node = 0; node < x->config.nodes; node++) {
+        can |= (chosen == 0 || (chosen >> node & 1)) && !node_set_has(x->config.byzantine, node);
+    }
+    return can;
+}
+
 /* "; lamport assumes that no node crashes", if the faults of the search break that. */
 static void append_broken(const exploration *x, GString *text)
 {
     const search_options *o = &x->options;
+    const uint32_t crashes = (has_correct_node(x, o->restart_nodes) ? o->restarts : 0) +
+                             (has_correct_node(x, o->crash_nodes) ? o->crashes - o->restarts : 0);
     for (uint32_t i = 0; i < x->config.stack_size; i++) {
         const dasim_algorithm *a = x->config.stack[i].algorithm;
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
             uint32_t flag = assumptions[k].flag;
             uint32_t count = flag == DASIM_RELIABLE        ? o->losses
-                             : flag == DASIM_NO_CRASH      ? o->crashes
+                             : flag == DASIM_NO_CRASH      ? crashes
                              : flag == DASIM_NO_DUPLICATES ? o->duplicates
                                                            : 0;
             if (component_assumes(&x->config.stack[i]) & flag &&

@@ -314,7 +314,7 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
     }
     node_disk *d = disk_of(w, node);
     unsigned char *all = (unsigned char *)(d + 1);
-    if (d->busy_until > w->g.now && loss != STABLE_LOST) {
+    if (d->busy_until > w->g.now) {
         w->crashed_in_sync = node + 1;
     }
     d->busy_until = 0;

@@ -21,10 +21,15 @@ int64_t early_waits_ordinary(int64_t span, int64_t longest, int64_t mean);
 uint64_t early_waits_long(const metrics *m);
 
 /* Each service counts its nodes that have waited from the warm-up until after `limit`. A service
- * with answers counts only answered requests, because a client need not wait for the others. */
+ * with answers counts a request without an answer only if a client still waits for it. */
 uint64_t metrics_lock_early_waits(const metrics *m, int64_t limit);
 uint64_t accesses_early_waits(const accesses *a, int64_t limit);
 uint64_t responses_early_waits(const responses *x, int64_t limit);
+/* This record is a request from the warm-up. `is_delayed`: its client has waited for its node until
+ * after the warm-up, so the messages of the request are counted, and costs must count its answer. */
+void responses_note_early_request(responses *x, const record *r, bool is_delayed);
+/* Has the last record answered or replaced such a delayed request? */
+bool responses_last_was_delayed(const responses *x);
 /* This record has answered a request from the warm-up. */
 void responses_note_early_answer(responses *x, const record *r);
 

@@ -75,7 +75,8 @@ static metric_value result_rate_of(const metrics *m)
  * known owner. For their share of all messages, the answers to these requests count, too. */
 static metric_value messages_per_result(const metrics *m)
 {
-    const uint64_t *by_owner = m->answers.messages, early = m->answers.early_results;
+    const uint64_t *by_owner = m->answers.messages;
+    const uint64_t early = m->answers.early_results - m->answers.delayed_results;
     const uint64_t results = results_of(m) - early, messages = m->sent - by_owner[OWNER_EARLY];
     const uint64_t followed = by_owner[OWNER_NONE] + by_owner[OWNER_MEASURED];
     if (results == 0 || by_owner[OWNER_NONE] == 0) {
@@ -246,13 +247,15 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "messages that were lost in flight or at a crashed node" WORK_TIME, COUNT, LESS,
      .line = LINE_WITH_OTHERS, .read = messages_lost},
     {"messages_lost_by_chance", "messages lost by chance",
-     "the part of `messages_lost` that `loss`, `burst` or `corrupt` of a link has caused", COUNT,
-     LESS, .line = LINE_WITH_OTHERS, .read = messages_lost_by_chance},
+     "the part of `messages_lost` that `loss`, `burst` or `corrupt` of a link has caused, or a "
+     "`drop` with a `probability`",
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost_by_chance},
     {"messages_lost_in_queues", "messages lost in queues",
      "the part of `messages_lost` that found the `queue` of a link full", COUNT, LESS,
      .line = LINE_WITH_OTHERS, .read = messages_lost_in_queues},
     {"messages_lost_by_faults", "messages lost by faults",
-     "the rest of `messages_lost`: because of a cut, a partition, a `drop`, a node that is down, "
+     "the rest of `messages_lost`: because of a cut, a partition, another `drop`, a node that is "
+     "down, "
      "or a missing link",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost_by_faults},
     {"bytes_sent", "bytes sent",
@@ -322,7 +325,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "with the time in which the request waits at its node",
      DURATION, LESS, .read = response},
     {"unanswered", "unanswered requests",
-     "requests that have no answer at the end of the run, without the final reads of "
+     "requests that have no answer at the end of the run, without those from the warm-up and the "
+     "final reads of "
      "request_clients; the response time counts only answers",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
     {"long_early_waits", "long waits from the warm-up",

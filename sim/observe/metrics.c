@@ -369,6 +369,9 @@ static void on_response(metrics *m, const record *r)
         follow_early_requests(m, r);
     }
     if (!is_answer) {
+        if (m->warm_up > 0 && responses_has_begun(m->responses, r, &since) && since < m->warm_up) {
+            responses_note_early_request(m->responses, r, !m->follows_early);
+        }
         return;
     }
     const response_kind kind = responses_last_kind(m->responses);
@@ -377,6 +380,8 @@ static void on_response(metrics *m, const record *r)
     if (since < m->warm_up) {
         responses_note_early_answer(m->responses, r);
         m->answers.early_results += kind == RESPONSE_RESULT && r->at > m->warm_up;
+        m->answers.delayed_results += kind == RESPONSE_RESULT && r->at > m->warm_up &&
+                                      responses_last_was_delayed(m->responses);
     } else if (is_final_read(m, since)) {
         m->answers.final_results += kind == RESPONSE_RESULT;
     } else {

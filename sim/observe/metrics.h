@@ -42,6 +42,7 @@ typedef struct delay_range {
 typedef struct answer_counts {
     uint64_t of[RESPONSE_KINDS]; /* the answers in `response` */
     uint64_t early_results;      /* results after the warm-up for requests from it */
+    uint64_t delayed_results;    /* of those: see responses_note_early_request() */
     /* Of `sent`, by message_owner, as long as a message can belong to such a request. */
     uint64_t messages[OWNER_KINDS];
     uint64_t final_results; /* of final reads, which have no response time */

@@ -28,6 +28,8 @@ typedef struct lock_use {
     int64_t waiting_from; /* of the process that holds it, if that is known; otherwise -1 */
     uint64_t token;       /* for fencing */
     fence before_grant;   /* of the resource; restored if no client takes the grant */
+    uint64_t holder;      /* 1 + the client that a RECORD_CLIENT has named; 0: none */
+    bool holder_waits;    /* for its next entry; that record precedes the release of this one */
     bool is_shared;
     bool is_abandoned; /* a client has quit; only `queued` can say that others wait for it */
 } lock_use;
@@ -318,7 +320,7 @@ static void on_release(metrics *m, const record *r, uint32_t resource)
     const lock_use use = *open;
     map_take(&m->uses, client, NULL);
     m->demand.of[resource].held--;
-    m->freed[resource] = m->waiters[resource] > 0 ? r->at : -1;
+    m->freed[resource] = m->waiters[resource] > use.holder_waits ? r->at : -1;
     m->freed_by_reader[resource] = use.is_shared;
     node_requests *of_node = &m->requests_of[r->node];
     if (r->at >= m->warm_up && (m->together == 1 || of_node->held == m->together)) {
@@ -376,10 +378,17 @@ static void on_client(metrics *m, const record *r)
     case CLIENT_WAITS:
         map_put(m->waits, client, r->at);
         enqueue(m, r, body);
+        if (use && body->client >= 0 && use->holder == client + 1) {
+            use->holder_waits = true;
+        }
         set_abandoned(m, r->node, body->resource, false);
         break;
     case CLIENT_HOLDS:
         dequeue(m, r, body, take_wait(m, use, client));
+        if (use) {
+            use->holder = client + 1;
+            use->holder_waits = false;
+        }
         break;
     case CLIENT_QUITS:
         dequeue(m, r, body, take_wait(m, NULL, client));

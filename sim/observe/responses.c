@@ -10,10 +10,15 @@
 
 #include <glib.h>
 
+enum { EARLY_AWAITED = 1, EARLY_DELAYED = 2 }; /* bits */
+
 struct responses {
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     uint32_t *open_counts;                        /* by node */
-    int64_t *early_until; /* by node: the last answer to a request from the warm-up */
+    int64_t *early_until;    /* by node: the last answer to a request from the warm-up */
+    uint32_t *early_awaited; /* by node: such requests for which a client still waits */
+    map early;               /* number of such a request -> its bits */
+    bool last_was_delayed;
     uint32_t nodes;
     uint64_t open_count, stray_answers;
     uint64_t last_ended;
@@ -39,6 +44,8 @@ responses *responses_new(const world *w)
     if (x) {
         x->open_counts = g_new0(uint32_t, config->nodes);
         x->early_until = g_new0(int64_t, config->nodes);
+        x->early_awaited = g_new0(uint32_t, config->nodes);
+        map_init(&x->early, sizeof(int64_t));
         x->nodes = config->nodes;
         x->work_ends_at = INT64_MAX;
         x->guessed_at = -1;
@@ -59,14 +66,28 @@ void responses_free(responses *x)
         old_answers_clear(&x->old);
         g_free(x->open_counts);
         g_free(x->early_until);
+        g_free(x->early_awaited);
+        map_clear(&x->early);
         g_free(x);
     }
+}
+
+/* The last record has answered or replaced this request of the node; 0: none. */
+static void end_request(responses *x, uint32_t node, uint64_t number)
+{
+    int64_t bits = 0;
+    if (number > 0 && map_count(&x->early) > 0) {
+        map_take(&x->early, number, &bits);
+    }
+    x->last_ended = number;
+    x->last_was_delayed = bits & EARLY_DELAYED;
+    x->early_awaited[node] -= (bits & EARLY_AWAITED) != 0;
 }
 
 static bool on_answer(responses *x, const record *r, uint32_t op, int64_t *since)
 {
     const paired pair = pairing_answer(x->pairing, r, op);
-    x->last_ended = pair.request;
+    end_request(x, r->node, pair.request);
     x->guessed_at = pair.is_guessed ? r->at : x->guessed_at;
     if (x->last_ended == 0) {
         x->stray_answers++;
@@ -87,10 +108,10 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     x->last_ended = 0;
     if (r->kind == RECORD_CRASH) {
         x->open_count -= x->open_counts[r->node];
-        x->open_counts[r->node] = 0;
+        x->open_counts[r->node] = x->early_awaited[r->node] = 0;
     } else if (begins && operation_answers(a, r->type) > 0) {
         map_put(&x->unanswered, r->number, wanted_at);
-        x->last_ended = pairing_request(x->pairing, r);
+        end_request(x, r->node, pairing_request(x->pairing, r));
         x->open_counts[r->node] += x->last_ended == 0;
         x->open_count += x->last_ended == 0;
     } else if (r->kind == RECORD_INDICATION && a && r->type >= DASIM_OWN) {
@@ -148,6 +169,19 @@ bool responses_can_be_old(const responses *x)
     return old_answers_doubted(&x->old).record > 0;
 }
 
+void responses_note_early_request(responses *x, const record *r, bool is_delayed)
+{
+    const bool is_awaited = pairing_is_awaited(x->pairing, r);
+    x->early_awaited[r->node] += is_awaited;
+    map_put(&x->early, r->number,
+            (is_awaited ? EARLY_AWAITED : 0) | (is_delayed ? EARLY_DELAYED : 0));
+}
+
+bool responses_last_was_delayed(const responses *x)
+{
+    return x->last_was_delayed;
+}
+
 void responses_note_early_answer(responses *x, const record *r)
 {
     x->early_until[r->node] = r->at;
@@ -157,7 +191,7 @@ uint64_t responses_early_waits(const responses *x, int64_t limit)
 {
     uint64_t count = 0;
     for (uint32_t node = 0; node < x->nodes; node++) {
-        count += x->early_until[node] > limit;
+        count += (x->early_awaited[node] > 0 ? INT64_MAX : x->early_until[node]) > limit;
     }
     return count;
 }

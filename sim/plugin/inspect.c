@@ -322,7 +322,7 @@ static bool inspect_foreign_calls(const report *r, const elf_file *e)
         return refuse(r,
                       "the module uses %.80s of the machine instead of that of dasim; put the "
                       "flags of `pkg-config --libs dasim-foreign` last, after all sources and "
-                      "libraries, and omit -lm, -lc and -flto",
+                      "libraries, and omit -lm, -lc, -flto and --coverage",
                       supplied);
     }
     GString *others = g_string_new(NULL);

@@ -243,10 +243,18 @@ _Noreturn static void end_after_own_crash(void)
     end_with(EXIT_BUG, line);
 }
 
-/* A failed assertion has printed its condition. A signal from outside has its usual effect. */
+/* A failed assertion has printed its condition. A signal from outside has its usual effect. The
+ * abort() of a foreign module sends no signal, but the C library of the machine does so for it. */
 static void on_abort(int number, siginfo_t *info, void *context)
 {
     (void)context;
+    uint64_t step;
+    if (info->si_pid == getpid() && module_is_running(&step) && is_foreign_running()) {
+        calls_stop();
+        abandon(MODULE_CRASH, "the C library has stopped it; with _FORTIFY_SOURCE, a function such "
+                              "as strcpy() does that if its buffer is too small");
+    }
+    signal(number, SIG_DFL);
     if (info->si_pid == getpid()) {
         confine_end_if_exhausted();
         end_after_own_crash();
@@ -333,8 +341,7 @@ static void install(void)
         sigaction(caught[i], &crash, &before[i]);
     }
     sigaction(SIGVTALRM, &tick, NULL);
-    struct sigaction failed = {.sa_sigaction = on_abort,
-                               .sa_flags = (int)(SA_SIGINFO | SA_RESETHAND)};
+    struct sigaction failed = {.sa_sigaction = on_abort, .sa_flags = SA_SIGINFO | SA_NODEFER};
     sigemptyset(&failed.sa_mask);
     sigaction(SIGABRT, &failed, NULL);
     module_name_calls = calls_name;

@@ -205,6 +205,10 @@ void candidate_remove_chances(candidate *c)
         char *value = draft_value(c->text, *key);
         c->text = value ? set(c->text, *key, NULL) : c->text;
         g_free(value);
+        for (char *rest; (rest = draft_remove_from_link(c->text, strchr(*key, '.') + 1));) {
+            g_free(c->text);
+            c->text = rest;
+        }
     }
 }
 

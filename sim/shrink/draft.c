@@ -256,6 +256,46 @@ char *draft_set(const char *text, const char *path, const char *value)
     return value ? with(text, &at, dot ? dot + 1 : path, value) : g_strdup(text);
 }
 
+/* Offset after the '{' of the last argument of the entry `link(from, to, { ... })`. */
+static size_t table_of_link(const source *s, size_t entry)
+{
+    const char *rest = g_str_has_prefix(s->text + entry, "link") ? s->text + entry + 4 : "";
+    rest += strspn(rest, " \t");
+    size_t at = (size_t)(rest + 1 - s->text), last = SOURCE_NOWHERE, begin, end;
+    while (*rest == '(' && source_next_entry(s, &at, &begin, &end)) {
+        const bool is_table =
+            s->text[begin] == '{' && find_in_table(s, begin + 1, "").closing + 1 == end;
+        last = is_table ? begin + 1 : SOURCE_NOWHERE;
+    }
+    return last;
+}
+
+/* Has the table an entry other than `both` and this one? */
+static bool has_other_quality(const source *s, const spot *entry)
+{
+    bool has = false;
+    for (size_t at = entry->inside, begin, end; source_next_entry(s, &at, &begin, &end);) {
+        has |= begin != entry->begin && source_value(s, begin, "both") == SOURCE_NOWHERE;
+    }
+    return has;
+}
+
+char *draft_remove_from_link(const char *text, const char *key)
+{
+    source s = source_of(text);
+    const spot links = find(&s, "links");
+    size_t at = links.has_key ? table_of(&s, &links) : SOURCE_NOWHERE;
+    for (spot link = {0};
+         at != SOURCE_NOWHERE && source_next_entry(&s, &at, &link.begin, &link.end);) {
+        const size_t inside = table_of_link(&s, link.begin);
+        const spot found = inside != SOURCE_NOWHERE ? find_in_table(&s, inside, key) : (spot){0};
+        if (found.has_key) {
+            return without(text, has_other_quality(&s, &found) ? &found : &link);
+        }
+    }
+    return NULL;
+}
+
 /* "1.5s" as "1500 * ms", with the largest unit that needs no decimals. NULL: it has no unit. */
 static char *lua_product(const char *setting)
 {

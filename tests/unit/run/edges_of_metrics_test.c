@@ -34,10 +34,34 @@ Test (edges_of_metrics, requests_from_the_warm_up_do_not_make_answers_cheaper) {
              "faults = { at(0, slow(0, '20ms')), every('10ms', request(1, 'ECHO')) }"),
         ECHO("warm_up = '15ms', links = { latency = '4ms' }, "
              "workload = request_clients { clients = { 1, 2 }, requests = 5 }"),
+        ECHO("warm_up = '100ms', faults = { at('38ms', pause(1, { lasts = '150ms' })) }, "
+             "workload = request_clients { clients = { 1 }, think = '60ms', requests = 2 }"),
     };
     for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
         cr_expect_eq(metric_of(texts[i], 1, "messages_per_answer"), 2000, "text %zu", i);
     }
+}
+
+#define TWO_CLIENTS(faults)                                                                        \
+    ECHO("duration = '1s', warm_up = '100ms', faults = { " faults " }, "                           \
+         "workload = request_clients { clients = { 1, 2 }, think = '8ms' }")
+
+Test (edges_of_metrics, a_client_that_still_waits_for_a_request_from_the_warm_up_is_a_long_wait) {
+    const char *name = "long_early_waits";
+    cr_expect_eq(metric_of(TWO_CLIENTS("drop('Q', nth(1), { from = 2 })"), 1, name), 1000);
+    cr_expect_eq(metric_of(TWO_CLIENTS(""), 1, name), 0);
+    cr_expect_eq(metric_of(TWO_CLIENTS("at('9ms', crash(2))"), 1, name), 0);
+    cr_expect_eq(metric_of(ECHO("duration = '1s', warm_up = '100ms', faults = { drop('Q', nth(1)), "
+                                "every('10ms', request(1, 'ECHO')) }"),
+                           1, name),
+                 0, "no client waits");
+}
+
+Test (edges_of_metrics, a_process_that_locks_again_does_not_wait_for_itself) {
+    const char *text = "return scenario { nodes = 2, run = mutex.coordinator {}, preempt = false, "
+                       "processes = { process(1, function() end), process(1, function(p) "
+                       "for _ = 1, 3 do p:lock(0) p:sleep('5ms') p:unlock(0) end end) } }";
+    cr_expect_eq(metric_of(text, 1, "synchronisation_delay_ns"), -1);
 }
 
 Test (edges_of_metrics, the_time_in_which_clients_hang_is_not_part_of_their_rate) {

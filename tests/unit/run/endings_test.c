@@ -310,6 +310,10 @@ static const struct ending {
      A(LISTENS "local s, n = p:accept(l), 0 while n < 100000 do n = n + #assert(p:read(s)) end")
          B_ON_1(CONNECTS "p:write(s, ('x'):rep(100000))"),
      VERDICT_HOLDS, NULL},
+    {"a connection whose acknowledgements are lost", SOCKETS ", faults = { drop('ACK', each()) }",
+     A(LISTENS "p:accept(l)")
+         B_ON_1("p:sleep('1ms') p:connect(p:socket('internet', 'stream'), 0, 80)"),
+     VERDICT_VIOLATED, "possible cause: the ACK from node 0 to node 1 was lost"},
     {"a transport that gives up", SOCKETS ", faults = { at('1s', cut(1, 0, { lasts = '100s' })) }",
      A(LISTENS "p:read(p:accept(l))") B_ON_1(CONNECTS "p:sleep('2s') p:write(s, 'x')"),
      VERDICT_VIOLATED,
