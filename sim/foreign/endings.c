@@ -6,11 +6,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-void abort(void)
-{
-    dasim_leave(node(), "it called abort()");
-}
-
 void exit(int status)
 {
     char text[64];

@@ -26,7 +26,7 @@ uint64_t metrics_lock_early_waits(const metrics *m, int64_t limit);
 uint64_t accesses_early_waits(const accesses *a, int64_t limit);
 uint64_t responses_early_waits(const responses *x, int64_t limit);
 /* This record is a request from the warm-up. `is_delayed`: its client has waited for its node until
- * after the warm-up, so the messages of the request are counted, and costs must count its answer. */
+ * after the warm-up, so costs count the messages of the request, and must count its answer. */
 void responses_note_early_request(responses *x, const record *r, bool is_delayed);
 /* Has the last record answered or replaced such a delayed request? */
 bool responses_last_was_delayed(const responses *x);

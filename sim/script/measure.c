@@ -26,7 +26,7 @@ void measured_take(lua_State *L, int index, const char *name, int line, measured
     } else if (q && q->quantity.dimension == DIMENSION_DURATION) {
         fail_at(L, line, "measure '%s' returned %s, but a metric cannot be negative", name,
                 describe(L, index, found));
-    } else if (lua_type(L, index) == LUA_TSTRING && g_ascii_isdigit(*lua_tostring(L, index))) {
+    } else if (lua_type(L, index) == LUA_TSTRING && g_ascii_isdigit(*string_at(L, index))) {
         fail_at(L, line,
                 "measure '%s' returned the string %s; write a duration as a product, such as 5 * "
                 "ms, and a number without quotes",

@@ -30,8 +30,8 @@ char *draft_set(const char *text, const char *path, const char *value);
 /* Removes the key from the first link() in `links` that has it, and this link() if it then says
  * nothing. NULL: none has it. */
 char *draft_remove_from_link(const char *text, const char *key);
-/* As draft_set(), for a number that can come from a parameter or a local variable: then it changes there,
- * because other values of the file can depend on it. NULL if the file computes it. */
+/* As draft_set(), for a number that can come from a parameter or a local variable: then it changes
+ * there, because other values of the file can depend on it. NULL if the file computes it. */
 char *draft_set_number(const char *text, const char *path, guint64 value);
 /* The same for the default of param("name", default). `value`: as for --set. */
 char *draft_set_param(const char *text, const char *name, const char *value);

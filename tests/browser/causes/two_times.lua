@@ -8,7 +8,8 @@ local flood = algorithm {
 
 property("together", "all nodes hear at the same time", function(run)
   local first, second = run.HEAR[1], run.HEAR[2]
-  return ("node 0 hears at %.2f ms, node 1 at %.2f ms"):format(first.at / ms, second.at / ms), second
+  local reason = "node 0 hears at %.2f ms, node 1 at %.2f ms"
+  return reason:format(first.at / ms, second.at / ms), second
 end)
 
 return scenario {
