@@ -12,6 +12,7 @@
 #include "run/blocked.h"
 #include "run/run.h"
 #include "run/summary.h"
+#include "run/verdicts.h"
 #include "script/writer.h"
 #include "shrink/draft.h"
 #include "shrink/trial.h"
@@ -885,10 +886,14 @@ static bool can_lack_requests(exploration *x, catalogue *modules)
     return can;
 }
 
-/* A run does not wait for a request that has no answer. */
-static bool can_prolong_run(const scenario *s, const action *a)
+/* A run waits for a request that has no answer only because of a property. */
+static bool can_prolong_run(const exploration *x, const action *a)
 {
-    return a->kind != ACTION_REQUEST || a->request.op < DASIM_OWN ||
+    const scenario *s = x->scenario;
+    const property *const *own = (const property *const *)(void *)s->properties->pdata;
+    const expectation *named = (const expectation *)(const void *)s->expectations->data;
+    return verdicts_outlive_clients(x->world, own, named, s->expectations->len, false) ||
+           a->kind != ACTION_REQUEST || a->request.op < DASIM_OWN ||
            operation_answers(s->world.stack[a->request.component].algorithm, a->request.op) > 0;
 }
 
@@ -898,7 +903,7 @@ static int64_t end_of_runs(const exploration *x)
     const scenario *s = x->scenario;
     bool can_settle = s->workload.make || s->process_count > 0 || x->options.election < STACK_MAX;
     for (guint i = 0; i < s->faults->len; i++) {
-        can_settle |= can_prolong_run(s, &g_array_index(s->faults, fault, i).action);
+        can_settle |= can_prolong_run(x, &g_array_index(s->faults, fault, i).action);
     }
     for (guint i = 0; i < x->expected->len; i++) {
         const property *p = x->expected->pdata[i];

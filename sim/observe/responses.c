@@ -16,10 +16,11 @@ struct responses {
     const dasim_algorithm *algorithms[STACK_MAX]; /* NULL: its service has no answers */
     uint32_t *open_counts;                        /* by node */
     int64_t *early_until;    /* by node: the last answer to a request from the warm-up */
-    uint32_t *early_awaited; /* by node: such requests for which a client still waits */
+    uint32_t *early_awaited; /* by node: such requests for which the workload still waits */
     map early;               /* number of such a request -> its bits */
     bool last_was_delayed;
     uint32_t nodes;
+    uint32_t answering; /* see world_config */
     uint64_t open_count, stray_answers;
     uint64_t last_ended;
     const char *last_name; /* of the last answer */
@@ -47,6 +48,7 @@ responses *responses_new(const world *w)
         x->early_awaited = g_new0(uint32_t, config->nodes);
         map_init(&x->early, sizeof(int64_t));
         x->nodes = config->nodes;
+        x->answering = config->answering;
         x->work_ends_at = INT64_MAX;
         x->guessed_at = -1;
         x->pairing = pairing_new(w, true);
@@ -98,6 +100,16 @@ static bool on_answer(responses *x, const record *r, uint32_t op, int64_t *since
     return map_take(&x->unanswered, x->last_ended, since);
 }
 
+static void on_process(responses *x, const record *r)
+{
+    const process_body *body = r->body;
+    if (r->size >= sizeof *body && body->awaits == AWAITS_REPLY &&
+        !(body->future & (FUTURE_CRASH | FUTURE_KILL)) && r->node < x->nodes &&
+        map_find(&x->early, r->cause)) {
+        x->early_until[r->node] = INT64_MAX;
+    }
+}
+
 bool responses_on_record(responses *x, const record *r, int64_t *since)
 {
     const dasim_algorithm *a = x->algorithms[r->component];
@@ -109,6 +121,8 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
     if (r->kind == RECORD_CRASH) {
         x->open_count -= x->open_counts[r->node];
         x->open_counts[r->node] = x->early_awaited[r->node] = 0;
+    } else if (r->kind == RECORD_PROCESS) {
+        on_process(x, r);
     } else if (begins && operation_answers(a, r->type) > 0) {
         map_put(&x->unanswered, r->number, wanted_at);
         end_request(x, r->node, pairing_request(x->pairing, r));
@@ -171,7 +185,8 @@ bool responses_can_be_old(const responses *x)
 
 void responses_note_early_request(responses *x, const record *r, bool is_delayed)
 {
-    const bool is_awaited = pairing_is_awaited(x->pairing, r);
+    /* No record shows that a process gives up, so on_process() looks at those that still wait. */
+    const bool is_awaited = r->component + 1u == x->answering && pairing_is_awaited(x->pairing, r);
     x->early_awaited[r->node] += is_awaited;
     map_put(&x->early, r->number,
             (is_awaited ? EARLY_AWAITED : 0) | (is_delayed ? EARLY_DELAYED : 0));

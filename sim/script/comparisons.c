@@ -904,8 +904,19 @@ static const char *const *value_names(const script *of, const char *name)
     return count == 1 ? values : NULL;
 }
 
-/* run.nodes[i].phase[0] == "held". A property can serve several algorithms, so this is a mistake
- * only if the file neither declares this name nor compares anything with one of the right ones. */
+/* Such a parameter can choose another algorithm. */
+static bool has_param_without_number(const scenario *s)
+{
+    bool has = false;
+    for (guint i = 0; i < s->params->len; i++) {
+        has |= !g_ascii_isdigit(g_array_index(s->params, scenario_param, i).value[0]);
+    }
+    return has;
+}
+
+/* run.nodes[i].phase[0] == "held". A property can serve several algorithms. So a name that resembles
+ * no right one is a mistake only if the file has no sign of another algorithm, and compares nothing
+ * with a right name. */
 static void check_value_name(lua_State *L, const fact *f)
 {
     const script *of = script_of(L);
@@ -918,11 +929,14 @@ static void check_value_name(lua_State *L, const fact *f)
         return;
     }
     name_set known = {0};
+    bool can_serve_others = has_param_without_number(of->out);
     for (const char *const *value = values; *value; value++) {
-        if (source_compares_text(&of->text, *value)) {
-            return;
-        }
+        can_serve_others = can_serve_others || source_compares_text(&of->text, *value);
         name_set_add(&known, *value);
+    }
+    char hint[96];
+    if (can_serve_others && did_you_mean(f->text, values, hint)[0] == '\0') {
+        return;
     }
     char words[200];
     fail_at(L, f->line, "%s is never \"%.60s\"; its values are %s", name, f->text,

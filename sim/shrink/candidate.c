@@ -212,6 +212,15 @@ void candidate_remove_chances(candidate *c)
     }
 }
 
+bool candidate_has_chances(const candidate *c)
+{
+    candidate certain = candidate_copy(c);
+    candidate_remove_chances(&certain);
+    const bool has = strcmp(certain.text, c->text) != 0;
+    candidate_clear(&certain);
+    return has;
+}
+
 /* If `links` is a variable, only Lua can remove its keys. Such a text is not for the user. */
 static void remove_computed_chances(candidate *c)
 {

@@ -43,6 +43,7 @@ void candidate_keep_counted_nodes(candidate *c);
  * which messages suffer, these keys are not needed: see witness.h. */
 extern const char *const candidate_chances[];
 void candidate_remove_chances(candidate *c);
+bool candidate_has_chances(const candidate *c);
 
 /* The complete text; NULL if the text of the user does not allow one of the changes. */
 char *candidate_text(const candidate *c);

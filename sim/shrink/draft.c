@@ -285,13 +285,15 @@ char *draft_remove_from_link(const char *text, const char *key)
     source s = source_of(text);
     const spot links = find(&s, "links");
     size_t at = links.has_key ? table_of(&s, &links) : SOURCE_NOWHERE;
+    bool is_first = true; /* even an empty link() replaces an earlier one */
     for (spot link = {0};
          at != SOURCE_NOWHERE && source_next_entry(&s, &at, &link.begin, &link.end);) {
         const size_t inside = table_of_link(&s, link.begin);
         const spot found = inside != SOURCE_NOWHERE ? find_in_table(&s, inside, key) : (spot){0};
         if (found.has_key) {
-            return without(text, has_other_quality(&s, &found) ? &found : &link);
+            return without(text, is_first && !has_other_quality(&s, &found) ? &link : &found);
         }
+        is_first &= inside == SOURCE_NOWHERE;
     }
     return NULL;
 }

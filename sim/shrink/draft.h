@@ -27,8 +27,8 @@ char *draft_original_error(const char *text, const char *error, const char *file
 /* Gives the key another value; `value` is NULL: removes the key. A comment that directly
  * follows the old value disappears with it. */
 char *draft_set(const char *text, const char *path, const char *value);
-/* Removes the key from the first link() in `links` that has it, and this link() if it then says
- * nothing. NULL: none has it. */
+/* Removes the key from the first link() in `links` that has it, and this link() if it then has no
+ * effect. NULL: none has it. */
 char *draft_remove_from_link(const char *text, const char *key);
 /* As draft_set(), for a number that can come from a parameter or a local variable: then it changes
  * there, because other values of the file can depend on it. NULL if the file computes it. */

@@ -705,7 +705,7 @@ static char *change_of(const search *s, const shrink_result *result, uint64_t fi
 {
     bool has_faults =
         result->after.faults > 0 || (s->has_replaced_fault && result->after.late_messages > 0);
-    if (first_faults == 0 || has_faults || s->needs_no_fault) {
+    if (first_faults == 0 || has_faults || s->needs_no_fault || candidate_has_chances(&s->best)) {
         return NULL;
     }
     return g_strdup_printf("the small scenario needs none of the faults. If the original run needs "

@@ -57,6 +57,18 @@ Test (edges_of_metrics, a_client_that_still_waits_for_a_request_from_the_warm_up
                  0, "no client waits");
 }
 
+#define ASKS(options, faults)                                                                      \
+    ECHO("duration = '1s', warm_up = '100ms', faults = { drop('Q', nth(1)), " faults " }, "        \
+         "processes = { process(1, { name = 'x' }, function(p) p:ask('ECHO', {}" options           \
+         ") end), "                                                                                \
+         "process(2, function(p) for _ = 1, 80 do p:sleep('10ms') p:ask('ECHO') end end) }")
+
+Test (edges_of_metrics, a_process_that_has_given_up_or_was_killed_has_no_long_wait) {
+    cr_expect_eq(metric_of(ASKS("", ""), 1, "long_early_waits"), 1000);
+    cr_expect_eq(metric_of(ASKS(", { timeout = '5ms' }", ""), 1, "long_early_waits"), 0);
+    cr_expect_eq(metric_of(ASKS("", "at('20ms', kill('x'))"), 1, "long_early_waits"), 0);
+}
+
 Test (edges_of_metrics, a_process_that_locks_again_does_not_wait_for_itself) {
     const char *text = "return scenario { nodes = 2, run = mutex.coordinator {}, preempt = false, "
                        "processes = { process(1, function() end), process(1, function(p) "
