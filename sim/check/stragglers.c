@@ -105,7 +105,10 @@ typedef struct search {
 
 static bool explains_better(const search *s, const chained_message *m, const chained_message *other)
 {
-    bool is_to_reader = m->to == s->reader;
+    const bool was_sent = m->sent.record < s->read.record, is_to_reader = m->to == s->reader;
+    if (was_sent != (other->sent.record < s->read.record)) {
+        return was_sent;
+    }
     return is_to_reader != (other->to == s->reader) ? is_to_reader
                                                     : m->sent.record < other->sent.record;
 }
@@ -157,6 +160,8 @@ finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint3
 {
     if (world_is_paused(w, reader)) {
         g_string_append(reason, "; but the node is paused at the end, so it cannot read again");
+    } else if (end.hides_messages) {
+        g_string_append(reason, "; a message can still have been in flight");
     } else if (!append_straggler(s, w, reader, read,
                                  "was not delivered yet: read later (`final_read`)", reason)) {
         return finding_at_end(end, answer.record, answer.at, reason);

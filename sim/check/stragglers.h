@@ -33,9 +33,9 @@ void stragglers_record(stragglers *s, const record *r);
 void stragglers_acknowledge(stragglers *s, const record *r);
 
 /* The finding about a final read that misses a change, as finding_at_end() makes it. But if the
- * read has a straggler, it is inconclusive and names the oldest one, if possible of those to the
- * node `reader`. So it is if this node is paused: its client may not have finished.
- * Frees `reason`. */
+ * read has a straggler, it is inconclusive and names the oldest one, if possible of those that
+ * were sent before the read, and to the node `reader`. So it is if this node is paused: its client
+ * may not have finished. Frees `reason`. */
 finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
                          moment_of_run read, moment_of_run answer, GString *reason);
 

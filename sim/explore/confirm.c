@@ -1017,6 +1017,10 @@ static const char *why_not_repeated(const exploration *x)
            : compares_times(x)
                ? "the property reads a time or a stamp, and all of them are equal in a search; no "
                  "run that was tried has the violation, so use an integer instead"
+           : explore_can_rest_on_lag(x) && may_try_more(x)
+               ? "no run that was tried repeats this violation; a read that misses a change is "
+                 "none if a message is still in flight, "
+                 "but the search cannot tell these cases apart; `dasim sweep` can"
            : !may_try_more(x) ? "`--time` ended the attempts to repeat this run"
            : has_random_steps(x)
                ? "no seed that was tried repeats this violation; it may need other random numbers, "
