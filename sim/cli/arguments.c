@@ -87,7 +87,7 @@ static bool extend_list(arguments *a, const option *o, const char *value)
  * the first file would silently keep its old content. */
 static bool is_single_output(const option *o)
 {
-    return takes_name(o) && !strstr(o->help, "may be repeated");
+    return (takes_name(o) && !strstr(o->help, "may be repeated")) || strcmp(o->name, "figure") == 0;
 }
 
 static bool take_option(arguments *a, const option *o, const char *value)

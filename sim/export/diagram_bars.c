@@ -466,23 +466,28 @@ GArray *diagram_find_conflicts(const drawing *d)
 {
     const picture *p = d->picture;
     GArray *areas = g_array_new(FALSE, FALSE, sizeof(box));
-    const interval **holders = g_new0(const interval *, p->resources);
+    enum { RIVALS_MAX = 8 }; /* for each resource, the holders that end last */
+    const interval **holders = g_new0(const interval *, (gsize)p->resources *RIVALS_MAX);
     for (guint k = 0; k < p->intervals->len; k++) {
         const interval *i = &g_array_index(p->intervals, interval, k);
         bool is_local = i->resource >= p->resources;
         if (i->kind != INTERVAL_HOLDING || is_local || i->from > d->last || i->to < d->first) {
             continue;
         }
-        const interval *holder = holders[i->resource];
-        bool both_read = holder && holder->reads && i->reads;
-        if (holder && holder->to > i->from && holder->node != i->node && !both_read) {
-            box area = {left_of(d, i), diagram_y(d, MIN(holder->node, i->node)),
-                        MIN(right_of(d, holder), right_of(d, i)),
-                        diagram_y(d, MAX(holder->node, i->node))};
-            g_array_append_val(areas, area);
+        const interval **rivals = &holders[(gsize)i->resource * RIVALS_MAX], **earliest = rivals;
+        for (const interval **rival = rivals; rival < rivals + RIVALS_MAX; rival++) {
+            const interval *holder = *rival;
+            if (holder && holder->to > i->from && holder->node != i->node &&
+                !(holder->reads && i->reads)) {
+                box area = {left_of(d, i), diagram_y(d, MIN(holder->node, i->node)),
+                            MIN(right_of(d, holder), right_of(d, i)),
+                            diagram_y(d, MAX(holder->node, i->node))};
+                g_array_append_val(areas, area);
+            }
+            earliest = *earliest && (!holder || holder->to < (*earliest)->to) ? rival : earliest;
         }
-        if (holder == NULL || i->to > holder->to) {
-            holders[i->resource] = i;
+        if (*earliest == NULL || i->to > (*earliest)->to) {
+            *earliest = i;
         }
     }
     g_free(holders);
