@@ -914,9 +914,9 @@ static bool has_param_without_number(const scenario *s)
     return has;
 }
 
-/* run.nodes[i].phase[0] == "held". A property can serve several algorithms. So a name that resembles
- * no right one is a mistake only if the file has no sign of another algorithm, and compares nothing
- * with a right name. */
+/* run.nodes[i].phase[0] == "held". A property can serve several algorithms. So a name that
+ * resembles no right one is a mistake only if the file has no sign of another algorithm, and
+ * compares nothing with a right name. */
 static void check_value_name(lua_State *L, const fact *f)
 {
     const script *of = script_of(L);
