@@ -58,7 +58,6 @@ typedef struct run_end {
                     * has cut the run while the nodes could still change */
     bool has_events; /* the run would have gone on */
     bool cuts_event; /* the last event can be incomplete: states and records need not fit */
-    bool hides_messages; /* the check has seen none, but any of them can have been slow */
     unrecorded_faults unrecorded;
     struct reason_notes *notes; /* see lasting_faults.h; can be NULL */
 } run_end;

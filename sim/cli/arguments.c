@@ -84,7 +84,7 @@ static bool extend_list(arguments *a, const option *o, const char *value)
 }
 
 /* Such an option is refused if it is given twice. If the last value counted, as for other options,
- * the first file would silently keep its old content. */
+ * the first file or figure would silently keep its old content. */
 static bool is_single_output(const option *o)
 {
     return (takes_name(o) && !strstr(o->help, "may be repeated")) || strcmp(o->name, "figure") == 0;

@@ -989,6 +989,14 @@ static bool compares_times(const exploration *x)
     return p && operations_with_time(&x->config, p);
 }
 
+/* A past has no messages, so it does not show whether such a read was only too early. */
+static bool violates_final_read(const exploration *x)
+{
+    static const char *const names[] = {"every_value_read", "exact_sum", "polls_in_order", NULL};
+    const char *violated = explore_violated(x);
+    return violated && g_strv_contains(names, violated);
+}
+
 /* The draws come first: a timer that expires and arms itself also postpones its expiry with other
  * random numbers, and times do not change that. */
 static const char *why_not_repeated(const exploration *x)
@@ -1017,10 +1025,10 @@ static const char *why_not_repeated(const exploration *x)
            : compares_times(x)
                ? "the property reads a time or a stamp, and all of them are equal in a search; no "
                  "run that was tried has the violation, so use an integer instead"
-           : explore_can_rest_on_lag(x) && may_try_more(x)
-               ? "no run that was tried repeats this violation; a read that misses a change is "
-                 "none if a message is still in flight, "
-                 "but the search cannot tell these cases apart; `dasim sweep` can"
+           : violates_final_read(x) && may_try_more(x)
+               ? "no run that was tried repeats this violation; a read may miss a change whose "
+                 "message is still in flight, but the search cannot tell these cases apart from "
+                 "violations; `dasim sweep` can"
            : !may_try_more(x) ? "`--time` ended the attempts to repeat this run"
            : has_random_steps(x)
                ? "no seed that was tried repeats this violation; it may need other random numbers, "

@@ -783,40 +783,12 @@ static bool check_instants(exploration *x, GError **error)
     return finish_search(x, error);
 }
 
-bool explore_can_rest_on_lag(const exploration *x)
-{
-    static const char *const names[] = {"every_value_read", "exact_sum", "polls_in_order", NULL};
-    const char *violated = explore_violated(x);
-    return violated && g_strv_contains(names, violated) && x->options.judge;
-}
-
-/* No run may confirm a read that only misses a change. So a limited search looks for another
- * violation; if it finds none, the first search is repeated. */
-static bool check_lag(exploration *x, GError **error)
-{
-    enum { STATES_MAX = 200000 };
-    if (!explore_can_rest_on_lag(x)) {
-        return true;
-    }
-    const uint64_t states = x->options.states;
-    x->options.states = states > 0 ? MIN(states, STATES_MAX) : STATES_MAX;
-    judge_excuse_lag(x->options.judge, true);
-    search_again(x);
-    x->options.states = states;
-    if (x->result.steps == NULL) {
-        judge_excuse_lag(x->options.judge, false);
-        search_again(x);
-    }
-    return finish_search(x, error);
-}
-
 /* Searches until the times fit. `e`: gets how far it came. */
 static bool search_once(exploration *x, search_extent *e, GError **error)
 {
     gint64 begin = g_get_monotonic_time();
     search_again(x);
-    bool fine = finish_search(x, error) && check_instants(x, error) && check_lag(x, error) &&
-                check_violation(x, error);
+    bool fine = finish_search(x, error) && check_instants(x, error) && check_violation(x, error);
     if (fine) {
         check_ties(x);
     }

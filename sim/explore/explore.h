@@ -116,8 +116,6 @@ bool explore_check_failure(exploration *x, GError **error);
 bool explore_doubts_failure(const exploration *x);
 /* After SEARCH_FAILED: the text of the failure; that of the run, if one has repeated it. */
 const char *explore_failure_text(const exploration *x);
-/* Is a property violated that a final read violates if it misses a change? */
-bool explore_can_rest_on_lag(const exploration *x);
 void explore_clear(exploration *x);
 
 explore_verdict explore_verdict_of(const exploration *x);

@@ -177,7 +177,8 @@ static void put_body(html_run *h, const world *w, const record *r)
         record_append_body(w, r, text);
     }
     if (r->kind == RECORD_CHECK && r->type > 0) {
-        g_string_append_printf(text, " (the assertion in line %" PRIu32 " failed)", r->type);
+        g_string_prepend(text, "the assertion `");
+        g_string_append_printf(text, "` in line %" PRIu32 " failed", r->type);
     }
     put(h, COLUMN_BODY, text->len + 2);
     put_bytes(&h->columns[COLUMN_TEXT], text->str, text->len);

@@ -255,8 +255,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .line = LINE_WITH_OTHERS, .read = messages_lost_in_queues},
     {"messages_lost_by_faults", "messages lost by faults",
      "the rest of `messages_lost`: because of a cut, a partition, another `drop`, a node that is "
-     "down, "
-     "or a missing link",
+     "down, or a missing link",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost_by_faults},
     {"bytes_sent", "bytes sent",
      "bytes in messages to other nodes, without the `header` of links" WORK_TIME, COUNT, LESS,
@@ -326,8 +325,7 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      DURATION, LESS, .read = response},
     {"unanswered", "unanswered requests",
      "requests that have no answer at the end of the run, without those from the warm-up and the "
-     "final reads of "
-     "request_clients; the response time counts only answers",
+     "final reads of request_clients; the response time counts only answers",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = unanswered},
     {"long_early_waits", "long waits from the warm-up",
      "waits that began before `warm_up`, so that the times leave them out, but went on for more "

@@ -132,7 +132,7 @@ Test (text_trace, columns_are_aligned) {
         "   0.000000005 #7       n3  LINKS      cut                                   -> any\n"
         "   0.000000005 #8       any LINKS      quality                               -> n4\n"
         "   0.000000005 #9       -   LINKS      heal\n"
-        "   0.000000006 #10      n3  CHECK      a < b (the assertion in line 42 failed)      "
+        "   0.000000006 #10      n3  CHECK      the assertion `a < b` in line 42 failed      "
         "(#3)\n"
         "   0.000000006 #11      n3  NOTE       p1: two                                      "
         "(#3)\n"
