@@ -74,10 +74,11 @@ static char *ambiguity_of(const broadcasts *self, const message *m)
     const message *first = message_at(self, m->first);
     if (first->named != NOBODY ? !first->is_delivered
                                : first->is_shared && !first->is_delivered_twice) {
-        return g_strdup_printf("several nodes have broadcast %s, but no node has delivered it "
-                               "twice: a message is missing, unless it was a retry at another "
-                               "node; if it was not, give each message a value of its own",
-                               value_text_of(&self->texts, m->value).text);
+        return g_strdup_printf(
+            "several nodes have broadcast %s, but no node has delivered it "
+            "twice: a message is missing or late, unless it was a retry at another "
+            "node; if it was not, give each message a value of its own",
+            value_text_of(&self->texts, m->value).text);
     }
     GString *text = g_string_new(NULL);
     if (first->times == 0) {

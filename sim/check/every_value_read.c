@@ -155,6 +155,7 @@ const property every_value_read = {
     .make = final_reads_make,
     .on_record = final_reads_record,
     .records = RECORDS_OF_READS,
+    .has_stragglers = true,
     .tie_records = INSTANT_RECORDS | STRAGGLER_RECORDS,
     .judge = judge_sets,
     .destroy = final_reads_destroy,

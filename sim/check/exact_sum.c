@@ -180,6 +180,7 @@ const property exact_sum = {
     .make = final_reads_make,
     .on_record = final_reads_record,
     .records = RECORDS_OF_READS,
+    .has_stragglers = true,
     .tie_records = INSTANT_RECORDS | STRAGGLER_RECORDS,
     .judge = judge_counters,
     .destroy = final_reads_destroy,

@@ -730,6 +730,7 @@ const property polls_catch_up = {
     .make = make,
     .on_record = on_record,
     .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION),
+    .has_stragglers = true,
     .tie_records = INSTANT_RECORDS | STRAGGLER_RECORDS,
     .judge = judge_final_polls,
     .destroy = destroy,

@@ -58,6 +58,7 @@ typedef struct run_end {
                     * has cut the run while the nodes could still change */
     bool has_events; /* the run would have gone on */
     bool cuts_event; /* the last event can be incomplete: states and records need not fit */
+    bool hides_messages; /* the check has seen none, but any of them can have been slow */
     unrecorded_faults unrecorded;
     struct reason_notes *notes; /* see lasting_faults.h; can be NULL */
 } run_end;
@@ -92,6 +93,7 @@ struct property {
     bool allows_later_writes;
     bool uses_real_time; /* it matters whether an operation ends before another node begins one */
     bool checks_answers; /* a wrong answer violates it, so the run need not have stalled */
+    bool has_stragglers; /* a message in flight excuses a final read, see stragglers.h */
     bool
         outlives_clients; /* its verdict can change after all clients have ended: the run goes on */
     /* It leaves out the nodes of `byzantine`, or else does not apply. A scenario with such nodes

@@ -992,9 +992,9 @@ static bool compares_times(const exploration *x)
 /* A past has no messages, so it does not show whether such a read was only too early. */
 static bool violates_final_read(const exploration *x)
 {
-    static const char *const names[] = {"every_value_read", "exact_sum", "polls_in_order", NULL};
-    const char *violated = explore_violated(x);
-    return violated && g_strv_contains(names, violated);
+    const char *name = explore_violated(x);
+    const property *p = name ? property_find(name) : NULL;
+    return p && p->has_stragglers;
 }
 
 /* The draws come first: a timer that expires and arms itself also postpones its expiry with other
@@ -1126,6 +1126,10 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     char *earlier = g_strdup(x->doubt); /* the search itself can have left something open */
     GString *text = g_string_new(NULL);
     const char *gap = earlier[0] ? earlier : gap_of(x, text);
+    if (words && !gap && x->result.may_repeat) {
+        gap = "the search has not looked at the runs that never end, so allow more --memory or "
+              "--time";
+    }
     if (words && gap) { /* the search can contain this run, and be unable to judge it */
         g_snprintf(x->doubt, sizeof x->doubt, "%s%s%s; %s", words, detail ? ": " : "",
                    detail ? detail : "", gap);
@@ -1141,14 +1145,46 @@ static void look_for_gaps(exploration *x, catalogue *modules)
     g_free(words);
 }
 
-char *explore_confirm(exploration *x, catalogue *modules)
+static char *confirm_violation(exploration *x, catalogue *modules)
 {
-    if (x->result.steps && can_lack_requests(x, modules)) {
+    if (can_lack_requests(x, modules)) {
         doubt(x, requests_left_out);
         return NULL;
     }
+    return is_too_late(x, modules) ? NULL : repeat_violation(x, modules);
+}
+
+/* No run has confirmed a final read that misses a change. A limited search that excuses such reads
+ * looks for another violation. Unless a run confirms one, the result stays as it is. */
+static char *confirm_other_violation(exploration *x, catalogue *modules)
+{
+    enum { STATES_MAX = 1000000 };
+    exploration before = *x;
+    const uint64_t states = x->options.states;
+    x->result = (search_result){0};
+    x->doubt[0] = x->warning[0] = '\0';
+    x->options.states = states > 0 ? MIN(states, STATES_MAX) : STATES_MAX;
+    x->options.on_progress = NULL;
+    judge_excuse_lag(x->options.judge, true);
+    const bool finds = explore_first(x, NULL) && x->result.steps && !x->doubt[0];
+    judge_excuse_lag(x->options.judge, false);
+    char *text = finds ? confirm_violation(x, modules) : NULL;
+    if (finds && explore_verdict_of(x) == EXPLORE_VIOLATED) {
+        search_clear(&before.result);
+        return text;
+    }
+    search_clear(&x->result);
+    before.world = x->world;
+    *x = before;
+    return NULL;
+}
+
+char *explore_confirm(exploration *x, catalogue *modules)
+{
     if (x->result.steps) {
-        return is_too_late(x, modules) ? NULL : repeat_violation(x, modules);
+        char *text = confirm_violation(x, modules);
+        const bool is_open = explore_verdict_of(x) == EXPLORE_UNKNOWN && violates_final_read(x);
+        return !text && is_open && may_try_more(x) ? confirm_other_violation(x, modules) : text;
     }
     if (x->result.end == SEARCH_COMPLETE) {
         look_for_gaps(x, modules);

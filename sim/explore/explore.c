@@ -798,6 +798,11 @@ static bool search_once(exploration *x, search_extent *e, GError **error)
     return fine;
 }
 
+bool explore_first(exploration *x, GError **error)
+{
+    return search_once(x, &x->first, error);
+}
+
 /* Searches once more, and remembers more. If nothing is violated, the result stays as it is. */
 static bool search_lock(exploration *x, lock_search *l, GError **error)
 {
@@ -868,7 +873,7 @@ bool explore_run(exploration *x, GError **error)
     /* If all else may be violated, the first search can take long and find nothing. */
     bool is_last = x->options.may_overlap && x->options.may_wait;
     if ((is_last && !search_locks(x, error)) ||
-        (x->about == &x->first && !search_once(x, &x->first, error)) ||
+        (x->about == &x->first && !explore_first(x, error)) ||
         (!is_last && !search_locks(x, error))) {
         return false;
     }

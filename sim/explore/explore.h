@@ -109,6 +109,8 @@ bool explore_prepare(exploration *x, scenario *s, GError **error);
 bool explore_bound(exploration *x, const char *text, GError **error);
 /* Returns false and an error if the search finds out that the scenario cannot be explored. */
 bool explore_run(exploration *x, GError **error);
+/* After that: repeats only the first search, which is for most properties. */
+bool explore_first(exploration *x, GError **error);
 /* After explore_confirm(): the same if explore_doubts_failure(), and no run repeats the steps with
  * this failure. */
 bool explore_check_failure(exploration *x, GError **error);

@@ -67,6 +67,7 @@ struct property_judge {
     bool forgets;        /* all are about entries of a lock; then most of them can be forgotten, */
     map after;           /* and this is what then follows from a past and a fact */
     bool has_invariants;
+    bool excuses_lag;     /* see judge_excuse_lag() */
     bool has_exact_times; /* see judge_use_exact_times() */
     bool has_instants;    /* a property needs_instants(); then `after` is for PAST_TIME */
 };
@@ -249,6 +250,11 @@ static bool needs_instants(const property *p)
 void judge_use_exact_times(property_judge *j)
 {
     j->has_exact_times = true;
+}
+
+void judge_excuse_lag(property_judge *j, bool excuses)
+{
+    j->excuses_lag = excuses;
 }
 
 bool judge_has_exact_times(const property_judge *j)
@@ -559,7 +565,8 @@ static void note_inconclusive(property_judge *j, judged *each, const finding *f,
 static bool is_violated(property_judge *j, judged *each, bool is_end)
 {
     finding f = {0};
-    each->property->judge(each->check, j->world, (run_end){.settled = is_end}, &f);
+    each->property->judge(each->check, j->world,
+                          (run_end){.settled = is_end, .hides_messages = j->excuses_lag}, &f);
     bool is = f.verdict == VERDICT_VIOLATED;
     each->is_tested |= f.verdict != VERDICT_HOLDS || !f.is_empty;
     if (f.verdict == VERDICT_INCONCLUSIVE) {

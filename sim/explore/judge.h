@@ -39,6 +39,9 @@ uint32_t judge_after_time(property_judge *j, uint32_t before);
  * time. That is right only if all times are fixed, and messages take time. */
 void judge_use_exact_times(property_judge *j);
 bool judge_has_exact_times(const property_judge *j); /* NULL is allowed */
+/* A past has no messages, so it does not show whether a final read that misses a change came too
+ * early (check/stragglers.h). If `excuses`, later searches take such a read as inconclusive. */
+void judge_excuse_lag(property_judge *j, bool excuses);
 
 /* `number`: of the past. Is judge_state() to be called? If not, all properties hold, whatever the
  * nodes are. */

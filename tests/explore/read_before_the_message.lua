@@ -1,5 +1,7 @@
--- A read can come before the message with the addition. The result says why that is doubtful.
+-- A read can come before the message with the addition. That hides no read of too much.
+-- explore --faults "duplicate 1" | 1 | exact_sum +violated
 -- explore | 3 | the search cannot tell these cases apart
+-- repeated | exact_sum +violated
 local counter = algorithm {
   name = "counter", provides = "counter", promises = { "exact_sum" },
   requests = { ADD = { value = 0 }, READ = {} }, answers = { ADD = "ADD_OK", READ = "READ_OK" },
