@@ -175,8 +175,8 @@ static const blocker_set *users_of(blocker_sets *sets, const caller *c, const op
     return set;
 }
 
-/* The processes that have the other side of one of these pipes open, or with `same_socket` the same
- * side of a pair of sockets. `ends`: open_end */
+/* The processes that have the other side of one of these pipes or connections open, or with
+ * `same_socket` the same side of a socket. `ends`: open_end */
 static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GArray *ends,
                                    bool same_socket)
 {
@@ -191,7 +191,8 @@ static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GA
     for (guint i = 0; empty && i < ends->len; i++) {
         const open_end *end = &g_array_index(ends, open_end, i);
         for (const entry *e = first_entry(l, end->object); e; e = next_entry(l, e)) {
-            if (e->end.side == end->side ? same_socket && end->is_socket : !same_socket) {
+            const bool is_socket = end->is_socket || end->kind == KIND_STREAM;
+            if (e->end.side == end->side ? same_socket && is_socket : !same_socket) {
                 add_process(sets, empty, e->caller);
             }
         }
@@ -438,6 +439,34 @@ static void add_uses(const descriptors *d, const open_end *end, blocked_call *ou
     out->semaphore = set && set->has_used ? end->object : 0;
     out->is_internal = !is_for_requests(map_find(&d->visited, end->object) != NULL,
                                         blocker_count(set) > 1, set && set->has_posted);
+}
+
+/* Is the other end of this connection certainly open in a process of the same node? */
+static bool has_local_peer(blocker_sets *sets, const open_end *own)
+{
+    bool has = false;
+    need_lists(sets);
+    const lists *l = &sets->of_object;
+    for (const entry *e = first_entry(l, own->object); e && !has; e = next_entry(l, e)) {
+        has = (e->end.side == SIDE_CONNECTED) != (own->side == SIDE_CONNECTED);
+        sets->effort++;
+    }
+    return has && !map_find(&sets->d->called_from_outside, own->object);
+}
+
+void blockers_of_local_streams(blocker_sets *sets, uint32_t node, uint32_t component,
+                               uint32_t index, blocked_call *call)
+{
+    bool are_local = call->streams && call->streams->len > 0;
+    for (guint i = 0; are_local && i < call->streams->len; i++) {
+        are_local = has_local_peer(sets, &g_array_index(call->streams, open_end, i));
+    }
+    if (are_local) {
+        const caller *c = find_caller(sets->d, node, component, index);
+        call->scope = BLOCKED_BY_ENDS;
+        call->processes = peers_of(sets, c, call->streams, false);
+        call->sharers = peers_of(sets, c, call->streams, true);
+    }
 }
 
 blocked_call blockers_of(blocker_sets *sets, uint32_t node, uint32_t component, uint32_t index)

@@ -86,6 +86,10 @@ typedef struct blocked_call {
 
 /* The call of the process with this index, to this component. */
 blocked_call blockers_of(blocker_sets *sets, uint32_t node, uint32_t component, uint32_t index);
+/* If that call waits only for connections within its node, narrows its blockers to the processes
+ * that can have their other ends. */
+void blockers_of_local_streams(blocker_sets *sets, uint32_t node, uint32_t component,
+                               uint32_t index, blocked_call *call);
 /* The last calls of the process have failed to take one lock, or several in turn. Returns the call
  * for lock number `nth`, "p:try_lock(mutex m)", for g_free(), and the owners of this lock. NULL:
  * there are no more. */

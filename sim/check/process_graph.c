@@ -237,6 +237,9 @@ void process_graph_record(process_graph *g, const world *w, const record *r)
         p.body.awaits = AWAITS_ANSWER;
     } else if (p.step == PROCESS_WAITS && p.body.awaits == AWAITS_ANSWER) {
         p.blocked = blockers_of(g->sets, r->node, p.body.object, p.body.index);
+        if (is_before_death(&p.body)) { /* any process of another node may still continue */
+            blockers_of_local_streams(g->sets, r->node, p.body.object, p.body.index, &p.blocked);
+        }
         bool is_cut = p.blocked.is_undecided && (p.body.future & FUTURE_EVENT);
         p.step = p.blocked.only_takes_time || is_cut ? PROCESS_CONTINUES : p.step;
         p.hopeless = p.blocked.since.record > 0 ? p.blocked.since : p.hopeless;

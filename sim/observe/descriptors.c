@@ -29,6 +29,7 @@ descriptors *descriptors_new(void)
     map_init(&d->left, sizeof(moment_of_run));
     map_init(&d->monitors, sizeof(uint64_t));
     map_init(&d->visited, sizeof(uint64_t));
+    map_init(&d->called_from_outside, sizeof(uint64_t));
     map_init(&d->openings, sizeof(uint64_t));
     d->callers = g_ptr_array_new_with_free_func(free_caller);
     d->touched = g_array_new(FALSE, FALSE, sizeof(const caller *));
@@ -48,6 +49,7 @@ void descriptors_free(descriptors *d)
     map_clear(&d->left);
     map_clear(&d->monitors);
     map_clear(&d->visited);
+    map_clear(&d->called_from_outside);
     map_clear(&d->openings);
     g_ptr_array_free(d->callers, TRUE);
     g_array_free(d->touched, TRUE);
@@ -453,6 +455,14 @@ static void open_named_pipe(descriptors *d, caller *c, const dasim_call *answer)
     ++*(uint64_t *)map_at(&d->openings, pipe);
 }
 
+enum { PORTS = 65536 };
+
+/* The object for a node and a port: node * PORTS + port. */
+static uint64_t address_object(uint64_t address)
+{
+    return UNNAMED_BIT | ADDRESS_BIT | (address & (ADDRESS_BIT - 1));
+}
+
 /* BIND or CONNECT has given the socket its side. */
 static void set_address(descriptors *d, caller *c, const open_end *end)
 {
@@ -460,10 +470,10 @@ static void set_address(descriptors *d, caller *c, const open_end *end)
         return;
     }
     open_end *stream = &g_array_index(c->ends, open_end, position_of(c, end));
-    uint64_t address = (uint64_t)c->call.value + (c->op == DASIM_BIND ? 65536ull * c->node : 0);
+    uint64_t address =
+        (uint64_t)c->call.value + (c->op == DASIM_BIND ? (uint64_t)PORTS * c->node : 0);
     stream->side = c->op == DASIM_BIND ? SIDE_BOUND : SIDE_CONNECTED;
-    stream->object = c->call.size > 0 ? name_of(d, c, KIND_STREAM)
-                                      : UNNAMED_BIT | ADDRESS_BIT | (address & (ADDRESS_BIT - 1));
+    stream->object = c->call.size > 0 ? name_of(d, c, KIND_STREAM) : address_object(address);
 }
 
 /* The answer has the options of the process that has created the object. */
@@ -718,6 +728,9 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     if ((end == NULL || end->users != USERS_HEIRS) &&
         call_takes_request(r->type, call, end && end->kind == KIND_NAMED_PIPE)) {
         c->last_request = r->number;
+    }
+    if (r->type == DASIM_CONNECT && size == 0 && (uint64_t)call->value / PORTS != c->node) {
+        map_at(&d->called_from_outside, address_object((uint64_t)call->value));
     }
     if (r->type == DASIM_WAIT) {
         release_before_wait(d, c);

@@ -504,6 +504,34 @@ Test (servers, a_crash_does_not_hide_an_earlier_deadlock) {
                    VERDICT_HOLDS, "serving");
 }
 
+/* The server on node 0 has the connection `c`, and the client has `s`. */
+static void expect_with_connection(const char *server, int node, const char *client,
+                                   verdict expected, const char *words)
+{
+    char *text = g_strdup_printf(
+        "return scenario { nodes = 2, run = channel.socket {}, " CRASH " processes = { "
+        "process(0, function(p) local l = p:socket('internet', 'stream') p:bind(l, 80) "
+        "p:listen(l, 2) local c = p:accept(l) %s end), "
+        "process(0, function(p) p:sleep('20ms') local s = p:socket('internet', 'stream') "
+        "p:connect(s, 0, 80) p:read(s) end), "
+        "process(%d, function(p) p:sleep('1ms') local s = p:socket('internet', 'stream') "
+        "p:connect(s, 0, 80) %s end) } }",
+        server, node, client);
+    outcome o = perform(text, 1, NULL);
+    expect_finding(&o, text, expected, words);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (servers, a_crash_does_not_hide_a_deadlock_in_a_connection_within_the_node) {
+    static const char open[] = "does not show whether it would have continued";
+    expect_with_connection("p:read(c)", 0, "p:read(s)", VERDICT_VIOLATED, "lasted until the crash");
+    expect_with_connection("p:read(c)", 0, "p:sleep('2s') p:write(s, 'x')", VERDICT_HOLDS, open);
+    expect_with_connection("p:read(c)", 1, "p:sleep('2s') p:write(s, 'x')", VERDICT_HOLDS, open);
+    /* The end of the stream is still in flight, and no process has that end any more. */
+    expect_with_connection("p:read(c)", 1, "p:sleep('996500us')", VERDICT_HOLDS, open);
+}
+
 #define ABANDONS ON(0, "p:lock(p:mutex('m'))") ON(0, "p:sleep('1ms') p:lock(p:mutex('m'))")
 
 Test (servers, a_crash_does_not_hide_a_wait_without_a_cycle) {
