@@ -107,6 +107,20 @@ static bool cuts_enclose_work(const costs *c, uint64_t counted)
            4 * (c->end.ended - c->begin.ended) >= 3 * counted;
 }
 
+/* Have the early requests needed more messages after the warm-up than the others in all? */
+static bool early_cost_more(const costs *c, const message_count *sent)
+{
+    uint64_t early = 0, others = 0;
+    for (uint32_t i = 0; i < c->messages; i++) {
+        if (c->components >> sent[i].component & 1) {
+            early += sent[i].measured_early;
+            others += sent[i].measured;
+        }
+    }
+    return (unsigned __int128)early * c->completed >
+           (unsigned __int128)others * (c->ended - c->completed);
+}
+
 void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, uint32_t uncertain,
                bool is_busy, const message_count *sent)
 {
@@ -114,6 +128,7 @@ void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, 
     c->is_uncertain = uncertain & c->components;
     c->has_faults = has_faults;
     if (has_faults) {
+        c->counts_early = c->is_uncertain && c->completed > 0 && early_cost_more(c, sent);
         return;
     }
     c->is_steady = !have_finished && cuts_enclose_work(c, counted);
@@ -128,15 +143,9 @@ void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, 
 
 /* -------------------------------------------------------------------------------------- results */
 
-/* Do the early requests and their messages count, too? */
-static bool counts_whole_time(const costs *c)
-{
-    return c->has_faults && c->is_uncertain && c->completed > 0;
-}
-
 uint64_t costs_completed(const costs *c)
 {
-    if (counts_whole_time(c)) {
+    if (c->counts_early) {
         return c->ended;
     }
     return c->from ? c->until->ended - c->from->ended : c->completed;
@@ -200,7 +209,7 @@ costs_rate costs_rate_of(const costs *c, int64_t total)
 
 uint64_t costs_sent(const costs *c, uint32_t message, const message_count *sent)
 {
-    if (counts_whole_time(c)) {
+    if (c->counts_early) {
         return sent[message].measured + sent[message].measured_early;
     }
     return c->from ? c->until->sent[message] - c->from->sent[message] : sent[message].measured;

@@ -25,13 +25,14 @@
  * more. So the choice of the cuts cannot cause a greater error. It needs at least ten requests.
  *
  * If the owners of messages are uncertain, a steady run counts messages and requests between its
- * cuts. That is right on average; with owners, the cost of about one request can be missing.
+ * cuts. That is right on average; with owners, the cost of a few requests can be missing.
  * In other runs, the first request and the last one that finds as many others in progress
  * serve as cuts, if at most one round of requests follows.
  *
  * A run with faults has no cuts, because a fault can have its effect in the parts that cuts leave
  * out. Its rate is for the whole time after the warm-up. So are its messages if their owners are
- * uncertain: early requests that wait during an outage would otherwise take all its messages.
+ * uncertain, and the early requests cost more than the others: those that wait during an outage
+ * would otherwise take all its messages. Cheaper ones have sent a part of theirs in the warm-up.
  */
 #ifndef DASIM_OBSERVE_COSTS_H
 #define DASIM_OBSERVE_COSTS_H
@@ -84,6 +85,7 @@ typedef struct costs {
     map requesters;             /* the nodes that have made requests after the warm-up */
     bool is_steady;             /* see above; its cuts are `begin` and `end` */
     bool has_faults;            /* no cut is used */
+    bool counts_early;          /* and the early requests count, with their later messages */
     bool is_uncertain;          /* see early_messages_uncertain() */
     costs_cut begin, end;       /* in the first and in the last tenth */
     uint32_t passed;            /* how many of these two tenths have ended */

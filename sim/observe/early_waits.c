@@ -35,5 +35,9 @@ uint64_t early_waits_long(const metrics *m)
     if (m->responses) {
         count += responses_early_waits(m->responses, limit_of(m, m->response));
     }
+    if (m->election) {
+        const bool is_open = m->disagreed_at >= 0 && m->disagreed_at < m->warm_up;
+        count += (is_open ? m->agreed_at : m->early_agreement_at) > limit_of(m, m->agreeing);
+    }
     return count;
 }

@@ -17,7 +17,8 @@
 int64_t early_waits_limit(int64_t warm_up, int64_t span, int64_t longest, int64_t mean);
 /* The longest part of `span` that is not long. */
 int64_t early_waits_ordinary(int64_t span, int64_t longest, int64_t mean);
-/* The long waits of a run, at most one for each node and service. */
+/* The long waits of a run, at most one for each node and service. The time until the nodes of an
+ * election agree is one wait. */
 uint64_t early_waits_long(const metrics *m);
 
 /* Each service counts its nodes that have waited from the warm-up until after `limit`. A service

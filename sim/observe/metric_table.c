@@ -171,7 +171,8 @@ READ_OF_ANSWERS(requests_failed, count_of(m->answers.of[RESPONSE_FAILED]))
 READ_OF_ANSWERS(answers_per_second, result_rate_of(m))
 READ(messages_per_answer, m->responses && !m->has_lock && !m->accesses && answers_have_end(m),
      messages_per_result(m))
-READ(long_early_waits, m->warm_up > 0 && (m->has_lock || m->accesses || m->responses),
+READ(long_early_waits,
+     m->warm_up > 0 && (m->has_lock || m->accesses || m->responses || m->election),
      count_of(early_waits_long(m)))
 READ(time_to_recover, recovery_is_measured(m->recovery), times_of(recovery_time(m->recovery)))
 READ(not_recovered, recovery_is_measured(m->recovery), count_of(recovery_missing(m->recovery)))
@@ -330,7 +331,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
     {"long_early_waits", "long waits from the warm-up",
      "waits that began before `warm_up`, so that the times leave them out, but went on for more "
      "than a tenth of the measured time and twice the longest counted time, or for more than half "
-     "of the measured time and ten times the mean; at most one for each node and service",
+     "of the measured time and ten times the mean; at most one for each node and service, and one "
+     "for an election without agreement",
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = long_early_waits},
     {"requests_given_up", "requests given up",
      "requests whose answer is NAME_UNCERTAIN; the response time includes them", COUNT, LESS,

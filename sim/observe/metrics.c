@@ -301,6 +301,8 @@ static void count_agreement(metrics *m, int64_t now)
         measured_work_completed(m, m->disagreed_at, m->agreed_at);
         histogram_add(m->agreeing, m->agreed_at - m->disagreed_at);
         censored_times_note(m, TIME_TO_AGREE, m->disagreed_at, m->agreed_at);
+    } else if (m->disagreed_at >= 0 && m->disagreed_at < m->warm_up) {
+        m->early_agreement_at = m->agreed_at;
     }
     m->disagreed_at = -1;
     m->agreed_at = INT64_MAX;

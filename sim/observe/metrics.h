@@ -131,6 +131,7 @@ typedef struct metrics {
     int64_t long_delay_min; /* INT64_MAX: none is kept */
     delay_range warm_up_delays; /* min > max: no message of the warm-up has arrived */
     int64_t disagreed_at;       /* -1: all live nodes name the same live node, or none is up */
+    int64_t early_agreement_at; /* it has ended the last disagreement from the warm-up */
     int64_t agreed_at;          /* an agreement that is not counted yet; INT64_MAX: none */
     uint32_t lock;              /* component; everything below is about it */
     uint32_t nodes, resources;

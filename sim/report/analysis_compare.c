@@ -174,8 +174,10 @@ const analysis_gap analysis_gaps[ANALYSIS_GAPS] = {
      .affected = {TOTALS, "response_ns"}},
     {"long_early_waits", "left out long waits from the warm-up", "long waits",
      "waits that began before `warm_up` fill a large part of the measured time. The times of\n"
-     "requests leave them out, so these times take no part in comparisons.",
-     .affected = {"waiting_ns", "read_ns", "write_ns", "response_ns"}},
+     "requests, and those to agree and to recover, leave them out, and take no part in "
+     "comparisons.",
+     .affected = {"waiting_ns", "read_ns", "write_ns", "response_ns", "synchronisation_delay_ns",
+                  "time_to_agree_ns", "time_to_recover_ns"}},
     {"entries_lost", "lost entries", "loses entries",
      "the lock has taken the resource from holders, for example when a lease expired.\n"
      "Waiting and holding times can look better for this reason, and take no part in comparisons.",

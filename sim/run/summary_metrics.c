@@ -4,6 +4,7 @@
 
 #include "base/duration.h"
 #include "base/plural.h"
+#include "observe/censored_times.h"
 #include "observe/early_waits.h"
 #include "observe/measured_work.h"
 #include "observe/metric_table.h"
@@ -96,12 +97,12 @@ static void put_unanswered(page *p, const metrics *m)
     }
 }
 
-static bool has_times_of_requests(const metrics *m)
+static bool has_times_of_waits(const metrics *m)
 {
-    static const char *const names[] = {"waiting_ns", "read_ns", "write_ns", "response_ns"};
     bool has_times = false;
-    for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-        has_times |= metric_read(metric_find(names[i]), m).denominator > 0;
+    for (time_kind kind = 0; kind < TIME_KINDS; kind++) {
+        has_times |= kind != TIME_SYNCHRONISATION &&
+                     metric_read(metric_find(censored_metrics[kind]), m).denominator > 0;
     }
     return has_times;
 }
@@ -114,7 +115,7 @@ static void put_early_waits(page *p, const metrics *m)
         put_label(p, "left out");
         append_count(p->text, count, "long wait", "long waits");
         g_string_append_printf(p->text, " from before `warm_up`%s\n",
-                               has_times_of_requests(m) ? ": the times look too good" : "");
+                               has_times_of_waits(m) ? ": the times look too good" : "");
     }
 }
 

@@ -69,6 +69,24 @@ Test (edges_of_metrics, a_process_that_has_given_up_or_was_killed_has_no_long_wa
     cr_expect_eq(metric_of(ASKS("", "at('20ms', kill('x'))"), 1, "long_early_waits"), 0);
 }
 
+#define LEADER_CRASHES(timeout)                                                                    \
+    "return scenario { nodes = 3, duration = '10s', warm_up = '1s', run = election.bully { "       \
+    "timeout = '" timeout "', failure_detector = failure_detector.heartbeat {} }, "                \
+    "faults = { at('900ms', crash(2)) } }"
+
+Test (edges_of_metrics, an_election_from_the_warm_up_can_be_a_long_wait) {
+    cr_expect_eq(metric_of(LEADER_CRASHES("5s"), 1, "long_early_waits"), 1000);
+    cr_expect_eq(metric_of(LEADER_CRASHES("100ms"), 1, "long_early_waits"), 0);
+}
+
+Test (edges_of_metrics, requests_that_are_half_done_at_the_end_of_the_warm_up_lower_no_cost) {
+    const char *writes = "return scenario { nodes = 3, duration = '2s', warm_up = '1s', "
+                         "run = memory.write_update { sequencer = true }, "
+                         "links = { latency = '100ms', fifo = true }, "
+                         "faults = { every('10ms', request(1, 'WRITE', { value = 1 })) } }";
+    cr_expect_eq(metric_of(writes, 1, "messages_per_access"), 3000);
+}
+
 Test (edges_of_metrics, a_process_that_locks_again_does_not_wait_for_itself) {
     const char *text = "return scenario { nodes = 2, run = mutex.coordinator {}, preempt = false, "
                        "processes = { process(1, function() end), process(1, function(p) "
