@@ -87,7 +87,8 @@ static bool extend_list(arguments *a, const option *o, const char *value)
  * the first file or figure would silently keep its old content. */
 static bool is_single_output(const option *o)
 {
-    return (takes_name(o) && !strstr(o->help, "may be repeated")) || strcmp(o->name, "figure") == 0;
+    return (takes_name(o) || g_strcmp0(o->argument, "FIGURE") == 0) &&
+           !strstr(o->help, "may be repeated");
 }
 
 static bool take_option(arguments *a, const option *o, const char *value)
@@ -299,12 +300,9 @@ catalogue *arguments_catalogue(const arguments *a)
 
 static bool reads_all(const scenario *s)
 {
-    bool fine = cli_reads(s->file);
-    for (guint i = 0; fine && i < s->data_files->len; i++) {
-        fine = cli_reads(s->data_files->pdata[i]);
-    }
-    for (int i = 0; fine && i < STACK_MAX && s->stack[i].file; i++) {
-        fine = cli_reads(s->stack[i].file);
+    bool fine = true;
+    for (uint32_t i = 0; fine && scenario_input(s, i); i++) {
+        fine = cli_reads(scenario_input(s, i));
     }
     return fine;
 }

@@ -128,7 +128,11 @@ bool cli_reads(const char *file)
         complain("%s: the command reads this file, so its output must go to another one", file);
         return false;
     }
-    add(id);
+    if (known) {
+        g_free(id.name);
+    } else {
+        add(id);
+    }
     return true;
 }
 

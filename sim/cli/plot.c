@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 static const option options[] = {
-    {"figure", "NAME", "draw only this figure (default: all)"},
+    {"figure", "FIGURE", "draw only this figure (default: all)"},
     {"x", "NAME", "parameter on the x axis (default: the numeric one with most values)"},
     {"where", "NAME=VALUE", "use only runs with this parameter value; may be repeated"},
     {"scenario", "NAME",

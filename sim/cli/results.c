@@ -25,6 +25,9 @@ static int print_contents(const char *file, const store_contents *c)
 static int check(const char *file)
 {
     GError *error = NULL;
+    if (!cli_reads(file)) {
+        return EXIT_USAGE;
+    }
     store *s = store_open(file, STORE_READ, &error);
     if (s == NULL) {
         int status =

@@ -197,6 +197,7 @@ static bool take_options(const arguments *a, grid *g, sweep_options *o)
             return false;
         }
         g_free(path);
+        cli_prints_before_files(); /* the summary comes before the database is closed */
     }
     o->jobs = (uint32_t)jobs;
     o->limits = (run_limits){ms, memory << 20};
@@ -327,6 +328,7 @@ static int run(int count, char **words)
         begin_display(&d, &a);
         o.metrics = names;
         o.are_known = metric_option_is_known;
+        o.may_read = cli_reads;
         o.on_progress = on_progress;
         o.on_algorithm = on_algorithm;
         o.context = &d;

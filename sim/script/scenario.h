@@ -239,6 +239,9 @@ bool scenario_selects(const struct property *p, const world *w, const record *r)
 char *scenario_error_without_file(const char *file, const char *text);
 /* The text of its file, for g_free(). */
 char *scenario_text(const scenario *s);
+/* The files that it needs, counted from 0: its own, data files, modules. NULL after the last one;
+ * "" for an algorithm without a file. */
+const char *scenario_input(const scenario *s, uint32_t index);
 /* Bytes of a scenario file. */
 size_t scenario_size_max(void);
 

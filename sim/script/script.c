@@ -571,6 +571,15 @@ char *scenario_text(const scenario *s)
     return g_strndup(file->bytes ? file->bytes : "", file->bytes ? file->size : 0);
 }
 
+const char *scenario_input(const scenario *s, uint32_t index)
+{
+    const uint32_t first_module = 1 + s->data_files->len;
+    return index == 0                                   ? s->file
+           : index < first_module                       ? s->data_files->pdata[index - 1]
+           : index - first_module < s->world.stack_size ? s->stack[index - first_module].file
+                                                        : NULL;
+}
+
 size_t scenario_size_max(void)
 {
     return SANDBOX_SOURCE_MAX;

@@ -31,6 +31,7 @@ static void facts_init(cell_facts *facts)
     facts->parameters = g_array_new(FALSE, FALSE, sizeof(cell_parameter));
     facts->modules = g_array_new(FALSE, FALSE, sizeof(cell_module));
     facts->measures = g_ptr_array_new_with_free_func(g_free);
+    facts->files = g_ptr_array_new_with_free_func(g_free);
     g_array_set_clear_func(facts->parameters, parameter_clear);
     g_array_set_clear_func(facts->modules, module_clear);
 }
@@ -43,6 +44,7 @@ void cell_facts_clear(cell_facts *facts)
     g_array_free(facts->parameters, TRUE);
     g_array_free(facts->modules, TRUE);
     g_ptr_array_free(facts->measures, TRUE);
+    g_ptr_array_free(facts->files, TRUE);
 }
 
 static void put_digest(GByteArray *out, digest_value value)
@@ -101,6 +103,7 @@ void cell_facts_put(GByteArray *out, const cell_facts *facts)
         frame_put_number(out, m->has_defaults);
     }
     put_texts(out, facts->measures);
+    put_texts(out, facts->files);
 }
 
 bool cell_facts_take(frame *f, cell_facts *facts)
@@ -131,6 +134,7 @@ bool cell_facts_take(frame *f, cell_facts *facts)
         g_array_append_val(facts->modules, m);
     }
     take_texts(f, facts->measures);
+    take_texts(f, facts->files);
     if (f->bad) {
         cell_facts_clear(facts);
     }
@@ -287,6 +291,9 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
         const scenario_param *from = &g_array_index(s->params, scenario_param, i);
         cell_parameter p = {g_strdup(from->name), g_strdup(from->value), from->is_set};
         g_array_append_val(facts->parameters, p);
+    }
+    for (uint32_t i = 0; scenario_input(s, i); i++) {
+        g_ptr_array_add(facts->files, g_strdup(scenario_input(s, i)));
     }
     for (guint i = 0; s->measures->pdata[i]; i++) {
         const property *p = s->measures->pdata[i];

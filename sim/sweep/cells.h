@@ -38,6 +38,7 @@ typedef struct cell_facts {
     GArray *parameters;    /* cell_parameter, in the order of the scenario */
     GArray *modules;       /* cell_module, bottom first */
     GPtrArray *measures;   /* char *: of each measure() its name, meaning, and "less" or "more" */
+    GPtrArray *files;      /* char *: the scenario, its data files and its modules */
 } cell_facts;
 
 void cell_facts_clear(cell_facts *facts);

@@ -257,6 +257,18 @@ static bool cells_differ(execution *x)
     return error == NULL || fail(x->sweep, EXIT_USAGE, error);
 }
 
+static bool may_read_all(const execution *x)
+{
+    bool may = true;
+    for (guint i = 0; x->options->may_read && i < x->facts->len; i++) {
+        const GPtrArray *files = g_array_index(x->facts, cell_facts, i).files;
+        for (guint k = 0; may && k < files->len; k++) {
+            may = x->options->may_read(files->pdata[k]);
+        }
+    }
+    return may;
+}
+
 static void report_algorithms(const execution *x)
 {
     for (guint i = 0; x->options->on_algorithm && i < x->facts->len; i++) {
@@ -292,6 +304,9 @@ static bool plan(execution *x)
         return fail(x->sweep, EXIT_USAGE,
                     g_strdup_printf("measure '%s' has `more_is_better` in only some of the cells",
                                     x->mixed_measure->name));
+    }
+    if (!may_read_all(x)) {
+        return fail(x->sweep, EXIT_USAGE, NULL);
     }
     cell_facts_unite(x->facts);
     if (x->options->on_loaded) {

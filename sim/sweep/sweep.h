@@ -41,7 +41,8 @@ typedef struct sweep_options {
     /* Are these metrics known, when the scenario has defined its own? Complains if not. May be
      * NULL. */
     bool (*are_known)(const char *const *names);
-    void (*on_loaded)(void); /* the scenario of each cell was loaded; may be NULL */
+    bool (*may_read)(const char *file); /* each input of a cell; complains if not. May be NULL */
+    void (*on_loaded)(void);            /* the scenario of each cell was loaded; may be NULL */
     /* Then this is called with `context` for each algorithm of each cell; may be NULL. */
     void (*on_algorithm)(void *context, const char *name);
     const char *compare; /* an axis whose values the table compares; NULL: none */
