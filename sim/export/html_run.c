@@ -173,12 +173,10 @@ static void put_body(html_run *h, const world *w, const record *r)
     g_string_truncate(text, 0);
     if (r->kind == RECORD_LINKS) { /* the page draws the groups, so it needs all of them */
         record_append_json(w, r, text);
+    } else if (r->kind == RECORD_CHECK) {
+        record_append_failure(r, text);
     } else {
         record_append_body(w, r, text);
-    }
-    if (r->kind == RECORD_CHECK && r->type > 0) {
-        g_string_prepend(text, "the assertion `");
-        g_string_append_printf(text, "` in line %" PRIu32 " failed", r->type);
     }
     put(h, COLUMN_BODY, text->len + 2);
     put_bytes(&h->columns[COLUMN_TEXT], text->str, text->len);

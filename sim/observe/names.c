@@ -477,6 +477,16 @@ static void append_clock(const record *r, GString *text)
     g_string_append(text, "ppm");
 }
 
+void record_append_failure(const record *r, GString *text)
+{
+    const bool is_assertion = r->type > 0; /* its line */
+    g_string_append(text, is_assertion ? "the assertion `" : "");
+    append_plain(r, text);
+    if (is_assertion) {
+        g_string_append_printf(text, "` in line %" PRIu32 " failed", r->type);
+    }
+}
+
 void record_append_body(const world *w, const record *r, GString *text)
 {
     const dasim_field *fields = record_fields(w, r);

@@ -49,11 +49,7 @@ static void append_subject(const world *w, const record *r, GString *text)
     }
     g_string_append(text, type);
     if (r->kind == RECORD_CHECK) {
-        g_string_append(text, r->type > 0 ? "the assertion `" : "");
-        record_append_body(w, r, text);
-        if (r->type > 0) {
-            g_string_append_printf(text, "` in line %" PRIu32 " failed", r->type);
-        }
+        record_append_failure(r, text);
     } else if (r->kind == RECORD_NOTE) {
         record_append_body(w, r, text);
     } else if (r->size > 0) {

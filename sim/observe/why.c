@@ -174,12 +174,9 @@ GArray *why_chain(const why *y, uint64_t *earlier)
 
 static void append_client(GString *text, const lock_span *lock)
 {
-    if (lock->client >= 0) {
-        g_string_append_printf(text, "process %" PRId32 " of node %" PRIu32, lock->client,
-                               lock->node);
-        if (lock->resource & LOCAL_BIT) { /* several children can have had this index */
-            g_string_append_printf(text, " in record %" PRIu64, lock->first);
-        }
+    if (lock->client >= 0) { /* several children can have had this index */
+        g_string_append_printf(text, "process %" PRId32 " of node %" PRIu32 " in record %" PRIu64,
+                               lock->client, lock->node, lock->first);
     } else {
         g_string_append_printf(text, "n%" PRIu32, lock->node);
     }

@@ -1057,10 +1057,29 @@ static void put_lost_storage(page *p, const scenario *s, const run_result *r, ui
     put_remark(p, "lost_storage", "stable storage", g_string_free(text, FALSE));
 }
 
+/* A declaration cannot express all conditions, such as parameters that need each other. */
+static void put_unexplained(page *p, const scenario *s, const run_result *r)
+{
+    for (uint32_t i = s->world.stack_size; i-- > 0;) {
+        const char *name = s->world.stack[i].algorithm->name;
+        if (last_unsafe_moment(s, r, i).record > 0) {
+            if (!s->stack[i].is_of_user) {
+                put_remark(p, "unexplained_violation", "no known cause",
+                           g_strdup_printf("%s has not kept a promise, and dasim has seen no "
+                                           "broken assumption; `dasim" GLUE "doc" GLUE
+                                           "%s` can name further conditions",
+                                           name, name));
+            }
+            return;
+        }
+    }
+}
+
 void put_assumptions(page *p, const scenario *s, const run_result *r)
 {
     put_doubts(p, s, r);
     put_weak_tests(p, s, r);
+    const gsize before_causes = p->text->len;
     put_changes(p, s, r);
     put_refused(p, r);
     put_old_message(p, r);
@@ -1099,5 +1118,8 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         put_suspicions(p, s, r, i);
         put_lost_storage(p, s, r, i);
         put_lone_detector(p, s, r, i);
+    }
+    if (p->text->len == before_causes) {
+        put_unexplained(p, s, r);
     }
 }

@@ -46,6 +46,19 @@ Test (explanations, a_loss_that_one_more_try_repairs_breaks_no_assumption) {
                  "than the timeouts; INVALIDATE from node 0 to node 2 was lost at 601 ms", true);
 }
 
+#define ELECTED_AGAIN(more)                                                                        \
+    "return scenario { nodes = 2, duration = '3s', links = { latency = '80ms' }, "                 \
+    "workload = lock_clients { hold = '35ms', think = '0ms', entries = 2 }, "                      \
+    "run = mutex.coordinator { request_timeout = '20ms', "                                         \
+    "election = election.bully { timeout = '500ms' } }, " more " }"
+
+Test (explanations, a_broken_promise_without_a_broken_assumption_leads_to_the_description) {
+    expect_words(ELECTED_AGAIN(""), "`dasim doc coordinator` can name further conditions", true);
+    expect_words(ELECTED_AGAIN("expect = { mutual_exclusion = 'violated' }"), "no known cause",
+                 false);
+    expect_words(LOCK("coordinator {}", "duplicate('RELEASE', nth(1))"), "no known cause", false);
+}
+
 #define BEATS_AND(faults)                                                                          \
     "return scenario { nodes = 4, duration = '1s', run = algorithm { name = 'a', "                 \
     "provides = 'broadcast', promises = { 'reliable_delivery' }, "                                 \
