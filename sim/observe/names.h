@@ -56,7 +56,7 @@ void record_append_body(const world *w, const record *r, GString *text);
 /* Appends the body of a CHECK as a statement: "the assertion `a < b` in line 42 failed". */
 void record_append_failure(const record *r, GString *text);
 
-/* The same as record_append_body(), but only these declared fields: a bit for each of the first 64. */
+/* As record_append_body(), but only these declared fields: a bit for each of the first 64. */
 void record_append_fields(const world *w, const record *r, uint64_t wanted, GString *text);
 
 /* Appends the complete body as a JSON object. Nodes are numbers, or null for none; times are in ns.
