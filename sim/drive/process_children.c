@@ -300,7 +300,8 @@ void process_die(const processes *self, world *w, uint32_t id)
     int size =
         g_snprintf(note, sizeof note, "%s" KILL_NOTE, self->config.name(self->config.context, id));
     world_note(w, process_node(self, s, id), id, note, (size_t)size);
-    p->cause = world_records(w);
+    world_follow_last_record(w);
+    p->cause = world_cause(w);
     if (self->config.before_death && needs_report(s, p)) {
         report_kill(self, s, process_node(self, s, id), p->kill);
     }

@@ -285,6 +285,11 @@ void world_note(world *w, uint32_t node, uint32_t client, const char *text, size
     emit(w, RECORD_NOTE, 0, node, NOBODY, client, w->cause, text, (uint32_t)size, REASON_NONE);
 }
 
+void world_follow_last_record(world *w)
+{
+    w->cause = world_records(w);
+}
+
 void world_client(world *w, uint32_t node, client_step step, client_body body)
 {
     ALWAYS(node < w->node_count);

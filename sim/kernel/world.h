@@ -415,6 +415,8 @@ bool world_seems_stuck(const world *w);           /* these are very many, and mo
 uint64_t world_records(const world *w);           /* number of the last record */
 /* For drivers: the record that has led to the present event; 0: none. */
 uint64_t world_cause(const world *w);
+/* In on_alarm: the last record becomes the cause of all further steps of this event. */
+void world_follow_last_record(world *w);
 uint64_t world_last_crash(const world *w); /* in on_crash: the number of the RECORD_CRASH */
 const world_config *world_config_of(const world *w);
 uint32_t world_nodes(const world *w);
