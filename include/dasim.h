@@ -332,9 +332,10 @@ typedef struct dasim_algorithm {
     void (*on_timer)(dasim_node *self, uint32_t timer);
 
     /* Can the node handle this message now? If not, the message waits. dasim asks again after the
-     * next handler of the node; messages that arrive later can be handled earlier. This function
-     * only looks at the state and the message: it changes nothing, and calls no function of dasim.
-     * It is not asked about messages of the node to itself. NULL: all messages, at any time. */
+     * next handler of the node. On a link with `fifo`, later messages of that link wait, too;
+     * others can be handled earlier. This function only looks at the state and the message: it
+     * changes nothing, and calls no function of dasim. It is not asked about messages of the node
+     * to itself. NULL: all messages, at any time. */
     bool (*accepts)(dasim_node *self, const dasim_envelope *message);
 
     /* The module contains a C library that knows nothing of dasim. It can call malloc(), and has

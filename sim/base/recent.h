@@ -68,6 +68,14 @@ static inline bool recent_take_from_slot(recent *r, uint64_t key, int64_t *value
     return true;
 }
 
+/* Returns false if there is no such entry. */
+static inline bool recent_get(const recent *r, uint64_t key, int64_t *value)
+{
+    const recent_entry *slot = recent_slot(r, key);
+    *value = slot->value;
+    return slot->key == key + 1 || map_get(&r->older, key, value);
+}
+
 /* Removes the entry. Returns false if there is none. */
 static inline bool recent_take(recent *r, uint64_t key, int64_t *value)
 {

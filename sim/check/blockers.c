@@ -457,13 +457,16 @@ static bool has_local_peer(blocker_sets *sets, const open_end *own)
 void blockers_of_local_streams(blocker_sets *sets, uint32_t node, uint32_t component,
                                uint32_t index, blocked_call *call)
 {
-    bool are_local = call->streams && call->streams->len > 0;
+    /* After a timeout or EINPROGRESS, no record shows whether a socket is connected, and to what. */
+    const uint64_t *unknown = map_find(&sets->d->open_connects, node);
+    bool are_local = call->streams && call->streams->len > 0 && (unknown == NULL || *unknown == 0);
     for (guint i = 0; are_local && i < call->streams->len; i++) {
         are_local = has_local_peer(sets, &g_array_index(call->streams, open_end, i));
     }
     if (are_local) {
         const caller *c = find_caller(sets->d, node, component, index);
         call->scope = BLOCKED_BY_ENDS;
+        call->has_possible_peers = true;
         call->processes = peers_of(sets, c, call->streams, false);
         call->sharers = peers_of(sets, c, call->streams, true);
     }

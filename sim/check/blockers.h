@@ -62,6 +62,7 @@ typedef struct blocked_call {
     blocker_scope scope;
     const blocker_set *processes; /* NODE: those that have opened the object; NULL: unknown */
     const blocker_set *sharers;   /* ENDS: they have the same socket, and can shut it down */
+    bool has_possible_peers;      /* ENDS: some can have other connections to the same listener */
     bool is_abandoned;            /* OWNERS: an owner has ended without unlocking ... */
     uint32_t owner;               /* ... which had this index on the node; also an ended taker */
     int64_t ended_at;

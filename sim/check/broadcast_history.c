@@ -61,6 +61,13 @@ void broadcasts_finish(void *state, const world *w, finding *result)
     }
 }
 
+void broadcasts_finish_correct(void *state, const world *w, finding *result)
+{
+    const broadcasts *self = state;
+    broadcasts_finish(state, w, result);
+    result->is_empty |= !self->has_correct_origin;
+}
+
 /* Takes the reason. */
 static void set_inconclusive(finding *result, const message *m, char *reason)
 {
@@ -412,6 +419,7 @@ bool broadcasts_take(broadcasts *self, const record *r, uint32_t *index)
     if (s.direction != DIRECTION_INDICATION) {
         return false;
     }
+    self->has_correct_origin |= !broadcasts_is_of_byzantine(self, r);
     *index = find_message(self, r, s.value);
     message *m = &g_array_index(self->messages, message, *index);
     m->delivered_at = m->is_delivered ? m->delivered_at : r->at;

@@ -88,6 +88,7 @@ typedef struct omission {
 
 typedef struct broadcasts {
     node_set byzantine;
+    bool has_correct_origin; /* of a delivery */
     operation_reader reader;
     value_texts texts;
     uint32_t nodes;
@@ -122,6 +123,8 @@ void broadcasts_start(broadcasts *self, const property *p, const world *w);
 /* The same with `counts` and the other arrays for pairs of nodes, which are NULL otherwise. */
 void broadcasts_start_orders(void *state, const world *w);
 void broadcasts_finish(void *state, const world *w, finding *result);
+/* The same for a property that judges only the messages of correct origins. */
+void broadcasts_finish_correct(void *state, const world *w, finding *result);
 /* Makes the finding inconclusive, because it depends on which message with this value a node has
  * delivered. */
 void broadcasts_doubt(const broadcasts *self, const message *m, finding *result);

@@ -188,7 +188,7 @@ static void finish_order(const broadcasts *self, bool causal, finding *result)
 
 static void finish_fifo(void *state, const world *w, finding *result)
 {
-    broadcasts_finish(state, w, result);
+    broadcasts_finish_correct(state, w, result);
     finish_order(state, false, result);
 }
 

@@ -82,7 +82,7 @@ static bool can_be_duplicate(const message *m)
 static void finish_duplication(void *state, const world *w, finding *result)
 {
     const broadcasts *self = state;
-    broadcasts_finish(state, w, result);
+    broadcasts_finish_correct(state, w, result);
     broadcasts_doubt_repetitions(self, result);
     broadcasts_qualify(self, can_be_duplicate, result);
 }
@@ -98,7 +98,7 @@ static const char *duplication_missing(const world_config *config)
     return broadcasts_missing_origin(config, &no_duplication);
 }
 
-BROADCAST_RULE(creation_rule, start_creation, step_creation, broadcasts_finish,
+BROADCAST_RULE(creation_rule, start_creation, step_creation, broadcasts_finish_correct,
                RECORDS(RECORD_RECEIVE));
 BROADCAST_RULE(duplication_rule, start_safety, step_duplication, finish_duplication,
                RECORDS(RECORD_RECEIVE));

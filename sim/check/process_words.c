@@ -117,6 +117,11 @@ static void append_other_end(const process_graph *g, GString *text, const proces
             g_ptr_array_add(others, user);
         }
     }
+    if (p->blocked.has_possible_peers && others->len + is_own > 1) {
+        g_string_append(text, ", whose other end is on the same node");
+        g_ptr_array_free(others, TRUE);
+        return;
+    }
     for (guint i = 0; i < MIN(others->len, NAMED_MAX); i++) {
         g_string_append(text, i == 0                 ? ", whose other end "
                               : i + 1 == others->len ? " and "

@@ -141,6 +141,9 @@ bool cli_protect_name(const char *file);
 /* Remembers an output. Returns the path to write to, without links, for g_free(). NULL: the command
  * reads this file, or already writes to it, and an error was printed; exit with EXIT_USAGE. */
 char *cli_writes(const char *file);
+/* The same for a database. Returns the name to open, which is not freed: that of the target if
+ * `file` is a link to a new file, because SQLite keeps its other files beside the target. */
+const char *cli_writes_database(const char *file);
 /* Returns false, and prints an error, if the extension of a new output promises a table or a page,
  * although the command writes `format`. */
 bool cli_extension_fits(const char *file, const char *format);

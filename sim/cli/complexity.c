@@ -127,7 +127,8 @@ static bool print(task *t, const complexity *c)
 static bool measure(task *t, catalogue *modules, const char *name)
 {
     GError *error = NULL;
-    if (g_str_has_suffix(name, ".lua") || g_str_has_suffix(name, ".so") || strchr(name, '/')) {
+    if (g_str_has_suffix(name, ".lua") || g_str_has_suffix(name, ".so") ||
+        g_str_has_suffix(name, ".c") || strchr(name, '/')) {
         complain("dasim complexity needs the name of a module, such as raymond, not a file. Add "
                  "--plugin-path FOLDER for a module of your own; use dasim sweep for a scenario. "
                  "The `costs` of an algorithm in Lua are not checked or drawn");

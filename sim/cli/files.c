@@ -233,6 +233,16 @@ char *cli_writes(const char *file)
     return path;
 }
 
+const char *cli_writes_database(const char *file)
+{
+    char *path = cli_writes(file);
+    const bool is_link_to_new =
+        g_file_test(file, G_FILE_TEST_IS_SYMLINK) && !g_file_test(file, G_FILE_TEST_EXISTS);
+    const char *name = path == NULL ? NULL : is_link_to_new ? g_intern_string(path) : file;
+    g_free(path);
+    return name;
+}
+
 void cli_release_stdout(void)
 {
     has_stdout_user = false;

@@ -63,18 +63,16 @@ static int merge(const arguments *a)
 {
     GError *error = NULL;
     merge_counts counts = {0};
-    const char *name = a->words->pdata[0];
     for (guint i = 1; i < a->words->len; i++) {
         if (!cli_reads(a->words->pdata[i])) {
             return EXIT_USAGE;
         }
     }
-    char *path = cli_writes(name);
-    if (path == NULL) {
+    const char *name = cli_writes_database(a->words->pdata[0]);
+    if (name == NULL) {
         return EXIT_USAGE;
     }
-    bool is_new = !g_file_test(path, G_FILE_TEST_EXISTS);
-    g_free(path);
+    bool is_new = !g_file_test(name, G_FILE_TEST_EXISTS);
     if (!can_begin(a, &error)) {
         return status_of(error);
     }

@@ -192,11 +192,10 @@ static bool take_options(const arguments *a, grid *g, sweep_options *o)
         return false;
     }
     if (g->is_stored) { /* the summary must not go into the database */
-        char *path = cli_writes(o->database);
-        if (path == NULL) {
+        o->database = cli_writes_database(o->database);
+        if (o->database == NULL) {
             return false;
         }
-        g_free(path);
         cli_prints_before_files(); /* the summary comes before the database is closed */
     }
     o->jobs = (uint32_t)jobs;

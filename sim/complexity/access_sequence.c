@@ -124,6 +124,6 @@ const char *access_sequence_run(access_sequence *s)
     observer o = {s, on_record};
     s->driver = world_drive(w, &d);
     world_observe(w, &o);
-    error = cost_world_run(w, INT64_MAX);
+    error = cost_world_run(w, INT64_MAX, &s->has_drawn);
     return error ? error : error_of(s);
 }

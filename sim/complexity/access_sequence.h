@@ -37,6 +37,7 @@ typedef struct access_sequence {
     uint32_t begun;                           /* number of accesses */
     int64_t began_at;                         /* of the last one */
     uint32_t delays;                          /* how often the next one was postponed */
+    bool has_drawn;                           /* the memory has called dasim_random() */
     bool has_self_messages;                   /* a node has sent a message to itself */
     const volatile sig_atomic_t *interrupted; /* or NULL */
 } access_sequence;

@@ -45,7 +45,7 @@ static const char *broken_promise(checker *c, const world *w, world_status statu
     return text;
 }
 
-const char *cost_world_run(world *w, int64_t until)
+const char *cost_world_run(world *w, int64_t until, bool *has_drawn)
 {
     const property **needed = verdicts_needed(w, property_all(), NULL, 0);
     checker *c = checker_new(w, needed, NULL, 0);
@@ -61,6 +61,7 @@ const char *cost_world_run(world *w, int64_t until)
     } else {
         error = broken_promise(c, w, status);
     }
+    *has_drawn |= world_has_drawn(w);
     checker_free(c);
     g_free(needed);
     world_free(w);

@@ -15,8 +15,9 @@ enum {
     EXACT_RUNS = 3, /* are enough if all agree with the formula */
     RUNS_MIN = 40,  /* else */
     RUNS_MAX = 400,
-    RING_RUNS = 62, /* an election on a ring has at least so many runs, */
-    RING_ORDERS = 6 /* in at least so many orders */
+    DRAWN_RUNS = 60, /* at least, if the algorithm draws random numbers */
+    RING_RUNS = 62,  /* an election on a ring has at least so many runs, */
+    RING_ORDERS = 6  /* in at least so many orders */
 };
 
 static const double confidence = 0.9999;
@@ -76,6 +77,19 @@ static const char *missing_load(const cost_method *m, const char *when)
     }
     if (g_str_equal(when, "saturated") && m->load == LOAD_NONE) {
         return "not measured: the experiment has no load, so it cannot check \"saturated\"";
+    }
+    return NULL;
+}
+
+/* Why the algorithm cannot run in the experiment; NULL if it can. */
+static char *missing_service(const cost_method *m, const dasim_algorithm *a)
+{
+    for (const dasim_use *use = a->uses; use && use->service; use++) {
+        if (!use->optional && g_strcmp0(use->service, m->supplies) != 0) {
+            return g_strdup_printf("not measured: the experiment has no %s, which the algorithm "
+                                   "needs; use dasim sweep",
+                                   use->service);
+        }
     }
     return NULL;
 }
@@ -188,13 +202,16 @@ static bool needs_all_orders(const char *when, cost_finding result)
 typedef enum progress { CONTINUE, STOP, INTERRUPTED } progress;
 
 /* `runs`: see cost_method.runs. */
-static bool is_enough(const evidence *v, const dasim_cost *cost, uint64_t runs, bool has_orders)
+static bool is_enough(const evidence *v, const experiment *e, uint64_t runs, bool has_orders)
 {
     uint64_t done = v->moments.count;
+    if (e->traffic->has_draws && runs > 0 && done * runs < DRAWN_RUNS) {
+        return false;
+    }
     if (has_orders && (done < RING_ORDERS || done * runs < RING_RUNS)) {
         return false;
     }
-    if (runs > 0 && (v->is_exact || cost_is_of_each(cost))) {
+    if (runs > 0 && (v->is_exact || cost_is_of_each(e->cost))) {
         return done > 0;
     }
     if (v->is_exact && done >= EXACT_RUNS) {
@@ -256,7 +273,7 @@ static progress measure_point(const experiment *e, const cost_method *m, cost_ro
     evidence v = {.formula = expected};
     cost_point p = {.n = n, .formula = expected, .finding = COST_FAILED};
     uint64_t runs = m->runs ? m->runs(e, n) : 1;
-    for (uint64_t round = 0; !is_enough(&v, e->cost, runs, varies_order(e, n)); round++) {
+    for (uint64_t round = 0; !is_enough(&v, e, runs, varies_order(e, n)); round++) {
         cost_sample s = {0};
         char *error = NULL;
         bool fine = measure_round(e, m, n, runs, round, &s, &error);
@@ -353,7 +370,8 @@ static cost_row *row_new(const dasim_algorithm *a, const dasim_cost *cost, const
     row->points = g_array_new(FALSE, TRUE, sizeof(cost_point));
     row->holds = true;
     row->error = m ? g_strdup(missing_load(m, cost->when)) : unknown_metric(a, cost->metric);
-    if (m && row->error == NULL) {
+    row->error = row->error ? row->error : missing_service(m, a);
+    if (row->error == NULL) {
         row->is_time = m->is_time;
         row->load = m->load != LOAD_BOTH ? NULL : is_saturated ? "saturated" : "idle";
         row->omits_overlap = m->load == LOAD_ISOLATED && !g_str_equal(cost->when, "isolated") &&

@@ -45,6 +45,7 @@ static bool measure_search(const experiment *e, uint32_t n, uint64_t run, cost_s
 }
 
 const cost_method cost_methods_of_deadlocks[] = {
-    {DASIM_MUTEX, "probes of one search", false, LOAD_ISOLATED, 2, cycles, measure_search},
+    {DASIM_MUTEX, "probes of one search", false, LOAD_ISOLATED, 2, cycles, measure_search,
+     DASIM_MUTEX},
     {0},
 };

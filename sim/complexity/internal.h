@@ -26,6 +26,7 @@ typedef struct traffic {
     bool has_self_messages; /* a node has sent a message to itself */
     bool lacks_centre;      /* in some run, no node was the sender or receiver of every message */
     bool has_two_holders;   /* mutual_exclusion was violated */
+    bool has_draws;         /* it has called dasim_random(), so equal runs can differ */
 } traffic;
 
 /* The measurement of one formula. */
@@ -68,6 +69,7 @@ typedef struct cost_method {
     /* Does run 0, 1, ... with n nodes. Returns false if it fails, or if the algorithm does not
      * behave as the experiment needs; *error (g_free) is the reason. */
     bool (*measure)(const experiment *e, uint32_t n, uint64_t run, cost_sample *s, char **error);
+    const char *supplies; /* the service that it puts below the algorithm; NULL: none */
 } cost_method;
 
 /* The last method of a list has no metric. */
@@ -101,8 +103,8 @@ world *cost_world_new(const dasim_algorithm *a, const int64_t *params, uint32_t 
                       uint32_t resources, uint64_t seed, const volatile sig_atomic_t *interrupted,
                       const char **error);
 /* Starts it, runs it, checks the promises of the algorithm, and frees it. Returns NULL, or a static
- * text that says what failed. */
-const char *cost_world_run(world *w, int64_t until);
+ * text that says what failed. Sets *has_drawn if the algorithm has drawn a random number. */
+const char *cost_world_run(world *w, int64_t until, bool *has_drawn);
 
 typedef struct measured_run {
     scenario *scenario;

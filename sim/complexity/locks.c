@@ -136,7 +136,8 @@ static bool measure_saturated(const experiment *e, uint32_t n, uint32_t partner,
 
 /* ----------------------------------------------------------------------------------------- idle */
 
-/* There is one request at a time; all messages until the next request belong to it. */
+/* There is one request at a time; all messages until the next request belong to it. The last one
+ * does not count, because the run ends before its messages do. */
 typedef struct idle_costs {
     uint32_t lock;              /* index of the component, the only one of the stack */
     uint64_t requests, skipped; /* skipped: number of requests of the warm-up */
@@ -164,7 +165,7 @@ static void on_record(void *self, const world *w, const record *r)
         c->requests++;
         c->requested_at = r->at;
     } else if (r->kind == RECORD_INDICATION && is_lock && r->type == DASIM_GRANTED &&
-               c->requests > c->skipped) {
+               c->requests > c->skipped && c->requests <= c->skipped + IDLE_ENTRIES) {
         cost_sample_add(&c->waiting, r->at - c->requested_at);
     }
 }
@@ -176,7 +177,7 @@ static bool measure_idle(const experiment *e, uint32_t n, uint64_t seed, idle_co
 {
     measured_run run;
     observer watch = {c, on_record};
-    uint32_t pause = 50 + n, entries = WARM_UP_ENTRIES * n + IDLE_ENTRIES;
+    uint32_t pause = 50 + n, entries = WARM_UP_ENTRIES * n + IDLE_ENTRIES + 1;
     *c = (idle_costs){.skipped = (uint64_t)WARM_UP_ENTRIES * n};
     char *start = scenario_start(e, n, ALL_CLIENTS);
     char *text = g_strdup_printf("%s think = uniform('%ums', '%u.999999ms'), isolated = true, "
@@ -188,7 +189,6 @@ static bool measure_idle(const experiment *e, uint32_t n, uint64_t seed, idle_co
     if (known) {
         *c = *known;
     } else if (fine) {
-        end_entry(c);
         g_hash_table_insert(e->cache, g_strdup(key), g_memdup2(c, sizeof *c));
         measured_run_clear(&run);
     }

@@ -156,6 +156,7 @@ bool measured_run_start(const experiment *e, const char *text, uint64_t seed, co
         measured_run_clear(run);
     } else {
         e->traffic->has_two_holders |= has_two_holders(run->result);
+        e->traffic->has_draws |= world_has_drawn(run->result->world);
     }
     return *error == NULL;
 }

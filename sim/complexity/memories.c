@@ -19,6 +19,7 @@ static bool run_accesses(const experiment *e, access_sequence *a, char **error)
     a->seed = e->seed;
     *error = g_strdup(access_sequence_run(a));
     e->traffic->has_self_messages |= a->has_self_messages;
+    e->traffic->has_draws |= a->has_drawn;
     return *error == NULL;
 }
 

@@ -72,7 +72,8 @@ static const char *send_all(const experiment *e, sender *s)
     observer o = {s, on_record};
     s->driver = world_drive(w, &d);
     world_observe(w, &o);
-    error = cost_world_run(w, (s->messages->len + s->nodes - 1) * INTERVAL + SILENCE);
+    error = cost_world_run(w, (s->messages->len + s->nodes - 1) * INTERVAL + SILENCE,
+                           &e->traffic->has_draws);
     if (error) {
         return error;
     }

@@ -40,6 +40,17 @@ static bool releases_later(const client_program *p, uint32_t index)
     return releases;
 }
 
+/* A run ends with its clients. So the client that acts last must wait for a later failure. */
+static bool must_await_failure(const exploration *x, uint32_t node)
+{
+    guint last = x->result.steps->len;
+    while (last > 0 && action_at(x, step_at(x, last - 1)) == NULL) {
+        last--;
+    }
+    return x->result.end == SEARCH_FAILED && last > 0 && last < x->result.steps->len &&
+           step_at(x, last - 1)->node == node;
+}
+
 /* What the client of the node does from step `from` to step `to`. Returns false if it does nothing.
  */
 static bool append_life(const exploration *x, const schedule *t, uint32_t node, guint from,
@@ -77,6 +88,11 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         write_quantity(out, DIMENSION_DURATION, t->at[to] - now);
         g_string_append(out, ") return end");
         return acts;
+    }
+    if (acts && unreleased == 0 && must_await_failure(x, node) && t->at[to] > now) {
+        g_string_append(out, " p:sleep(");
+        write_quantity(out, DIMENSION_DURATION, t->at[to] - now);
+        g_string_append_c(out, ')');
     }
     /* Also a resource for which it still waits: a repaired algorithm grants it. */
     for (; unreleased != 0; unreleased &= unreleased - 1) {

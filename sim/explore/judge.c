@@ -557,7 +557,7 @@ static void note_inconclusive(property_judge *j, judged *each, const finding *f,
     }
     if (f->is_ambiguous || !p->liveness) {
         note_doubt(each, f);
-    } else if (is_end) {
+    } else if (is_end && !(j->excuses_lag && p->has_stragglers)) {
         *known_of(j, j->shown, (uint32_t)(each - at(j, 0))) |= UNDECIDED_AT_END;
     }
 }

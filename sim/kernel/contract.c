@@ -578,6 +578,17 @@ static HOT uint64_t api_random(dasim_node *self, uint64_t bound)
     return value;
 }
 
+bool world_has_drawn(const world *w)
+{
+    bool has = false;
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        for (uint32_t i = 0; i < w->config.stack_size; i++) {
+            has |= draws_of(w, core_of(w, node))[i] > 0;
+        }
+    }
+    return has;
+}
+
 /* ------------------------------------------------------------- requests and indications */
 
 /* Properties and other components read the argument of an operation by its fields. Only lists can
@@ -780,7 +791,7 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
     emit_note(h, text, size, REASON_AGREE);
 }
 
-static bool api_sync(dasim_node *self)
+bool module_sync(dasim_node *self)
 {
     handler *h = enter(self);
     if (h->crashes || h->info->stable_size == 0) {
@@ -788,12 +799,22 @@ static bool api_sync(dasim_node *self)
     }
     h->in_module = false;
     bool good = disk_sync(h->world, h->node, h->component);
-    if (!good) {
-        static const char text[] = SYNC_FAILS;
-        emit(h->world, RECORD_NOTE, h->component, h->node, NOBODY, NOBODY, h->world->cause, text,
-             sizeof text - 1, REASON_NONE);
-    }
     handler_continue(h);
+    return good;
+}
+
+void module_note_failed_sync(dasim_node *self)
+{
+    static const char text[] = SYNC_FAILS;
+    emit_note(enter(self), text, sizeof text - 1, REASON_NONE);
+}
+
+static bool api_sync(dasim_node *self)
+{
+    const bool good = module_sync(self);
+    if (!good) {
+        module_note_failed_sync(self);
+    }
     return good;
 }
 

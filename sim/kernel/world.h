@@ -201,6 +201,10 @@ module_context module_context_of(const dasim_node *self);
 /* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
  * crash does not lose them. */
 void module_sets_first_values(const dasim_node *self);
+/* The two parts of dasim_sync(), for a handler during which no observer may run. The first one has
+ * no record. If it returns false, call the second one later. */
+bool module_sync(dasim_node *self);
+void module_note_failed_sync(dasim_node *self);
 /* A failed assertion, as self->api->fail() reports it, but in on_any. */
 void module_fails_in_any(const dasim_node *self, const char *condition, uint32_t line);
 /* Only immediately before dasim_leave(), which drops all pending indications: makes the records of
@@ -408,6 +412,7 @@ bool world_disk_refuses(const world *w, uint32_t node);   /* it is, and a sync h
 int64_t world_sync_time(const world *w, uint32_t node);   /* ns; 0: the disk is not slow */
 /* The last node that crashed while its slow disk was busy; NOBODY: none. */
 uint32_t world_crashed_in_sync(const world *w);
+bool world_has_drawn(const world *w);             /* has an algorithm called dasim_random()? */
 bool world_has_synced(const world *w);            /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);            /* number of events that have been handled */
 uint64_t world_events_at_instant(const world *w); /* the last ones, all at the same time */

@@ -30,6 +30,7 @@ descriptors *descriptors_new(void)
     map_init(&d->monitors, sizeof(uint64_t));
     map_init(&d->visited, sizeof(uint64_t));
     map_init(&d->called_from_outside, sizeof(uint64_t));
+    map_init(&d->open_connects, sizeof(uint64_t));
     map_init(&d->openings, sizeof(uint64_t));
     d->callers = g_ptr_array_new_with_free_func(free_caller);
     d->touched = g_array_new(FALSE, FALSE, sizeof(const caller *));
@@ -50,6 +51,7 @@ void descriptors_free(descriptors *d)
     map_clear(&d->monitors);
     map_clear(&d->visited);
     map_clear(&d->called_from_outside);
+    map_clear(&d->open_connects);
     map_clear(&d->openings);
     g_ptr_array_free(d->callers, TRUE);
     g_array_free(d->touched, TRUE);
@@ -463,6 +465,22 @@ static uint64_t address_object(uint64_t address)
     return UNNAMED_BIT | ADDRESS_BIT | (address & (ADDRESS_BIT - 1));
 }
 
+/* Copies the side and the address to the other descriptors of the same socket. */
+static void share_address(descriptors *d, const open_end *stream)
+{
+    const uint64_t *count = map_find(&d->end_counts, stream->opened);
+    for (guint i = 0; count && *count > 1 && i < d->callers->len; i++) {
+        const caller *each = d->callers->pdata[i];
+        for (guint k = 0; k < each->ends->len; k++) {
+            open_end *end = &g_array_index(each->ends, open_end, k);
+            if (end->opened == stream->opened) {
+                end->side = stream->side;
+                end->object = stream->object;
+            }
+        }
+    }
+}
+
 /* BIND or CONNECT has given the socket its side. */
 static void set_address(descriptors *d, caller *c, const open_end *end)
 {
@@ -474,6 +492,7 @@ static void set_address(descriptors *d, caller *c, const open_end *end)
         (uint64_t)c->call.value + (c->op == DASIM_BIND ? (uint64_t)PORTS * c->node : 0);
     stream->side = c->op == DASIM_BIND ? SIDE_BOUND : SIDE_CONNECTED;
     stream->object = c->call.size > 0 ? name_of(d, c, KIND_STREAM) : address_object(address);
+    share_address(d, stream);
 }
 
 /* The answer has the options of the process that has created the object. */
@@ -629,6 +648,10 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
         (answer->value >= 0 || answer->value == -DASIM_EINPROGRESS)) {
         set_address(d, c, end);
     }
+    if (c->op == DASIM_CONNECT && (answer->value >= 0 || answer->value == -DASIM_ECONNREFUSED ||
+                                   answer->value == -DASIM_ENOENT)) {
+        --*(uint64_t *)map_at(&d->open_connects, c->node);
+    }
     const call_target target = target_of(c, c->op);
     bool only_looks = dasim_is_access(c->op) && end && !access_changes_word(c->op, answer);
     bool fails = dasim_is_access(c->op) ? only_looks && taken_as_lock(d, end->object, target.word)
@@ -728,6 +751,9 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
     if ((end == NULL || end->users != USERS_HEIRS) &&
         call_takes_request(r->type, call, end && end->kind == KIND_NAMED_PIPE)) {
         c->last_request = r->number;
+    }
+    if (r->type == DASIM_CONNECT) {
+        ++*(uint64_t *)map_at(&d->open_connects, c->node);
     }
     if (r->type == DASIM_CONNECT && size == 0 && (uint64_t)call->value / PORTS != c->node) {
         map_at(&d->called_from_outside, address_object((uint64_t)call->value));

@@ -204,6 +204,12 @@ slow_message metrics_slowest_until(const metrics *m, int64_t until)
     return slowest;
 }
 
+int64_t metrics_sent_at(const metrics *m, uint64_t send)
+{
+    int64_t at;
+    return !recent_get(&m->in_flight, send, &at) ? -1 : at < 0 ? ~at : at;
+}
+
 /* The first copy of a duplicated message that arrives determines the delay. */
 static ALWAYS_INLINE void add_delay(metrics *m, const record *r, int64_t sent_at)
 {

@@ -187,6 +187,8 @@ slow_message metrics_slowest_until(const metrics *m, int64_t until);
 /* All messages that took at least half of the shortest timeout of the stack, and some faster ones,
  * as slow_message. NULL: there are too many, or no timeout is known. */
 const GArray *metrics_long_delays(const metrics *m);
+/* When a message that is still in flight was sent; -1: it is not known. `send`: its record. */
+int64_t metrics_sent_at(const metrics *m, uint64_t send);
 /* Completed entries of a node. */
 uint64_t metrics_entries_of(const metrics *m, uint32_t node);
 /* Jain's fairness index of the entries per node, in millionths: 10^6 means that all nodes that

@@ -63,15 +63,27 @@ static int64_t longest_settling(const scenario *s)
  * process in an endless loop needs time to stop at the step that it repeats, and a call in
  * progress needs time for its answer. A clock that was set back can need more time, too, and so do
  * the final reads of other clients. */
+static bool is_certainly_blocked(const execution *x)
+{
+    const session *s = x->session;
+    return x->is_blocked && x->progress.has_waited && load_set_back(s->world) == 0 &&
+           !has_final_reads(x->scenario) && !progress_watch_is_guess(&x->progress, s) &&
+           !progress_watch_sees_loop(s) &&
+           !(s->processes && processes_repeat(s->processes, s->world));
+}
+
 static int64_t end_of_settling(const execution *x)
 {
     const session *s = x->session;
-    bool is_certain = x->is_blocked && x->progress.has_waited && load_set_back(s->world) == 0 &&
-                      !has_final_reads(x->scenario) && !progress_watch_is_guess(&x->progress, s) &&
-                      !progress_watch_sees_loop(s) &&
-                      !(s->processes && processes_repeat(s->processes, s->world));
     int64_t length = MAX(longest_settling(x->scenario), settling_time(s));
-    return duration_after(world_now(s->world), is_certain ? 0 : length);
+    return duration_after(world_now(s->world), is_certainly_blocked(x) ? 0 : length);
+}
+
+/* Losses and rules count as a change until now, unless the watch has seen that they have ended. */
+static int64_t last_change_of(const execution *x)
+{
+    const int64_t last = settling_last_change(x->session);
+    return is_certainly_blocked(x) ? MIN(last, x->progress.since) : last;
 }
 
 /* Final reads that messages have postponed also have `settle` for their answers. But the run does
@@ -294,7 +306,7 @@ static bool misses_slow_message(const execution *x, bool was_quiet)
 /* What the second phase has seen. See settle() for the two counts. */
 typedef struct settling {
     uint32_t rounds, quiet;
-    int64_t last_change; /* before the stop of faults, see settling_last_change() */
+    int64_t last_change; /* before the stop of faults, see last_change_of() */
     bool was_quiet;      /* the same for settling_has_been_quiet() */
 } settling;
 
@@ -372,7 +384,7 @@ static char *run_settling(execution *x, int64_t since)
     if (takes_place && !x->result->settled) { /* otherwise the epilogue continues this phase */
         x->settles_until = end_of_settling(x);
     }
-    settling seen = {.last_change = settling_last_change(x->session),
+    settling seen = {.last_change = last_change_of(x),
                      .was_quiet = takes_place && settling_has_been_quiet(x->session)};
     if (takes_place && !stop_and_settle(x, follows_duration, wakes_node, &seen)) {
         return NULL;

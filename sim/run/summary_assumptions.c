@@ -842,7 +842,7 @@ static bool was_hindered(const run_result *r, uint32_t component)
     record loss;
     bool was = breaches_find(r->breaches, component, DASIM_RELIABLE, &loss);
     for (uint32_t node = 0; node < world_nodes(r->world); node++) {
-        was |= world_is_paused(r->world, node);
+        was |= world_is_paused(r->world, node) || world_incarnation(r->world, node) == 0;
     }
     return was;
 }

@@ -4,6 +4,7 @@
  * are named, then the clocks that changed the length of a timeout most, and then the slowest
  * message, unless a pause explains its delay. A clock that fits a wrong suspicion comes first. The
  * clock of a node that had no part in the run does not count, nor does a rate after the violation.
+ * Before all these comes a message that is still in flight, if it is already the slowest one.
  * A message, or a pause that has ended, counts only if it overlaps the wait for a timeout.
  */
 #include "run/summary.h"
@@ -14,6 +15,7 @@
 #include "kernel/short_timers.h"
 #include "script/units.h"
 #include "observe/breaches.h"
+#include "observe/names.h"
 #include "observe/suspicions.h"
 #include "plugin/plugin.h"
 
@@ -38,6 +40,7 @@ typedef struct timing {
     int64_t drift;       /* in ppb, that the component allows for; -1: it has no `drift` */
     bool is_monotonic;   /* the component only measures durations */
     bool sees_steps;
+    bool has_overdue;     /* a message that is still in flight is slower than `slowest` */
     bool has_only_timers; /* `timeout` is the shortest of them; the component reads no clock */
     bool was_right; /* a failure detector that has suspected no running node until the violation */
 } timing;
@@ -382,7 +385,7 @@ static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
     if (t->interval > 0) {
         g_string_append_printf(text, "the interval is %s, ", duration_format(t->interval).text);
     }
-    if (is_fast) {
+    if (is_fast && !t->has_overdue) {
         g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
                                duration_format(t->slowest).text);
     }
@@ -390,7 +393,7 @@ static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
                            is_fast ? "fast" : "slow", c->node, is_fast ? "shortens" : "lengthens",
                            duration_format_beside(t->timeout, c->length).text,
                            duration_format_beside(c->length, t->timeout).text);
-    return is_fast;
+    return is_fast && !t->has_overdue;
 }
 
 static void append_fault(GString *text, const timing_fault *f)
@@ -460,7 +463,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
                             moment_of_run until, slow_message slowest)
 {
     uint32_t count;
-    causes found = {0};
+    causes found = {.count = t->has_overdue};
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     const timing of_clocks = timing_of_clocks(t, r);
     GArray *clocks = t->drift < 0 ? wrong_clocks(&of_clocks, r, until)
@@ -597,16 +600,69 @@ static bool is_in_time(const timing *t, const run_result *r, int64_t delay)
                           : delay < world_shortest_timer(r->world, t->component) / UNKNOWN_MARGIN;
 }
 
+typedef struct overdue_search {
+    const timing *timing;
+    const run_result *result;
+    moment_of_run until;
+    record oldest; /* with its time; number 0: there is none */
+} overdue_search;
+
+/* A pause or a crash of the receiver is a cause of its own. */
+static void keep_overdue(void *context, const record *send)
+{
+    overdue_search *s = context;
+    const run_result *r = s->result;
+    const uint32_t component = s->timing->component;
+    const int64_t at = metrics_sent_at(r->metrics, send->number);
+    if (at >= 0 && at <= s->until.at && send->number <= s->until.record &&
+        (s->oldest.number == 0 || send->number < s->oldest.number) &&
+        (world_below(r->world, component) >> send->component & 1) &&
+        world_is_up(r->world, send->peer) && !world_is_paused(r->world, send->peer) &&
+        !is_byzantine(r, send->node) && !is_byzantine(r, send->peer) &&
+        breaches_overlaps_timeout(r->breaches, component, at,
+                                  (moment_of_run){UINT64_MAX, INT64_MAX}, s->until.record)) {
+        s->oldest = *send;
+        s->oldest.at = at;
+    }
+}
+
+/* A run can end before the message arrives that was too slow. Returns false if there is none. */
+static bool append_overdue(GString *text, const timing *t, const run_result *r, moment_of_run until,
+                           int64_t slowest)
+{
+    overdue_search s = {t, r, until};
+    record refused;
+    if (!t->was_right && !world_refuses(r->world, &refused)) {
+        world_each_undelivered(r->world, keep_overdue, &s);
+    }
+    const record *m = &s.oldest;
+    const int64_t age = world_now(r->world) - m->at;
+    if (m->number == 0 || age <= slowest || is_in_time(t, r, age)) {
+        return false;
+    }
+    g_string_append_printf(text,
+                           POSSIBLE_CAUSE "the %s from node %" PRIu32 " to node %" PRIu32
+                                          " (record %" PRIu64
+                                          ") was not delivered for %s until the run ended",
+                           record_type_name(r->world, m), m->node, m->peer, m->number,
+                           duration_format_beside(age, t->timeout).text);
+    append_timeout(text, t, age);
+    append_slow(text, r, (slow_message){m->at, age}, until.at);
+    return true;
+}
+
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
 {
-    const timing t = timing_of(component, r, until.at);
+    timing t = timing_of(component, r, until.at);
     const int64_t sent_until = time_of_suspects(&t, r, until);
     const slow_message slowest = slowest_suspect(&t, r, (moment_of_run){until.record, sent_until});
     GString *text = g_string_new(NULL);
+    t.has_overdue =
+        append_overdue(text, &t, r, (moment_of_run){until.record, sent_until}, slowest.delay);
     const causes found = append_faults(text, &t, r, until, slowest);
     int64_t delay = slowest.delay - found.longest_pause;
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
-    if (delay > 0 && !was_in_time && !found.names_slowest) {
+    if (delay > 0 && !was_in_time && !found.names_slowest && !t.has_overdue) {
         bool is_alone = text->len == 0;
         bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */
         g_string_append_printf(text, "%s%sthe slowest message took %s",

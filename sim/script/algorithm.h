@@ -45,6 +45,7 @@ typedef enum effect_kind {
     EFFECT_INDICATE,
     EFFECT_NOTE,
     EFFECT_AGREE,
+    EFFECT_FAILED_SYNC,
     EFFECT_FAIL
 } effect_kind;
 

@@ -129,6 +129,9 @@ static void carry_out_one(lua_component *c, dasim_node *self, const effect *e, b
     case EFFECT_AGREE:
         dasim_agree(self, (uint64_t)e->after, "%s", (const char *)body);
         break;
+    case EFFECT_FAILED_SYNC:
+        module_note_failed_sync(self);
+        break;
     case EFFECT_FAIL:
         fail_assertion(self, is_in_any, body, e->to);
         break;
@@ -176,18 +179,12 @@ static void suggest_field(const lua_component *c, GError *error)
     g_free(name);
 }
 
-/* A failed assert() is the same as a failed me:check(). Any other error is a mistake of the
- * scenario. For a search through all runs, it is a failure without a line, whose steps it shows. */
+/* An error other than a failed assert() is a mistake of the scenario. For a search through all
+ * runs, it is a failure without a line, whose steps it shows. */
 static void fail(const call *what, dasim_node *self, world *w, const GError *error)
 {
     const lua_component *c = what->component;
     script *s = c->script;
-    uint32_t line;
-    const char *assertion = sandbox_failed_assertion(s->box, error, &line);
-    if (assertion) {
-        fail_assertion(self, what->is_in_any, assertion, line);
-        return;
-    }
     if (steps_have_begun(w)) {
         fail_assertion(self, what->is_in_any, error->message, 0);
     } else if (s->failure == NULL) {
@@ -241,12 +238,17 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     c->self = NULL;
     c->script->is_in_handler = false;
     memset(c->current.of, 0, sizeof c->current.of);
+    /* Ask now: the records of the effects can call other functions in the sandbox. */
+    uint32_t line = 0;
+    const char *assertion = fine ? NULL : sandbox_failed_assertion(box, error, &line);
     carry_out(&what, self); /* also the effects before an error: they help to find its cause */
-    if (!fine) {
+    if (assertion) {        /* the same as a failed me:check() */
+        fail_assertion(self, what.is_in_any, assertion, line);
+    } else if (!fine) {
         suggest_field(c, error);
         fail(&what, self, context.world, error);
-        g_error_free(error);
     }
+    g_clear_error(&error);
     g_array_set_size(c->effects, 0);
     g_byte_array_set_size(c->bytes, 0);
 }

@@ -365,14 +365,18 @@ static int me_agree(lua_State *L)
     return 0;
 }
 
-/* The function needs the result, so this is no effect, and all messages of the handler leave after
- * it. The kernel does not know yet that the node crashes at one of them. */
+/* The function needs the result, so only the note of a failure is an effect. All messages of the
+ * handler leave after the sync. The kernel does not know yet that the node crashes at one of them. */
 static int me_sync(lua_State *L)
 {
-    const lua_component *c = component_at(L, 0, "me:sync()");
+    lua_component *c = component_at(L, 0, "me:sync()");
     /* For a copy of the storage, also if no fault needs it: faults must not move the limit. */
     sandbox_charge(L, c->stable_size / 256);
-    lua_pushboolean(L, c->at_crash || dasim_sync(c->self));
+    const bool good = c->at_crash || module_sync(c->self);
+    if (!good) {
+        add(L, c, EFFECT_FAILED_SYNC);
+    }
+    lua_pushboolean(L, good);
     return 1;
 }
 

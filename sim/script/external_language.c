@@ -22,12 +22,12 @@ static int make_for_service(lua_State *L, const char *service)
     reader_need(&r, "command", "\"python3 lock.py\"", &p);
     const char *command = take_text(L, -1, &p), *folder = script_of(L)->folder;
     if (external_launcher < 0 && !files_missing(script_of(L)->files)) { /* a trace needs no run */
-        fail_at(
-            L, r.line, "%s%sexternal starts programs: %s", service ? service : "",
-            service ? "." : "",
-            script_is_untrusted()
-                ? "--untrusted does not allow that, because a program can do anything"
-                : "allow it with the option --programs; verify and explore cannot start programs");
+        fail_at(L, r.line, "%s%sexternal starts programs: %s", service ? service : "",
+                service ? "." : "",
+                script_is_untrusted()
+                    ? "--untrusted does not allow that, because a program can do anything"
+                    : "allow it with the option --programs; warmup, verify and explore cannot "
+                      "start programs");
     }
     data_keep_program(L, -1, &p);
     external_algorithm *a = script_allocate(L, sizeof *a);

@@ -59,6 +59,29 @@ Test (explanations, a_broken_promise_without_a_broken_assumption_leads_to_the_de
     expect_words(LOCK("coordinator {}", "duplicate('RELEASE', nth(1))"), "no known cause", false);
 }
 
+Test (explanations, a_message_that_is_too_slow_for_the_run_is_a_cause) {
+    static const char late_hold[] =
+        "return scenario { nodes = 3, faults = { delay('HOLD', each(), '300ms') }, "
+        "run = mutex.coordinator { request_timeout = '20ms', alive_timeout = '100ms' }, "
+        "workload = lock_clients { clients = { 1, 2 }, hold = '150ms', entries = 1 } }";
+    expect_words(late_hold, "possible cause: the HOLD from node ", true);
+    expect_words(late_hold, "no known cause", false);
+}
+
+Test (explanations, a_rule_that_has_ended_long_ago_makes_no_settle_too_short) {
+    expect_words("return scenario { nodes = 2, settle = '60s', "
+                 "run = mutex.coordinator { request_timeout = '20ms' }, workload = lock_clients { "
+                 "clients = { 1 }, think = '10ms', hold = '5ms', entries = 5 }, "
+                 "faults = { delay('GRANT', nth(1, 2), '1ms'), at('50ms', crash(0)) } }",
+                 "every_request_granted violated", true);
+}
+
+Test (explanations, a_lock_is_not_blamed_for_a_first_holder_that_never_joins) {
+    expect_words("return scenario { nodes = 3, late = { 2 }, run = mutex.token_ring { first = 2 }, "
+                 "workload = lock_clients { clients = { 1 }, entries = 1 } }",
+                 "has never indicated", false);
+}
+
 #define BEATS_AND(faults)                                                                          \
     "return scenario { nodes = 4, duration = '1s', run = algorithm { name = 'a', "                 \
     "provides = 'broadcast', promises = { 'reliable_delivery' }, "                                 \

@@ -528,8 +528,34 @@ Test (servers, a_crash_does_not_hide_a_deadlock_in_a_connection_within_the_node)
     expect_with_connection("p:read(c)", 0, "p:read(s)", VERDICT_VIOLATED, "lasted until the crash");
     expect_with_connection("p:read(c)", 0, "p:sleep('2s') p:write(s, 'x')", VERDICT_HOLDS, open);
     expect_with_connection("p:read(c)", 1, "p:sleep('2s') p:write(s, 'x')", VERDICT_HOLDS, open);
+    expect_with_connection("p:read(c)", 0, "p:read(s)", VERDICT_VIOLATED, "is on the same node");
     /* The end of the stream is still in flight, and no process has that end any more. */
     expect_with_connection("p:read(c)", 1, "p:sleep('996500us')", VERDICT_HOLDS, open);
+}
+
+#define SOCKET "p:socket('internet', 'stream')"
+
+Test (servers, a_connection_with_an_unknown_peer_is_no_deadlock_before_a_crash) {
+    static const char *const clients[] = {
+        /* The child has the socket from before its connection. */
+        "local s = " SOCKET " p:fork(function(c) c:sleep('2s') c:write(s, 'x') end) "
+        "p:connect(s, 0, 80) p:read(s)",
+        /* The backlog is full, so this connection times out after minutes. */
+        "for _ = 1, 3 do p:connect(" SOCKET ", 0, 80) end "
+        "local s = p:socket('internet', 'stream', { nonblock = true }) p:connect(s, 0, 80) "
+        "p:select({}, { s })",
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(clients); i++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 1, run = channel.socket {}, " CRASH " processes = { "
+            "process(0, function(p) local l = " SOCKET " p:bind(l, 80) p:listen(l, 1) "
+            "p:read((p:accept(l))) end), process(0, function(p) p:sleep('1ms') %s end) } }",
+            clients[i]);
+        outcome o = perform(text, 1, NULL);
+        expect_finding(&o, text, VERDICT_HOLDS, "does not show whether it would have continued");
+        outcome_clear(&o);
+        g_free(text);
+    }
 }
 
 #define ABANDONS ON(0, "p:lock(p:mutex('m'))") ON(0, "p:sleep('1ms') p:lock(p:mutex('m'))")

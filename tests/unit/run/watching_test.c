@@ -156,3 +156,28 @@ Test (watching, a_property_causes_no_second_final_read) {
     cr_expect_eq(found->verdict, VERDICT_HOLDS, "%s", found->reason);
     outcome_clear(&o);
 }
+
+#define WATCHED_HANDLER(body, faults)                                                              \
+    "on('any', function() end) return scenario { nodes = 3, duration = '1s', run = algorithm { "   \
+    "name = 'a', requests = { GO = {} }, messages = { M = {} }, stable = { x = 0 }, "              \
+    "on_message = { M = function() end }, on_request = { GO = function(me) " body " end } } {}, "  \
+    "faults = { " faults " at('2ms', request(0, 'GO')) } }"
+
+Test (watching, a_failed_sync_is_shown_after_the_handler_and_in_its_order) {
+    char *printed = notes_of(WATCHED_HANDLER("me:note('a') me:note(me:sync())",
+                                             "at('1ms', disk(0, { full = true })),"),
+                             0, false);
+    cr_expect_str_eq(printed, "the disk is full;a;" SYNC_FAILS ";false;");
+    g_free(printed);
+}
+
+Test (watching, a_failed_assert_stays_a_violation) {
+    outcome o = perform(WATCHED_HANDLER("me:broadcast('M') assert(me.x == 1)", ""), 1, NULL);
+    cr_expect_eq(o.result->exit_status, 1);
+    outcome_clear(&o);
+    o = perform(WATCHED_HANDLER("me:broadcast('M') assert(me.x == 1)",
+                                "at('1ms', crash(0, { after_sends = 1 })),"),
+                1, NULL);
+    cr_expect_eq(o.result->exit_status, 0);
+    outcome_clear(&o);
+}
