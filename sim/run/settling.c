@@ -79,11 +79,14 @@ static int64_t end_of_settling(const execution *x)
     return duration_after(world_now(s->world), is_certainly_blocked(x) ? 0 : length);
 }
 
-/* Losses and rules count as a change until now, unless the watch has seen that they have ended. */
+/* Losses and rules count as a change until now, unless the watch has seen that they have ended,
+ * and that no timer draws random numbers. */
 static int64_t last_change_of(const execution *x)
 {
     const int64_t last = settling_last_change(x->session);
-    return is_certainly_blocked(x) ? MIN(last, x->progress.since) : last;
+    const bool repeats =
+        is_certainly_blocked(x) && world_timer_drew_at(x->session->world) <= x->progress.since;
+    return repeats ? MIN(last, x->progress.since) : last;
 }
 
 /* Final reads that messages have postponed also have `settle` for their answers. But the run does

@@ -122,17 +122,28 @@ static void put_growing_queue(page *p, const run_result *r)
 /* While timers repeat, such a `settle` is a deadline, and one more message can be enough. */
 static void put_deadline(page *p, const scenario *s, const run_result *r)
 {
-    bool is_missed = false;
+    int64_t missed_since = -1;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        is_missed |= v->property->liveness && is_surprise(v) && !v->finding.lacks_request;
+        if (v->property->liveness && is_surprise(v) && !v->finding.lacks_request) {
+            missed_since = MAX(missed_since, v->finding.at);
+        }
     }
-    if (is_missed && s->has_settle && r->settled && r->ended_at - r->stopped_at >= s->settle &&
-        world_look_ahead(r->world).last_message >= r->ended_at) {
+    if (missed_since < 0 || !s->has_settle) {
+        return;
+    }
+    const world_outlook next = world_look_ahead(r->world);
+    const bool has_messages =
+        r->settled && r->ended_at - r->stopped_at >= s->settle && next.last_message >= r->ended_at;
+    const bool draws = next.has_timers && world_timer_drew_at(r->world) >
+                                              missed_since + (r->ended_at - missed_since) / 2;
+    if (has_messages || draws) {
         put_remark(p, "deadline", "deadline",
-                   g_strdup_printf("`settle` = %s has ended the run while messages were in flight; "
+                   g_strdup_printf("`settle` = %s has ended the run while %s; "
                                    "if the algorithm may take longer, raise it",
-                                   duration_format(s->settle).text));
+                                   duration_format(s->settle).text,
+                                   has_messages ? "messages were in flight"
+                                                : "timers still drew random numbers"));
     }
 }
 

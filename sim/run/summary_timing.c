@@ -4,7 +4,7 @@
  * are named, then the clocks that changed the length of a timeout most, and then the slowest
  * message, unless a pause explains its delay. A clock that fits a wrong suspicion comes first. The
  * clock of a node that had no part in the run does not count, nor does a rate after the violation.
- * Before all these comes a message that is still in flight, if it is already the slowest one.
+ * The last one is a message that is not delivered at the end, if it is already slower.
  * A message, or a pause that has ended, counts only if it overlaps the wait for a timeout.
  */
 #include "run/summary.h"
@@ -463,7 +463,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
                             moment_of_run until, slow_message slowest)
 {
     uint32_t count;
-    causes found = {.count = t->has_overdue};
+    causes found = {0};
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
     const timing of_clocks = timing_of_clocks(t, r);
     GArray *clocks = t->drift < 0 ? wrong_clocks(&of_clocks, r, until)
@@ -626,8 +626,8 @@ static void keep_overdue(void *context, const record *send)
     }
 }
 
-/* A run can end before the message arrives that was too slow. Returns false if there is none. */
-static bool append_overdue(GString *text, const timing *t, const run_result *r, moment_of_run until,
+/* A run can end before the message arrives that was too slow. Number 0: there is none. */
+static record find_overdue(const timing *t, const run_result *r, moment_of_run until,
                            int64_t slowest)
 {
     overdue_search s = {t, r, until};
@@ -635,20 +635,25 @@ static bool append_overdue(GString *text, const timing *t, const run_result *r, 
     if (!t->was_right && !world_refuses(r->world, &refused)) {
         world_each_undelivered(r->world, keep_overdue, &s);
     }
-    const record *m = &s.oldest;
+    const int64_t age = world_now(r->world) - s.oldest.at;
+    return age <= slowest || is_in_time(t, r, age) ? (record){0} : s.oldest;
+}
+
+static void append_overdue(GString *text, const timing *t, const run_result *r, const record *m,
+                           int64_t until)
+{
+    const bool is_alone = text->len == 0;
     const int64_t age = world_now(r->world) - m->at;
-    if (m->number == 0 || age <= slowest || is_in_time(t, r, age)) {
-        return false;
-    }
     g_string_append_printf(text,
-                           POSSIBLE_CAUSE "the %s from node %" PRIu32 " to node %" PRIu32
-                                          " (record %" PRIu64
-                                          ") was not delivered for %s until the run ended",
+                           "%sthe %s from node %" PRIu32 " to node %" PRIu32 " (record %" PRIu64
+                           ") was not delivered for %s until the run ended",
+                           is_alone ? POSSIBLE_CAUSE : "; " ALSO_POSSIBLE,
                            record_type_name(r->world, m), m->node, m->peer, m->number,
                            duration_format_beside(age, t->timeout).text);
-    append_timeout(text, t, age);
-    append_slow(text, r, (slow_message){m->at, age}, until.at);
-    return true;
+    if (is_alone) {
+        append_timeout(text, t, age);
+        append_slow(text, r, (slow_message){m->at, age}, until);
+    }
 }
 
 char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
@@ -657,12 +662,13 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     const int64_t sent_until = time_of_suspects(&t, r, until);
     const slow_message slowest = slowest_suspect(&t, r, (moment_of_run){until.record, sent_until});
     GString *text = g_string_new(NULL);
-    t.has_overdue =
-        append_overdue(text, &t, r, (moment_of_run){until.record, sent_until}, slowest.delay);
+    const record overdue =
+        find_overdue(&t, r, (moment_of_run){until.record, sent_until}, slowest.delay);
+    t.has_overdue = overdue.number > 0;
     const causes found = append_faults(text, &t, r, until, slowest);
     int64_t delay = slowest.delay - found.longest_pause;
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
-    if (delay > 0 && !was_in_time && !found.names_slowest && !t.has_overdue) {
+    if (delay > 0 && !was_in_time && !found.names_slowest) {
         bool is_alone = text->len == 0;
         bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */
         g_string_append_printf(text, "%s%sthe slowest message took %s",
@@ -679,6 +685,9 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
         }
     }
     append_jitter(text, &t);
+    if (t.has_overdue) {
+        append_overdue(text, &t, r, &overdue, until.at);
+    }
     return g_string_free(text, text->len == 0);
 }
 

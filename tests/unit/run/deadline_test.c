@@ -250,3 +250,17 @@ Test (deadline, an_election_that_still_announces_its_leader_is_inconclusive) {
         g_free(text);
     }
 }
+
+Test (deadline, is_named_if_candidates_still_draw_their_timeouts) {
+    outcome o =
+        perform("return scenario { nodes = 3, links = { latency = '5ms' }, settle = '50ms',\n"
+                "  run = memory.replicated { log = log.raft { spread = '10us' } },\n"
+                "  workload = programs { [1] = { write(0, 1), wait('2s'), write(0, 2) } },\n"
+                "  faults = { at(0, elect(0)), at('1s', crash(0)) } }",
+                1, NULL);
+    GString *summary = g_string_new(NULL);
+    summary_append(o.scenario, o.result, false, summary);
+    cr_expect(strstr(summary->str, "timers still drew"), "%s", summary->str);
+    g_string_free(summary, TRUE);
+    outcome_clear(&o);
+}
