@@ -204,7 +204,8 @@ function reasonWithoutTime(run, violation) {
         return `${capitalised(property[1])}, but ${reason}`;
     }
     const isClause = reason.split(' ').length > 2, begins = property ? capitalised(reason) : asSentence(run, reason); /* "a" can be an article */
-    return oldValueInWords(run, violation, reason) ?? raceInWords(reason) ?? overtakingInWords(reason) ?? (isClause ? begins
+    const known = property ? null : oldValueInWords(run, violation, reason) ?? raceInWords(reason) ?? overtakingInWords(reason);
+    return known ?? (isClause ? begins
         : `It is not true that ${property?.[1] ?? `the run keeps ${inWords(violation.property)}`}${reason ? `: ${reason}` : ''}`);
 }
 
@@ -361,7 +362,7 @@ function explain(run, violation, index = violation.index) {
 }
 
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
- * For an alternative, see withLongerFirst(), withLossFirst(), withLossBeside() and withRecovery(). */
+ * For an alternative, see withLongerFirst(), withLossFirst(), withLossBeside(), withRecovery() and withRecentBeside(). */
 function otherCauses(reasons, best) {
     const alternative = best === reasons[0] ? reasons.filter(({ isAlternative }) => isAlternative) : [];
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);

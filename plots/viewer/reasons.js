@@ -15,6 +15,7 @@
  *   A slow message that has arrived then comes after one that never has.
  * - A message whose fields name another resource or object does not count.
  * - One run cannot show whether a recovery or an unusual message is the cause, so the page names both.
+ * - If the best reason is old, the page also names a fault or a loss from just before the violation.
  * - A wrong suspicion of one of these nodes by another one counts if no fault explains it.
  * - A fault counts if it is in the causal past of the violation, or kept such a message away. A pause must have delayed something.
  * - A crash, pause or lost message that the property itself names comes first. So does the crash in which a node
@@ -533,7 +534,7 @@ function wrongSuspicions(run, scene, faults) {
                 (run.kind[i] === KIND.INDICATION && serviceOf(run, i) === 'failure_detector' && fieldOf(run, i, 'peer') === `n${peer}`));
             const hasEnded = scene.hasHolders && reports.at(-1) > request && run.what[run.whatOf[reports.at(-1)]].label === 'RESTORE';
             const index = reports.at(hasEnded ? -2 : -1);
-            const isWrong = index !== undefined && run.what[run.whatOf[index]].label === 'SUSPECT' &&
+            const isWrong = index !== undefined && index !== scene.index && run.what[run.whatOf[index]].label === 'SUSPECT' &&
                 !run.faults.some((fault) => fault.what === 'down' && fault.node === peer && fault.from < anchor);
             return isWrong && !faults.some((fault) => canCause(fault, index, [node, peer])) ? [{ kind: 'suspicion', peer, index, weight: WEIGHTS[hasEnded ? 'crash' : 'suspicion'] + (anchor === Math.max(...scene.anchors) ? 1 : 0), at: run.at[index] }] : [];
         });
@@ -615,13 +616,22 @@ function withRecovery(run, scene, reasons) {
     return [first, { ...second, isAlternative: true }, ...reasons.filter((reason) => reason !== best && reason !== recovery)];
 }
 
+/* The run has probably survived an old reason. So a fault or a loss from just before the violation gets `isAlternative`. */
+function withRecentBeside(run, scene, reasons) {
+    const [best] = reasons, ageOf = (reason) => run.at[scene.index] - timeOfReason(run, reason);
+    const isRecent = (reason) => reason !== best && (reason.fault || reason.kind === 'dropped') && reason.weight > WEIGHTS.usualDrift &&
+        ageOf(reason) >= 0 && ageOf(best) > FAR_LONGER * ageOf(reason);
+    const recent = best?.weight < WEIGHTS.named && !scene.isLasting && reasons.find(isRecent);
+    return reasons.map((reason) => (reason === recent ? { ...reason, isAlternative: true } : reason));
+}
+
 /* The reasons of a violation, the best one first. */
 function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
     const ordered = withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted)));
-    return withRecovery(run, scene, ordered).slice(0, 8 * REASONS_MAX)
+    return withRecentBeside(run, scene, withRecovery(run, scene, ordered)).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)
         .slice(0, REASONS_MAX);
@@ -689,8 +699,10 @@ const timeInWords = (at) => (at === 0 ? 'at the start' : `at ${formatDuration(at
 /* A crash keeps the stable storage, unless its record says otherwise. Without fields, the page does not know what is lost. */
 function lostStateInWords(run, { from, to }) {
     const has = (fields) => run.about.stack.some((component) => component[fields].length > 0);
-    if ([from, to].some((index) => run.what[run.whatOf[index]].label === 'STABLE_LOST')) {
-        return ' without its state';
+    const losses = { STABLE_LOST: ' without its state', UNSYNCED_LOST: ' without its unsynced writes', STABLE_TORN: ' with torn unsynced writes' };
+    const loss = [from, to].map((index) => losses[run.what[run.whatOf[index]].label]).find(Boolean);
+    if (loss && (has('stable') || loss === losses.STABLE_LOST)) {
+        return loss;
     }
     return has('state') ? ` without its ${has('stable') ? 'volatile ' : ''}state` : '';
 }

@@ -8,10 +8,11 @@ function serviceOf(run, index) {
     return what.component >= 0 ? run.about.stack[what.component].service : '';
 }
 
-/* Records that are not part of the story: heartbeats repeat, and a transport carries what others say. */
+/* Records that are not part of the story: heartbeats repeat, and a transport carries what others say. But a failure detector
+ * that runs alone is the story. */
 function isBackground(run, index) {
     const service = serviceOf(run, index);
-    return service === 'transport' || (service === 'failure_detector' && run.kind[index] !== KIND.INDICATION);
+    return service === 'transport' || (service === 'failure_detector' && run.kind[index] !== KIND.INDICATION && run.about.stack.length > 1);
 }
 
 /* The value of a field in the body of a record, as text; undefined if there is none. */

@@ -44,8 +44,15 @@ static int64_t median_delay(const GArray *arrows)
     return median;
 }
 
+/* That of its link, see export_latencies(); 0: it is not known. */
+static int64_t latency_of(const picture *p, const message_arrow *message)
+{
+    size_t link = (size_t)message->sender * p->nodes + message->receiver;
+    return link < p->latencies->len ? g_array_index(p->latencies, int64_t, link) : 0;
+}
+
 /* A message is late if it took at least five times as long as the median, and as some other message
- * on the same link, if there is one: on a long link all messages are slow, but not late. */
+ * on the same link, or else as its latency: on a long link all messages are slow, but not late. */
 static bool is_late(const drawing *d, const message_arrow *message)
 {
     int64_t limit = delay_of(message) / LATE_FACTOR;
@@ -63,7 +70,7 @@ static bool is_late(const drawing *d, const message_arrow *message)
             }
         }
     }
-    return !has_other;
+    return !has_other && latency_of(d->picture, message) <= limit;
 }
 
 /* Only the part of the path that lies on the sheet, from the beginning of the lines of nodes. */
@@ -89,8 +96,7 @@ static segment cut(const drawing *d, const message_arrow *message, segment path)
 static int64_t limit_lost_width(const drawing *d, const message_arrow *message, int64_t width)
 {
     const picture *p = d->picture;
-    size_t link = (size_t)message->sender * p->nodes + message->receiver;
-    int64_t latency = link < p->latencies->len ? g_array_index(p->latencies, int64_t, link) : 0;
+    int64_t latency = latency_of(p, message);
     if (latency > 0 && latency < d->usual_delay) {
         width = diagram_x(d, d->first + latency) - diagram_x(d, d->first);
     }

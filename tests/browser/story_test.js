@@ -81,6 +81,11 @@ const CAUSES = {
     two_orders: /^Node 0 has DELIVER 2 at 16\.0 ms, after 1, but node 1 in the other order\.$/,
     passed_in_flight: /^Node 1 has DELIVER 2 .* Before that, the DATA \(“1”\) that node 0 sent at 1\.00 ms had not reached node 1 yet\.$/,
     change_and_loss: /Another possible cause: ANSWER .*from node 1 to node 0 was lost/,
+    own_detector: /^Node 1 suspects node 0\. Before that, PING .* was lost/,
+    unsynced_writes: /recovered at 16\.0 ms without its unsynced writes\.$/,
+    old_crash_and_cut: /the link from node 1 to node 0 was cut at 1\.0/,
+    old_copy_and_pause: /node 1 was paused from 1\.0/,
+    own_reason: /^Node 2 is granted resource 0 first, but node 1 still waits/,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     two_violations: /^Node 0 names node 1, node 1 names node 1, node 2 names no leader, but the highest live node is 2; /,
 };
