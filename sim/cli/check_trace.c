@@ -101,7 +101,8 @@ static void withdraw_contradictions(checking *c)
 {
     static const char differs[] =
         "the function gives another verdict than in the live run; does it read a variable that "
-        "another function changes? A trace does not contain such variables";
+        "another function changes? A trace does not contain such variables, nor all states between "
+        "the events of one instant";
     for (guint i = 0; i < c->verdicts->len; i++) {
         run_verdict *v = &g_array_index(c->verdicts, run_verdict, i);
         const export_verdict *then = recorded(c, v->property->name);

@@ -70,7 +70,10 @@ static void append_ways(const verify_result *v, GString *text)
     g_string_append_printf(text, "  plain %s\n  other %s\n",
                            v->first ? v->first : "has no more records",
                            v->other ? v->other : "has no more records");
-    g_string_append(text, REASON);
+    g_string_append(
+        text, v->has_function_error
+                  ? "first correct that error: it ends only the runs that call this function\n"
+                  : REASON);
 }
 
 typedef struct loading {

@@ -87,6 +87,7 @@ static void move_to_restored_world(execution *x)
     world_restore(new->world, image, size);
     free(image);
     g_array_append_vals(new->actions, old->actions->data, old->actions->len);
+    new->actions_done = old->actions_done;
     new->last_acting = old->last_acting;
     faults_continue(new->faults, old->faults);
     session_free(old);

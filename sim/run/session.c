@@ -14,19 +14,16 @@
 
 #include <dasim_channel.h>
 
-static void execute_actions(session *s)
+static void forget_actions(session *s)
 {
-    for (guint i = 0; i < s->actions->len && !world_is_interrupted(s->world); i++) {
-        action next = g_array_index(s->actions, action, i);
-        faults_act(s->faults, s->world, &next);
-    }
     g_array_set_size(s->actions, 0);
+    s->actions_done = 0;
 }
 
 static void fail(session *s)
 {
     s->failed = true;
-    g_array_set_size(s->actions, 0);
+    forget_actions(s);
     world_stop(s->world);
 }
 
@@ -50,11 +47,19 @@ static void on_record(void *self, world *w, const record *r)
     reach_after_function(s->reach, w);
 }
 
+/* Each action has a post of its own, so that invariants see the state between two of them. The post
+ * for the next one precedes those of other drivers, but not that of the invariants. */
 static void on_post(void *self, world *w, uint64_t data)
 {
-    (void)w;
+    session *s = self;
     (void)data;
-    execute_actions(self);
+    if (s->actions_done == s->actions->len || world_is_interrupted(w)) {
+        forget_actions(s);
+        return;
+    }
+    action next = g_array_index(s->actions, action, s->actions_done++);
+    world_post_first(w, s->callback_driver, 0);
+    faults_act(s->faults, w, &next);
 }
 
 /* ACTION_CALL of a fault. The driver of the faults calls this between events. */

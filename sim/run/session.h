@@ -22,9 +22,10 @@ typedef struct session {
     faults *faults;
     scenario *scenario;
     uint32_t callback_driver; /* the number of the driver that runs callbacks */
-    GArray *chaos;   /* fault: those of the scenario, then random ones; NULL without chaos */
-    GArray *actions; /* requested by callbacks; executed at the end of the event */
-    bool failed;     /* a callback failed */
+    GArray *chaos;      /* fault: those of the scenario, then random ones; NULL without chaos */
+    GArray *actions;    /* requested by callbacks; executed at the end of the event */
+    guint actions_done; /* the first ones of them */
+    bool failed;        /* a callback failed */
     acting_call last_acting;
     struct reach *reach; /* that follows this world; NULL: none */
 } session;

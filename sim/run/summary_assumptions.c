@@ -735,12 +735,14 @@ static void put_old_message(page *p, const run_result *r)
 /* Such a message looks as if it was lost: it has no RECEIVE. */
 static void put_refused(page *p, const run_result *r)
 {
+    const module_failure *failure = world_failure(r->world);
+    const bool has_failed_in_accepts = failure && failure->function == ACCEPTS;
     bool is_broken = false;
     record m;
     for (guint i = 0; i < r->verdicts->len; i++) {
         is_broken |= !g_array_index(r->verdicts, run_verdict, i).as_expected;
     }
-    if ((is_broken || r->no_events_left) && world_refuses(r->world, &m)) {
+    if ((is_broken || r->no_events_left) && !has_failed_in_accepts && world_refuses(r->world, &m)) {
         const char *name = world_config_of(r->world)->stack[m.component].algorithm->name;
         char *words =
             g_strdup_printf("the %s from node %" PRIu32 " (record %" PRIu64 ") has arrived at node "

@@ -77,6 +77,7 @@ static void take_failure(verification *v, int way, const run_result *r)
     const module_failure *f = world_failure(r->world);
     bool is_write = f && f->address != 0;
     bool is_as_early = way == PLAIN && world_records(r->world) <= v->result->ways[CHECKED].records;
+    v->result->has_function_error |= r->status == RUN_CALLBACK;
     v->result->has_wrong_write |= way == CHECKED && f && f->error == MODULE_WRITE;
     if (v->result->failure == NULL || is_write || is_as_early) {
         g_free(v->result->failure);

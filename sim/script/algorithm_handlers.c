@@ -60,6 +60,7 @@ static int run_functions(lua_State *L)
     }
     what->is_in_any = true;
     what->first_of_any = c->effects->len;
+    bool is_boolean = true;
     for (int i = 0; i < AGAIN_MAX; i++) {
         lua_rawgeti(L, LUA_REGISTRYINDEX, c->any.function);
         lua_rawgeti(L, LUA_REGISTRYINDEX, c->me);
@@ -67,11 +68,12 @@ static int run_functions(lua_State *L)
         if (!lua_toboolean(L, -1)) {
             return 0;
         }
+        is_boolean = lua_isboolean(L, -1);
         lua_pop(L, 1);
     }
     fail_at(L, algorithm_line(L, c->declaration, "on_any", NULL),
-            "%s.on_any has returned true %d times; is there an endless loop?", c->algorithm.name,
-            AGAIN_MAX);
+            "%s.on_any has returned %s %d times; is there an endless loop?", c->algorithm.name,
+            is_boolean ? "true" : "a value that counts as true, as even 0 does,", AGAIN_MAX);
 }
 
 static int run_and_check(lua_State *L)

@@ -40,6 +40,7 @@ typedef struct search {
     int assigned; /* a third table: the names of the variables that acting functions assign */
     GHashTable *watched_tables; /* NULL: the watching functions are searched */
     bool is_incomplete;         /* a function uses _G or a library as a table */
+    bool uses_all_globals;      /* _G or _ENV */
 } search;
 
 static void append(lua_State *L, int list)
@@ -81,6 +82,7 @@ static void on_fact(data_search *data, const fact *f)
     bool is_whole_library = f->kind == FACT_READS_GLOBAL && f->text == NULL &&
                             g_strv_contains(lua_library_names, f->name); /* math.done = true */
     ((search *)data)->is_incomplete |= fact_uses_all_globals(f) || is_whole_library;
+    ((search *)data)->uses_all_globals |= fact_uses_all_globals(f);
     if (((search *)data)->watched_tables &&
         (f->kind == FACT_SETS_GLOBAL || f->kind == FACT_SETS_UPVALUE)) {
         const bool is_global = f->kind == FACT_SETS_GLOBAL;
@@ -128,6 +130,18 @@ static void visit_all(search *s, const int *references)
     }
 }
 
+/* Through _G, an acting function can reach each global variable that is watched. */
+static void share_all_globals(search *s)
+{
+    lua_State *L = s->data.L;
+    s->data.object = s->watched; /* a global needs no holder */
+    for (lua_pushnil(L); lua_next(L, s->watched); lua_pop(L, 1)) {
+        if (lua_type(L, -2) == LUA_TSTRING) {
+            add_part(s, string_at(L, -2), IS_GLOBAL);
+        }
+    }
+}
+
 /* Leaves its tables on the stack. */
 static search compare_reach(lua_State *L, const int *watching, const int *acting)
 {
@@ -144,6 +158,9 @@ static search compare_reach(lua_State *L, const int *watching, const int *acting
     if (lua_next(L, s.watched)) {
         s.watched_tables = s.data.seen;
         visit_all(&s, acting);
+    }
+    if (s.uses_all_globals) {
+        share_all_globals(&s);
     }
     return s;
 }

@@ -82,6 +82,16 @@ Test (explanations, a_lock_is_not_blamed_for_a_first_holder_that_never_joins) {
                  "has never indicated", false);
 }
 
+Test (explanations, a_function_of_accepts_that_fails_has_not_returned_false) {
+    expect_words(
+        "return scenario { nodes = 2, run = algorithm { name = 'a', messages = { M = {} }, "
+        "indications = { GOT = {} }, on_boot = function(me) me:broadcast('M') end, "
+        "accepts = { M = function(me) assert(me.id == 0) return true end }, "
+        "on_message = { M = function() end } } {}, "
+        "processes = { process(1, function(p) p:await('GOT') end) } }",
+        "still returns false", false);
+}
+
 #define BEATS_AND(faults)                                                                          \
     "return scenario { nodes = 4, duration = '1s', run = algorithm { name = 'a', "                 \
     "provides = 'broadcast', promises = { 'reliable_delivery' }, "                                 \

@@ -58,3 +58,28 @@ Test (invariants, see_the_state_before_the_fault_that_an_event_triggers) {
         g_free(text);
     }
 }
+
+#define ONE_IS_UP(before, actions)                                                                 \
+    "property('invariant', 'a node is up', function(run)\n"                                        \
+    "  if not (run.nodes[0].up or run.nodes[1].up) then return 'none' end end, { at = 'any' "      \
+    "})\n" before                                                                                  \
+    " return scenario { nodes = 2, run = mutex.lamport {}, duration = '9ms', faults = {\n"         \
+    "  at('1ms', crash(0)), at('3ms', call(function() act(" actions ") end)) } }"
+
+Test (invariants, see_the_state_between_two_actions_of_act) {
+    expect_violation_at(ONE_IS_UP("", "crash(1), recover(0)"), 3 * MILLISECOND);
+    expect_violation_at(
+        ONE_IS_UP("on('crash', function(e) if e.node == 1 then act(recover(1)) end end)",
+                  "crash(1)"),
+        3 * MILLISECOND);
+}
+
+Test (invariants, see_a_variable_that_is_changed_through_the_table_of_globals) {
+    expect_violation_at(
+        "inside = 0 property('invariant', 'none is inside', function()\n"
+        "  if inside > 0 then return 'one is' end end, { at = 'any' })\n"
+        "return scenario { nodes = 1, run = mutex.lamport {}, preempt = false, processes = {\n"
+        "  process(0, function(p) p:sleep('3ms') _G.inside = 1 p:sleep('1ms') _G.inside = 0 end) } "
+        "}",
+        3 * MILLISECOND);
+}
