@@ -379,7 +379,19 @@ function oddMessages(run, scene) {
             add('inFlight', (hasExpired ? 35 : 0) + (isPassed(run, scene, m) ? 1 : 0));
         }
     }
-    return withQueuesInOrder(run, found);
+    return withQueuesInOrder(run, withFirstMissingBeat(run, scene, found));
+}
+
+/* Only missing heartbeats of the suspected node explain a suspicion. Of a series of losses, the last ones can be too late anyway. */
+function withFirstMissingBeat(run, { anchors }, reasons) {
+    const suspicion = anchors.find((i) => serviceOf(run, i) === 'failure_detector' && run.what[run.whatOf[i]].label === 'SUSPECT');
+    if (suspicion === undefined) {
+        return reasons;
+    }
+    const isAwaited = ({ kind, index }) => kind !== 'twice' && `n${run.node[index]}` === fieldOf(run, suspicion, 'peer') && run.peer[index] === run.node[suspicion];
+    const isFreshLoss = ({ kind, weight }) => kind === 'dropped' && weight >= WEIGHTS.crash;
+    const awaited = reasons.filter(isAwaited), first = awaited.find(isFreshLoss);
+    return awaited.filter((reason) => !isFreshLoss(reason) || reason === first);
 }
 
 /* A link that keeps the order delivers a message together with an earlier one that is late. That one then explains more. */
@@ -699,9 +711,10 @@ const timeInWords = (at) => (at === 0 ? 'at the start' : `at ${formatDuration(at
 /* A crash keeps the stable storage, unless its record says otherwise. Without fields, the page does not know what is lost. */
 function lostStateInWords(run, { from, to }) {
     const has = (fields) => run.about.stack.some((component) => component[fields].length > 0);
-    const losses = { STABLE_LOST: ' without its state', UNSYNCED_LOST: ' without its unsynced writes', STABLE_TORN: ' with torn unsynced writes' };
+    const losses = { STABLE_LOST: ' without its state', UNSYNCED_LOST: ' (this crash can lose unsynced writes)', STABLE_TORN: ' (this crash can tear unsynced writes)' };
     const loss = [from, to].map((index) => losses[run.what[run.whatOf[index]].label]).find(Boolean);
-    if (loss && (has('stable') || loss === losses.STABLE_LOST)) {
+    const hasLostNothing = !has('stable') || run.about.missedFaults.some(({ text }) => text.includes('lost no writes'));
+    if (loss === losses.STABLE_LOST || (loss && !hasLostNothing)) {
         return loss;
     }
     return has('state') ? ` without its ${has('stable') ? 'volatile ' : ''}state` : '';

@@ -126,7 +126,7 @@ static void put_deadline(page *p, const scenario *s, const run_result *r)
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         if (v->property->liveness && is_surprise(v) && !v->finding.lacks_request) {
-            missed_since = MAX(missed_since, v->finding.at);
+            missed_since = MAX(missed_since, CLAMP(r->ended_at - s->settle, 0, v->finding.at));
         }
     }
     if (missed_since < 0 || !s->has_settle) {

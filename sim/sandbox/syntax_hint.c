@@ -10,7 +10,9 @@
 
 #define ASSIGNMENT "Lua has no += or ++; write x = x + 1"
 #define COMMENT "a comment begins with --"
-#define ENTRY "write an entry of a table as key = value, without quotation marks around the key"
+#define ENTRY                                                                                      \
+    "write an entry of a table as key = value, without quotation marks around the key, "           \
+    "or as [\"any text\"] = value"
 #define IF_BRACES "write if ... then ... end, without braces"
 #define JOIN "is .. missing before it? It joins two texts"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"

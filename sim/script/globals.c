@@ -186,6 +186,17 @@ static void refuse_in_handler(lua_State *L, const char *name)
     }
 }
 
+/* Does a statement of the scenario assign this variable without `local`? */
+static bool is_assigned(const source *text, const char *name)
+{
+    source_variable found;
+    bool is = false;
+    for (size_t at = source_start(text); !is && source_next_variable(text, &at, &found);) {
+        is = !found.is_local && strcmp(found.name, name) == 0;
+    }
+    return is;
+}
+
 /* __index of the globals: first calls that of the sandbox, then reports an unknown name. */
 static int find_global(lua_State *L)
 {
@@ -243,6 +254,10 @@ static int find_global(lua_State *L)
         source_ends_with_division(&script_of(L)->text, line_of_caller(L), name)) {
         g_strlcpy(hint, "; // divides, and a comment begins with --", sizeof hint);
     }
+    if (hint[0] == '\0' && hint_for_hidden_local(L, name, hint)[0] == '\0' &&
+        is_assigned(&script_of(L)->text, name)) {
+        g_strlcpy(hint, "; it is not assigned yet, or it is nil, which needs `local`", sizeof hint);
+    }
     if (hint[0] == '\0' && source_calls(&script_of(L)->text, line_of_caller(L), name)) {
         did_you_mean_method(name, hint);
     }
@@ -283,11 +298,20 @@ static int find_global(lua_State *L)
  * other nodes. Variables that the scenario has declared are no mistake. */
 static void remember_global(lua_State *L, process_handle *h)
 {
-    if (h && h->global == NULL && lua_type(L, 2) == LUA_TSTRING) {
-        h->global = g_strdup_printf(
-            "%s (line %d): all processes share the variable %.60s; write `local %.60s`", h->name,
-            line_of_caller(L), string_at(L, 2), string_at(L, 2));
+    if (h == NULL || h->global || lua_type(L, 2) != LUA_TSTRING) {
+        return;
     }
+    const char *name = string_at(L, 2);
+    char hint[96] = "";
+    if (!source_reads(&script_of(L)->text, name)) {
+        did_you_mean_name(L, name, hint);
+    }
+    h->global =
+        hint[0] ? g_strdup_printf("%s (line %d): the variable %.60s is never read%s", h->name,
+                                  line_of_caller(L), name, hint)
+                : g_strdup_printf(
+                      "%s (line %d): all processes share the variable %.60s; write `local %.60s`",
+                      h->name, line_of_caller(L), name, name);
 }
 
 /* __newindex of the globals. Upvalue: the language. */

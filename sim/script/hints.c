@@ -7,9 +7,13 @@
 
 const char *hint_for_value(const char *message)
 {
-    return strstr(message, "attempt to perform arithmetic on a string value")
-               ? "; to calculate with a unit, write 5 * ms instead of \"5ms\""
-               : "";
+    static const char constant[] = " (constant '";
+    const char *words = strstr(message, "attempt to perform arithmetic on a string value");
+    const char *text = words ? strstr(words, constant) : NULL;
+    return text && !g_ascii_isdigit(text[strlen(constant)])
+               ? "; to join texts, write .. instead of +, or use string.format()"
+           : words ? "; to calculate with a unit, write 5 * ms instead of \"5ms\""
+                   : "";
 }
 
 const char *hint_for(const char *message)

@@ -336,6 +336,12 @@ static void refuse_or_constant(lua_State *L)
                 "a text or a number after `or` is always true, even 0; repeat the comparison, as "
                 "in role == \"a\" or role == \"b\", or write a default in brackets: (n or 0) > 1");
     }
+    const size_t joined = source_joined_constants(&text);
+    if (joined != SOURCE_NOWHERE) {
+        fail_at(L, source_line(&text, joined),
+                "`and` or `or` between two texts or numbers gives only one of them; repeat the "
+                "comparison or the call for each");
+    }
 }
 
 static void refuse_late_change(lua_State *L)

@@ -255,6 +255,13 @@ static int make_param(lua_State *L)
             fail_value(L, i, &p, "", "a string of at most %d bytes", VALUE_MAX);
         }
     }
+    static const char *const truths[] = {"true", "false", NULL};
+    if (lua_type(L, 2) == LUA_TSTRING && g_strv_contains(truths, string_at(L, 2))) {
+        fail_at(L, line_of_caller(L),
+                "the default \"%s\" of param() is a string, which is always true; write it without "
+                "quotation marks",
+                string_at(L, 2));
+    }
     const char *setting = setting_of(s, name);
     if (setting == NULL) {
         lua_pushvalue(L, 2);

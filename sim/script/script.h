@@ -286,6 +286,7 @@ struct script {
     bool is_judging;                        /* such a function runs, or one of `reach` */
     struct script_case *asked;              /* whose function runs; NULL: none */
     bool has_acted;                         /* see cases_note_acting() */
+    bool shares_all_globals;                /* an acting function uses _G */
     uint64_t shared_sum;                    /* see shared_data_can_differ() */
     bool cases_can_differ;                  /* see scenario_take_change_of_cases() */
     uint64_t kept_values;  /* the size of the copies of this call, see run_table.c */

@@ -134,6 +134,7 @@ static void visit_all(search *s, const int *references)
 static void share_all_globals(search *s)
 {
     lua_State *L = s->data.L;
+    script_of(L)->shares_all_globals = true;
     s->data.object = s->watched; /* a global needs no holder */
     for (lua_pushnil(L); lua_next(L, s->watched); lua_pop(L, 1)) {
         if (lua_type(L, -2) == LUA_TSTRING) {
@@ -357,11 +358,13 @@ void shared_data_call(lua_State *L, int results, int line)
     size_t changed = update_sums(L, list, sums, count);
     if (changed < count) {
         lua_rawgeti(L, list, (lua_Integer)changed * PART_SIZE + PART_NAME);
+        lua_rawgeti(L, list, (lua_Integer)changed * PART_SIZE + PART_NUMBER);
+        const bool is_through_globals = s->shares_all_globals && lua_tointeger(L, -1) == IS_GLOBAL;
         fail_at(L, line,
                 "this function has changed %s, which a process or a function for on() or call() "
-                "uses, but a function of property() or reach must not change the run; give it "
+                "%s, but a function of property() or reach must not change the run; give it "
                 "data of its own",
-                string_at(L, -1));
+                string_at(L, -2), is_through_globals ? "can reach through _G" : "uses");
     }
 }
 

@@ -58,6 +58,9 @@ bool source_repeated_key(const source *s, repeated_key *found);
 /* Offset of the first string or number that ends a condition after `or`, as in
  * `if role == "a" or "b" then`; SOURCE_NOWHERE if there is none. */
 size_t source_or_constant(const source *s);
+/* Offset of the first argument or value in brackets that consists of two strings or numbers with
+ * `and` or `or`, as in crash(0 and 1); SOURCE_NOWHERE if there is none. */
+size_t source_joined_constants(const source *s);
 /* Returns true if the source contains `name =`: as a key, a field or a variable. */
 bool source_assigns(const source *s, const char *name);
 /* The same if the value is a string that begins with a digit: name = "5ms". */
@@ -89,6 +92,7 @@ typedef struct source_variable {
     char name[64];
     char maker[64]; /* its value begins with `maker(`, `maker {` or `{ maker(`; "": it does not */
     size_t at;
+    bool is_local;
 } source_variable;
 
 /* Finds the next `local name` or statement `name = ...` from `*at` on. Moves `*at` after it. */

@@ -38,6 +38,7 @@ bool source_next_variable(const source *s, size_t *at, source_variable *found)
         *at = t.at + t.size;
         if (token_is(s, &last, "local") || begins_assignment(s, &t, &last)) {
             found->at = t.at;
+            found->is_local = token_is(s, &last, "local");
             copy_name(s, &t, found->name);
             find_maker(s, &t, found->maker);
             return true;

@@ -178,6 +178,22 @@ size_t source_or_constant(const source *s)
     return SOURCE_NOWHERE;
 }
 
+size_t source_joined_constants(const source *s)
+{
+    static const char *const opening[] = {"(", ",", NULL}, *const closing[] = {")", ",", NULL};
+    static const char *const joining[] = {"and", "or", NULL};
+    source_token t, before[4] = {{0}};
+    for (size_t at = source_start(s); next_token(s, at, &t); at = t.at + t.size) {
+        if (is_constant(&before[0]) && is_constant(&before[2]) && token_is_any(s, &t, closing) &&
+            token_is_any(s, &before[1], joining) && token_is_any(s, &before[3], opening)) {
+            return before[2].at;
+        }
+        memmove(before + 1, before, 3 * sizeof *before);
+        before[0] = t;
+    }
+    return SOURCE_NOWHERE;
+}
+
 bool source_assigns_again(const source *s, const char *name)
 {
     source_token t;

@@ -92,6 +92,12 @@ Test (explanations, a_function_of_accepts_that_fails_has_not_returned_false) {
         "still returns false", false);
 }
 
+Test (explanations, a_misspelt_assignment_in_a_process_gets_the_right_name) {
+    expect_words("return scenario { nodes = 1, run = channel.pipe {}, processes = { "
+                 "process(0, function(p) local total = 0\n totl = total + 1 end) } }",
+                 "the variable totl is never read; did you mean 'total'?", true);
+}
+
 #define BEATS_AND(faults)                                                                          \
     "return scenario { nodes = 4, duration = '1s', run = algorithm { name = 'a', "                 \
     "provides = 'broadcast', promises = { 'reliable_delivery' }, "                                 \
