@@ -457,7 +457,7 @@ static bool has_local_peer(blocker_sets *sets, const open_end *own)
 void blockers_of_local_streams(blocker_sets *sets, uint32_t node, uint32_t component,
                                uint32_t index, blocked_call *call)
 {
-    /* After a timeout or EINPROGRESS, no record shows whether a socket is connected, and to what. */
+    /* After a timeout or EINPROGRESS, no record shows if and to what a socket is connected. */
     const uint64_t *unknown = map_find(&sets->d->open_connects, node);
     bool are_local = call->streams && call->streams->len > 0 && (unknown == NULL || *unknown == 0);
     for (guint i = 0; are_local && i < call->streams->len; i++) {

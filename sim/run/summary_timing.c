@@ -544,8 +544,8 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
     return slowest;
 }
 
-/* Names the last two nodes or disks that became slow, of those that were so while the slowest message was
- * on its way, and not only after the violation. Returns false if there is none. */
+/* Names the last two nodes or disks that became slow, of those that were so while the slowest
+ * message was on its way, and not only after the violation. Returns false if there is none. */
 static bool append_slow(GString *text, const run_result *r, slow_message message, int64_t until)
 {
     uint32_t count;

@@ -366,7 +366,8 @@ static int me_agree(lua_State *L)
 }
 
 /* The function needs the result, so only the note of a failure is an effect. All messages of the
- * handler leave after the sync. The kernel does not know yet that the node crashes at one of them. */
+ * handler leave after the sync. The kernel does not know yet that the node crashes at one of
+ * them. */
 static int me_sync(lua_State *L)
 {
     lua_component *c = component_at(L, 0, "me:sync()");
