@@ -138,12 +138,15 @@ static void put_deadline(page *p, const scenario *s, const run_result *r)
     const bool draws = next.has_timers && world_timer_drew_at(r->world) >
                                               missed_since + (r->ended_at - missed_since) / 2;
     if (has_messages || draws) {
+        char *reason = has_messages
+                           ? g_strdup(" while messages were in flight")
+                           : g_strdup_printf("; timers drew random numbers until %s",
+                                             duration_format(world_timer_drew_at(r->world)).text);
         put_remark(p, "deadline", "deadline",
-                   g_strdup_printf("`settle` = %s has ended the run while %s; "
+                   g_strdup_printf("`settle` = %s has ended the run%s; "
                                    "if the algorithm may take longer, raise it",
-                                   duration_format(s->settle).text,
-                                   has_messages ? "messages were in flight"
-                                                : "timers still drew random numbers"));
+                                   duration_format(s->settle).text, reason));
+        g_free(reason);
     }
 }
 

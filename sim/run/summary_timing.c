@@ -544,30 +544,33 @@ static slow_message slowest_suspect(const timing *t, const run_result *r, moment
     return slowest;
 }
 
-/* Names the last two nodes or disks that became slow, of those that were so while the slowest
+/* Names the last nodes or disks that became slow, of those that were so while the slowest
  * message was on its way, and not only after the violation. Returns false if there is none. */
 static bool append_slow(GString *text, const run_result *r, slow_message message, int64_t until)
 {
     uint32_t count;
     const timing_fault *all = breaches_timing_faults(r->breaches, &count);
-    const timing_fault *named = NULL;
-    for (uint32_t i = count; i-- > 0;) {
+    map *nodes = map_new();
+    for (uint32_t i = count; i-- > 0 && map_count(nodes) <= FAULTS_NAMED_MAX;) {
         const timing_fault *f = &all[i];
         bool is_disk = f->kind == TIMING_SLOW_DISK && world_has_synced(r->world);
-        if ((is_disk || f->kind == TIMING_SLOW_NODE) && f->since.at <= until &&
-            f->since.at < message.sent_at + message.delay &&
-            f->amount > message.sent_at - f->since.at &&
-            (named == NULL || named->node != f->node)) {
+        if (!(is_disk || f->kind == TIMING_SLOW_NODE) || f->since.at > until ||
+            f->since.at >= message.sent_at + message.delay ||
+            f->amount <= message.sent_at - f->since.at || map_get(nodes, f->node, NULL)) {
+            continue;
+        }
+        map_put(nodes, f->node, 0);
+        if (map_count(nodes) > FAULTS_NAMED_MAX) {
+            g_string_append(text, "; further nodes or disks were slow, too");
+        } else {
             g_string_append_printf(text, "; %snode %" PRIu32 " became slow at %s",
                                    is_disk ? "the disk of " : "", f->node,
                                    duration_format(f->since.at).text);
-            if (named) {
-                break;
-            }
-            named = f;
         }
     }
-    return named != NULL;
+    const bool has_named = map_count(nodes) > 0;
+    map_free(nodes);
+    return has_named;
 }
 
 /* Without long delays, heartbeats can still be too far apart: a slow one follows a fast one. */

@@ -140,8 +140,9 @@ static bool is_in_capitals(const char *name)
     return strlen(name) > 2 && name[strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_")] == '\0';
 }
 
-/* The most similar name of the scenario or of dasim. Short names such as `i` resemble too many. */
-static void did_you_mean_name(lua_State *L, const char *name, char hint[96])
+/* The most similar name of the scenario or of dasim. Short names such as `i` resemble too many.
+ * `is_variable`: the scenario assigns it, so it does not mean a name of dasim. */
+static void did_you_mean_name(lua_State *L, const char *name, bool is_variable, char hint[96])
 {
     const script *s = script_of(L);
     source_name *own = g_new(source_name, OWN_NAMES_MAX);
@@ -152,7 +153,7 @@ static void did_you_mean_name(lua_State *L, const char *name, char hint[96])
             g_ptr_array_add(names, own[i].text);
         }
     }
-    for (guint i = 0; s->names->pdata[i] && !is_in_capitals(name); i++) {
+    for (guint i = 0; s->names->pdata[i] && !is_variable && !is_in_capitals(name); i++) {
         g_ptr_array_add(names, s->names->pdata[i]);
     }
     g_ptr_array_add(names, NULL);
@@ -256,7 +257,10 @@ static int find_global(lua_State *L)
     }
     if (hint[0] == '\0' && hint_for_hidden_local(L, name, hint)[0] == '\0' &&
         is_assigned(&script_of(L)->text, name)) {
-        g_strlcpy(hint, "; it is not assigned yet, or it is nil, which needs `local`", sizeof hint);
+        did_you_mean_name(L, name, true, hint);
+        g_strlcat(hint,
+                  hint[0] ? "" : "; it is not assigned yet, or it is nil, which needs `local`",
+                  sizeof hint);
     }
     if (hint[0] == '\0' && source_calls(&script_of(L)->text, line_of_caller(L), name)) {
         did_you_mean_method(name, hint);
@@ -264,7 +268,7 @@ static int find_global(lua_State *L)
     if (hint[0] == '\0' && hint_for_hidden_local(L, name, hint)[0] == '\0' &&
         did_you_mean_method(name, hint)[0] == '\0' &&
         did_you_mean_algorithm(L, name, hint)[0] == '\0') {
-        did_you_mean_name(L, name, hint);
+        did_you_mean_name(L, name, false, hint);
     }
     /* The module says more than a similar name: why it is refused, or which service it provides. */
     bool is_called = source_calls_member(&script_of(L)->text, line_of_caller(L), name, function);
@@ -304,7 +308,7 @@ static void remember_global(lua_State *L, process_handle *h)
     const char *name = string_at(L, 2);
     char hint[96] = "";
     if (!source_reads(&script_of(L)->text, name)) {
-        did_you_mean_name(L, name, hint);
+        did_you_mean_name(L, name, true, hint);
     }
     h->global =
         hint[0] ? g_strdup_printf("%s (line %d): the variable %.60s is never read%s", h->name,

@@ -10,10 +10,14 @@ const char *hint_for_value(const char *message)
     static const char constant[] = " (constant '";
     const char *words = strstr(message, "attempt to perform arithmetic on a string value");
     const char *text = words ? strstr(words, constant) : NULL;
-    return text && !g_ascii_isdigit(text[strlen(constant)])
-               ? "; to join texts, write .. instead of +, or use string.format()"
-           : words ? "; to calculate with a unit, write 5 * ms instead of \"5ms\""
-                   : "";
+    const char *value = text ? text + strlen(constant) : "";
+    /* Neither "5ms" nor "ms". */
+    const size_t length = strcspn(value, "'");
+    const bool is_words =
+        strcspn(value, "0123456789") > length && (length > 3 || strcspn(value, " :") < length);
+    return is_words ? "; to join texts, write .. instead of +, or use string.format()"
+           : words  ? "; to calculate with a unit, write 5 * ms instead of \"5ms\""
+                    : "";
 }
 
 const char *hint_for(const char *message)

@@ -260,7 +260,7 @@ Test (deadline, is_named_if_candidates_still_draw_their_timeouts) {
                 1, NULL);
     GString *summary = g_string_new(NULL);
     summary_append(o.scenario, o.result, false, summary);
-    cr_expect(strstr(summary->str, "timers still drew"), "%s", summary->str);
+    cr_expect(strstr(summary->str, "timers drew"), "%s", summary->str);
     g_string_free(summary, TRUE);
     outcome_clear(&o);
 }

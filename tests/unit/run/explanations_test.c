@@ -98,6 +98,11 @@ Test (explanations, a_misspelt_assignment_in_a_process_gets_the_right_name) {
                  "the variable totl is never read; did you mean 'total'?", true);
 }
 
+Test (explanations, a_harmless_slow_node_hides_no_earlier_one) {
+    expect_words(LOCK(WATCHED(""), "at('1ms', slow(1, '300ms')), at('20ms', slow(0, '1us'))"),
+                 "node 1 became slow at 1.00 ms", true);
+}
+
 #define BEATS_AND(faults)                                                                          \
     "return scenario { nodes = 4, duration = '1s', run = algorithm { name = 'a', "                 \
     "provides = 'broadcast', promises = { 'reliable_delivery' }, "                                 \
