@@ -366,16 +366,27 @@ static void assign_index(const processes *self, process_state *s, process *child
     g_free(holders);
 }
 
+/* Properties take two children with the same tag for one client, so such a slot is the last choice.
+ * Returns `self->count` if none is free. */
+static uint32_t choose_slot(const processes *self, const process_state *s)
+{
+    uint32_t used = self->count;
+    for (uint32_t i = self->config.count; i < self->count; i++) {
+        if (is_free(&s->processes[i]) && !s->processes[i].has_used_tag) {
+            return i;
+        }
+        used = is_free(&s->processes[i]) ? MIN(used, i) : used;
+    }
+    return used;
+}
+
 /* While the parent waits, its `object` is the number of missing answers, and its `value` is the
  * error of a component that refused. */
 void process_fork(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
-    uint32_t child = self->config.count, node = process_node(self, s, id);
-    while (child < self->count && !is_free(&s->processes[child])) {
-        child++;
-    }
+    const uint32_t child = choose_slot(self, s), node = process_node(self, s, id);
     if (child == self->count) {
         process_answer(self, w, id, NOBODY);
         return;

@@ -325,3 +325,17 @@ Test (litmus, a_remark_says_that_duration_has_ended_a_program) {
         g_free(text);
     }
 }
+
+/* As one client, the reader would have to see the write. */
+Test (litmus, a_child_does_not_continue_the_order_of_an_earlier_child) {
+    outcome o = perform(
+        "local function child(p, f) p:fork(f) p:wait() end "
+        "local function client(x) return function(p) child(p, function(c) c:write(x, 1) end) "
+        "p:sleep('1ms') child(p, function(c) c:read(1 - x) end) end end "
+        "return scenario { nodes = 2, objects = 2, run = memory.write_update {}, preempt = false, "
+        "links = { latency = '10ms' }, processes = { process(0, client(0)), "
+        "process(1, function(p) p:sleep('100us') client(1)(p) end) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "sequentially_consistent")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
