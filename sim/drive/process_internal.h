@@ -130,16 +130,15 @@ typedef struct process {
     uint32_t node, parent; /* of a child; parent: ID + 1; 0: it has none, or the parent is over */
     uint32_t index;        /* of a child, on its node; 0: the slot has none */
     uint32_t status;       /* of a child that is over */
-    uint32_t
-        has_used_tag;   /* a child in this slot has accessed the memory, with the ID as its tag */
-    uint8_t timed_out;  /* the operation has timed out; WAITING: see give_up.h */
-    uint8_t is_idle;    /* the operation that blocks changes nothing for others */
-    uint8_t kill;       /* not 0: it ends before its next step. The `cause` for before_death();
+    uint32_t has_used_tag; /* a child in this slot has accessed the memory; its tag is the ID */
+    uint8_t timed_out;     /* the operation has timed out; WAITING: see give_up.h */
+    uint8_t is_idle;       /* the operation that blocks changes nothing for others */
+    uint8_t kill;          /* not 0: it ends before its next step. The `cause` for before_death();
  * with FUTURE_VICTIM after that call */
-    uint8_t has_access; /* it was killed during an access to the distributed memory, which will
+    uint8_t has_access;    /* it was killed during an access to the distributed memory, which will
                             * still be answered. Until then, its slot is not free */
-    uint32_t spins;     /* PREEMPT_PRIORITIES: steps since others had their turn */
-    int64_t priority;   /* PREEMPT_PRIORITIES */
+    uint32_t spins;        /* PREEMPT_PRIORITIES: steps since others had their turn */
+    int64_t priority;      /* PREEMPT_PRIORITIES */
     process_loop loop;
 } process;
 

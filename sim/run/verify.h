@@ -17,8 +17,8 @@ typedef struct verify_result {
     bool interrupted;             /* then some ways are missing */
     /* The second way runs first, because it checks all writes of modules. If it finds a wrong one,
      * no other way runs: there the write could damage dasim itself. */
-    bool has_function_error; /* a function of the scenario has failed */
     bool has_wrong_write;
+    bool has_function_error; /* a function of the scenario has failed */
     /* Of a module or a function of the scenario, in the first way that has one; NULL: none. */
     char *failure;
     const char *failed_way;
