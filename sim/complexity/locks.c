@@ -9,6 +9,7 @@
 
 enum {
     ROUNDS = 10,          /* entries of each client in the shorter run */
+    SHIFTS = 24,          /* repeated runs have up to this number of additional rounds, less one */
     WARM_UP_ENTRIES = 12, /* per node, until an idle lock no longer depends on its initial state */
     IDLE_ENTRIES = 400    /* that are measured in a run */
 };
@@ -75,15 +76,18 @@ typedef struct totals {
     int64_t delay;     /* ns, sum of the synchronisation delays */
     int64_t delay_min, delay_max;
     int64_t waited_min, waited_max;
+    int64_t end; /* ns, of the last entry */
 } totals;
 
-/* Does a run with `entries` entries of each client. */
+/* Does a run with `entries` entries of each client. With 0, clients request for `duration` ns. */
 static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uint32_t entries,
-                          totals *t, char **error)
+                          int64_t duration, totals *t, char **error)
 {
     measured_run run;
     char *start = scenario_start(e, n, partner);
-    char *text = g_strdup_printf("%s think = 0, entries = %u } }", start, entries);
+    char *text = entries > 0 ? g_strdup_printf("%s think = 0, entries = %u } }", start, entries)
+                             : g_strdup_printf("%s think = 0 }, duration = %" PRId64 " * ns }",
+                                               start, duration);
     char *key = g_strdup_printf("%" G_GUINT64_FORMAT " %s", e->seed, text);
     const totals *known = g_hash_table_lookup(e->cache, key);
     uint64_t clients = partner == ALL_CLIENTS ? n : 2;
@@ -103,6 +107,7 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uin
             .delay_max = histogram_max(delays),
             .waited_min = histogram_min(m->waiting),
             .waited_max = histogram_max(m->waiting),
+            .end = m->completed_at,
         };
         g_hash_table_insert(e->cache, g_strdup(key), g_memdup2(t, sizeof *t));
         measured_run_clear(&run);
@@ -113,24 +118,38 @@ static bool run_saturated(const experiment *e, uint32_t n, uint32_t partner, uin
     return fine;
 }
 
-/* The difference between a run and one of twice the length, so that start and end cancel out. */
+/* Does two runs with the same kind of start and end. Their lengths change with the seed, because a
+ * cost can have a period of several rounds. If the lock chooses holders at random, clients with a
+ * number of entries finish further apart in the longer run; for a mean, they stop together. */
+static bool run_pair(const experiment *e, uint32_t n, uint32_t partner, totals *shorter,
+                     totals *longer, char **error)
+{
+    const uint32_t rounds = ROUNDS + (uint32_t)((e->seed - 1) % SHIFTS);
+    if (!run_saturated(e, n, partner, rounds, 0, shorter, error)) {
+        return false;
+    }
+    if (!e->traffic->has_draws || cost_is_of_each(e->cost)) {
+        return run_saturated(e, n, partner, rounds + ROUNDS, 0, longer, error);
+    }
+    const int64_t duration = shorter->end;
+    return run_saturated(e, n, partner, 0, duration, shorter, error) &&
+           run_saturated(e, n, partner, 0, duration + duration / rounds * ROUNDS, longer, error);
+}
+
+/* The difference between two runs, so that start and end cancel out. */
 static bool measure_saturated(const experiment *e, uint32_t n, uint32_t partner, totals *t,
                               char **error)
 {
-    totals half, whole;
-    if (!run_saturated(e, n, partner, ROUNDS, &half, error) ||
-        !run_saturated(e, n, partner, 2 * ROUNDS, &whole, error)) {
+    totals shorter, longer;
+    if (!run_pair(e, n, partner, &shorter, &longer, error)) {
         return false;
     }
-    *t = (totals){whole.entries - half.entries,
-                  whole.messages - half.messages,
-                  whole.waited - half.waited,
-                  whole.handovers - half.handovers,
-                  whole.delay - half.delay,
-                  whole.delay_min,
-                  whole.delay_max,
-                  whole.waited_min,
-                  whole.waited_max};
+    *t = longer;
+    t->entries -= shorter.entries;
+    t->messages -= shorter.messages;
+    t->waited -= shorter.waited;
+    t->handovers -= shorter.handovers;
+    t->delay -= shorter.delay;
     return true;
 }
 
