@@ -483,7 +483,11 @@ static bool vet_param(const report *r, const dasim_param *p)
     char range[64];
     g_snprintf(range, sizeof range, bounds, p->min, p->max);
     if ((uint32_t)p->unit >= DASIM_UNITS) {
-        return refuse(r, "parameter %s has the unknown unit %u", p->name, (unsigned)p->unit);
+        return refuse(
+            r,
+            "parameter %s has the unknown unit %u; write a dasim_unit, not the type of a field: "
+            "DASIM_ID for a node, DASIM_DURATION for a time, DASIM_COUNT for a number",
+            p->name, (unsigned)p->unit);
     }
     if (p->unit == DASIM_SWITCH && (p->min < 0 || p->max > 1)) {
         return refuse(r, "parameter %s is a switch, but has the bounds %s instead of 0 to 1",
