@@ -200,6 +200,23 @@ static const blocker_set *peers_of(blocker_sets *sets, const caller *c, const GA
     return set;
 }
 
+/* The processes with a socket of which no record shows whether it is connected. */
+static const blocker_set *connectors_of(blocker_sets *sets, uint32_t node)
+{
+    const blocker_set *set;
+    blocker_set *empty = find_set(sets, node, g_strdup_printf("connectors %" PRIu32, node), &set);
+    const lists *l = &sets->on_node;
+    for (const entry *e = empty ? first_entry(l, node) : NULL; e; e = next_entry(l, e)) {
+        const GArray *ends = e->caller->ends;
+        for (guint i = 0; i < ends->len; i++) {
+            if (map_find(&sets->d->open_connects, g_array_index(ends, open_end, i).opened)) {
+                add_process(sets, empty, e->caller);
+            }
+        }
+    }
+    return set;
+}
+
 /* The processes that have ever opened the named pipe which the call opens. */
 static const blocker_set *openers_of(blocker_sets *sets, const caller *c)
 {
@@ -457,9 +474,8 @@ static bool has_local_peer(blocker_sets *sets, const open_end *own)
 void blockers_of_local_streams(blocker_sets *sets, uint32_t node, uint32_t component,
                                uint32_t index, blocked_call *call)
 {
-    /* After a timeout or EINPROGRESS, no record shows if and to what a socket is connected. */
-    const uint64_t *unknown = map_find(&sets->d->open_connects, node);
-    bool are_local = call->streams && call->streams->len > 0 && (unknown == NULL || *unknown == 0);
+    bool are_local =
+        call->streams && call->streams->len > 0 && blocker_count(connectors_of(sets, node)) == 0;
     for (guint i = 0; are_local && i < call->streams->len; i++) {
         are_local = has_local_peer(sets, &g_array_index(call->streams, open_end, i));
     }

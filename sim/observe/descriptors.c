@@ -276,6 +276,7 @@ static void close_end(descriptors *d, caller *c, guint position, const record *r
     const bool is_last = --*(uint64_t *)map_at(&d->end_counts, end.opened) == 0;
     if (is_last) {
         map_take(&d->end_counts, end.opened, NULL);
+        map_take(&d->open_connects, end.opened, NULL);
     }
     if (end.kind == DASIM_ATTACH_FILE && is_last) {
         unlock(d, c, &end);
@@ -495,6 +496,25 @@ static void set_address(descriptors *d, caller *c, const open_end *end)
     share_address(d, stream);
 }
 
+/* A CONNECT goes on after its timeout, and after EINPROGRESS. In the second case the address is
+ * known, and the first bytes show that the socket is connected. */
+static void follow_connect(descriptors *d, const caller *c, const open_end *end,
+                           const dasim_call *answer)
+{
+    int64_t has_address;
+    if (end == NULL || !map_get(&d->open_connects, end->opened, &has_address)) {
+        return;
+    }
+    const int64_t result = answer->value;
+    const bool has_bytes = (c->op == DASIM_INPUT || c->op == DASIM_OUTPUT) && result > 0;
+    const bool is_final = result >= 0 || result == -DASIM_ECONNREFUSED || result == -DASIM_ENOENT;
+    if (c->op == DASIM_CONNECT ? is_final : has_address && has_bytes) {
+        map_take(&d->open_connects, end->opened, NULL);
+    } else if (result == -DASIM_EINPROGRESS) {
+        map_put(&d->open_connects, end->opened, true);
+    }
+}
+
 /* The answer has the options of the process that has created the object. */
 static void on_attach(descriptors *d, caller *c, object_users users, uint32_t kind,
                       const dasim_call *answer)
@@ -648,10 +668,7 @@ static void on_answer(descriptors *d, caller *c, const dasim_call *answer, const
         (answer->value >= 0 || answer->value == -DASIM_EINPROGRESS)) {
         set_address(d, c, end);
     }
-    if (c->op == DASIM_CONNECT && (answer->value >= 0 || answer->value == -DASIM_ECONNREFUSED ||
-                                   answer->value == -DASIM_ENOENT)) {
-        --*(uint64_t *)map_at(&d->open_connects, c->node);
-    }
+    follow_connect(d, c, end, answer);
     const call_target target = target_of(c, c->op);
     bool only_looks = dasim_is_access(c->op) && end && !access_changes_word(c->op, answer);
     bool fails = dasim_is_access(c->op) ? only_looks && taken_as_lock(d, end->object, target.word)
@@ -752,8 +769,8 @@ static void on_request(descriptors *d, caller *c, const dasim_call *call, const 
         call_takes_request(r->type, call, end && end->kind == KIND_NAMED_PIPE)) {
         c->last_request = r->number;
     }
-    if (r->type == DASIM_CONNECT) {
-        ++*(uint64_t *)map_at(&d->open_connects, c->node);
+    if (r->type == DASIM_CONNECT && end) {
+        map_put(&d->open_connects, end->opened, false);
     }
     if (r->type == DASIM_CONNECT && size == 0 && (uint64_t)call->value / PORTS != c->node) {
         map_at(&d->called_from_outside, address_object((uint64_t)call->value));

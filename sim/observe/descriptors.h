@@ -151,8 +151,9 @@ typedef struct descriptors {
     map monitors; /* the objects that were opened as monitors */
     map visited; /* those that a process has posted more than taken, and closed, as a client does */
     map called_from_outside; /* the addresses to which a process of another node has connected */
-    map open_connects;       /* node -> calls of CONNECT that have not succeeded or been refused */
-    map openings;            /* named pipe -> how often processes have opened it */
+    /* Sockets that may or may not be connected: `opened` -> whether their address is known. */
+    map open_connects;
+    map openings; /* named pipe -> how often processes have opened it */
     /* Object, or node with NODE_BIT -> moment_of_run: an end was closed, or a process ended. */
     map left;
 } descriptors;

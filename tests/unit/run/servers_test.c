@@ -535,6 +535,18 @@ Test (servers, a_crash_does_not_hide_a_deadlock_in_a_connection_within_the_node)
 
 #define SOCKET "p:socket('internet', 'stream')"
 
+Test (servers, a_connect_with_a_known_result_hides_no_deadlock_before_a_crash) {
+    expect_with_connection("p:read(c)", 0,
+                           "local t = " SOCKET
+                           " p:connect(t, 1, 80, { timeout = '1us' }) p:close(t) p:read(s)",
+                           VERDICT_VIOLATED, "lasted until the crash");
+    expect_with_connection("p:read(c)", 0,
+                           "local t = " SOCKET
+                           " p:nonblock(t, true) p:connect(t, 0, 80) p:select({}, { t }) "
+                           "p:write(t, 'x') p:read(s)",
+                           VERDICT_VIOLATED, "lasted until the crash");
+}
+
 Test (servers, a_connection_with_an_unknown_peer_is_no_deadlock_before_a_crash) {
     static const char *const clients[] = {
         /* The child has the socket from before its connection. */
