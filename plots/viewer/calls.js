@@ -65,9 +65,9 @@ function recordToldAt(run, index) {
 /* A process is woken, or then attempts its call again. The call is still in progress. */
 const isWake = (run, index) => run.what[run.whatOf[index]].label === 'WAKE';
 
-/* A p:wait() for a child begins or ends. It is no call to a channel. */
-const isStepOfParent = (run, index) => run.kind[index] === KIND.CLIENT &&
-    ['WAITS_FOR_CHILD', 'JOINS', 'TIMES_OUT'].includes(run.what[run.whatOf[index]].label);
+/* A child starts, or a p:wait() for a child begins or ends. It is no call to a channel. */
+const isAboutChild = (run, index) => run.kind[index] === KIND.CLIENT &&
+    ['WAITS_FOR_CHILD', 'JOINS', 'TIMES_OUT', 'FORKED'].includes(run.what[run.whatOf[index]].label);
 
 function joinAnswer(run, call, index, open) {
     const key = `${call.node},${call.process},${call.module},${call.name}`, request = run.calls.get(open.get(key));
@@ -206,7 +206,7 @@ function advance(run, system, index) {
             if (pipe?.blocked.includes(run.calls.get(request))) {
                 findWhetherFull(run, pipe, i);
             }
-        } else if (isStepOfParent(run, i)) {
+        } else if (isAboutChild(run, i)) {
             const { label } = run.what[run.whatOf[i]];
             processOfField(run, system, i).waitsForChild = label === 'WAITS_FOR_CHILD';
         } else if (run.kind[i] === KIND.CRASH) {

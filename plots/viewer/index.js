@@ -365,7 +365,7 @@ function ownersOfRecords(run) {
         }
         const isCall = (kind === 'REQUEST' || kind === 'INDICATION') &&
             serviceOf(run, i) === 'channel';
-        return isCall || isStepOfParent(run, i)
+        return isCall || isAboutChild(run, i)
             ? run.calls.get(i)?.process ?? Number(fieldOf(run, i, 'process')) : undefined;
     };
     for (let i = 0; i < run.count; i++) {

@@ -218,10 +218,11 @@ function noteInWords(run, index, who) {
 
 const CLIENT_STEPS = { WAITS: 'waits for', HOLDS: 'holds', QUITS: 'no longer waits for', REFUSES: 'does not need' };
 
-function parentInWords(run, index) {
+function childStepInWords(run, index) {
     const node = run.node[index], awaited = fieldOf(run, index, 'child');
     const child = Number(awaited) < 0 ? 'a child' : nameOfAwaitedChild(run, node, awaited, index);
     const text = { WAITS_FOR_CHILD: `waits for the end of ${child}`,
+        FORKED: `starts; its accesses to the memory have the tag ${fieldOf(run, index, 'tag')}`,
         JOINS: `sees that ${child} has ended`,
         TIMES_OUT: `no longer waits for ${child}: the timeout has expired` };
     const who = processInSentence(run, node, fieldOf(run, index, 'process'), index);
@@ -229,8 +230,8 @@ function parentInWords(run, index) {
 }
 
 function clientInWords(run, index, other) {
-    if (isStepOfParent(run, index)) {
-        return parentInWords(run, index);
+    if (isAboutChild(run, index)) {
+        return childStepInWords(run, index);
     }
     const step = run.what[run.whatOf[index]].label, node = run.node[index];
     const client = Number(fieldOf(run, index, 'client'));

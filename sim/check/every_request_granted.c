@@ -91,7 +91,7 @@ static void on_client(granting *self, const record *r)
 {
     const client_body *body = r->body;
     if (r->kind != RECORD_CLIENT || r->size < sizeof *body || body->client < 0 ||
-        client_step_is_of_parent(r->type)) {
+        client_step_is_about_child(r->type)) {
         return;
     }
     uint64_t key = (uint64_t)body->client << 32 | body->resource;

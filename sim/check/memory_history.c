@@ -152,6 +152,21 @@ static void on_done(memory_history *h, const record *r, const dasim_access *acce
     instant_end(h->instant, r);
 }
 
+/* A child is a new client, even if an earlier child had its tag. A component above the memory can
+ * have its own tags, so one that is in use keeps its client. */
+static void on_client(memory_history *h, const record *r)
+{
+    const client_body *body = r->body;
+    if (r->type != CLIENT_FORKED || body == NULL || r->size < sizeof *body) {
+        return;
+    }
+    const uint64_t key = key_of(r->node, body->resource);
+    int64_t client;
+    if (map_get(h->by_tag, key, &client) && !is_tag_in_use(h, (uint32_t)client)) {
+        map_take(h->by_tag, key, NULL);
+    }
+}
+
 typedef struct crash {
     const memory_history *history;
     uint32_t node;
@@ -170,6 +185,10 @@ void memory_history_record(void *self, const world *w, const record *r)
     memory_history *h = self;
     if (r->kind == RECORD_CRASH) {
         map_remove_if(h->open, ends_by_crash, &(crash){h, r->node});
+        return;
+    }
+    if (r->kind == RECORD_CLIENT) {
+        on_client(h, r);
         return;
     }
     if (RECORDS(r->kind) & INSTANT_RECORDS) {

@@ -4,7 +4,8 @@
  *
  * A client is a pair (node, tag): one program that waits for each access before it requests the
  * next. Accesses of the same node with different tags belong to different clients and have no
- * order. The order of a client continues after a crash of its node.
+ * order. The order of a client continues after a crash of its node. It ends when a new child gets
+ * the tag (CLIENT_FORKED); a property that keeps real time does not need these records.
  *
  * An access begins with the call of its client, see instant.h. Calls that wait at a paused or busy
  * node can overlap although they get the same tag. Then they belong to different clients.

@@ -462,7 +462,7 @@ static void decide_or_stop(const memory_history *h, const world *w, memory_model
     }
 }
 
-/* ------------------------------------------------------------------ the tags of a component */
+/* ---------------------------------------------------------------- several clients of a node */
 
 static bool has_node_with_several_groups(const memory_history *h)
 {
@@ -515,17 +515,38 @@ static memory_history grouped_by_node(const memory_history *h, uint32_t nodes)
 }
 
 /* An order that is right if each node is one client is also right for any other clients. */
-void memory_history_decide(const memory_history *h, const world *w, memory_model model,
+static void decide_by_node(const memory_history *h, const world *w, memory_model model,
                            uint64_t effort, finding *result)
 {
-    if (model == MEMORY_LINEARIZABLE || !h->is_below || !has_node_with_several_groups(h)) {
-        decide_or_stop(h, w, model, effort, result);
-        return;
-    }
     memory_history by_node = grouped_by_node(h, world_nodes(w));
     decide(&by_node, w, model, effort, result);
     g_array_free(by_node.accesses, TRUE);
     g_array_free(by_node.clients, TRUE);
+}
+
+/* Thousands of short clients, such as children, can be too many for a search. */
+static void decide_for_clients(const memory_history *h, const world *w, memory_model model,
+                               uint64_t effort, finding *result)
+{
+    decide_or_stop(h, w, model, effort, result);
+    if (result->verdict != VERDICT_INCONCLUSIVE || result->is_interrupted || h->is_full ||
+        h->clash || !has_node_with_several_groups(h)) {
+        return;
+    }
+    finding by_node;
+    decide_by_node(h, w, model, effort, &by_node);
+    finding_clear(by_node.verdict == VERDICT_HOLDS ? result : &by_node);
+    *result = by_node.verdict == VERDICT_HOLDS ? by_node : *result;
+}
+
+void memory_history_decide(const memory_history *h, const world *w, memory_model model,
+                           uint64_t effort, finding *result)
+{
+    if (model == MEMORY_LINEARIZABLE || !h->is_below || !has_node_with_several_groups(h)) {
+        decide_for_clients(h, w, model, effort, result);
+        return;
+    }
+    decide_by_node(h, w, model, effort, result);
     if (result->verdict == VERDICT_HOLDS) {
         return;
     }

@@ -306,7 +306,7 @@ static uint32_t on_client(wait_graph *self, const record *r)
 {
     const client_body *body = r->body;
     if (body == NULL || r->size < sizeof *body || body->resource >= self->resources ||
-        client_step_is_of_parent(r->type)) {
+        client_step_is_about_child(r->type)) {
         return NOBODY;
     }
     uint32_t id = client_of(self, r->node, body->client);

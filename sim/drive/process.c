@@ -150,8 +150,6 @@ static void request(const processes *self, world *w, uint32_t id, const operatio
     uint32_t node = process_node(self, process_state_of(self, w), id);
     int64_t wanted_at = process_state_of(self, w)->processes[id].wanted_at;
     dasim_access access = {o->object, id, o->value};
-    process_state_of(self, w)->processes[id].has_used_tag |=
-        id >= self->config.count && (o->kind == OPERATION_READ || o->kind == OPERATION_WRITE);
     switch (o->kind) {
     case OPERATION_LOCK:
         process_lock(self, w, id, o->object, o->value == 1);

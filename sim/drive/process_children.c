@@ -336,6 +336,9 @@ static void start_child(const processes *self, world *w, uint32_t parent, uint32
     p->known = self->channels;
     p->cause = s->processes[parent].cause;
     self->config.forked(self->config.context, parent, child, p->index);
+    if (self->memory != STACK_MAX) {
+        world_client(w, p->node, CLIENT_FORKED, (client_body){(int32_t)p->index, child});
+    }
     process_answer(self, w, parent, child);
     process_start(self, w, child);
     p->loop.is_of_round = c->serves && !c->has_duration && c->serves(c->context, parent) &&
@@ -366,27 +369,16 @@ static void assign_index(const processes *self, process_state *s, process *child
     g_free(holders);
 }
 
-/* Properties take two children with the same tag for one client, so such a slot is the last choice.
- * Returns `self->count` if none is free. */
-static uint32_t choose_slot(const processes *self, const process_state *s)
-{
-    uint32_t used = self->count;
-    for (uint32_t i = self->config.count; i < self->count; i++) {
-        if (is_free(&s->processes[i]) && !s->processes[i].has_used_tag) {
-            return i;
-        }
-        used = is_free(&s->processes[i]) ? MIN(used, i) : used;
-    }
-    return used;
-}
-
 /* While the parent waits, its `object` is the number of missing answers, and its `value` is the
  * error of a component that refused. */
 void process_fork(const processes *self, world *w, uint32_t id)
 {
     process_state *s = process_state_of(self, w);
     process *p = &s->processes[id];
-    const uint32_t child = choose_slot(self, s), node = process_node(self, s, id);
+    uint32_t child = self->config.count, node = process_node(self, s, id);
+    while (child < self->count && !is_free(&s->processes[child])) {
+        child++;
+    }
     if (child == self->count) {
         process_answer(self, w, id, NOBODY);
         return;

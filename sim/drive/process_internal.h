@@ -130,7 +130,7 @@ typedef struct process {
     uint32_t node, parent; /* of a child; parent: ID + 1; 0: it has none, or the parent is over */
     uint32_t index;        /* of a child, on its node; 0: the slot has none */
     uint32_t status;       /* of a child that is over */
-    uint32_t has_used_tag; /* a child in this slot has accessed the memory; its tag is the ID */
+    uint32_t unused;       /* no padding */
     uint8_t timed_out;     /* the operation has timed out; WAITING: see give_up.h */
     uint8_t is_idle;       /* the operation that blocks changes nothing for others */
     uint8_t kill;          /* not 0: it ends before its next step. The `cause` for before_death();

@@ -219,14 +219,15 @@ static bool is_message(const record *r)
 static bool is_valid_client(const world_config *config, const record *r)
 {
     client_body body;
-    if (r->size != sizeof body || r->type < CLIENT_WAITS || r->type > CLIENT_TIMES_OUT) {
+    if (r->size != sizeof body || r->type < CLIENT_WAITS || r->type > CLIENT_FORKED) {
         return false;
     }
     memcpy(&body, r->body, sizeof body);
-    bool is_of_parent = client_step_is_of_parent(r->type);
-    bool is_any_child = is_of_parent && r->type != CLIENT_JOINS && body.resource == NOBODY;
+    bool is_about_child = client_step_is_about_child(r->type);
+    bool is_any_child = (r->type == CLIENT_WAITS_FOR_CHILD || r->type == CLIENT_TIMES_OUT) &&
+                        body.resource == NOBODY;
     return body.client >= -1 && body.client < CLIENTS_MAX &&
-           (is_any_child || body.resource < (is_of_parent ? CLIENTS_MAX : config->resources));
+           (is_any_child || body.resource < (is_about_child ? CLIENTS_MAX : config->resources));
 }
 
 static bool is_process_or_none(uint32_t process)

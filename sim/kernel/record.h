@@ -97,18 +97,21 @@ typedef enum client_step {
     CLIENT_REFUSES = 5, /* the node returns the resource that it is granted: the clients that waited
                         * for it have quit */
     CLIENT_WAITS_FOR_CHILD = 6, /* p:wait() blocks; `resource` NOBODY: for any child */
-    CLIENT_TIMES_OUT = 7        /* this wait ends without a child */
+    CLIENT_TIMES_OUT = 7,       /* this wait ends without a child */
+    CLIENT_FORKED = 8 /* a child starts, if processes can use a memory. Its accesses have the tag
+                       * `resource`, which an earlier child can have had */
 } client_step;
 
-/* The step is part of a p:wait(), and concerns no lock. */
-static inline bool client_step_is_of_parent(uint32_t step)
+/* The step is part of a p:fork() or a p:wait(), and concerns no lock. */
+static inline bool client_step_is_about_child(uint32_t step)
 {
-    return step == CLIENT_JOINS || step == CLIENT_WAITS_FOR_CHILD || step == CLIENT_TIMES_OUT;
+    return step == CLIENT_JOINS || step == CLIENT_WAITS_FOR_CHILD || step == CLIENT_TIMES_OUT ||
+           step == CLIENT_FORKED;
 }
 
 typedef struct client_body {
     int32_t client;    /* its number in the scenario; -1: the only client of its node */
-    uint32_t resource; /* in a step of a parent: the child */
+    uint32_t resource; /* or a child or a tag, see client_step */
 } client_body;
 
 /* Append only: digests and traces contain these numbers. */

@@ -368,7 +368,7 @@ static void on_client(metrics *m, const record *r)
 {
     const client_body *body = r->body;
     if (r->size < sizeof *body || body->resource >= m->resources ||
-        client_step_is_of_parent(r->type)) {
+        client_step_is_about_child(r->type)) {
         return;
     }
     uint64_t client = body->client < 0 ? only_client_of(r->node) : (uint64_t)body->client;

@@ -44,6 +44,12 @@ static const dasim_field client_fields[] = {
     {.name = NULL},
 };
 
+static const dasim_field fork_fields[] = {
+    {.name = "process", .type = DASIM_I32, .offset = offsetof(client_body, client)},
+    {.name = "tag", .type = DASIM_U32, .offset = offsetof(client_body, resource)},
+    {.name = NULL},
+};
+
 static const dasim_field join_fields[] = {
     {.name = "process", .type = DASIM_I32, .offset = offsetof(client_body, client)},
     {.name = "child", .type = DASIM_I32, .offset = offsetof(client_body, resource)},
@@ -70,10 +76,10 @@ const char *process_step_name(uint32_t step)
 const char *client_step_name(uint32_t step)
 {
     static const char *const names[] =
-        {[CLIENT_WAITS] = "WAITS",        [CLIENT_HOLDS] = "HOLDS",
-         [CLIENT_QUITS] = "QUITS",        [CLIENT_JOINS] = "JOINS",
-         [CLIENT_REFUSES] = "REFUSES",    [CLIENT_WAITS_FOR_CHILD] = "WAITS_FOR_CHILD",
-         [CLIENT_TIMES_OUT] = "TIMES_OUT"};
+        {[CLIENT_WAITS] = "WAITS",         [CLIENT_HOLDS] = "HOLDS",
+         [CLIENT_QUITS] = "QUITS",         [CLIENT_JOINS] = "JOINS",
+         [CLIENT_REFUSES] = "REFUSES",     [CLIENT_WAITS_FOR_CHILD] = "WAITS_FOR_CHILD",
+         [CLIENT_TIMES_OUT] = "TIMES_OUT", [CLIENT_FORKED] = "FORKED"};
     return step < G_N_ELEMENTS(names) && names[step] ? names[step] : "?";
 }
 
@@ -444,7 +450,9 @@ const dasim_field *record_fields(const world *w, const record *r)
     case RECORD_LINKS:
         return r->reason == REASON_PARTITION ? partition_fields : NULL;
     case RECORD_CLIENT:
-        return client_step_is_of_parent(r->type) ? join_fields : client_fields;
+        return r->type == CLIENT_FORKED              ? fork_fields
+               : client_step_is_about_child(r->type) ? join_fields
+                                                     : client_fields;
     case RECORD_PROCESS:
         return process_fields;
     case RECORD_REQUEST:

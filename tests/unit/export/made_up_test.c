@@ -258,7 +258,9 @@ Test (made_up, a_client_with_an_impossible_field_is_refused) {
     cr_expect_not(accepts_client(CLIENT_WAITS, (client_body){-2, 1}));
     cr_expect(accepts_client(CLIENT_WAITS_FOR_CHILD, (client_body){2, NOBODY}));
     cr_expect_not(accepts_client(CLIENT_JOINS, (client_body){2, NOBODY}));
-    cr_expect_not(accepts_client(CLIENT_TIMES_OUT + 1, (client_body){2, 1}));
+    cr_expect(accepts_client(CLIENT_FORKED, (client_body){2, 1000}));
+    cr_expect_not(accepts_client(CLIENT_FORKED, (client_body){2, NOBODY}));
+    cr_expect_not(accepts_client(CLIENT_FORKED + 1, (client_body){2, 1}));
 }
 
 Test (made_up, a_process_with_an_impossible_field_is_refused) {

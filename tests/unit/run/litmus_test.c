@@ -333,9 +333,23 @@ Test (litmus, a_child_does_not_continue_the_order_of_an_earlier_child) {
         "local function client(x) return function(p) child(p, function(c) c:write(x, 1) end) "
         "p:sleep('1ms') child(p, function(c) c:read(1 - x) end) end end "
         "return scenario { nodes = 2, objects = 2, run = memory.write_update {}, preempt = false, "
-        "links = { latency = '10ms' }, processes = { process(0, client(0)), "
+        "children = 2, links = { latency = '10ms' }, processes = { process(0, client(0)), "
         "process(1, function(p) p:sleep('100us') client(1)(p) end) } }",
         1, NULL);
     cr_expect_eq(verdict_of(&o, "sequentially_consistent")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
+}
+
+/* Values repeat, so each property needs a search. */
+Test (litmus, thousands_of_children_get_a_verdict) {
+    outcome o =
+        perform("local function parent(p) for i = 1, 2500 do "
+                "p:fork(function(c) c:write(0, i % 3) c:read(0) end) p:wait() end end "
+                "return scenario { nodes = 2, run = memory.write_invalidate {}, children = 4096, "
+                "processes = { process(0, parent), process(1, parent) } }",
+                1, NULL);
+    cr_expect_eq(verdict_of(&o, "linearizable")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_eq(verdict_of(&o, "sequentially_consistent")->finding.verdict, VERDICT_HOLDS);
+    cr_expect_eq(verdict_of(&o, "coherent")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
