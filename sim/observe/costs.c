@@ -121,6 +121,28 @@ static bool early_cost_more(const costs *c, const message_count *sent)
            (unsigned __int128)others * (c->ended - c->completed);
 }
 
+/* One request of each client. */
+static uint64_t requests_per_round(const costs *c)
+{
+    return MAX(map_count(&c->requesters), c->in_progress_max);
+}
+
+/* Owners can be wrong for one round at each end. If the cuts change the total by more, they leave
+ * out something else, such as a token that circulates before the clients start. */
+static bool cuts_agree_with_owners(const costs *c, const costs_cut *from, const costs_cut *until,
+                                   const message_count *sent)
+{
+    __int128 between = 0, owned = 0;
+    for (uint32_t i = 0; i < c->messages; i++) {
+        if (c->components >> sent[i].component & 1) {
+            between += until->sent[i] - from->sent[i];
+            owned += sent[i].measured;
+        }
+    }
+    const __int128 left_out = owned * (until->ended - from->ended) - between * c->completed;
+    return ABS(left_out) <= between * 2 * requests_per_round(c);
+}
+
 void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, uint32_t uncertain,
                bool is_busy, const message_count *sent)
 {
@@ -135,7 +157,8 @@ void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, 
     const costs_cut *from = c->is_steady ? &c->begin : &c->first;
     const costs_cut *until = c->is_steady ? &c->end : &c->last;
     bool is_typical = c->is_steady || c->ended - until->ended <= 2 * (c->others + 1);
-    if (c->is_uncertain && c->completed > 0 && is_typical && until->ended > from->ended) {
+    if (c->is_uncertain && c->completed > 0 && is_typical && until->ended > from->ended &&
+        cuts_agree_with_owners(c, from, until, sent)) {
         c->from = from;
         c->until = until;
     }
@@ -170,8 +193,7 @@ static costs_rate steady_rate(const costs *c, costs_rate plain)
     costs_rate cut = {c->end.ended - c->begin.ended, c->end.at - c->begin.at};
     /* In requests, multiplied by the time between the cuts. */
     __int128 error = (__int128)cut.completed * plain.time - (__int128)plain.completed * cut.time;
-    uint64_t clients = MAX(map_count(&c->requesters), c->in_progress_max);
-    bool is_close = ABS(error) <= (__int128)clients * cut.time;
+    bool is_close = ABS(error) <= (__int128)requests_per_round(c) * cut.time;
     return is_close && plain.completed >= STEADY_REQUESTS_MIN ? cut : plain;
 }
 

@@ -158,7 +158,10 @@ message_owner early_messages_send(early_messages *e, const record *r, uint32_t r
 {
     purpose p = purpose_of(e, r, requester);
     bool concerns_owner = p.node == r->node || p.node == r->peer || p.node == requester;
-    if (r->node != r->peer && (p.owner == OWNER_NONE || !concerns_owner)) {
+    /* Such as a vote that the release has freed, after a first answer "not yet". */
+    const bool can_serve_receiver =
+        !e->is_of_user && p.late_hops > 0 && p.node != r->peer && request_at(e, r->peer, 0);
+    if (r->node != r->peer && (p.owner == OWNER_NONE || !concerns_owner || can_serve_receiver)) {
         e->uncertain |= 1u << r->component;
     }
     if (p.owner != OWNER_NONE && !e->is_over) {

@@ -35,7 +35,8 @@ bool early_messages_record(early_messages *e, const record *r);
 /* `requester`: NOBODY if the message names none. */
 message_owner early_messages_send(early_messages *e, const record *r, uint32_t requester);
 /* A bit for each component that has sent a message without an owner, or between two other nodes
- * than that of its owner by rule 4. Such a message can serve any request. */
+ * than that of its owner by rule 4, or for an ended request to another node that waits. Such a
+ * message can serve any request. */
 uint32_t early_messages_uncertain(const early_messages *e);
 
 /* `key` distinguishes the requests of one node to one component. */

@@ -242,11 +242,13 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      .read = holding},
     {"messages_sent", "messages sent", "messages to other nodes" WORK_TIME, COUNT, LESS,
      .line = LINE_WITH_OTHERS, .read = messages_sent},
-    {"messages_received", "messages received", "messages that other nodes have handled" WORK_TIME,
+    {"messages_received", "messages received",
+     "messages that were sent after the `warm_up`, and that other nodes have handled" WORK_TIME,
      COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_received},
     {"messages_lost", "messages lost",
-     "messages that were lost in flight or at a crashed node" WORK_TIME, COUNT, LESS,
-     .line = LINE_WITH_OTHERS, .read = messages_lost},
+     "messages that were sent after the `warm_up`, and lost in flight or at a crashed "
+     "node" WORK_TIME,
+     COUNT, LESS, .line = LINE_WITH_OTHERS, .read = messages_lost},
     {"messages_lost_by_chance", "messages lost by chance",
      "the part of `messages_lost` that `loss`, `burst` or `corrupt` of a link has caused, or a "
      "`drop` with a `probability`",
@@ -523,7 +525,8 @@ void metric_append_value(GString *text, const metric_kind *kind, metric_value va
     if (g_str_equal(kind->unit, "ppm")) {
         bottom *= 1000000;
     }
-    bool is_tiny = decimals > 0 && top > 0 && top < bottom; /* it gets two digits, not 0.000 */
+    /* It gets two digits, instead of being rounded to 0.000 or 0.001. */
+    const bool is_tiny = decimals > 0 && top < 10 * bottom && top % bottom > 0;
     for (; is_tiny && decimals < DECIMALS_MAX && top < 10 * bottom; decimals++) {
         top *= 10;
         scale *= 10;

@@ -252,6 +252,20 @@ static bool is_longer_in_most(const series *s, const size_t *range, const size_t
     return count > runs->len / 2;
 }
 
+/* A slow change, as of caches that fill: each part differs from the one before it in the same
+ * direction, and the first and the last one differ by 4 % and not by chance. */
+static bool has_trend(const estimate *parts)
+{
+    const estimate first = parts[0], last = parts[WARM_UP_PARTS - 1];
+    const double change = last.value - first.value;
+    bool has = first.runs > 1 && last.runs > 1 && ABS(change) > 0.04 * first.value &&
+               (first.low > last.high || last.low > first.high);
+    for (size_t i = 1; has && i < WARM_UP_PARTS; i++) {
+        has = (parts[i].value - parts[i - 1].value) / change > 0.1;
+    }
+    return has;
+}
+
 /* Compares the two halves of the groups after the cut. */
 static void find_change(const series *s, warm_up_result *result)
 {
@@ -266,6 +280,7 @@ static void find_change(const series *s, warm_up_result *result)
                                first + count * (i + 1) / WARM_UP_PARTS};
         result->parts[i] = mean_between(s, part);
     }
+    result->changes |= has_trend(result->parts);
 }
 
 /* A time after the first `count` requests, even if later ones have the same time as these. */

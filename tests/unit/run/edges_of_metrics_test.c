@@ -177,3 +177,20 @@ Test (edges_of_metrics, messages_without_an_owner_are_shared_by_all_answers) {
     const int64_t cost = metric_of(text, 1, "messages_per_answer");
     cr_expect(1930 < cost && cost < 2070, "%d", (int)cost);
 }
+
+#define LATE_CLIENTS(warm_up)                                                                      \
+    "return scenario { nodes = 4, run = mutex.token_ring {}, duration = '10s', warm_up = " warm_up \
+    ", workload = lock_clients { start = '900ms', think = exponential('1ms'), hold = '10ms' } }"
+
+Test (edges_of_metrics, a_short_warm_up_does_not_hide_the_messages_of_an_idle_start) {
+    const int64_t without = metric_of(LATE_CLIENTS("0"), 1, "messages_per_entry");
+    const int64_t with = metric_of(LATE_CLIENTS("'1ms'"), 1, "messages_per_entry");
+    cr_expect(ABS(with - without) < 10, "%d, %d", (int)with, (int)without);
+}
+
+Test (edges_of_metrics, a_vote_that_a_release_from_the_warm_up_frees_is_counted) {
+    cr_expect_eq(metric_of("return scenario { nodes = 2, run = mutex.maekawa {}, duration = '2s', "
+                           "warm_up = '1s', workload = lock_clients { hold = '10ms' } }",
+                           1, "messages_per_entry"),
+                 4000);
+}

@@ -827,6 +827,9 @@ Test (summary, gdb_is_not_suggested_for_an_algorithm_in_lua) {
 Test (summary, a_small_value_of_a_metric_of_the_scenario_keeps_its_digits) {
     summary_has("measure('rare', 'a share', function() return 0.000123 end) " LOCK(""),
                 " 0.000123\n");
+    summary_has("return scenario { nodes = 3, run = mutex.coordinator {}, "
+                "workload = lock_clients { think = '35min', entries = 10 } }",
+                " 0.0014 per second");
     summary_has("measure('often', 'a share', function() return 0.25 end) " LOCK(""), " 0.250\n");
 }
 
