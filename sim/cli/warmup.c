@@ -122,7 +122,9 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
     }
     append_mean(text, "of all requests", r->all);
     if (r->cut == 0) {
-        g_string_append(text, "  no warm-up is needed (MSER-5), unless the times change too slowly for these runs to show it\n");
+        g_string_append(
+            text,
+            "  no warm-up is needed (MSER-5), unless the times change too slowly for these runs\n");
         return;
     }
     if (r->hidden > 0) {

@@ -139,8 +139,11 @@ static bool cuts_agree_with_owners(const costs *c, const costs_cut *from, const 
             owned += sent[i].measured;
         }
     }
-    const __int128 left_out = owned * (until->ended - from->ended) - between * c->completed;
-    return ABS(left_out) <= between * 2 * requests_per_round(c);
+    /* Both are multiplied by the requests between the cuts. */
+    const __int128 requests = until->ended - from->ended;
+    const __int128 left_out = owned * requests - between * c->completed;
+    const __int128 of_request = MAX(between, requests); /* at least one message */
+    return ABS(left_out) <= of_request * 2 * requests_per_round(c);
 }
 
 void costs_end(costs *c, uint64_t counted, bool have_finished, bool has_faults, uint32_t uncertain,

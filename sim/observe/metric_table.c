@@ -525,8 +525,10 @@ void metric_append_value(GString *text, const metric_kind *kind, metric_value va
     if (g_str_equal(kind->unit, "ppm")) {
         bottom *= 1000000;
     }
-    /* It gets two digits, instead of being rounded to 0.000 or 0.001. */
-    const bool is_tiny = decimals > 0 && top < 10 * bottom && top % bottom > 0;
+    /* It gets two digits, instead of being rounded to 0.000 or 0.001. The simulator for pages has
+     * no operator % for this type. */
+    const bool is_rounded = (top + bottom - 1) / bottom > top / bottom;
+    const bool is_tiny = decimals > 0 && is_rounded && top < 10 * bottom;
     for (; is_tiny && decimals < DECIMALS_MAX && top < 10 * bottom; decimals++) {
         top *= 10;
         scale *= 10;

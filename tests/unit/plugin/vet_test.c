@@ -392,7 +392,8 @@ Test (vet, fields_of_the_state_follow_the_same_rules) {
 Test (vet, parameters_have_defaults_within_their_bounds) {
     REFUSED("the default of parameter wait is 10, but must be 0 to 9", p.params[0].value = 10);
     REFUSED("the default of parameter wait is -1, but must be 0 to 9", p.params[0].value = -1);
-    REFUSED("parameter wait has the unknown unit 6; write a dasim_unit",
+    REFUSED("parameter wait has the unknown unit 6; write a dasim_unit, not the type of a field: "
+            "DASIM_ID for a node, DASIM_DURATION for a time, DASIM_COUNT for a number",
             p.params[0].unit = DASIM_UNITS);
     REFUSED("parameter fair is a switch, but has the bounds 0 to 2 instead of 0 to 1",
             p.params[1].max = 2);
