@@ -411,16 +411,18 @@ function bodyOf(run, index) {
     return utf8.decode(run.text.subarray(start, run.bodyEnd[of]));
 }
 
+const MESSAGE_WORDS_MAX = 400;
+
 /* What a message says, in the words of its declaration, or ''. {time} stands for its field `time`. A list of
- * records has a field for each member: {log} stands for log_term and log_value. */
+ * records has a field for each member: {log} stands for log_term and log_value. A very long text is cut. */
 function wordsOf(run, index) {
-    const words = run.what[run.whatOf[index]].words;
-    return words.replace(/\{([a-z0-9_]+)\}/g, (whole, name) => {
+    const limited = (text) => (text.length > MESSAGE_WORDS_MAX ? `${text.slice(0, MESSAGE_WORDS_MAX)}...` : text);
+    return limited(limited(run.what[run.whatOf[index]].words).replace(/\{([a-z0-9_]+)\}/g, (whole, name) => {
         const fields = [...bodyOf(run, index).matchAll(new RegExp(`(?:^| )${name}(?:_(\\w+))?=(\\[[^\\]]*\\]|[^ ]*)`, 'g'))];
         const isList = fields.some(([, member]) => member === 'count') && fields.some(([, , values]) => values.startsWith('['));
         const members = fields.filter(([, , values]) => !isList || values.startsWith('[')).map(([, member, values]) => `${member} ${values}`);
         return fields.find(([, member]) => !member)?.[2] ?? (members.length > 0 ? `(${members.join(', ')})` : whole);
-    });
+    }));
 }
 
 function subjectOf(run, index) {

@@ -439,10 +439,13 @@ static void draw_cut(drawing *d, const interval *cut, uint32_t node, const char 
     g_free(text);
 }
 
-/* A cut is drawn at its sender or, if the diagram has no such single node, at its receivers. */
+/* A cut is drawn at its sender or, if the diagram has no such single node, at its receivers. Then
+ * one cut can need a strip at each node, so these strips have their own limit. */
 void diagram_draw_cuts(drawing *d)
 {
+    enum { STRIPS_MAX = 5000 };
     const picture *p = d->picture;
+    uint64_t strips = 0;
     for (guint k = 0; k < p->intervals->len; k++) {
         const interval *i = &g_array_index(p->intervals, interval, k);
         if (i->kind != INTERVAL_CUT || i->from > d->last || i->to < d->first) {
@@ -454,11 +457,12 @@ void diagram_draw_cuts(drawing *d)
         }
         uint32_t end = i->peer == NOBODY ? p->nodes : i->peer + 1;
         for (uint32_t node = i->peer == NOBODY ? 0 : i->peer; node < end; node++) {
-            if (d->lane_of[node] >= 0) {
+            if (d->lane_of[node] >= 0 && ++strips <= STRIPS_MAX) {
                 draw_cut(d, i, node, "from", i->node);
             }
         }
     }
+    d->without_row += strips - MIN(strips, STRIPS_MAX);
 }
 
 /* The areas between two nodes while both hold the same resource, and not only to read it. */

@@ -106,7 +106,7 @@ typedef struct drawing {
     int64_t usual_delay;  /* the median of the messages that arrived */
     uint64_t unnamed;     /* messages for whose names there was no room */
     uint64_t unmarked;    /* violations that have no box */
-    uint64_t without_row; /* bars that are left out, because all rows of their node are taken */
+    uint64_t without_row; /* bars and strips of cuts that are left out for lack of room */
     const char *types[4]; /* of messages, if colours show them; the last one can mean all others */
     bool needs_legend[DIAGRAM_STYLES]; /* no text in the diagram says what these mean */
     bool has_numbers;                  /* some bars contain only the number of their resource */

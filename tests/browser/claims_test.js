@@ -5,7 +5,7 @@ const { claim, equal } = require('./tap');
 const { runOfText } = require('./truth');
 const { loadViewer } = require('./viewer');
 
-const viewer = loadViewer('entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
+const viewer = loadViewer('wordsOf', 'entriesOf', 'tellRecords', 'explain', 'explanationInWords', 'mainViolation', 'systemAt', 'faultsOfMessage', 'addToScenario',
     'flightsAt', 'wrongAt', 'spansAt', 'endlessWaits', 'showsProcesses', 'rulerText', 'nameOfCall', 'view', 'canAddLoss', 'findControls', 'versionOf', 'startVersions', 'requestOf',
     'messagesInWords', 'copiesAt', 'hasStableState', 'situationInWords', 'lineOf', 'pointOfLost',
     'routeOf', 'pointOfMessage', 'momentOfTime', 'lastSteps', 'namesProcess', 'waitsAt', 'positionOf',
@@ -497,6 +497,13 @@ function servicesAreNotWithinNodes() {
     equal(['external', 'a'].map(wordsOf), ['1 message and 1 to services', '1 message and 1 within nodes'], 'requests of programs to services are counted separately');
 }
 
+function longWordsAreCut() {
+    const run = runOfText('long_words', `local a = algorithm { name = "a", messages = { M = { ("{v}"):rep(1000), v = 0 } },
+            on_message = { M = function() end }, on_boot = function(me) me:send(0, "M", { v = 123456789 }) end }
+        return scenario { nodes = 2, run = a {}, duration = "1s" }`);
+    equal(viewer.wordsOf(run, run.count - 1), `${'123456789'.repeat(44)}1234...`, 'the words of a message cannot fill the page');
+}
+
 function processesHoldFromTheirGrant() {
     const run = runOfText('second_holder', `local function worker(p) p:lock(0) p:sleep("50ms") end
         return scenario { nodes = 3, links = { latency = "1ms" }, duration = "40ms",
@@ -615,7 +622,7 @@ function lossesOnRoutesHaveTheirPlace() {
 
 module.exports = { partsFollowTheirClock, comparisonsNameTheirLimits, lossesOnRoutesHaveTheirPlace,
     crossStandsAtTheTimeOfTheLoss, readersDoNotConflict, mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
-    servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
+    longWordsAreCut, servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     rowsLieInTheirLane, equalNamesAreToldApart, causesAreThoseOfTheSummary,
     endsHaveTheirOwnTime, electionsHaveTheCauseOfTheSummary,
