@@ -216,8 +216,9 @@ static export_end end_without_checks(const checking *c)
 {
     export_end end = *native_end(c->trace);
     if (end.has_late_error && end.status == RUN_INTERRUPTED) {
-        end.status = lacks_liveness(c->verdicts) ? end.status_before : RUN_DONE;
-        end.explanation = NULL;
+        const bool is_cut = end.status_before == RUN_LIMIT;
+        end.status = is_cut || lacks_liveness(c->verdicts) ? end.status_before : RUN_DONE;
+        end.explanation = is_cut ? end.explanation : NULL;
     }
     return end;
 }

@@ -556,17 +556,21 @@ static void end_by_error_after_halt(execution *x, const GError *error)
     g_free(limit);
 }
 
-/* The run itself is complete, but a signal has cost a verdict. */
+/* The run has ended by itself or at a limit, but a signal has cost a verdict. */
 static void note_interrupted_check(execution *x)
 {
     run_result *r = x->result;
     for (guint i = 0; i < r->verdicts->len; i++) {
         if (g_array_index(r->verdicts, run_verdict, i).finding.is_interrupted &&
-            (r->status == RUN_DONE || r->status == RUN_SHORT)) {
+            (r->status == RUN_DONE || r->status == RUN_SHORT || r->status == RUN_LIMIT)) {
+            char *words = interrupted_check_words(*x->options->interrupted);
+            char *all = r->status == RUN_LIMIT
+                            ? g_strconcat(r->explanation, "; then: ", words, NULL)
+                            : g_strdup(words);
+            g_free(words);
             r->has_late_error = true;
             r->status_before = r->status;
-            execution_end_early(x, RUN_INTERRUPTED,
-                                interrupted_check_words(*x->options->interrupted));
+            execution_end_early(x, RUN_INTERRUPTED, all);
         }
     }
 }

@@ -81,7 +81,7 @@ static void send_signal(void *self, const world *w, run_end end, finding *result
 }
 
 /* The signal arrives after the last event, before the first check. */
-static void expect_interrupted_check(const char *text, const char *name)
+static outcome interrupt_check(const char *text, const char *name)
 {
     static const property first = {.name = "a",
                                    .records = RECORDS(RECORD_CRASH),
@@ -93,7 +93,25 @@ static void expect_interrupted_check(const char *text, const char *name)
     outcome o = {s, run_scenario(s, 1, &(run_options){.interrupted = &has_late_signal}, NULL)};
     expect_finding(&o, name, VERDICT_INCONCLUSIVE, "the check was interrupted");
     cr_expect_eq(o.result->status, RUN_INTERRUPTED);
+    return o;
+}
+
+static void expect_interrupted_check(const char *text, const char *name)
+{
+    outcome o = interrupt_check(text, name);
     cr_expect_str_eq(o.result->explanation, "interrupted while its properties were checked");
+    outcome_clear(&o);
+}
+
+Test (cut_runs, a_signal_during_the_checks_counts_after_a_limit_too) {
+    outcome o = interrupt_check(
+        "return scenario { nodes = 100, objects = 4, events = 100000, "
+        "run = memory.write_update {}, workload = memory_clients { think = '1ms', accesses = 9999, "
+        "writes = '0.1%' } }",
+        "sequentially_consistent");
+    cr_expect(strstr(o.result->explanation, "events") &&
+                  strstr(o.result->explanation, "then: interrupted"),
+              "%s", o.result->explanation);
     outcome_clear(&o);
 }
 
