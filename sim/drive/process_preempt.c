@@ -243,6 +243,10 @@ static int64_t step_left(const processes *self, const world *w, uint32_t id, int
 {
     const process_state *s = process_state_of(self, w);
     const process *p = &s->processes[id];
+    /* Such as the delivery of a text that the step has sent within its node. */
+    if (p->phase == PHASE_READY && world_look_ahead(w).next == world_now(w)) {
+        return ask_again_after(self);
+    }
     if (p->kind == OPERATION_KILL && has_dying_process(self, w, process_node(self, s, id))) {
         return ask_again_after(self);
     }
