@@ -333,7 +333,7 @@ static void append_given_up(const exploration *x, GString *text)
     }
 }
 
-/* The steps do not show these messages, and their handlers are not tested. */
+/* The steps do not show these messages and indications, and their handlers are not tested. */
 static void append_undelivered(const exploration *x, GString *text)
 {
     const record *m = &x->result.without_link;
@@ -347,6 +347,9 @@ static void append_undelivered(const exploration *x, GString *text)
     }
     if (x->unaccepted) {
         append_line("  not accepted            ", x->unaccepted, "", text);
+    }
+    if (x->ignored) {
+        append_line("  ignored                 ", x->ignored, "", text);
     }
 }
 

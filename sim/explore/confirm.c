@@ -562,6 +562,23 @@ static void note_unaccepted(exploration *x, const run_result *r)
     }
 }
 
+/* No property sees such an indication, so the search alone would not mention it. */
+static void note_ignored(exploration *x, const scenario *s, const run_result *r)
+{
+    if (r == NULL || r->remarks == NULL || !x->tested || x->ignored) {
+        return;
+    }
+    size_t count;
+    const export_remark *remarks = summary_remarks(s, r, &count);
+    for (size_t i = 0; i < count && x->ignored == NULL; i++) {
+        if (g_str_equal(remarks[i].kind, IGNORED_REMARK)) {
+            x->ignored =
+                g_strdup_printf("in the run with seed %" PRIu64 ": %s", r->seed, remarks[i].text);
+        }
+    }
+    summary_remarks_free(remarks, count);
+}
+
 /* A search assumes that each message arrives in the end. That is wrong if time stands still, for
  * example because a timer of 0 is armed again and again. Only liveness depends on it. */
 static bool can_be_stuck(const exploration *x, const run_result *r)
@@ -644,6 +661,7 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
         note_beyond_limit(x, r);
         note_undecided(x, r);
         note_unaccepted(x, r);
+        note_ignored(x, s, r);
         run_result_free(r);
         if (!s->serves_all_seeds) {
             scenario_free(s);

@@ -901,6 +901,7 @@ void explore_clear(exploration *x)
     g_clear_pointer(&x->limit, g_free);
     g_clear_pointer(&x->beyond_limit, g_free);
     g_clear_pointer(&x->unaccepted, g_free);
+    g_clear_pointer(&x->ignored, g_free);
     g_clear_pointer(&x->case_seeds, g_free);
     g_clear_pointer(&x->case_in_run, g_free);
     g_clear_pointer(&x->case_steps, g_free);

@@ -69,6 +69,7 @@ typedef struct exploration {
     double seconds_of_runs;     /* that have checked the result, see confirm.h */
     char *limit;        /* why the search has ended too early, if more is known than its end */
     char *unaccepted;   /* a random run in which `accepts` refuses a message for ever; or NULL */
+    char *ignored;      /* one in which no client or component takes an indication; or NULL */
     char *beyond_limit; /* a random run that violates what such a search has left open; or NULL */
     char doubt[800];    /* why the result proves nothing, see confirm.h; "": no reason is known */
     char witness[400];  /* another run that violates the same, if the shortest one cannot be

@@ -374,7 +374,8 @@ static bool follow_messages(execution *x)
 static bool user_algorithm_changes(const execution *x)
 {
     const session *s = x->session;
-    const uint32_t components = repetition_needed(s);
+    const bool uses_settle = x->horizon > HORIZON_CLIENTS || x->needs_whole_settle;
+    const uint32_t components = uses_settle ? repetition_needed(s) : repetition_of_user(s);
     const bool awaits_repair = x->result->stopped_at < 0 && faults_stop_wakes_node(s->faults);
     const bool is_open =
         x->result->status == RUN_SHORT || !repetition_is_shown(&x->repetition, s, components);

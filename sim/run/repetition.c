@@ -3,13 +3,18 @@
 /* Each event that is followed costs a hash of its node, so only the first ones of a round are. */
 enum { FOLLOWED_PER_NODE = 8, FOLLOWED_MIN = 64 };
 
-uint32_t repetition_needed(const session *s)
+uint32_t repetition_of_user(const session *s)
 {
     uint32_t components = 0;
-    for (uint32_t i = 0; !s->scenario->has_settle && i < s->scenario->world.stack_size; i++) {
+    for (uint32_t i = 0; i < s->scenario->world.stack_size; i++) {
         components |= (uint32_t)s->scenario->stack[i].is_of_user << i;
     }
     return components;
+}
+
+uint32_t repetition_needed(const session *s)
+{
+    return s->scenario->has_settle ? 0 : repetition_of_user(s);
 }
 
 /* Returns a hash of the states of all nodes. */

@@ -37,6 +37,8 @@ typedef struct repetition {
 
 /* A bit for each component that must repeat itself before a waiting client is a violation. */
 uint32_t repetition_needed(const session *s);
+/* The same, also if the scenario gives `settle`. */
+uint32_t repetition_of_user(const session *s);
 /* To be called at the end of a round. */
 void repetition_look(repetition *r, const session *s, uint32_t components);
 /* To be called after each event, while `events_left` is not 0. */

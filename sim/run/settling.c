@@ -516,6 +516,9 @@ void execution_settle(execution *x)
         } else if (x->result->status == RUN_SHORT) {
             execution_note_cut_safety(x);
         }
+        if (x->horizon == HORIZON_CLIENTS && session_is_complete(x->session)) {
+            execution_note_cut_safety(x); /* for a property that does not prolong the run */
+        }
         /* Processes in endless loops have no events only because they were stopped. */
         x->result->no_events_left &= !x->is_blocked;
     }

@@ -268,7 +268,7 @@ static void put_programs(page *p, const scenario *s, const run_result *r)
         put_about_program(p, "standard_error", g_strdup(words));
     }
     if (r->world && r->exit_status != 0) {
-        put_about_program(p, "ignored_answer", external_ignored_answer(s, r->world));
+        put_about_program(p, IGNORED_REMARK, external_ignored_answer(s, r->world));
     }
     if (r->world && r->status != RUN_CRASH && (r->exit_status != 0 || r->explanation)) {
         put_about_program(p, "missing_answer", external_missing_answer(s, r->world));
@@ -779,6 +779,7 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
     put_remarks(&p, s, r);
     put_missing_measures(&p, s, r);
     if (r->metrics && !measured_work_is_in_warm_up(r->metrics)) {
+        put_stray_answers(&p, r->metrics);
         put_undelivered(&p, r->metrics);
     }
     g_string_free(p.text, TRUE);

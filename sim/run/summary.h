@@ -32,6 +32,9 @@ bool summary_doubts_timing(const run_result *r, moment_of_run until);
  * node crashes, even with `lease`". They must be freed, but not the verb. */
 char *summary_assumption(const component_config *c, const assumption *kind, const char **verb);
 
+/* The kind of the remarks about an indication that no client or component has taken. */
+#define IGNORED_REMARK "ignored_answer"
+
 /* The remarks of the summary, for all other outputs. The result must have its metrics. */
 const export_remark *summary_remarks(const scenario *s, const run_result *r, size_t *count);
 void summary_remarks_free(const export_remark *remarks, size_t count);

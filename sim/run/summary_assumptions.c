@@ -795,7 +795,7 @@ static void put_stray_answer(page *p, const scenario *s, const run_result *r)
 {
     const disturbances *d = r->breaches ? breaches_disturbances(r->breaches) : NULL;
     if (d && d->stray.number > 0) {
-        put_remark(p, "ignored_answer", "ignored",
+        put_remark(p, IGNORED_REMARK, "ignored",
                    g_strdup_printf("%s answered %s for process %" PRIu32 " of node %" PRIu32
                                    " (record %" PRIu64 "), which did not wait for this answer",
                                    s->world.stack[d->stray.component].algorithm->name,
@@ -811,7 +811,7 @@ static void put_ignored_indication(page *p, const scenario *s, const run_result 
     const record *ignored = r->metrics ? &r->metrics->ignored : NULL;
     const wrong_lock_request *wrong = lock_requests_first_wrong(r->lock_requests);
     if (ignored && ignored->number > 0 && !(wrong && wrong->request.number < ignored->number)) {
-        put_remark(p, "ignored_answer", "ignored",
+        put_remark(p, IGNORED_REMARK, "ignored",
                    g_strdup_printf("%s indicated %s for resource %" PRIu32 " on node %" PRIu32
                                    " (record %" PRIu64 "), but the client %s",
                                    s->world.stack[ignored->component].algorithm->name,
@@ -897,7 +897,7 @@ static void put_unhandled_indication(page *p, const scenario *s, const run_resul
     if (first && first->number > 0) {
         uint32_t user = scenario_user_without_handler(s, first->component, first->type);
         const char *name = record_type_name(r->world, first);
-        put_remark(p, "ignored_answer", "ignored",
+        put_remark(p, IGNORED_REMARK, "ignored",
                    g_strdup_printf("%s indicated %s on node %" PRIu32 " (record %" PRIu64
                                    "), but %s has no handler for it; add %s = function(me, m) "
                                    "... end to its on_indication",

@@ -49,6 +49,20 @@ static void put_lost_write(page *p, const scenario *s)
     }
 }
 
+static void put_unseen_count(page *p, const scenario *s)
+{
+    if (s->unseen_count_line > 0) {
+        put_remark(
+            p, "unseen_count", "weak test",
+            g_strdup_printf("line %d raises a counter, which is lowered again before any other "
+                            "process can run: "
+                            "processes take turns only in calls such as p:sleep() or p:read(). To "
+                            "test a critical section, "
+                            "count in a word of p:attach(), or sleep between the two changes",
+                            s->unseen_count_line));
+    }
+}
+
 /* "link(1, any()) in line 4" */
 static void append_link(GString *text, const link_rule *rule, int line)
 {
@@ -151,24 +165,29 @@ static void put_deadline(page *p, const scenario *s, const run_result *r)
 }
 
 /* A later timer can violate a property such as `agreement`. */
-static void put_cut_safety(page *p, const run_result *r)
+static void put_cut_safety(page *p, const scenario *s, const run_result *r)
 {
     if (r->safety_cut_at < 0 || r->exit_status != EXIT_AS_EXPECTED) {
         return;
     }
+    const expectation *named = (const expectation *)(const void *)s->expectations->data;
+    bool prolongs = false;
     GString *names = g_string_new(NULL);
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
         if (v->property->outlives_clients && !v->property->liveness &&
             v->expected == EXPECT_HOLDS) {
             g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "", v->property->name);
+            prolongs |= !verdicts_is_optional(r->world, v->property, named, s->expectations->len);
         }
     }
+    const char *advice = prolongs ? "set `settle` to the time that they may take"
+                                  : "name it in `promises` or `expect`, so that the run goes on";
     if (names->len > 0) {
         put_remark(p, "cut_property", "short run",
                    g_strdup_printf("dasim has checked %s only until %s, but the nodes can still "
-                                   "change: set `settle` to the time that they may take",
-                                   names->str, duration_format(r->safety_cut_at).text));
+                                   "change: %s",
+                                   names->str, duration_format(r->safety_cut_at).text, advice));
     }
     g_string_free(names, TRUE);
 }
@@ -270,12 +289,13 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_unused_variable(p, s);
     put_counted_set(p, s);
     put_lost_write(p, s);
+    put_unseen_count(p, s);
     put_replaced_link(p, s);
     put_no_bytes(p, r);
     put_timer_without_unit(p, s, r);
     put_growing_queue(p, r);
     put_deadline(p, s, r);
-    put_cut_safety(p, r);
+    put_cut_safety(p, s, r);
 }
 
 void summary_append_doubts(const scenario *s, GString *text)
@@ -288,5 +308,6 @@ void summary_append_doubts(const scenario *s, GString *text)
     put_unused_variable(&p, s);
     put_counted_set(&p, s);
     put_lost_write(&p, s);
+    put_unseen_count(&p, s);
     put_replaced_link(&p, s);
 }

@@ -70,6 +70,8 @@ void put_metrics(page *p, const scenario *s, const run_result *r);
 void put_missing_measures(page *p, const scenario *s, const run_result *r);
 /* The part of them that counts the messages in flight at the end, if they are many. */
 void put_undelivered(page *p, const metrics *m);
+/* The same for answers without a pending request. */
+void put_stray_answers(page *p, const metrics *m);
 
 /* What can have made a timeout of the component wrong until this moment. NULL: nothing. To be
  * freed. */

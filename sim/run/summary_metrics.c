@@ -1,5 +1,6 @@
 /* Metrics in the summary: lines that combine several of them, then a line for each other metric,
  * then a table of durations. */
+#include "run/summary.h"
 #include "run/summary_internal.h"
 
 #include "base/duration.h"
@@ -73,13 +74,20 @@ static void put_entries(page *p, const metrics *m)
     g_string_append_c(p->text, '\n');
 }
 
-static void put_stray_answers(page *p, uint64_t count, const char *source)
+static void put_stray_answers_of(page *p, uint64_t count, const char *source)
 {
     if (count > 0) {
-        put_label(p, "ignored");
-        append_count(p->text, count, "answer", "answers");
-        g_string_append_printf(p->text, " of the %s for which no request was pending\n", source);
+        GString *words = g_string_new(NULL);
+        append_count(words, count, "answer", "answers");
+        g_string_append_printf(words, " of the %s for which no request was pending", source);
+        put_remark(p, IGNORED_REMARK, "ignored", g_string_free(words, FALSE));
     }
+}
+
+void put_stray_answers(page *p, const metrics *m)
+{
+    put_stray_answers_of(p, m->accesses ? accesses_stray_answers(m->accesses) : 0, "memory");
+    put_stray_answers_of(p, m->responses ? responses_stray_answers(m->responses) : 0, "service");
 }
 
 /* "396 of 2,029 requests, which the response time leaves out". After a guess, only their number is
@@ -152,7 +160,6 @@ static void put_accesses(page *p, const metrics *m)
         append_count(p->text, accesses_given_up(a), "write", "writes");
         g_string_append(p->text, ": the memory has answered with WRITE_UNCERTAIN\n");
     }
-    put_stray_answers(p, accesses_stray_answers(a), "memory");
 }
 
 /* ----------------------------------------------------------------------------------- messages */
@@ -575,8 +582,8 @@ void put_metrics(page *p, const scenario *s, const run_result *r)
         put_answers(p, m, "given up", RESPONSE_UNCERTAIN);
         put_answers(p, m, "aborted", RESPONSE_ABORTED);
         put_answers(p, m, "failed", RESPONSE_FAILED);
-        put_stray_answers(p, responses_stray_answers(m->responses), "service");
     }
+    put_stray_answers(p, m);
     put_early_waits(p, m);
     put_messages(p, s, m);
     put_undelivered(p, m);

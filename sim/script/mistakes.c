@@ -165,6 +165,43 @@ static void check_atomic_result(lua_State *L, const fact *f)
     }
 }
 
+/* Only a lock service returns a fencing token. */
+static bool has_lock_service(const scenario *s)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        has |= algorithm_provides(s->world.stack[i].algorithm, DASIM_MUTEX);
+    }
+    return has;
+}
+
+/* In C, these calls return 0 or -1, and a flag can be compared with true. */
+static void check_test_as_in_c(lua_State *L, const fact *f)
+{
+    static const char *const locks[] = {"lock", "try_lock", NULL};
+    static const char *const others[] = {"unlock", "try_wait", "post",   "enter",   "leave",
+                                         "flock",  "bind",     "listen", "connect", "shutdown",
+                                         "close",  "mkfifo",   "unlink", "kill",    "open",
+                                         "socket", "accept",   "attach", NULL};
+    const script *s = script_of(L);
+    const char *words = NULL;
+    if (f->with == COMPARED_BOOLEAN && strcmp(f->name, "read") == 0) {
+        words = "never returns true or false; compare a word with a number, such as 0 or 1, and "
+                "test for an error with `not`";
+    } else if (f->with == COMPARED_NUMBER && strcmp(f->name, "wait") == 0) {
+        words = "returns no number as its first result; for the status of a child, write local "
+                "child, status = p:wait()";
+    } else if (f->with == COMPARED_NUMBER &&
+               (g_strv_contains(others, f->name) ||
+                (g_strv_contains(locks, f->name) && !has_lock_service(s->out)))) {
+        words = "returns no number, unlike in C; it returns nil or false if it fails, so test its "
+                "result with `if` or `if not` alone";
+    }
+    if (words && s->out->process_count > 0 && !can_have_own_method(&s->text, f->name)) {
+        fail_at(L, f->line, "p:%s() %s", f->name, words);
+    }
+}
+
 /* What the file does with the global variables that have the names of scenario_keys. */
 typedef struct key_variables {
     lua_State *L;
@@ -232,6 +269,14 @@ static void find_unused_variable(const script *s)
     }
 }
 
+static void find_unseen_count(const script *s)
+{
+    size_t budget = SOURCE_BUDGET;
+    const source text = {s->text.text, s->text.size, &budget};
+    const size_t at = s->out->process_count > 0 ? source_unseen_count(&text) : SOURCE_NOWHERE;
+    s->out->unseen_count_line = at == SOURCE_NOWHERE ? 0 : source_line(&text, at);
+}
+
 /* Only a remark: the author can want the number of keys from 1 on that have no gap. */
 static void note_counted_set(lua_State *L, const fact *f)
 {
@@ -287,6 +332,7 @@ static void on_fact(void *context, const fact *f)
     }
     if (f->kind == FACT_COMPARES_CALL) {
         check_atomic_result(L, f);
+        check_test_as_in_c(L, f);
     }
     if (f->kind == FACT_REMOVES_FOUND && !can_have_own_method(&script_of(L)->text, "find") &&
         !can_have_own_method(&script_of(L)->text, "remove")) {
@@ -369,6 +415,7 @@ int find_mistakes(lua_State *L)
     bytecode_read(L, on_fact, &variables);
     refuse_key_outside(&variables);
     find_unused_variable(script_of(L));
+    find_unseen_count(script_of(L));
     globals_find_changed(L);
     return 0;
 }

@@ -77,6 +77,12 @@ bool source_computes_field(const source *s, const char *field);
 bool source_uses_as_index(const source *s, const char *name, const char *list);
 /* Returns true if the source compares a value with this number, or a loop ends at it. */
 bool source_counts_to(const source *s, unsigned number);
+/* The first `n = n + 1` that `n = n - 1` follows in the same block, without a call between them in
+ * which another process can run; SOURCE_NOWHERE: there is none. */
+size_t source_unseen_count(const source *s);
+/* Returns true if it seems to have a quorum that is written for this number of nodes, as in
+ * `acks >= 3`, or in `me.nodes - F` after `local F = 2`. */
+bool source_has_fixed_quorum(const source *s, unsigned nodes);
 /* Returns true if this string is in the source at another place than after ==, ~= or find. */
 bool source_makes_text(const source *s, const char *text);
 /* The same, but not after `return` either, where a property has its reason. */

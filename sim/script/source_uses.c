@@ -282,6 +282,110 @@ bool source_counts_to(const source *s, unsigned number)
     return false;
 }
 
+static bool is_one_of(const source *s, const source_token *t, const char *const *words)
+{
+    while (*words && !token_is(s, t, *words)) {
+        words++;
+    }
+    return *words != NULL;
+}
+
+/* Does `NAME = NAME SIGN 1` begin at this position? */
+static bool changes_by_one(const source *s, size_t at, const char *name, const char *sign)
+{
+    const char *const words[] = {name, "=", name, sign, "1"};
+    source_token t;
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++, at = t.at + t.size) {
+        if (!next_token(s, at, &t) || !token_is(s, &t, words[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool is_undone_without_step(const source *s, size_t at, const char *name)
+{
+    enum { TOKENS_MAX = 100 };
+    static const char *const openers[] = {"(", "{", NULL};
+    static const char *const no_steps[] = {"assert", "error", "note", "print", "max", "if", NULL};
+    static const char *const leaving[] = {"else",  "elseif", "do",    "function", "return",
+                                          "break", "goto",   "until", NULL};
+    source_token t, last = {0};
+    for (int i = 0, depth = 0; i < TOKENS_MAX && next_token(s, at, &t); i++, at = t.at + t.size) {
+        if (changes_by_one(s, at, name, "-")) {
+            return depth == 0;
+        }
+        const bool is_call =
+            is_one_of(s, &t, openers) || (t.is_string && g_ascii_isalpha(s->text[last.at]));
+        depth += token_is(s, &t, "if") - token_is(s, &t, "end");
+        if (depth < 0 || is_one_of(s, &t, leaving) || (is_call && !is_one_of(s, &last, no_steps))) {
+            break;
+        }
+        last = t;
+    }
+    return false;
+}
+
+size_t source_unseen_count(const source *s)
+{
+    source_token t;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        char *name = g_strndup(s->text + t.at, t.size);
+        const bool is = changes_by_one(s, t.at, name, "+") && is_undone_without_step(s, t.at, name);
+        g_free(name);
+        if (is) {
+            return t.at;
+        }
+    }
+    return SOURCE_NOWHERE;
+}
+
+static bool is_integer_in(const source *s, const source_token *t, unsigned min, unsigned max)
+{
+    char *word = g_strndup(s->text + t->at, t->size);
+    const bool is = min <= max && g_ascii_string_to_unsigned(word, 10, min, max, NULL, NULL);
+    g_free(word);
+    return is;
+}
+
+/* The names in `F = 2` and in `F = param("f", 2`, with values from 1 to `max`. */
+static GHashTable *small_constants(const source *s, unsigned max)
+{
+    GHashTable *names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    source_token t, before[6] = {0};
+    for (size_t at = 0; next_token(s, at, &t); at = t.at + t.size) {
+        const source_token *equals = token_is(s, &before[3], "param") ? &before[4] : &before[0];
+        if (token_is(s, equals, "=") && !is_comparison(s, equals) && is_integer_in(s, &t, 1, max)) {
+            g_hash_table_add(names, g_strndup(s->text + equals[1].at, equals[1].size));
+        }
+        memmove(before + 1, before, sizeof before - sizeof t);
+        before[0] = t;
+    }
+    return names;
+}
+
+bool source_has_fixed_quorum(const source *s, unsigned nodes)
+{
+    GHashTable *constants = small_constants(s, nodes - 1);
+    source_token t, before[2] = {0};
+    bool has = false;
+    for (size_t at = 0; !has && next_token(s, at, &t); at = t.at + t.size) {
+        const bool is_compared = is_comparison(s, &before[0]);
+        const bool is_limit = (is_compared && !token_is(s, &before[0], "==")) ||
+                              (token_is(s, &before[0], "-") && token_is(s, &before[1], "nodes"));
+        const bool is_operand =
+            is_compared || token_is(s, &before[0], "-") || token_is(s, &before[0], "*");
+        char *word = g_strndup(s->text + t.at, t.size);
+        has = (is_limit && is_integer_in(s, &t, 2, nodes - 1)) ||
+              (is_operand && g_hash_table_contains(constants, word));
+        g_free(word);
+        before[1] = before[0];
+        before[0] = t;
+    }
+    g_hash_table_destroy(constants);
+    return has;
+}
+
 bool source_uses_as_index(const source *s, const char *name, const char *list)
 {
     source_token t, before[2] = {0}, after;

@@ -63,6 +63,22 @@ static void expect_safety(const char *text, const char *name, verdict expected, 
     outcome_clear(&o);
 }
 
+#define PRIMARY(work, keys)                                                                        \
+    "return scenario { nodes = 2, run = algorithm { name = 'a', requests = { PUT = {} }, "         \
+    "on_request = { PUT = function(me) me:agree(1, 'x') " work " end }, "                          \
+    "on_timer = { flush = function(me) me:agree(2, 'x') end } } {}, " keys                         \
+    "duration = '1s', processes = { process(0, function(p) p:ask('PUT') end) } }"
+
+Test (deadline, a_run_that_does_not_wait_for_nodes_agree_says_so) {
+    expect_safety(PRIMARY("me:arm('flush', '10ms')", ""), "nodes_agree", VERDICT_HOLDS, true);
+    expect_safety(PRIMARY("me:arm('flush', '10ms')", "settle = '1s', "), "nodes_agree",
+                  VERDICT_HOLDS, true);
+    expect_safety(PRIMARY("me:arm('flush', '10ms')", "expect = { nodes_agree = 'holds' }, "),
+                  "nodes_agree", VERDICT_VIOLATED, false);
+    expect_safety(PRIMARY("if me.id > 0 then me:arm('flush', '10ms') end", ""), "nodes_agree",
+                  VERDICT_HOLDS, false);
+}
+
 /* All nodes decide 1 immediately, and the client ends. If `step` is 1, they count the expiries of
  * a timer, and decide another value after 500 ms. `rest`: more keys. */
 static void expect_agreement(int step, const char *rest, verdict expected, bool has_remark)

@@ -743,3 +743,53 @@ Test (comparisons, a_table_can_be_changed_for_another_use) {
     cr_expect(!loses_write("local e = me.q[1] me.r = e e.n = 1"));
     cr_expect(!loses_write("local e, all = {}, {} all[1] = e e.n = 1"));
 }
+
+static scenario *load_process(const char *run, const char *code)
+{
+    char *text = g_strdup_printf("local n = 0 return scenario { nodes = 2, run = %s {}, "
+                                 "processes = { process(0, function(p) %s end) } }",
+                                 run, code);
+    scenario *s = load_text(text);
+    g_free(text);
+    return s;
+}
+
+Test (comparisons, results_of_calls_are_not_tested_as_in_c) {
+    static const struct {
+        const char *run, *code, *error; /* NULL: it is accepted */
+    } cases[] = {
+        {"channel.shared_memory", "if p:try_lock(n) == 0 then end", "unlike in C"},
+        {"channel.socket", "local r = p:bind(n, 80) if r == -1 then end", "unlike in C"},
+        {"channel.shared_memory", "while p:read(n, 0) == true do end", "never returns true"},
+        {"channel.pipe", "local status = p:wait() assert(status ~= 1)", "local child, status"},
+        {"channel.pipe", "local child, status = p:wait() assert(status ~= 1)", NULL},
+        {"channel.pipe", "assert(select(2, p:wait()) == 0)", NULL},
+        {"channel.socket", "local r = p:bind(n, 80) and 0 or -1 if r == -1 then end", NULL},
+        {"channel.socket", "local r = p:accept(n) or -1 if r == -1 then end", NULL},
+        {"mutex.coordinator", "if p:try_lock(0) == 1 then end", NULL},
+    };
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        scenario *s = load_process(cases[i].run, cases[i].code);
+        cr_expect(cases[i].error ? !s && strstr(load_message, cases[i].error) : s != NULL, "%s: %s",
+                  cases[i].code, s ? "accepted" : load_message);
+        scenario_free(s);
+    }
+}
+
+static bool has_unseen_count(const char *code)
+{
+    scenario *s = load_process("channel.pipe", code);
+    cr_assert(s, "%s", load_message);
+    const bool has = s->unseen_count_line == 1;
+    scenario_free(s);
+    return has;
+}
+
+Test (comparisons, a_count_that_no_other_process_can_see_is_noted) {
+    cr_expect(has_unseen_count("n = n + 1 assert(n == 1, 'alone') n = n - 1"));
+    cr_expect(has_unseen_count("n = n + 1 if n > 1 then p:note('two') end n = n - 1"));
+    cr_expect_not(has_unseen_count("n = n + 1 p:sleep('1ms') assert(n == 1) n = n - 1"));
+    cr_expect_not(has_unseen_count("n = n + 1 p:sleep '1ms' n = n - 1"));
+    cr_expect_not(has_unseen_count("n = n + 1 if n > 3 then n = n - 1 end"));
+    cr_expect_not(has_unseen_count("if n == 0 then n = n + 1 else n = n - 1 end"));
+}
