@@ -18,6 +18,7 @@ static const option options[] = {
     CHAOS_OPTION,
     PROGRAMS_OPTION,
     {"property", "NAME", "the violation to keep (default: the first one in the run)"},
+    {"keep-nodes", NULL, "remove no node, for example because a quorum is a constant"},
     {"runs", "N", "maximum number of runs (default: 200)"},
     {"out", "FILE",
      "name of the new scenario (default: FILE.seedN.lua beside FILE.lua;\n"
@@ -195,6 +196,7 @@ static int shrink_file(const arguments *a, uint64_t seed, uint64_t runs)
                             .property = violated,
                             .modules = modules,
                             .runs_max = runs,
+                            .keeps_nodes = arguments_value(a, "keep-nodes") != NULL,
                             .interrupted = &cli_signal};
         status = shrink_loaded(&o);
         g_free(text);

@@ -74,6 +74,13 @@ void candidate_keep_counted_nodes(candidate *c)
     }
 }
 
+bool candidate_may_break_quorum(const candidate *c)
+{
+    const source file = {c->text, strlen(c->text)};
+    return c->nodes < c->written_nodes && (has_own_algorithm(&file) || has_own_property(&file)) &&
+           source_has_fixed_quorum(&file, c->written_nodes);
+}
+
 candidate candidate_new(const scenario *of, const char *text, uint64_t seed)
 {
     candidate c = {.text = g_strdup(text),

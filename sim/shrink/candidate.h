@@ -38,6 +38,8 @@ void candidate_clear(candidate *c);
  * needs three answers waits for ever, and a property such as `#run.DONE ~= 4` is violated. If no
  * run of the scenario works, no comparison of runs shows this, so the text decides. */
 void candidate_keep_counted_nodes(candidate *c);
+/* Were nodes removed although the file seems to have a quorum for all of them? */
+bool candidate_may_break_quorum(const candidate *c);
 
 /* The keys of `links` that lose, duplicate or damage messages by chance, NULL-ended. If rules say
  * which messages suffer, these keys are not needed: see witness.h. */

@@ -536,7 +536,9 @@ static bool find_candidate(const shrink_options *o, trial *t, const char *text, 
         return false;
     }
     *out = candidate_new(run->scenario, text, o->seed);
-    if (!t->is_safety) {
+    if (o->keeps_nodes) {
+        out->nodes_min = out->nodes;
+    } else if (!t->is_safety) {
         candidate_keep_counted_nodes(out);
     }
     if (find_plan(run, t, pool, out) || (trial_take_whole_run(t) && find_plan(run, t, pool, out))) {

@@ -691,6 +691,11 @@ static bool is_known_to_work(search *s)
 
 static const char *doubt_of(const search *s)
 {
+    if (!s->has_doubt && candidate_may_break_quorum(&s->best)) {
+        return "nodes were removed, but the file seems to have a fixed quorum, with which a "
+               "correct "
+               "algorithm can fail, too. If so, shrink the original scenario with --keep-nodes";
+    }
     return s->has_doubt ? "the small scenario may fail only because nodes, clients or requests "
                           "were removed: the property() or assertion was also false without "
                           "faults, and with other seeds. "

@@ -31,6 +31,7 @@ typedef struct shrink_options {
     const char *property; /* the violation to keep; NULL: the first one */
     catalogue *modules;
     uint64_t runs_max;
+    bool keeps_nodes;                         /* no node is removed */
     const volatile sig_atomic_t *interrupted; /* may be NULL */
 } shrink_options;
 

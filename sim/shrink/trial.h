@@ -2,9 +2,9 @@
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
  * same property is violated, or a module or an assertion of a process fails in the same way. A
  * property() of the scenario must also return the same words. If the first run has a data race,
- * this is probably the reason, so drafts must have one, too. And a draft must not break an
- * assumption of an algorithm that the first run has kept, have worse losses (losses.h), fail for
- * lack of a request, or end at a limit if the first run does not.
+ * this is probably the reason, so drafts must have one, too, except for a hang or an assertion. And
+ * a draft must not break an assumption of an algorithm that the first run has kept, have worse
+ * losses (losses.h), fail for lack of a request, or end at a limit if the first run does not.
  */
 #ifndef DASIM_SHRINK_TRIAL_H
 #define DASIM_SHRINK_TRIAL_H
@@ -43,7 +43,7 @@ typedef struct trial {
     bool any_reason;       /* drafts can break further assumptions, or lack a request */
     bool is_replay;        /* drafts are meant to repeat the first run up to its failure */
     bool has_error;        /* a function of the scenario fails in the first run, too */
-    bool has_race;         /* the first run has a data race */
+    bool has_race;         /* the first run has a data race that must stay */
     bool has_requests;     /* it does not fail for lack of a request */
     bool is_safety;        /* the property is one of dasim, and not one of liveness */
     bool needs_all_work;   /* with fewer requests, a right algorithm may have the failure, too */
