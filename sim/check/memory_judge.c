@@ -524,19 +524,24 @@ static void decide_by_node(const memory_history *h, const world *w, memory_model
     g_array_free(by_node.clients, TRUE);
 }
 
-/* Thousands of short clients, such as children, can be too many for a search. */
+/* Many short clients, such as children, make a search slow. So two quicker questions come first: is
+ * there an order with one client for each node, and is there a violation near the start? */
 static void decide_for_clients(const memory_history *h, const world *w, memory_model model,
                                uint64_t effort, finding *result)
 {
-    decide_or_stop(h, w, model, effort, result);
-    if (result->verdict != VERDICT_INCONCLUSIVE || result->is_interrupted || h->is_full ||
-        h->clash || !has_node_with_several_groups(h)) {
-        return;
+    enum { MANY_PER_NODE = 64 };
+    if (h->clients->len / MANY_PER_NODE >= world_nodes(w)) {
+        decide_by_node(h, w, model, effort, result);
+        if (result->verdict == VERDICT_HOLDS) {
+            return;
+        }
+        finding_clear(result);
+        find_early_violation(h, w, model, effort, result);
+        if (result->verdict == VERDICT_VIOLATED) {
+            return;
+        }
     }
-    finding by_node;
-    decide_by_node(h, w, model, effort, &by_node);
-    finding_clear(by_node.verdict == VERDICT_HOLDS ? result : &by_node);
-    *result = by_node.verdict == VERDICT_HOLDS ? by_node : *result;
+    decide_or_stop(h, w, model, effort, result);
 }
 
 void memory_history_decide(const memory_history *h, const world *w, memory_model model,

@@ -353,3 +353,24 @@ Test (litmus, thousands_of_children_get_a_verdict) {
     cr_expect_eq(verdict_of(&o, "coherent")->finding.verdict, VERDICT_HOLDS);
     outcome_clear(&o);
 }
+
+/* From child number `first` on, both nodes can miss the write of the other one. */
+static verdict verdict_with_children(int first)
+{
+    char *text = g_strdup_printf(
+        "local function parent(p) for i = 1, 3000 do p:fork(function(c) c:write(c.node, i) "
+        "c:read(i < %d and c.node or 1 - c.node) end) p:wait() end end "
+        "return scenario { nodes = 2, objects = 2, run = memory.write_update {}, "
+        "processes = { process(0, parent), process(1, parent) } }",
+        first);
+    outcome o = perform(text, 1, NULL);
+    const verdict found = verdict_of(&o, "sequentially_consistent")->finding.verdict;
+    outcome_clear(&o);
+    g_free(text);
+    return found;
+}
+
+Test (litmus, thousands_of_children_hide_no_violation) {
+    cr_expect_eq(verdict_with_children(1), VERDICT_VIOLATED);
+    cr_expect_neq(verdict_with_children(2900), VERDICT_HOLDS);
+}
