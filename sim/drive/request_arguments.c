@@ -172,6 +172,8 @@ void request_learn(const request_service *service, const world *w, uint32_t op, 
     const dasim_field *fields = a->indications[indication - DASIM_OWN].fields;
     bool is_poll = op == service->read;
     m->has_news = false;
+    /* Without a list, the client begins with the first messages. */
+    m->knows_next |= strcmp(a->indications[indication - DASIM_OWN].name, "COMMITTED_OK") == 0;
     if (service->committed == 0 || !fields_main_list(fields) ||
         (!is_poll && op != service->committed)) {
         return;

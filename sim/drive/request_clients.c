@@ -656,8 +656,7 @@ uint32_t request_clients_yet_to_read(const client_load *load, const world *w)
     const clients_state *s = state_of((const request_clients *)load, w);
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         const client *c = &s->clients[node];
-        if (c->is_last && c->phase == PHASE_THINKING && !c->memory.has_news &&
-            !world_is_paused(w, node)) {
+        if (c->is_last && c->phase == PHASE_THINKING && !world_is_paused(w, node)) {
             return node;
         }
     }

@@ -96,7 +96,8 @@ int64_t request_clients_last_read_at(const client_load *load, const world *w);
 int64_t request_clients_late_start(const client_load *load, const world *w);
 /* How many last reads have an answer that is not NAME_OK. */
 uint64_t request_clients_failed_reads(const client_load *load, const world *w);
-/* A node that is not paused, and whose client has not begun its last read; NOBODY: none. */
+/* A node that is not paused, and whose client has not begun its last read, or the next of its last
+ * polls; NOBODY: none. */
 uint32_t request_clients_yet_to_read(const client_load *load, const world *w);
 
 #endif

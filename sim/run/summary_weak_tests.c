@@ -145,7 +145,7 @@ static void put_no_reads(page *p, const scenario *s, const run_result *r)
 {
     const requests_config *clients = only_request_clients(s);
     request_service service;
-    if (!clients || clients->reads > 0 || !request_service_find(&s->world, &service)) {
+    if (!clients || !request_service_find(&s->world, &service)) {
         return;
     }
     char *flaw = service.read == 0 ? request_service_flaw(&s->world, true) : NULL;
@@ -154,7 +154,11 @@ static void put_no_reads(page *p, const scenario *s, const run_result *r)
                    g_strdup_printf("the clients never read, not even at the end: they need %s",
                                    flaw));
         g_free(flaw);
-    } else if (service.read > 0 &&
+    } else if (service.read == 0 && holds_for_user(s, r, &atomic_register)) {
+        put_remark(p, "no_reads", "weak test",
+                   g_strdup("the clients never read, not even at the end: they need a request with "
+                            "the name READ"));
+    } else if (service.read > 0 && clients->reads == 0 &&
                (holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &polls_in_order))) {
         put_remark(p, "no_reads", "weak test",
                    g_strdup("the clients read only at the end, so they can hardly see old data; "
@@ -215,7 +219,7 @@ static void put_failed_reads(page *p, const scenario *s, const run_result *r)
 {
     bool holds = holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &serializable) ||
                  holds_for_user(s, r, &strictly_serializable) ||
-                 holds_for_user(s, r, &read_committed);
+                 holds_for_user(s, r, &read_committed) || holds_by_final_reads(s, r);
     uint64_t count = holds && s->workload.make == request_clients_make
                          ? request_clients_failed_reads(r->session->load, r->world)
                          : 0;

@@ -478,3 +478,48 @@ Test (final_reads, of_a_counter_that_has_overflowed_are_inconclusive) {
                VERDICT_INCONCLUSIVE);
     expect_sum("faults = { at(0, request(0, 'ADD', { value = 1 << 62 })) }", VERDICT_HOLDS);
 }
+
+/* A poll returns one message, and the client of node 1 is slow. `poll`: what this node does first.
+ * COMMITTED_OK has no list. */
+static outcome poll_streams(const char *poll, const char *keys)
+{
+    char *text = g_strdup_printf(
+        "local v = { values = list(8, 0) }\n"
+        "local a = algorithm { name = 'a', provides = 's', promises = { 'polls_catch_up' },\n"
+        "  requests = { SEND = { stream = 0, value = 0 }, POLL = v, COMMIT = v, COMMITTED = {} },\n"
+        "  indications = { SEND_OK = { value = 0 }, POLL_OK = v, POLL_UNCERTAIN = {},\n"
+        "    COMMIT_OK = {}, COMMITTED_OK = {} },\n"
+        "  answers = { SEND = 'SEND_OK', POLL = { 'POLL_OK', 'POLL_UNCERTAIN' },\n"
+        "    COMMIT = 'COMMIT_OK', COMMITTED = 'COMMITTED_OK' },\n"
+        "  messages = { E = { s = 0, v = 0 } }, state = { log = list(20, { s = 0, v = 0 }) },\n"
+        "  on_message = { E = function(me, m) me.log:add { s = m.s, v = m.v } end },\n"
+        "  on_request = { COMMIT = function(me) me:indicate('COMMIT_OK') end,\n"
+        "    COMMITTED = function(me) me:indicate('COMMITTED_OK') end,\n"
+        "    SEND = function(me, m) me:send(all(), 'E', { s = m.stream, v = m.value })\n"
+        "      me:indicate('SEND_OK', { value = #me.log + 1 }) end,\n"
+        "    POLL = function(me, m) if me.id == 1 then %s end\n"
+        "      for i, e in ipairs(me.log) do if i >= m.values[e.s + 1] then\n"
+        "        return me:indicate('POLL_OK', { values = { e.s, i, e.v } }) end end\n"
+        "      me:indicate('POLL_OK') end } }\n"
+        "return scenario { nodes = 2, run = a {}, %s workload = request_clients { requests = 5,\n"
+        "  think = '5ms', except = { [1] = { think = '1s' } } } }",
+        poll, keys);
+    outcome o = perform(text, 1, NULL);
+    g_free(text);
+    return o;
+}
+
+Test (final_reads, of_streams_must_be_complete_on_all_nodes) {
+    outcome whole = poll_streams("", ""), cut = poll_streams("", "settle = '2s',");
+    cr_expect_eq(whole.result->exit_status, 0);
+    cr_expect_not(verdict_of(&whole, "polls_catch_up")->finding.is_empty);
+    cr_expect_eq(verdict_of(&cut, "polls_catch_up")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&whole);
+    outcome_clear(&cut);
+}
+
+Test (final_reads, of_streams_that_are_uncertain_are_a_weak_test) {
+    outcome o = poll_streams("return me:indicate('POLL_UNCERTAIN')", "");
+    cr_expect(o.result->remarks && strstr(o.result->remarks, "1 final read ended without"));
+    outcome_clear(&o);
+}
