@@ -274,9 +274,13 @@ function blameHolder(run, { holder, unrequested }) {
     const words = holder ?? unrequested, others = waitsNotBehind(run, words);
     const named = nodesNamed(run, words);
     const own = named.length > 0 ? named : nodesOfProcess(run, words.split(' ')[0]);
+    /* A lock can take the resource from a paused holder, unless another node is paused, too. */
+    const paused = run.faults.filter(({ what, lasts }) => what === 'paused' && lasts).map(({ node }) => node);
+    const alsoPaused = own.some((node) => paused.includes(node)) ? paused.filter((node) => !own.includes(node)) : [];
     const nodes = [...new Set([...own, ...others.map(({ node }) => node)])];
-    return holder && others.length === 0 ? { nodes, because: holder }
-        : { nodes, fact: asSentence(run, words) };
+    const more = alsoPaused.length > 0 ? `; ${nodesInWords(run, alsoPaused)} ${alsoPaused.length > 1 ? 'stay' : 'stays'} paused, too` : '';
+    return holder && others.length + alsoPaused.length === 0 ? { nodes, because: holder }
+        : { nodes, fact: asSentence(run, words) + more };
 }
 
 /* Was a property() false at the end of the run, without naming a record? It then has the last one, which has no part in it. */
@@ -373,17 +377,24 @@ function otherCauses(reasons, best) {
 const isUnknownToSimulator = (run, { fault, m }) =>
     !fault && (m === undefined || run.kind[run.messageEnd[m]] === KIND.RECEIVE);
 
+/* A property of elections can blame an old fault, although a node is paused at the violation. Returns at most one text. */
+function unnamedPause(violation, reasons) {
+    const isCurrent = ({ kind, fault }) => kind === 'pause' && fault.from <= violation.index && (fault.lasts || fault.to >= violation.index);
+    return ELECTIONS.includes(violation.property) && !violation.reason.includes('paused') ? reasons.filter(isCurrent).slice(0, 1).map(({ text }) => text) : [];
+}
+
 /* [best, others]: all causes that the property names, in its order; without any, those of the page.
  * `found` is the best reason of the page. If it is about the record `blamed`, it tells the first
  * cause in more words. If no record is blamed, it can come before the causes, but only if it is of
  * a kind that they never have. */
-function causesOf(run, { blamed, cause, others = '' }, reasons) {
+function causesOf(run, violation, reasons) {
+    const { blamed, cause, others = '' } = violation;
     const found = reasons.find((reason) => reason.weight > WEIGHTS.inFlight - 20);
     if (!cause) {
         return [found, otherCauses(reasons, found)];
     }
     const text = cause.replace(/^possible cause: /, '');
-    const rest = others.split(/(?:^|; )also possible: /).filter(Boolean);
+    const rest = [...others.split(/(?:^|; )also possible: /).filter(Boolean), ...unnamedPause(violation, reasons)];
     if (!blamed && found && isUnknownToSimulator(run, found)) {
         return [found, [text, ...rest]];
     }
@@ -393,7 +404,8 @@ function causesOf(run, { blamed, cause, others = '' }, reasons) {
 
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
-    const near = isDeadlock ? [] : reasonsOf(run, violation, happened);
+    const endsInCycle = ['every_process_ends', 'deadlock_detected'].includes(violation.property) && deadlockAt(run, run.count - 1).length > 0;
+    const near = isDeadlock ? [] : reasonsOf(run, violation, happened).filter(({ kind }) => !endsInCycle || kind !== 'inFlight');
     const isAtEnd = hasNoRecord(run, violation);
     const own = !isAtEnd || near.length > 0 ? near
         : reasonsOf(run, violation, { nodes: [...Array(run.nodes).keys()], anchors: [] });

@@ -613,13 +613,13 @@ function withLossBeside(run, scene, reasons) {
     return reasons.map((reason) => (reason === loss ? { ...reason, isAlternative: true } : reason));
 }
 
-/* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message or a pause, unless the property
+/* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message, a clock or a pause, unless the property
  * names it, the message was lost after the recovery, or a timeout has expired during the pause of a holder.
  * Correct algorithms survive slow messages, so the recovery comes
  * before one that had arrived before the crash. The second of the two gets `isAlternative`. */
 function withRecovery(run, scene, reasons) {
     const [best] = reasons, recovery = reasons.find(({ kind, fault }) => kind === 'crash' && !fault.isLate && !fault.lasts && fault.to <= scene.index);
-    const isDoubtful = (reason) => reason.m !== undefined || (reason.kind === 'pause' && !isHolderTimedOut(run, scene, reason));
+    const isDoubtful = (reason) => reason.m !== undefined || reason.kind === 'clock' || (reason.kind === 'pause' && !isHolderTimedOut(run, scene, reason));
     if (!recovery || !isDoubtful(best) || best.weight >= WEIGHTS.named || (best.kind === 'dropped' && best.index > recovery.fault.to)) {
         return reasons;
     }

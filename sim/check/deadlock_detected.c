@@ -18,9 +18,10 @@ typedef struct detection {
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at, last_at;
-    uint64_t other_reports; /* of nodes that were in no cycle */
-    ended_cycle unreported; /* the longest one */
-    int64_t *requested_at;  /* by node: the time of its last request */
+    uint64_t other_reports;    /* of nodes that were in no cycle */
+    ended_cycle unreported;    /* the longest one */
+    int64_t *requested_at;     /* by node: the time of its last request */
+    moment_of_run *last_waits; /* by node: when one of its clients last began to wait */
     /* The shortest wait for a grant that was not immediate; 0: there was none. It stands for the
      * delays of messages, because a trace does not contain the links. */
     int64_t round_trip;
@@ -35,6 +36,7 @@ static void *make(const property *p, const world *w)
     self->recent = recent_cycles_new(world_nodes(w));
     self->resources = world_config_of(w)->resources;
     self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
+    self->last_waits = g_new0(moment_of_run, world_nodes(w));
     self->requested_at = g_new0(int64_t, world_nodes(w));
     return self;
 }
@@ -112,6 +114,9 @@ static void on_record(void *state, const world *w, const record *r)
     if (r->kind == RECORD_CRASH || r->kind == RECORD_CLIENT) {
         keep_unreported(self, r);
     }
+    if (step == LOCK_ACQUIRE || (r->kind == RECORD_CLIENT && r->type == CLIENT_WAITS)) {
+        self->last_waits[r->node] = (moment_of_run){r->number, r->at};
+    }
     measure_round_trip(self, step, r);
     recent_cycles_record(&self->recent, self->graph, step, r);
     if (step == LOCK_DEADLOCK) {
@@ -169,6 +174,17 @@ static int64_t last_request(const detection *self, const GArray *cycle)
     return last;
 }
 
+/* The moment of a violation: from then on, all clients of the cycle wait. */
+static moment_of_run last_wait(const detection *self, const GArray *cycle)
+{
+    moment_of_run last = {0};
+    for (guint i = 0; i < cycle->len; i++) {
+        uint32_t node = wait_graph_node(self->graph, g_array_index(cycle, wait_edge, i).client);
+        take_later(&last, self->last_waits[node]);
+    }
+    return last;
+}
+
 /* Changes the result if a cycle of the case is not reported. Returns true if that is certain. */
 static bool judge_case(const detection *self, const wait_case *cycles, const world *w, run_end end,
                        finding *result)
@@ -185,7 +201,8 @@ static bool judge_case(const detection *self, const wait_case *cycles, const wor
         GString *reason = g_string_new(text);
         g_string_append(reason, "; none of them has reported the deadlock");
         finding_clear(result);
-        *result = finding_at_end(end, 0, world_now(w), reason);
+        const moment_of_run since = last_wait(self, cycle);
+        *result = finding_at_end(end, since.record, since.at, reason);
         pace_doubt(&(pace){0}, w, self->component, last_request(self, cycle), end, result);
         g_free(text);
     } else if (reported != WAIT_SHOWN && result->verdict == VERDICT_HOLDS) {
@@ -260,6 +277,7 @@ static void destroy(void *state)
     recent_cycles_clear(&self->recent);
     wait_graph_free(self->graph);
     g_array_free(self->reporters, TRUE);
+    g_free(self->last_waits);
     g_free(self->requested_at);
     g_free(self);
 }

@@ -497,6 +497,29 @@ function servicesAreNotWithinNodes() {
     equal(['external', 'a'].map(wordsOf), ['1 message and 1 to services', '1 message and 1 within nodes'], 'requests of programs to services are counted separately');
 }
 
+function harmlessFaultsHideNoCause() {
+    const bully = (terms, faults) => causesOf(runOfText('bully', `return scenario { nodes = 3, duration = "1s", faults = { ${faults} },
+        run = election.bully { timeout = "3ms", terms = ${terms}, failure_detector = failure_detector.heartbeat { interval = "5ms", timeout = "20ms" } } }`));
+    equal(bully(true, 'at("12ms", crash(0, { lasts = "5ms" })), at("500ms", pause(2, { lasts = "40ms" }))').match(/node 2 was paused/g),
+        ['node 2 was paused'], 'an old crash does not hide the pause of the leader');
+    equal(bully(false, 'at("1ms", set_drift(0, "1%")), at("200ms", crash(2, { lasts = "400ms" }))').match(/recovered/g),
+        ['recovered'], 'a drift does not hide a recovery');
+    const leased = runOfText('two_pauses', `return scenario { nodes = 3, run = mutex.coordinator { request_timeout = "10ms", lease = "20ms" },
+        workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "5ms", entries = 1 }, faults = { at("14ms", pause(1)), at("15ms", pause(0)) } }`);
+    equal([explanationOf(leased).because, explanationOf(leased).fact.split('; ')[1]], ['', 'node 0 stays paused, too'], 'a paused holder does not hide the paused coordinator');
+}
+
+function deadlocksHaveTheirOwnCauses() {
+    const crossed = runOfText('crossed', `local function f(p) p:lock(p.node) p:sleep("10ms") p:lock(1 - p.node) end
+        return scenario { nodes = 2, resources = 2, run = mutex.ricart_agrawala {}, processes = { process(0, f), process(1, f) } }`);
+    equal(viewer.explain(crossed, crossed.violations.find(({ property }) => property === 'every_process_ends')).before, '', 'a message in flight explains no deadlock');
+    const unreported = runOfText('unreported', `return scenario { nodes = 3, resources = 2, expect = { every_request_granted = "any" },
+        run = mutex.chandy_misra_haas { delay = "10ms", mutex = mutex.coordinator {} }, faults = { drop("PROBE", each()) },
+        workload = lock_clients { clients = { 1, 2 }, think = "10ms", hold = "5ms", entries = 1, together = 2 } }`);
+    equal([viewer.mainViolation(unreported).property, causesOf(unreported).match(/PROBE/)?.[0] ?? causesOf(unreported)], ['deadlock_detected', 'PROBE'],
+        'the page tells a deadlock that was not reported, and the lost message');
+}
+
 function longWordsAreCut() {
     const run = runOfText('long_words', `local a = algorithm { name = "a", messages = { M = { ("{v}"):rep(1000), v = 0 } },
             on_message = { M = function() end }, on_boot = function(me) me:send(0, "M", { v = 123456789 }) end }
@@ -622,7 +645,7 @@ function lossesOnRoutesHaveTheirPlace() {
 
 module.exports = { partsFollowTheirClock, comparisonsNameTheirLimits, lossesOnRoutesHaveTheirPlace,
     crossStandsAtTheTimeOfTheLoss, readersDoNotConflict, mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
-    longWordsAreCut, servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
+    harmlessFaultsHideNoCause, deadlocksHaveTheirOwnCauses, longWordsAreCut, servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,
     rowsLieInTheirLane, equalNamesAreToldApart, causesAreThoseOfTheSummary,
     endsHaveTheirOwnTime, electionsHaveTheCauseOfTheSummary,
