@@ -507,7 +507,8 @@ static void follow_connect(descriptors *d, const caller *c, const open_end *end,
     }
     const int64_t result = answer->value;
     const bool has_bytes = (c->op == DASIM_INPUT || c->op == DASIM_OUTPUT) && result > 0;
-    const bool is_final = result >= 0 || result == -DASIM_ECONNREFUSED || result == -DASIM_ENOENT;
+    const bool is_final = result >= 0 || result == -DASIM_ECONNREFUSED || result == -DASIM_ENOENT ||
+                          (result == -DASIM_EISCONN && end->side == SIDE_CONNECTED);
     if (c->op == DASIM_CONNECT ? is_final : has_address && has_bytes) {
         map_take(&d->open_connects, end->opened, NULL);
     } else if (result == -DASIM_EINPROGRESS) {

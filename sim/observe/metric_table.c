@@ -233,8 +233,9 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "from the warm-up fills more than a tenth of the measured time",
      SHARE, .line = LINE_WITH_OTHERS, .read = fairness},
     {"waiting_ns", "waiting time",
-     "from the request of an entry to its grant, even if the entry is not completed", DURATION,
-     LESS, .read = waiting},
+     "from the request of an entry to its grant, even if the entry is not completed; an entry with "
+     "`together` that is lost before its last grant has none",
+     DURATION, LESS, .read = waiting},
     {"synchronisation_delay_ns", "synchronisation delay",
      "from a release to the next grant, if clients wait all this time", DURATION, LESS,
      .read = synchronisation},

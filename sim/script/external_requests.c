@@ -516,9 +516,10 @@ bool reply_has_type_for(const open_request *r, const char *type)
 
 static const char *result_words(const struct request_kind *k)
 {
-    return k->form == FORM_LIST          ? "a list of whole numbers"
-           : k->form == FORM_ANY         ? "a value"
-           : k->form == FORM_TRANSACTION ? "the operations of the request"
+    return k->form == FORM_LIST  ? "a list of whole numbers"
+           : k->form == FORM_ANY ? "a value"
+           : k->form == FORM_TRANSACTION
+               ? "the operations of the request, with whole numbers as values,"
            : k->form == FORM_POLL
                ? "an object of lists of [offset, message], only for known streams,"
            : k->form == FORM_ALL ? "an object of whole numbers, only for known streams,"

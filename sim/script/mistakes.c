@@ -182,15 +182,16 @@ static void check_test_as_in_c(lua_State *L, const fact *f)
     static const char *const others[] = {"unlock", "try_wait", "post",   "enter",   "leave",
                                          "flock",  "bind",     "listen", "connect", "shutdown",
                                          "close",  "mkfifo",   "unlink", "kill",    "open",
-                                         "socket", "accept",   "attach", NULL};
+                                         "socket", "accept",   "attach", "fork",    NULL};
     const script *s = script_of(L);
     const char *words = NULL;
-    if (f->with == COMPARED_BOOLEAN && strcmp(f->name, "read") == 0) {
+    if (f->with == COMPARED_BOOLEAN && strcmp(f->name, "read") == 0 &&
+        !source_mentions(&s->text, "false")) {
         words = "never returns true or false; compare a word with a number, such as 0 or 1, and "
                 "test for an error with `not`";
     } else if (f->with == COMPARED_NUMBER && strcmp(f->name, "wait") == 0) {
-        words = "returns no number as its first result; for the status of a child, write local "
-                "child, status = p:wait()";
+        words = "returns true, false or a child, but no number; the status of a child is the "
+                "second result: local child, status = p:wait()";
     } else if (f->with == COMPARED_NUMBER &&
                (g_strv_contains(others, f->name) ||
                 (g_strv_contains(locks, f->name) && !has_lock_service(s->out)))) {

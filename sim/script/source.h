@@ -78,7 +78,8 @@ bool source_uses_as_index(const source *s, const char *name, const char *list);
 /* Returns true if the source compares a value with this number, or a loop ends at it. */
 bool source_counts_to(const source *s, unsigned number);
 /* The first `n = n + 1` that `n = n - 1` follows in the same block, without a call between them in
- * which another process can run; SOURCE_NOWHERE: there is none. */
+ * which another process can run, if all increments of `n` are like this.
+ * SOURCE_NOWHERE: there is none. */
 size_t source_unseen_count(const source *s);
 /* Returns true if it seems to have a quorum that is written for this number of nodes, as in
  * `acks >= 3`, or in `me.nodes - F` after `local F = 2`. */

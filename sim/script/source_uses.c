@@ -307,7 +307,8 @@ static bool is_undone_without_step(const source *s, size_t at, const char *name)
 {
     enum { TOKENS_MAX = 100 };
     static const char *const openers[] = {"(", "{", NULL};
-    static const char *const no_steps[] = {"assert", "error", "note", "print", "max", "if", NULL};
+    static const char *const no_steps[] = {"assert", "error",  "note", "print",
+                                           "max",    "format", "if",   NULL};
     static const char *const leaving[] = {"else",  "elseif", "do",    "function", "return",
                                           "break", "goto",   "until", NULL};
     source_token t, last = {0};
@@ -326,12 +327,23 @@ static bool is_undone_without_step(const source *s, size_t at, const char *name)
     return false;
 }
 
+static bool is_always_undone(const source *s, const char *name)
+{
+    source_token t;
+    bool is = true;
+    for (size_t at = 0; is && !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        is = !changes_by_one(s, t.at, name, "+") || is_undone_without_step(s, t.at, name);
+    }
+    return is && !source_is_spent(s);
+}
+
 size_t source_unseen_count(const source *s)
 {
     source_token t;
     for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
         char *name = g_strndup(s->text + t.at, t.size);
-        const bool is = changes_by_one(s, t.at, name, "+") && is_undone_without_step(s, t.at, name);
+        const bool is = changes_by_one(s, t.at, name, "+") &&
+                        is_undone_without_step(s, t.at, name) && is_always_undone(s, name);
         g_free(name);
         if (is) {
             return t.at;
@@ -352,10 +364,11 @@ static bool is_integer_in(const source *s, const source_token *t, unsigned min, 
 static GHashTable *small_constants(const source *s, unsigned max)
 {
     GHashTable *names = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    source_token t, before[6] = {0};
+    source_token t, after, before[6] = {0};
     for (size_t at = 0; next_token(s, at, &t); at = t.at + t.size) {
         const source_token *equals = token_is(s, &before[3], "param") ? &before[4] : &before[0];
-        if (token_is(s, equals, "=") && !is_comparison(s, equals) && is_integer_in(s, &t, 1, max)) {
+        if (token_is(s, equals, "=") && !is_comparison(s, equals) && is_integer_in(s, &t, 1, max) &&
+            next_token(s, t.at + t.size, &after) && !token_is(s, &after, "*")) {
             g_hash_table_add(names, g_strndup(s->text + equals[1].at, equals[1].size));
         }
         memmove(before + 1, before, sizeof before - sizeof t);
@@ -372,7 +385,8 @@ bool source_has_fixed_quorum(const source *s, unsigned nodes)
     for (size_t at = 0; !has && next_token(s, at, &t); at = t.at + t.size) {
         const bool is_compared = is_comparison(s, &before[0]);
         const bool is_limit = (is_compared && !token_is(s, &before[0], "==")) ||
-                              (token_is(s, &before[0], "-") && token_is(s, &before[1], "nodes"));
+                              (token_is(s, &before[0], "-") && token_is(s, &before[1], "nodes") &&
+                               before[1].at > 0 && s->text[before[1].at - 1] == '.');
         const bool is_operand =
             is_compared || token_is(s, &before[0], "-") || token_is(s, &before[0], "*");
         char *word = g_strndup(s->text + t.at, t.size);

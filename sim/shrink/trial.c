@@ -348,8 +348,8 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->must_end = result->status != RUN_LIMIT;
     t->events_max = t->must_end ? EVENTS_TIMES * result->events + EVENTS_MORE : TRIAL_EVENTS_LONG;
     t->loss = loss_of(t, result);
-    /* For a hang or an assertion, reduce_parts() knows better which processes are needed. */
-    t->has_race = !has_failed && v->property != &every_process_ends && has_race(result);
+    /* For a hang, reduce_parts() knows better which processes are needed. */
+    t->has_race = (has_failed || v->property != &every_process_ends) && has_race(result);
     t->kept = ~broken_assumptions(result, has_failed ? NULL : v);
     t->is_safety = !has_failed && !v->property->liveness && !scenario_owns(v->property);
     t->needs_majority = !has_failed && !t->is_safety && (t->kept & DASIM_NO_CRASH);
@@ -410,9 +410,10 @@ static bool has_failure(const trial *t, const run_result *result, const run_verd
     }
     if (t->property == NULL) {
         const module_failure *failure = world_failure(result->world);
-        return t->is_of_process
-                   ? has_process_asserted(result) && is_same_reason(result->explanation, t->reason)
-                   : failure && is_same_module_failure(failure, t);
+        return t->is_of_process ? has_process_asserted(result) &&
+                                      is_same_reason(result->explanation, t->reason) &&
+                                      (!t->has_race || has_race(result))
+                                : failure && is_same_module_failure(failure, t);
     }
     for (guint i = 0; i < result->verdicts->len && (!t->has_race || has_race(result)); i++) {
         const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);

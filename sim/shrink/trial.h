@@ -2,7 +2,7 @@
  * Runs drafts of a scenario, and says whether they still fail in the same way as the first run: the
  * same property is violated, or a module or an assertion of a process fails in the same way. A
  * property() of the scenario must also return the same words. If the first run has a data race,
- * this is probably the reason, so drafts must have one, too, except for a hang or an assertion. And
+ * this is probably the reason, so drafts must have one, too, except for a hang. And
  * a draft must not break an assumption of an algorithm that the first run has kept, have worse
  * losses (losses.h), fail for lack of a request, or end at a limit if the first run does not.
  */

@@ -536,6 +536,8 @@ Test (servers, a_crash_does_not_hide_a_deadlock_in_a_connection_within_the_node)
 #define SOCKET "p:socket('internet', 'stream')"
 
 Test (servers, a_connect_with_a_known_result_hides_no_deadlock_before_a_crash) {
+    expect_with_connection("p:read(c)", 0, "p:connect(s, 0, 80) p:read(s)", VERDICT_VIOLATED,
+                           "lasted until the crash");
     expect_with_connection("p:read(c)", 0,
                            "local t = " SOCKET
                            " p:connect(t, 1, 80, { timeout = '1us' }) p:close(t) p:read(s)",

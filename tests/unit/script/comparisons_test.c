@@ -766,6 +766,7 @@ Test (comparisons, results_of_calls_are_not_tested_as_in_c) {
         {"channel.pipe", "assert(select(2, p:wait()) == 0)", NULL},
         {"channel.socket", "local r = p:bind(n, 80) and 0 or -1 if r == -1 then end", NULL},
         {"channel.socket", "local r = p:accept(n) or -1 if r == -1 then end", NULL},
+        {"channel.pipe", "local t = p:read(n) if t == nil or t == false then end", NULL},
         {"mutex.coordinator", "if p:try_lock(0) == 1 then end", NULL},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -789,6 +790,7 @@ Test (comparisons, a_count_that_no_other_process_can_see_is_noted) {
     cr_expect(has_unseen_count("n = n + 1 assert(n == 1, 'alone') n = n - 1"));
     cr_expect(has_unseen_count("n = n + 1 if n > 1 then p:note('two') end n = n - 1"));
     cr_expect_not(has_unseen_count("n = n + 1 p:sleep('1ms') assert(n == 1) n = n - 1"));
+    cr_expect_not(has_unseen_count("n = n + 1 assert(n == 1) n = n - 1 n = n + 1 p:sleep('1ms')"));
     cr_expect_not(has_unseen_count("n = n + 1 p:sleep '1ms' n = n - 1"));
     cr_expect_not(has_unseen_count("n = n + 1 if n > 3 then n = n - 1 end"));
     cr_expect_not(has_unseen_count("if n == 0 then n = n + 1 else n = n - 1 end"));
