@@ -10,6 +10,7 @@
 enum {
     ROUNDS = 10,          /* entries of each client in the shorter run */
     SHIFTS = 24,          /* repeated runs have up to this number of additional rounds, less one */
+    ROUNDS_MAX = 100000,  /* by which a run with a `duration` can be longer than the other one */
     WARM_UP_ENTRIES = 12, /* per node, until an idle lock no longer depends on its initial state */
     IDLE_ENTRIES = 400    /* that are measured in a run */
 };
@@ -132,8 +133,17 @@ static bool run_pair(const experiment *e, uint32_t n, uint32_t partner, totals *
         return run_saturated(e, n, partner, rounds + ROUNDS, 0, longer, error);
     }
     const int64_t duration = shorter->end;
-    return run_saturated(e, n, partner, 0, duration, shorter, error) &&
-           run_saturated(e, n, partner, 0, duration + duration / rounds * ROUNDS, longer, error);
+    bool fine = run_saturated(e, n, partner, 0, duration, shorter, error);
+    /* Both runs can end during one long wait. Then the longer one needs more time. */
+    *longer = *shorter;
+    for (int64_t more = ROUNDS; fine && more <= ROUNDS_MAX && longer->entries <= shorter->entries;
+         more *= 2) {
+        fine = run_saturated(e, n, partner, 0, duration + duration / rounds * more, longer, error);
+    }
+    if (fine && longer->entries <= shorter->entries) {
+        *error = g_strdup("the clients complete no more entries in a much longer run");
+    }
+    return *error == NULL;
 }
 
 /* The difference between two runs, so that start and end cancel out. */

@@ -1,5 +1,6 @@
 /* A coordinator that chooses the next holder at random. With -DPERIOD=k it takes turns instead, and
- * each client sends one more message with every k-th request. At most 32 nodes. */
+ * each client sends one more message with every k-th request. With -DSTALLS, one of 50 grants
+ * comes a second late. At most 32 nodes. */
 #include <dasim.h>
 
 enum { REQUEST, GRANT, RELEASE, NOISE };
@@ -20,6 +21,12 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
 #endif
 }
 
+static void on_timer(dasim_node *self, uint32_t timer)
+{
+    const state *my = self->state;
+    dasim_send(self, my->holder, GRANT, NULL, 0);
+}
+
 static void grant(dasim_node *self, state *my)
 {
     do {
@@ -31,6 +38,12 @@ static void grant(dasim_node *self, state *my)
     } while (!(my->waiting >> my->holder & 1));
     my->waiting &= ~(1u << my->holder);
     my->is_held = 1;
+#ifdef STALLS
+    if (dasim_random(self, 50) == 0) {
+        dasim_arm(self, 0, 1000 * DASIM_MS);
+        return;
+    }
+#endif
     dasim_send(self, my->holder, GRANT, NULL, 0);
 }
 
@@ -59,4 +72,5 @@ DASIM_ALGORITHM(.name = "lottery", .title = "grants at random", .provides = DASI
                 .costs = (const dasim_cost[]){{METRIC, FORMULA, "saturated"}, {0}},
                 .messages =
                     (const dasim_message[]){{"REQUEST"}, {"GRANT"}, {"RELEASE"}, {"NOISE"}, {0}},
-                .state_size = state_size, .on_request = on_request, .on_message = on_message);
+                .state_size = state_size, .on_request = on_request, .on_message = on_message,
+                .timers = (const char *const[]){"stall", NULL}, .on_timer = on_timer);
