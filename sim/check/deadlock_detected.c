@@ -197,11 +197,11 @@ static bool judge_case(const detection *self, const wait_case *cycles, const wor
     wait_evidence reported = evidence_of_report(self, cycle, w, &end);
     bool is_missed = evidence == WAIT_SHOWN && reported == WAIT_ABSENT;
     if (is_missed) {
-        char *text = wait_graph_sentence(self->graph, cycle, world_now(w));
+        const moment_of_run since = last_wait(self, cycle);
+        char *text = wait_graph_sentence(self->graph, cycle, since.at);
         GString *reason = g_string_new(text);
         g_string_append(reason, "; none of them has reported the deadlock");
         finding_clear(result);
-        const moment_of_run since = last_wait(self, cycle);
         *result = finding_at_end(end, since.record, since.at, reason);
         pace_doubt(&(pace){0}, w, self->component, last_request(self, cycle), end, result);
         g_free(text);

@@ -524,24 +524,62 @@ static void decide_by_node(const memory_history *h, const world *w, memory_model
     g_array_free(by_node.clients, TRUE);
 }
 
-/* Many short clients, such as children, make a search slow. So two quicker questions come first: is
- * there an order with one client for each node, and is there a violation near the start? */
+/* The accesses that were requested near this record, and all writes of the values that they read.
+ * So an order that explains the whole history also explains these. */
+static GArray *accesses_near(const memory_history *h, uint64_t number, uint32_t distance)
+{
+    uint32_t total, middle = 0;
+    const memory_access *all = memory_history_accesses(h, &total);
+    while (middle < total && all[middle].request < number) {
+        middle++;
+    }
+    const uint32_t first = middle - MIN(middle, distance), end = MIN(total, middle + distance);
+    map *read = map_new(); /* a set of values */
+    for (uint32_t i = first; i < end; i++) {
+        if (!all[i].is_write) {
+            map_put(read, key_of(&all[i]), true);
+        }
+    }
+    GArray *kept = g_array_new(FALSE, FALSE, sizeof *all);
+    for (uint32_t i = 0; i < total; i++) {
+        if ((i >= first && i < end) || (all[i].is_write && map_find(read, key_of(&all[i])))) {
+            g_array_append_val(kept, all[i]);
+        }
+    }
+    map_free(read);
+    return kept;
+}
+
+/* Many short clients, such as children, make a search slow. With one client for each node, it finds
+ * an order, or the place at which a violation is likely. Returns false if that decides nothing. */
+static bool decide_quickly(const memory_history *h, const world *w, memory_model model,
+                           uint64_t effort, finding *result)
+{
+    enum { DISTANCE = 128 }; /* accesses */
+    decide_by_node(h, w, model, effort, result);
+    bool is_decided = result->verdict == VERDICT_HOLDS;
+    if (result->verdict == VERDICT_VIOLATED) {
+        memory_history near = *h;
+        near.accesses = accesses_near(h, result->record, DISTANCE);
+        finding_clear(result);
+        decide(&near, w, model, effort, result);
+        g_array_free(near.accesses, TRUE);
+        is_decided = result->verdict == VERDICT_VIOLATED;
+    }
+    if (!is_decided) {
+        finding_clear(result);
+    }
+    return is_decided;
+}
+
 static void decide_for_clients(const memory_history *h, const world *w, memory_model model,
                                uint64_t effort, finding *result)
 {
-    enum { MANY_PER_NODE = 64 };
-    if (h->clients->len / MANY_PER_NODE >= world_nodes(w)) {
-        decide_by_node(h, w, model, effort, result);
-        if (result->verdict == VERDICT_HOLDS) {
-            return;
-        }
-        finding_clear(result);
-        find_early_violation(h, w, model, effort, result);
-        if (result->verdict == VERDICT_VIOLATED) {
-            return;
-        }
+    enum { MANY_CLIENTS = 64 };
+    const bool has_many = h->clients->len >= MANY_CLIENTS && has_node_with_several_groups(h);
+    if (!has_many || !decide_quickly(h, w, model, effort, result)) {
+        decide_or_stop(h, w, model, effort, result);
     }
-    decide_or_stop(h, w, model, effort, result);
 }
 
 void memory_history_decide(const memory_history *h, const world *w, memory_model model,

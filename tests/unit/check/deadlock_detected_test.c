@@ -47,13 +47,13 @@ Test (deadlock_detected, reports_outside_of_a_cycle_are_counted_separately) {
 
 Test (deadlock_detected, is_violated_by_a_cycle_that_none_of_its_clients_reported) {
     static const judged_case cases[] = {
-        {"no client reports it", OPPOSITE "9M2>3", VERDICT_VIOLATED, 6, 6, "at 0" SENTENCE},
+        {"no client reports it", OPPOSITE "9M2>3", VERDICT_VIOLATED, 6, 6, "at 6 ns" SENTENCE},
         {"a client outside of the cycle", OPPOSITE "7A2.0 8V2.0", VERDICT_VIOLATED, 6, 6,
-         "at 0" SENTENCE},
+         "at 6 ns" SENTENCE},
         {"before it was there", "1A0.0 2G0.0 3A1.1 4G1.1 5A0.1 6V0.0 7A1.0", VERDICT_VIOLATED, 7, 7,
-         "at 0" SENTENCE},
+         "at 7 ns" SENTENCE},
         {"when there was another one", OPPOSITE "7V0.0 8E1.1 9G0.1 10R0.1 11A1.1 12G1.1 13A0.1",
-         VERDICT_VIOLATED, 13, 13, "at 0" SENTENCE},
+         VERDICT_VIOLATED, 13, 13, "at 13 ns" SENTENCE},
     };
     JUDGE_ALL(&deadlock_detected, cases, true);
 }
@@ -67,7 +67,7 @@ Test (deadlock_detected, a_run_that_ended_early_is_inconclusive) {
 Test (deadlock_detected, a_report_counts_as_long_as_its_cycle_lasts) {
     static const judged_case cases[] = {
         {"another cycle after a timeout", OPPOSITE "7V0.0 8Q0.1 9W0.1", VERDICT_VIOLATED, 9, 9,
-         "at 0" SENTENCE},
+         "at 9 ns" SENTENCE},
         {"another process of the node is granted a resource",
          "1Wa1.0 1A1.0 2G1.0 2Ha1.0 3A2.1 4G2.1 5A2.0 6Wa1.1 6A1.1 7V1.0 8Wb1.2 8A1.2 9G1.2 9Hb1.2",
          VERDICT_HOLDS, 0, 0, "reported once, by node 1 at 7 ns"},

@@ -354,15 +354,16 @@ Test (litmus, thousands_of_children_get_a_verdict) {
     outcome_clear(&o);
 }
 
-/* From child number `first` on, both nodes can miss the write of the other one. */
-static verdict verdict_with_children(int first)
+/* Child number `nth` of each node writes one object, and misses the write to the other one. */
+static verdict verdict_with_children(int nth)
 {
     char *text = g_strdup_printf(
-        "local function parent(p) for i = 1, 3000 do p:fork(function(c) c:write(c.node, i) "
-        "c:read(i < %d and c.node or 1 - c.node) end) p:wait() end end "
-        "return scenario { nodes = 2, objects = 2, run = memory.write_update {}, "
+        "local function parent(p) for i = 1, 3000 do p:fork(function(c) "
+        "if i == %d then c:write(c.node, 1) c:read(1 - c.node) "
+        "else c:write(2 + c.node, i) c:read(2 + c.node) end end) p:wait() p:sleep('2ms') end end "
+        "return scenario { nodes = 2, objects = 4, run = memory.write_update {}, preempt = false, "
         "processes = { process(0, parent), process(1, parent) } }",
-        first);
+        nth);
     outcome o = perform(text, 1, NULL);
     const verdict found = verdict_of(&o, "sequentially_consistent")->finding.verdict;
     outcome_clear(&o);
@@ -372,5 +373,18 @@ static verdict verdict_with_children(int first)
 
 Test (litmus, thousands_of_children_hide_no_violation) {
     cr_expect_eq(verdict_with_children(1), VERDICT_VIOLATED);
-    cr_expect_neq(verdict_with_children(2900), VERDICT_HOLDS);
+    cr_expect_eq(verdict_with_children(2900), VERDICT_VIOLATED);
+}
+
+Test (litmus, idle_nodes_do_not_make_the_verdict_about_children_inconclusive) {
+    outcome o =
+        perform("local function parent(p) for i = 1, 1000 do "
+                "p:fork(function(c) c:write(0, 2 * i + c.node) c:sleep(exponential('1ms')) "
+                "c:read(0) end) p:wait() end end "
+                "return scenario { nodes = 50, run = memory.write_update { sequencer = true }, "
+                "links = { latency = exponential('1ms'), fifo = true }, "
+                "processes = { process(1, parent), process(2, parent) } }",
+                1, NULL);
+    cr_expect_eq(verdict_of(&o, "sequentially_consistent")->finding.verdict, VERDICT_HOLDS);
+    outcome_clear(&o);
 }
