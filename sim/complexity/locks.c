@@ -9,7 +9,7 @@
 
 enum {
     ROUNDS = 10,          /* entries of each client in the shorter run */
-    SHIFTS = 24,          /* repeated runs have up to this number of additional rounds, less one */
+    SHIFTS = 24,          /* number of different lengths that the shorter run can have */
     ROUNDS_MAX = 100000,  /* by which a run with a `duration` can be longer than the other one */
     WARM_UP_ENTRIES = 12, /* per node, until an idle lock no longer depends on its initial state */
     IDLE_ENTRIES = 400    /* that are measured in a run */

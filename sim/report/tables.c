@@ -439,9 +439,9 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
         g_string_append(
             out,
             "\nfrom N runs: in the other runs, nothing that began after the warm-up could be "
-            "measured, measure() has\nreturned nothing, clients have not finished, or a limit has "
-            "ended the run first. Means "
-            "leave these out,\nso a cell can look good because its worst runs have no value.\n");
+            "measured, clients have\nnot finished, measure() has returned nothing, or a limit has "
+            "ended the run first.\nMeans leave these out, so a cell can look good because its "
+            "worst runs have no value.\n");
     }
     if (has_unanswered) {
         g_string_append(
