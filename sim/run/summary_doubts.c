@@ -17,9 +17,10 @@ static void put_unused_variable(page *p, const scenario *s)
 {
     if (s->unused_name) {
         put_remark(p, "unused_variable", "unused variable",
-                   g_strdup_printf("`%s` in line %d has no effect, because nothing reads it; use "
-                                   "it in scenario { ... }, or delete it",
-                                   s->unused_name, s->unused_line));
+                   g_strdup_printf("`%s` in line %d has no effect, because nothing reads it%s",
+                                   s->unused_name, s->unused_line,
+                                   s->unused_hint ? s->unused_hint
+                                                  : "; use it in scenario { ... }, or delete it"));
     }
 }
 

@@ -23,6 +23,7 @@ typedef struct lua_value {
 #define TYPE_INTEGER LUA_TNUMBER
 #define TYPE_FLOAT (LUA_TNUMBER | 1 << 4)
 #define TYPE_C_FUNCTION (LUA_TFUNCTION | 1 << 4) /* without upvalues */
+#define TYPE_C_CLOSURE (LUA_TFUNCTION | 2 << 4 | 1 << 6)
 #define TYPE_TABLE (LUA_TTABLE | 1 << 6)
 #define TYPE_USERDATA (LUA_TUSERDATA | 1 << 6)
 #define EVENT_MODE 3  /* TM_MODE in ltm.h */

@@ -274,25 +274,41 @@ void sandbox_check_equality(sandbox *s, lua_CFunction check)
     s->check_equality = check;
 }
 
+static bool is_checked(const lua_value *value, int other_type)
+{
+    const bool is_scalar = other_type == LUA_TNUMBER || other_type == LUA_TSTRING;
+    switch (value->type) {
+    case LUA_TLIGHTUSERDATA:
+        return other_type == LUA_TNUMBER;
+    case TYPE_C_FUNCTION:
+    case TYPE_C_CLOSURE:
+        return is_scalar;
+    case TYPE_TABLE:
+        return is_scalar && is_refused_table(value);
+    default:
+        return (is_scalar || other_type == LUA_TTABLE) && is_userdata_with_equal(value);
+    }
+}
+
 /* Calls the check as Lua calls a metamethod; the stack always has room for that. */
-static NOINLINE void check_operands(lua_State *lua, lua_value userdata, lua_value other)
+static NOINLINE void check_operands(lua_State *lua, lua_value value, lua_value other)
 {
     lua_thread *thread = (lua_thread *)lua;
-    int type = other.type & 0x0f;
-    bool is_checked =
-        userdata.type == LUA_TLIGHTUSERDATA ? type == LUA_TNUMBER && sandbox_running
-        : userdata.type == TYPE_TABLE
-            ? (type == LUA_TNUMBER || type == LUA_TSTRING) && is_refused_table(&userdata)
-            : (type == LUA_TNUMBER || type == LUA_TSTRING || type == LUA_TTABLE) &&
-                  is_userdata_with_equal(&userdata);
-    if (!is_checked || !sandbox_running->check_equality)
+    if (!sandbox_running || !sandbox_running->check_equality ||
+        !is_checked(&value, other.type & 0x0f))
         return;
     spend(CHECK_UNITS);
     thread->top = thread->frame->top;
     lua_pushcfunction(lua, sandbox_running->check_equality);
-    *thread->top++ = userdata;
+    *thread->top++ = value;
     *thread->top++ = other;
     lua_call(lua, 2, 0);
+}
+
+static bool is_table_or_c_function(const lua_value *value)
+{
+    return value->type == TYPE_TABLE || value->type == TYPE_C_FUNCTION ||
+           value->type == TYPE_C_CLOSURE;
 }
 
 static NOINLINE int before_equality(lua_State *lua, const uint32_t *next)
@@ -310,9 +326,9 @@ static NOINLINE int before_equality(lua_State *lua, const uint32_t *next)
         check_operands(lua, *left, *right);
     else if (right->type == TYPE_USERDATA || right->type == LUA_TLIGHTUSERDATA)
         check_operands(lua, *right, *left);
-    else if (left->type == TYPE_TABLE)
+    else if (is_table_or_c_function(left))
         check_operands(lua, *left, *right);
-    else if (right->type == TYPE_TABLE)
+    else if (is_table_or_c_function(right))
         check_operands(lua, *right, *left);
     return goes_on;
 }

@@ -51,6 +51,7 @@ enum opcode {
     OP_RETURN = 70,
     OP_RETURN1 = 72,
     OP_FORLOOP = 73,
+    OP_FORPREP = 74,
     OP_TFORPREP = 75,
     OP_TFORLOOP = 77,
     OP_SETLIST = 78,

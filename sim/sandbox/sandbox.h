@@ -79,8 +79,8 @@ typedef void (*sandbox_order_check)(lua_State *lua, const char *a, const char *b
 void sandbox_check_string_order(sandbox *s, sandbox_order_check check);
 /* For Lua, a userdata is never equal to a number, a string or a table, whatever its __eq says.
  * Before such a comparison of a userdata that has __eq, `check` is called with the userdata and the
- * other value; also before a light userdata is compared with a number, and a table of
- * sandbox_refuse_keys() with a number or a string. It may raise an error. */
+ * other value; also before a light userdata is compared with a number, and a function in C or a
+ * table of sandbox_refuse_keys() with a number or a string. It may raise an error. */
 void sandbox_check_equality(sandbox *s, lua_CFunction check);
 /* A userdata with __eq cannot be a key. Nor can a table whose __eq is this function, in an
  * assignment of the script. */

@@ -24,6 +24,8 @@ typedef enum fact_kind {
     FACT_COMPARES_CALL,   /* the same with any arguments, if the other side is a constant */
     FACT_COMPARES_COUNT,  /* compares the result of # or count() with a text, true or false */
     FACT_COMPARES_PARAM,  /* as FACT_COMPARES, for a variable whose only value is param(`name`) */
+    FACT_COMPARES_STATE,  /* compares state(node, `name`) with a constant */
+    FACT_DRAWS_ZERO,      /* tests whether the result of random(6) is 0 */
     FACT_COMPARES_NOT,    /* compares the result of `not` with a text or a number */
     /* Compares the global variable `name` itself, or uses it as a condition. `upvalue` is _ENV. */
     FACT_COMPARES_GLOBAL,
@@ -37,7 +39,7 @@ typedef enum fact_kind {
     FACT_REMOVES_AT,       /* `path`:remove(`outer_path`), or the same with table.remove() */
     FACT_COMPARES_FOUND,   /* compares `path`:find(x) with true, false or a negative number */
     FACT_COMPARES_LENGTH,  /* compares #`path` with `limit`, apart from constants */
-    FACT_REMOVES_FOUND,    /* list:remove(list:find(x)), or the same with table.remove() */
+    FACT_REMOVES_FOUND,    /* list:remove() or table.remove() gets the result of list:find(x) */
     FACT_FINDS,            /* calls find(`text`) of a field; `path` leads to an entry of it */
     FACT_READS_BELOW_ONE,  /* reads the entry `index` of `path`, written as [0] or [-1] */
     FACT_LOSES_WRITE,      /* changes a new table after line `index` has copied it into `me` */

@@ -42,13 +42,6 @@ static text constant_in(const body *b, size_t n, uint32_t value)
                : (text){.size = 0};
 }
 
-/* The number that instruction n loads; 0 if it is no OP_LOADI. */
-static int loaded_integer(const body *b, size_t n)
-{
-    enum { OFFSET = (1 << 16) - 1 };
-    return decode(b, n).operation == OP_LOADI ? (int)(instruction(b, n) >> 15) - OFFSET : 0;
-}
-
 static void read_compared_result(const input *in, fact f, origin call, text other)
 {
     const text none = {.size = 0}, name = flow_callee(call);
@@ -82,12 +75,16 @@ static bool is_count(origin value)
 
 /* Instruction n compares the register `value`, which is no field, with a constant. */
 static void read_compared_type(const input *in, const body *b, size_t n, uint32_t value, fact f,
-                               origin from)
+                               origin from, text other)
 {
     const text none = {.size = 0};
     if (f.with != COMPARED_NUMBER && is_count(from) && is_written_out(b, n, value, from)) {
         f.kind = FACT_COMPARES_COUNT;
         in->report(in->context, &f);
+    } else if (text_is(flow_callee(from), "state")) {
+        f.kind = FACT_COMPARES_STATE;
+        report_name(in, f, constant_in(from.in, from.at, origin_instruction(from).a + 2), other,
+                    none);
     } else {
         f.kind = FACT_COMPARES_CALL;
         report_name(in, f, flow_callee(from), none, none);
@@ -120,7 +117,7 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     }
     if (name == NULL &&
         (with == COMPARED_NUMBER || with == COMPARED_TEXT || with == COMPARED_BOOLEAN)) {
-        read_compared_type(in, b, n, value, f, from);
+        read_compared_type(in, b, n, value, f, from, other);
     }
     const bool is_test = f.purpose != PURPOSE_ASSERTION;
     if (name == NULL || (with == COMPARED_AS_CONDITION && is_test && flow_chooses_value(b, n))) {
@@ -149,7 +146,7 @@ static void read_compared_entry(const input *in, const body *b, size_t n, uint32
 {
     const origin call = flow_origin(b, n, value), list = flow_object_of_call(call, "find");
     if (list.in == NULL || !is_written_out(b, n, value, call) ||
-        (with == COMPARED_NEGATIVE && loaded_integer(b, call.at - 1) < 0)) {
+        (with == COMPARED_NEGATIVE && flow_integer(b, call.at - 1, 0) < 0)) {
         return;
     }
     value_path path;
@@ -224,6 +221,26 @@ static void read_length_and_number(const input *in, const body *b, size_t n)
     }
 }
 
+/* Instruction n compares a register with a small integer. It counts if that is random(6) == 0 or
+ * random(6) < 1, or the opposite. A list or a second argument can give 0. */
+static void read_draw_and_number(const input *in, const body *b, size_t n)
+{
+    const decoded i = decode(b, n);
+    const int number = (int)i.b - SIGNED_OPERAND_OFFSET;
+    if (number != (i.operation == OP_LTI || i.operation == OP_GEI)) {
+        return;
+    }
+    const origin call = flow_origin(b, n, i.a), function = flow_member_called(call, "random");
+    const bool is_method = origin_instruction(function).operation == OP_SELF;
+    /* B: 1 + the number of arguments */
+    if (function.in && origin_instruction(call).b == 2u + is_method &&
+        is_written_out(call.in, call.at, origin_instruction(call).a + 1 + is_method,
+                       flow_origin(call.in, call.at, origin_instruction(call).a + 1 + is_method)) &&
+        flow_integer(call.in, call.at - 1, 0) > 1) {
+        in->report(in->context, &(fact){.kind = FACT_DRAWS_ZERO, .line = b->lines[n]});
+    }
+}
+
 /* Instruction n compares two registers. `is_above`: it tests whether value > other, or the
  * opposite. */
 static void read_length(const input *in, const body *b, size_t n, uint32_t value, uint32_t other,
@@ -280,8 +297,13 @@ static void read_position(const input *in, const body *b, size_t n)
     const uint32_t first = decode(b, n).a + 1;
     const origin object = flow_object_of_call(call, "remove");
     value_path list, position;
-    flow_path(object.in ? object : flow_origin(b, n, first), &list);
-    flow_path(flow_origin(b, n, first + 1), &position);
+    const origin changed = object.in ? object : flow_origin(b, n, first);
+    const origin index = flow_origin(b, n, first + 1);
+    if (flow_is_same_value(changed, flow_object_of_call(index, "find"))) {
+        in->report(in->context, &(fact){.kind = FACT_REMOVES_FOUND, .line = b->lines[n]});
+    }
+    flow_path(changed, &list);
+    flow_path(index, &position);
     in->report(in->context,
                &(fact){FACT_REMOVES_AT, b->lines[n], .path = &list, .outer_path = &position});
 }
@@ -370,7 +392,7 @@ static int index_below_one(const body *b, size_t n)
     }
     const origin load = flow_local(b, key, n) ? (origin){NULL} : flow_origin(b, n, key);
     return origin_instruction(load).operation == OP_LOADI && is_written_out(b, n, key, load)
-               ? MIN(loaded_integer(b, load.at), 1)
+               ? MIN(flow_integer(b, load.at, 0), 1)
                : 1;
 }
 
@@ -617,9 +639,11 @@ void bytecode_report(const input *in, const body *code, const variable *variable
         case OP_GTI:
         case OP_GEI:
             read_length_and_number(in, code, n);
+            read_draw_and_number(in, code, n);
             break;
         case OP_EQI:
             read_length_and_number(in, code, n);
+            read_draw_and_number(in, code, n);
             read_comparison(in, code, n, a, COMPARED_NUMBER, none);
             if (b < SIGNED_OPERAND_OFFSET) {
                 read_comparison(in, code, n, a, COMPARED_NEGATIVE, none);

@@ -25,6 +25,12 @@ const local *flow_local(const body *b, uint32_t value, size_t n)
     return NULL;
 }
 
+int flow_integer(const body *b, size_t n, int otherwise)
+{
+    enum { OFFSET = (1 << 16) - 1 };
+    return decode(b, n).operation == OP_LOADI ? (int)(instruction(b, n) >> 15) - OFFSET : otherwise;
+}
+
 /* --------------------------------------------------------------------------------------- jumps */
 
 size_t flow_jump_target(const body *b, size_t n)
@@ -249,6 +255,36 @@ origin flow_table_of_key(const body *b, size_t n, uint32_t value, text *key)
     return table_of_loop(loop);
 }
 
+/* me.nodes, run.nodes */
+static bool is_field_nodes(origin value)
+{
+    text name;
+    return step_back(&value, &name) && text_is(name, "nodes") && value.parameter;
+}
+
+/* Is the register the variable of `for i in pairs(run.nodes)` or `for i = 0, me.nodes - 1`? */
+static bool counts_nodes(const body *b, size_t n, uint32_t value)
+{
+    const local *held = flow_local(b, value, n);
+    if (held == NULL || held->first == 0 || !keeps_value(b, held, value)) {
+        return false;
+    }
+    const origin loop = {b, held->first - 1};
+    const decoded i = origin_instruction(loop);
+    if (i.operation == OP_TFORPREP) {
+        return i.a + LOOP_KEY == value && is_field_nodes(table_of_loop(loop));
+    }
+    if (i.operation != OP_FORPREP || flow_integer(b, last_write(b, loop.at, i.a), -1) != 0) {
+        return false;
+    }
+    origin limit = flow_origin(b, loop.at, i.a + 1);
+    while (origin_instruction(limit).operation == OP_ADDI ||
+           origin_instruction(limit).operation == OP_LEN) {
+        limit = flow_origin(limit.in, limit.at, origin_instruction(limit).b);
+    }
+    return is_field_nodes(limit);
+}
+
 /* Instruction n is OP_SETTABLE. Is its key a node, or does it store `true` for a value that comes
  * from another table? */
 static bool adds_to_set(const body *b, size_t n)
@@ -256,8 +292,9 @@ static bool adds_to_set(const body *b, size_t n)
     const decoded store = decode(b, n);
     origin key = flow_origin(b, n, store.b);
     text name;
-    return step_back(&key, &name) && (text_is(name, "node") || text_is(name, "from") ||
-                                      (store.k && b->constants[store.c].is_true));
+    return counts_nodes(b, n, store.b) ||
+           (step_back(&key, &name) && (text_is(name, "node") || text_is(name, "from") ||
+                                       (store.k && b->constants[store.c].is_true)));
 }
 
 /* Instruction n copies a table. Is the copy the argument of a function that only reads it? */

@@ -82,6 +82,8 @@ static inline decoded origin_instruction(origin of)
 
 const local *flow_local(const body *b, uint32_t value, size_t n);
 bool flow_writes(decoded i, uint32_t value);
+/* The small integer that instruction n loads, if it is an OP_LOADI. */
+int flow_integer(const body *b, size_t n, int otherwise);
 /* Where a jump leads; 0 if the instruction is no jump. */
 size_t flow_jump_target(const body *b, size_t n);
 /* A jump follows each test. */
@@ -104,7 +106,7 @@ void flow_path(origin of, value_path *path);
  * Then it sets `key` to the name of that variable. */
 origin flow_table_of_key(const body *b, size_t n, uint32_t value, text *key);
 /* The local variable whose table the value is, if this table begins empty and is only filled as a
- * set, t[e.value] = true, or by node, t[e.node] = x. Otherwise NULL. */
+ * set, t[e.value] = true, or by node, t[e.node] = x, also in a loop over all nodes. Otherwise NULL. */
 const local *flow_set(const body *b, size_t n, uint32_t value);
 /* Instruction `test` is OP_TEST. Is its value the `x` of `condition and x or y`? */
 bool flow_chooses_value(const body *b, size_t test);

@@ -362,8 +362,13 @@ static int call_function(lua_State *L)
     if (r) {
         record_push(L, script_of(L)->world, r);
     }
-    lua_call(L, r ? 1 : 0, 1);
-    const handle *result = handle_at(L, -1, HANDLE_ACTION);
+    lua_call(L, r ? 1 : 0, 2);
+    if (r && lua_type(L, -2) == LUA_TSTRING && !lua_isnil(L, -1)) {
+        fail_at(L, (int)lua_tointeger(L, 3),
+                "the function for on() returns a reason and a record, which does nothing; only a "
+                "function for property() reports a violation in this way");
+    }
+    const handle *result = handle_at(L, -2, HANDLE_ACTION);
     if (result) {
         fail_at(L, result->line,
                 "the function returns an action, which does nothing; write act(...)");

@@ -60,6 +60,15 @@ static bool can_be_named(lua_State *L)
     return source_mentions(&script_of(L)->text, "const");
 }
 
+static bool has_index(const value_path *path)
+{
+    bool has = false;
+    for (int i = 0; i < path->count; i++) {
+        has |= path->steps[i][0] == '\0';
+    }
+    return has;
+}
+
 static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil)
 {
     if (j->fact->kind == FACT_READS_BELOW_ONE) {
@@ -80,8 +89,11 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     case COMPARED_TABLE:
         return j->is_copy && !shape_is_leaf(value);
     case COMPARED_SUB:
-    case COMPARED_OUTER:
-        return j->is_nobody ? value->kind == SHAPE_NODE : j->is_copy || shape_is_leaf(value);
+        return j->is_copy || shape_is_leaf(value);
+    case COMPARED_OUTER: /* of several entries, only some can be tables */
+        return j->is_nobody
+                   ? value->kind == SHAPE_NODE
+                   : j->is_copy || (shape_is_leaf(value) && has_index(j->fact->outer_path));
     case COMPARED_PARAMETER: /* in a handler, this is `me` itself */
         return j->is_copy && !j->is_whole_node;
     default: /* a test for nil is a harmless guard, unless it is meant as one for nobody, or a
@@ -260,6 +272,10 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
     if (value == &any_method) {
         fail_at(L, f->line, "%s is a method, %s; write :%s()", name, results[f->with],
                 f->path->steps[f->path->count - 1]);
+    }
+    if (shape_is_leaf(value) && (f->with == COMPARED_TABLE || f->with == COMPARED_OUTER)) {
+        fail_at(L, f->line, "%s is %s, so it is never equal to a table; compare it with each entry",
+                name, kinds[value->kind]);
     }
     if (value->kind == SHAPE_ROW && f->with == COMPARED_NUMBER) {
         fail_at(L, f->line, "%s is %s, %s; to count, write %s:count()", name, kinds[value->kind],
@@ -917,11 +933,10 @@ static bool has_param_without_number(const scenario *s)
 /* run.nodes[i].phase[0] == "held". A property can serve several algorithms. So a name that
  * resembles no right one is a mistake only if the file has no sign of another algorithm, and
  * compares nothing with a right name. */
-static void check_value_name(lua_State *L, const fact *f)
+static void check_value_name(lua_State *L, const fact *f, const char *name)
 {
     const script *of = script_of(L);
-    const char *name = f->path->steps[2];
-    const bool is_text = f->kind == FACT_COMPARES && f->with == COMPARED_TEXT;
+    const bool is_text = f->kind != FACT_FINDS && f->with == COMPARED_TEXT;
     const char *const *values = is_text ? value_names(of, name) : NULL;
     if (values == NULL || g_strv_contains(values, f->text) ||
         source_can_declare_text(&of->text, f->text) ||
@@ -1012,7 +1027,7 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
         check_entry(L, f);
     } else if (is_run && path->count > 2 && strcmp(path->steps[0], "nodes") == 0) {
         check_crashes(L, f);
-        check_value_name(L, f);
+        check_value_name(L, f, path->steps[2]);
         judge_nodes(&j);
     } else if (is_run && path->count > 2) {
         judge_operations(&j, path->steps[0]);
@@ -1025,6 +1040,32 @@ void comparison_check_in_watcher(const data_search *s, int watcher, const fact *
     }
     if (f->with == COMPARED_TEXT && strcmp(path->steps[path->count - 1], "name") == 0) {
         check_operation_name(L, f, is_run);
+    }
+}
+
+void comparison_check_state(lua_State *L, const fact *f)
+{
+    const GPtrArray *components = script_of(L)->components;
+    value_path path = {.count = 0};
+    g_snprintf(path.root, sizeof path.root, "state(..., \"%.40s\")", f->name);
+    fact of_call = *f;
+    of_call.path = &path;
+    judgement j = {L, &of_call};
+    luaL_checkstack(L, LUA_MINSTACK, "functions of the scenario");
+    check_value_name(L, f, f->name);
+    for (guint i = 0; i < components->len; i++) {
+        const lua_component *c = components->pdata[i];
+        const shape *value = field_of_node(c, f->name);
+        sandbox_charge(L, c->state.count + c->stable.count);
+        while (value && (value->kind == SHAPE_ROW || value->kind == SHAPE_LIST)) {
+            value = value->parts;
+        }
+        if (value && shape_is_leaf(value)) {
+            judge(&j, value, 0);
+        }
+    }
+    if (is_mistake(&j) && !can_be_of_variant(&j)) {
+        refuse(&j, j.wrong);
     }
 }
 

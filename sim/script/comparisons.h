@@ -32,6 +32,8 @@ void comparison_check_list_use(const data_search *s, const lua_component *c, con
 void comparison_check_in_watcher(const data_search *s, int watcher, const fact *f);
 /* The same for a FACT_COMPARES_LENGTH: #run.nodes[i].votes < QUORUM. */
 void comparison_check_length_in_watcher(const data_search *s, int watcher, const fact *f);
+/* A FACT_COMPARES_STATE, in any function. */
+void comparison_check_state(lua_State *L, const fact *f);
 /* A FACT_READS_BELOW_ONE of a list of operations, in such a function. */
 void comparison_check_index(lua_State *L, const fact *f);
 

@@ -302,7 +302,7 @@ static int find_global(lua_State *L)
  * other nodes. Variables that the scenario has declared are no mistake. */
 static void remember_global(lua_State *L, process_handle *h)
 {
-    if (h == NULL || h->global || lua_type(L, 2) != LUA_TSTRING) {
+    if (h->global || lua_type(L, 2) != LUA_TSTRING) {
         return;
     }
     const char *name = string_at(L, 2);
@@ -318,6 +318,24 @@ static void remember_global(lua_State *L, process_handle *h)
                       h->name, line_of_caller(L), name, name);
 }
 
+/* grnats = grants + 1, outside of a process. */
+static void remember_misspelt(lua_State *L)
+{
+    script *s = script_of(L);
+    const source text = {s->text.text, s->text.size, &s->spelling_budget};
+    if (s->out->unused_name || lua_type(L, 2) != LUA_TSTRING ||
+        source_reads(&text, string_at(L, 2))) {
+        return;
+    }
+    char hint[96] = "";
+    did_you_mean_name(L, string_at(L, 2), true, hint);
+    if (hint[0]) {
+        s->out->unused_name = script_keep(L, string_at(L, 2));
+        s->out->unused_hint = script_keep(L, hint);
+        s->out->unused_line = line_of_caller(L);
+    }
+}
+
 /* __newindex of the globals. Upvalue: the language. */
 static int add_global(lua_State *L)
 {
@@ -330,7 +348,11 @@ static int add_global(lua_State *L)
                 string_at(L, 2), string_at(L, 2));
     }
     lua_settop(L, 3);
-    remember_global(L, script_of(L)->running);
+    if (script_of(L)->running) {
+        remember_global(L, script_of(L)->running);
+    } else {
+        remember_misspelt(L);
+    }
     lua_rawset(L, 1);
     return 0;
 }
@@ -496,6 +518,19 @@ static void protect_language(script *s)
     }
     lua_setmetatable(L, language);
     lua_pop(L, 2);
+}
+
+const char *globals_name_of_function(lua_State *L, int index)
+{
+    const GPtrArray *names = script_of(L)->names;
+    const char *found = NULL;
+    sandbox_charge(L, names->len / 4);
+    for (guint i = 0; names->pdata[i] && !found; i++) {
+        lua_getglobal(L, names->pdata[i]);
+        found = lua_rawequal(L, index, -1) ? names->pdata[i] : NULL;
+        lua_pop(L, 1);
+    }
+    return found;
 }
 
 /* Argument checks that all functions of the language have in common. */

@@ -528,12 +528,43 @@ bool quantity_is_written_as(lua_State *L, int index, int other)
     return has_same_unit && q.value == h->quantity.value;
 }
 
+/* node.role == leader, me.votes.count == m.needed. Argument 1 is the function. Elsewhere, a
+ * variable can be either a function or a mark such as "none". */
+static void refuse_uncalled_function(lua_State *L)
+{
+    const script *s = script_of(L);
+    if (!s->is_in_handler && !s->is_judging) {
+        return;
+    }
+    const char *name = globals_name_of_function(L, 1);
+    if (name && lua_type(L, 2) == LUA_TSTRING) {
+        fail_at(L, line_of_caller(L),
+                "%s is a function of the language, so it is never equal to a text; write \"%s\" in "
+                "quotation marks",
+                name, name);
+    }
+    if (name && lua_type(L, 2) == LUA_TNUMBER) {
+        fail_at(L, line_of_caller(L),
+                "%s is a function of the language, so it is never equal to a number; write a "
+                "field or a variable",
+                name);
+    }
+    if (lua_type(L, 2) == LUA_TNUMBER) {
+        fail_at(L, line_of_caller(L),
+                "a method is never equal to a number; call it, as in me.votes:count()");
+    }
+}
+
 /* For Lua, 5 * ms ~= "5ms", 0 * ms ~= 0, me.log ~= { 1, 2 } and leader() ~= 3. A value with a unit
  * may be compared with a mark such as -1 or "never", because that result is right. */
 static int refuse_wrong_inequality(lua_State *L)
 {
     if (lua_islightuserdata(L, 1)) {
         run_check_equal_to_number(L, 1);
+        return 0;
+    }
+    if (lua_isfunction(L, 1)) {
+        refuse_uncalled_function(L);
         return 0;
     }
     if (lua_istable(L, 1)) {
@@ -544,6 +575,9 @@ static int refuse_wrong_inequality(lua_State *L)
     const handle *first = lua_touserdata(L, 1);
     if (first->kind == HANDLE_VIEW && lua_istable(L, 2)) {
         fail_at(L, line_of_caller(L), "a field of a node or a message is " NEVER_A_TABLE);
+    }
+    if (first->kind == HANDLE_VIEW) {
+        view_check_equal_to_scalar(L);
     }
     if (first->kind == HANDLE_TARGET && lua_type(L, 2) == LUA_TNUMBER && script_of(L)->loaded) {
         fail_at(L, line_of_caller(L),

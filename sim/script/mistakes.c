@@ -12,6 +12,7 @@
  *   if id % 2 then          so is the result of arithmetic
  *   if a == 1 or 2 then     so is the 2
  *   if #queue == "2" then   a length is never a text; the result of test_and_set() is never true
+ *   if p.node == "0" then   nor is a node; p:random(2) is never 0
  *   q:remove(q:find(x))     find() has two results, and remove() takes them as a range
  *   t[e.node] = true; #t    # and ipairs() see only the keys 1, 2, 3, ...
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
@@ -162,6 +163,18 @@ static void check_atomic_result(lua_State *L, const fact *f)
                 swaps ? "true or false" : "the old value of the word",
                 swaps ? "the old value of the word is its second result"
                       : "compare it with a number, such as 0 or 1");
+    }
+}
+
+/* A table of the scenario's own can be called `p`, too. */
+static void check_node_of_process(lua_State *L, const fact *f)
+{
+    const script *s = script_of(L);
+    if (f->with == COMPARED_TEXT && s->out->process_count > 0 && f->path->count == 1 &&
+        strcmp(f->path->root, "p") == 0 && strcmp(f->name, "node") == 0 &&
+        !source_assigns(&s->text, "node")) {
+        fail_at(L, f->line,
+                "p.node is a number, so it is never a text; the name of the process is p.name");
     }
 }
 
@@ -334,6 +347,17 @@ static void on_fact(void *context, const fact *f)
     if (f->kind == FACT_COMPARES_CALL) {
         check_atomic_result(L, f);
         check_test_as_in_c(L, f);
+    }
+    if (f->kind == FACT_COMPARES_STATE && !source_defines(&script_of(L)->text, "state")) {
+        comparison_check_state(L, f);
+    }
+    if (f->kind == FACT_COMPARES) {
+        check_node_of_process(L, f);
+    }
+    if (f->kind == FACT_DRAWS_ZERO && !can_have_own_method(&script_of(L)->text, "random")) {
+        fail_at(L, f->line,
+                "random(n) is from 1 to n, so it is never 0; for one of n cases, write random(n) "
+                "== 1");
     }
     if (f->kind == FACT_REMOVES_FOUND && !can_have_own_method(&script_of(L)->text, "find") &&
         !can_have_own_method(&script_of(L)->text, "remove")) {

@@ -81,7 +81,8 @@ typedef struct scenario {
     GArray *expectations; /* expectation, in the order of their names */
     int drawing_line; /* of a function of property() or `reach` that has drawn a random number */
     int remembering_line;    /* such a function changes something outside of it; 0: none does */
-    const char *unused_name; /* a variable for scenario { ... } that nothing reads; NULL: none */
+    const char *unused_name; /* a variable that should be read, but is not; NULL: none */
+    const char *unused_hint; /* if it is probably misspelt: "; did you mean ...?"; else NULL */
     int unused_line;         /* of this variable */
     const char *counted_set; /* a set or a table by node that is used as a list; NULL: none */
     int counted_line;        /* of its first # or ipairs() */

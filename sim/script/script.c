@@ -204,7 +204,7 @@ static bool read_file(script *s, GError **error)
     unify_line_ends(text, size);
     digest_add(s->inputs, text, size);
     s->text = (source){text, size, &s->text_budget};
-    s->text_budget = SOURCE_BUDGET;
+    s->text_budget = s->spelling_budget = SOURCE_BUDGET;
     g_ptr_array_add(s->pool, text);
     const char *slash = strrchr(s->out->file, '/');
     source_file this = {slash ? slash + 1 : s->out->file, text, size};

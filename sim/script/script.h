@@ -249,7 +249,8 @@ struct script {
     digest *inputs;        /* of all files; used until the file has run */
     char *folder;          /* of the scenario's file */
     source text;
-    size_t text_budget; /* `text` points to it */
+    size_t text_budget;     /* `text` points to it */
+    size_t spelling_budget; /* the same for the search for misspelt global variables */
     GPtrArray *pool;
     size_t kept_bytes;                  /* of the texts of script_keep() */
     const char *role_owners[STACK_MAX]; /* names of components, kept once for all calls of act() */
@@ -371,6 +372,8 @@ void functions_open(lua_State *L, const language_function *functions);
 void globals_note_process(lua_State *L, int function);
 /* After the file has run: finds a process that reads a global variable that has changed since. */
 void globals_find_changed(lua_State *L);
+/* The name of the value if it is a function of dasim, such as leader; otherwise NULL. */
+const char *globals_name_of_function(lua_State *L, int index);
 /* Makes all global names of the language, in a new sandbox. */
 void language_open(script *s);
 

@@ -711,6 +711,48 @@ Test (comparisons, a_set_that_is_used_as_a_list_is_noted) {
     cr_expect(!counts_a_set("t[e.name] = true table.insert(t, e.name)", "return #t"));
 }
 
+Test (comparisons, a_table_that_a_loop_over_all_nodes_fills_is_no_list) {
+    cr_expect(
+        counts_a_set("for n, node in pairs(all.nodes) do t[n] = node.value end", "return #t"));
+    cr_expect(counts_a_set("for n = 0, all.nodes - 1 do t[n] = 1 end", "return #t"));
+    cr_expect(counts_a_set("for n = 0, #all.nodes - 1 do t[n] = 1 end", "return #t"));
+    cr_expect(!counts_a_set("for n = 1, all.nodes - 1 do t[n] = 1 end", "return #t"));
+    cr_expect(!counts_a_set("for n = 0, all.size - 1 do t[n] = 1 end", "return #t"));
+    cr_expect(!counts_a_set("for n, x in pairs(all.log) do t[n] = x end", "return #t"));
+    cr_expect(!counts_a_set("for n in pairs(all.nodes) do t[n + 1] = 1 end", "return #t"));
+}
+
+Test (comparisons, a_single_value_is_never_equal_to_a_table) {
+    check("print(me.who == GLOBAL)", "", "never equal to a table; compare it with each entry");
+    check("print(m.from ~= OUTER.list)", "", "m.from is a number, so it is never equal to a table");
+    check("print(me.phase == { 'idle', 'busy' })", "", "compare it with each entry");
+}
+
+Test (comparisons, the_result_of_state_is_checked_like_a_field) {
+    check("", "print(state(0, 'phase') == 'Busy')", "did you mean 'busy'?");
+    check("", "print(state(0, 'steps', 1) == 'comit')", "did you mean 'commit'?");
+    check("", "print(state(0, 'ok') == 1)", "state(..., \"ok\") is true or false");
+    check("", "print(state(0, 'since') == 0)", "is a duration");
+    check("", "print(state(0, 'phase') == 'busy', state(0, 'votes', 1) == true)", NULL);
+    check("", "print(state(0, 'who') == nil, state(0, 'who') == 1, state(0, 'up') == true)", NULL);
+}
+
+Test (comparisons, a_random_number_from_one_on_is_never_zero) {
+    check("print(me:random(2) == 0)", "", "random(n) is from 1 to n");
+    check("local coin = me:random(2) if coin < 1 then return end", "", "from 1 to n");
+    check("", "print(math.random(6) > 0)", "from 1 to n");
+    check("print(me:random(2) == 1, me:random(2) > 1, me:random(2) - 1 == 0)", "", NULL);
+    check("print(me:random({ 0, 2 }) == 0, me:random(me.neighbours) == 0)", "", NULL);
+    check("", "print(math.random(0, 2) == 0, math.random(-1, 2) < 1, math.random() < 1)", NULL);
+}
+
+Test (comparisons, the_entry_that_find_returns_is_no_index) {
+    check("local i = me.queue:find(m.from) if i then me.queue:remove(i) end", "",
+          "remove() needs only the index");
+    check("local _, i = me.queue:find(m.from) if i then me.queue:remove(i) end", "", NULL);
+    check("local i = me.log:find(m.n) if i then me.queue:remove(i) end", "", NULL);
+}
+
 static bool loses_write(const char *code)
 {
     char *text = g_strdup_printf("local function f(me, m) %s end\n"
