@@ -290,14 +290,16 @@ static access_event on_request(accesses *a, const record *r, request_times times
 }
 
 /* If a message of a write completes a read, or the reverse, then it was counted for the wrong one,
- * unless it has completed its own access too. */
+ * unless it has completed its own access too. Without requesters, the same is true of a message
+ * from the warm-up, and all messages that follow from it would be missing. */
 static void check_completion(accesses *a, const record *r, int64_t origin)
 {
     int64_t handled = origin_of(a, r->cause);
     if (handled == origin) {
         a->completing = r->cause;
-    } else if (r->cause != a->completing && handled >= ORIGINS && origin >= ORIGINS) {
-        a->has_unknown |= handled % ORIGINS != origin % ORIGINS;
+    } else if (r->cause != a->completing && origin >= ORIGINS) {
+        a->has_unknown |= handled >= ORIGINS ? handled % ORIGINS != origin % ORIGINS
+                                             : handled == NEITHER && !a->names_requesters;
     }
 }
 

@@ -41,7 +41,7 @@ uint64_t accesses_given_up(const accesses *a);      /* writes that ended with WR
 uint64_t accesses_stray_answers(const accesses *a); /* for which no client waited */
 /* Counts the messages that belong to completed accesses. Returns false if this is not known,
  * because the memory has also sent messages after a timer, a start or a duplicate, or because a
- * message that counts for a write has completed only a read, or the reverse. */
+ * message has completed only an access of another kind than the one for which it counts. */
 bool accesses_messages(const accesses *a, access_kind kind, uint64_t *count);
 const histogram *accesses_time(const accesses *a, access_kind kind); /* of completed accesses, ns */
 /* After ACCESS_COMPLETED: the time at which this access was wanted. If that was in the warm-up,

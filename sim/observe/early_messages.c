@@ -29,17 +29,28 @@ typedef struct open_request {
     map asked; /* node that has received a question and not answered it -> type of the question */
 } open_request;
 
+/* A request or an indication, and the purpose of its handler. */
+typedef struct recent_call {
+    uint64_t number; /* of its record */
+    purpose purpose;
+} recent_call;
+
+enum { CALLS_REMEMBERED = 16 };
+
 struct early_messages {
     int64_t warm_up;
     uint32_t nodes;
+    uint32_t locks_and_memories; /* a bit for each such component */
     GArray **open; /* by node: open_request, the oldest first; NULL: there is no warm-up */
     map in_flight; /* number of a SEND -> purpose */
     map paused;    /* early requests that have not reached their node, see paused_requests.h */
     uint64_t early_count; /* of `open` and `in_flight` */
     uint32_t uncertain;
     bool is_over;
-    bool is_of_user; /* the service, see rule 4 */
-    purpose handler; /* that runs now */
+    bool is_of_user;                     /* the service, see rule 4 */
+    purpose handler;                     /* that runs now */
+    recent_call calls[CALLS_REMEMBERED]; /* a ring buffer */
+    uint64_t call_count;
 };
 
 /* ------------------------------------------------------------------------------------ requests */
@@ -85,6 +96,12 @@ static void remove_request(early_messages *e, uint32_t node, guint index)
     }
 }
 
+/* The last record is a request, whose handler acts for `p`. */
+static void set_purpose_of_call(early_messages *e, purpose p)
+{
+    e->handler = e->calls[e->call_count % CALLS_REMEMBERED].purpose = p;
+}
+
 void early_messages_request(early_messages *e, const record *r, uint64_t key, int64_t made_at)
 {
     if (e->is_over || r->node >= e->nodes) {
@@ -97,8 +114,8 @@ void early_messages_request(early_messages *e, const record *r, uint64_t key, in
     map_init(&made.asked, sizeof(int64_t));
     g_array_append_val(e->open[r->node], made);
     e->early_count += owner == OWNER_EARLY;
-    e->handler = made.purpose;
-    e->handler.is_question = true;
+    made.purpose.is_question = true;
+    set_purpose_of_call(e, made.purpose);
 }
 
 void early_messages_request_of_user(early_messages *e, const record *r, int64_t made_at)
@@ -111,7 +128,7 @@ void early_messages_release(early_messages *e, const record *r, uint64_t key)
 {
     guint index = index_of(e, r->node, r->component, key);
     const open_request *released = request_at(e, r->node, index);
-    e->handler = released ? released->purpose : (purpose){0};
+    set_purpose_of_call(e, released ? released->purpose : (purpose){0});
     remove_request(e, r->node, index);
 }
 
@@ -122,13 +139,14 @@ void early_messages_end(early_messages *e, uint32_t node, uint32_t component, ui
 
 /* ------------------------------------------------------------------------------------ messages */
 
-/* A component below the service carries questions and answers in messages of the same type. Its
- * acknowledgements are no answers. */
-static bool take_question(open_request *request, const record *answer)
+/* A component below the service, unless it is a lock or a memory, carries questions and answers in
+ * messages of the same type. Its acknowledgements are no answers. */
+static bool take_question(const early_messages *e, open_request *request, const record *answer)
 {
+    const uint32_t answering = e->locks_and_memories | 1u << request->component;
     int64_t type;
     return request->purpose.node == answer->peer && map_get(&request->asked, answer->node, &type) &&
-           (answer->component == request->component || answer->type == type) &&
+           (answering >> answer->component & 1 || answer->type == type) &&
            map_take(&request->asked, answer->node, NULL);
 }
 
@@ -143,11 +161,11 @@ static purpose purpose_of(early_messages *e, const record *r, uint32_t requester
         return e->handler;
     }
     request = request_of(e, e->handler);
-    if (request && take_question(request, r)) {
+    if (request && take_question(e, request, r)) {
         return request->purpose;
     }
     for (guint i = 0; i < QUESTIONERS_MAX && (request = request_at(e, r->peer, i)); i++) {
-        if (take_question(request, r)) {
+        if (take_question(e, request, r)) {
             return request->purpose;
         }
     }
@@ -208,10 +226,24 @@ static void on_timer(early_messages *e, const record *r)
     e->handler = has_purpose ? oldest->purpose : (purpose){0};
 }
 
+/* Calls between components wait in a queue, so the next request of a client can come between a
+ * release and its call to the component below. */
+static void on_call(early_messages *e, const record *r)
+{
+    for (size_t i = 0; r->cause > 0 && i < CALLS_REMEMBERED; i++) {
+        e->handler = e->calls[i].number == r->cause ? e->calls[i].purpose : e->handler;
+    }
+    e->calls[++e->call_count % CALLS_REMEMBERED] = (recent_call){r->number, e->handler};
+}
+
 bool early_messages_record(early_messages *e, const record *r)
 {
+    const bool is_call = r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION;
+    if (is_call && !e->is_over) {
+        on_call(e, r);
+    }
     e->is_over |= r->at >= e->warm_up && e->early_count == 0 && map_count(&e->paused) == 0 &&
-                  e->handler.owner != OWNER_EARLY;
+                  e->handler.owner != OWNER_EARLY && !is_call;
     if (e->is_over) {
         return false;
     }
@@ -249,9 +281,15 @@ static void clear_request(void *request)
     map_clear(&((open_request *)request)->asked);
 }
 
-early_messages *early_messages_new(uint32_t nodes, int64_t warm_up)
+early_messages *early_messages_new(const world_config *config, int64_t warm_up)
 {
     early_messages *e = g_new0(early_messages, 1);
+    const uint32_t nodes = config->nodes;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const dasim_algorithm *a = config->stack[i].algorithm;
+        const bool is = algorithm_provides(a, DASIM_MUTEX) || algorithm_provides(a, DASIM_MEMORY);
+        e->locks_and_memories |= (uint32_t)is << i;
+    }
     e->warm_up = warm_up;
     e->nodes = nodes;
     e->is_over = warm_up == 0;

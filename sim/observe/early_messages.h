@@ -26,7 +26,7 @@ typedef struct early_messages early_messages;
 
 typedef enum message_owner { OWNER_NONE, OWNER_EARLY, OWNER_MEASURED, OWNER_KINDS } message_owner;
 
-early_messages *early_messages_new(uint32_t nodes, int64_t warm_up);
+early_messages *early_messages_new(const world_config *config, int64_t warm_up);
 void early_messages_free(early_messages *e);
 
 /* To be called for each record, before the functions below. Returns false if no further message can

@@ -357,7 +357,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "`messages_sent`, of all components, per answered request; no value if clients also use a "
      "lock or a memory, or if they do not finish and there is no `duration`" RESULTS
      "; with a `warm_up`, requests from before it and their messages are left out, and the value "
-     "is an estimate if timers send messages or nodes serve several requests with one message",
+     "is an estimate if timers send messages, or if one message serves several requests or lets "
+     "another one continue, as the release of a lock does",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_answer},
 };
 

@@ -604,7 +604,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->holding = histogram_new();
     m->recovery = recovery_new(w, m->warm_up, &m->demand);
     m->responses = responses_new(w);
-    m->early = early_messages_new(config->nodes, m->warm_up);
+    m->early = early_messages_new(config, m->warm_up);
     m->owner = OWNER_MEASURED;
     m->accesses = accesses_new(w, m->warm_up, m->early);
     m->election = leadership_new(w);

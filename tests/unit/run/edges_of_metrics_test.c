@@ -194,3 +194,58 @@ Test (edges_of_metrics, a_vote_that_a_release_from_the_warm_up_frees_is_counted)
                            1, "messages_per_entry"),
                  4000);
 }
+
+/* Nine nodes. `handlers` belong to the algorithm that uses `below`. */
+static char *stack_of(const char *service, const char *handlers, const char *below,
+                      const char *workload)
+{
+    return g_strdup_printf(
+        "return scenario { nodes = 9, links = { latency = '3ms', fifo = true }, warm_up = '1s', "
+        "duration = '1500ms', workload = %s, run = algorithm { name = 'a', uses = { '%s' }, %s } "
+        "{ %s = %s.%s {} } }",
+        workload, service, handlers, service, service, below);
+}
+
+#define PASSES(service, name)                                                                      \
+    name " = function(me, m) me:request('" service "', '" name "', m) end, "
+#define PASSES_UP(name) name " = function(me, m) me:indicate('" name "', m) end, "
+
+Test (edges_of_metrics, a_lock_below_another_one_has_its_exact_cost_after_a_warm_up) {
+    static const struct {
+        const char *name;
+        int64_t cost;
+    } locks[] = {{"ricart_agrawala", 16000}, {"lamport", 24000}, {"suzuki_kasami", 9000}};
+    for (size_t i = 0; i < G_N_ELEMENTS(locks); i++) {
+        char *text = stack_of("mutex",
+                              "provides = 'mutex', on_request = { " PASSES("mutex", "ACQUIRE")
+                                  PASSES("mutex", "RELEASE") "}, on_indication = { " PASSES_UP(
+                                      "GRANTED") "}",
+                              locks[i].name, "lock_clients { hold = '10ms' }");
+        cr_expect_eq(metric_of(text, 1, "messages_per_entry"), locks[i].cost, "%s", locks[i].name);
+        g_free(text);
+    }
+}
+
+Test (edges_of_metrics, so_has_a_lock_below_a_service) {
+    char *text =
+        stack_of("mutex",
+                 "provides = 'echo', requests = { ECHO = { value = 0 } }, "
+                 "indications = { ECHO_OK = { value = 0 } }, answers = { ECHO = 'ECHO_OK' }, "
+                 "on_request = { ECHO = function(me) me:request('mutex', 'ACQUIRE') end }, "
+                 "on_indication = { GRANTED = function(me) me:request('mutex', 'RELEASE') "
+                 "me:indicate('ECHO_OK') end }",
+                 "ricart_agrawala", "request_clients { think = '1ms' }");
+    cr_expect_eq(metric_of(text, 1, "messages_per_answer"), 16000);
+    g_free(text);
+}
+
+Test (edges_of_metrics, a_write_has_no_cost_if_its_messages_follow_from_the_warm_up) {
+    char *text =
+        stack_of("memory",
+                 "provides = 'memory', on_request = { " PASSES("memory", "READ")
+                     PASSES("memory", "WRITE") "}, on_indication = { " PASSES_UP("READ_DONE")
+                         PASSES_UP("WRITE_DONE") PASSES_UP("WRITE_UNCERTAIN") "}",
+                 "write_invalidate", "memory_clients { think = '1ms', writes = '100%' }");
+    cr_expect_eq(metric_of(text, 1, "messages_per_write"), -1);
+    g_free(text);
+}
