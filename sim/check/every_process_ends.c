@@ -150,8 +150,9 @@ static bool could_serve(const process_graph *g)
     bool could = false;
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
-        could |= p->is_stuck && !p->body.serves &&
-                 (p->blocked.is_of_server || p->body.awaits == AWAITS_NOTHING);
+        const bool has_clients = p->blocked.is_of_server && p->blocked.scope > BLOCKED_BY_ENDS;
+        could |=
+            p->is_stuck && !p->body.serves && (has_clients || p->body.awaits == AWAITS_NOTHING);
     }
     return could;
 }
@@ -367,6 +368,12 @@ static finding judge_before_death(process_graph *g, const process *victim)
     return result;
 }
 
+/* The sender can be a process that has waited for this one. */
+static bool waits_for_message(const process *p)
+{
+    return p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ANY;
+}
+
 /* A finding that holds has a record if processes were stuck. */
 static int severity(const finding *f)
 {
@@ -390,6 +397,7 @@ static void end_report(process_graph *g, const world *w)
     if (world_allows_check(w, 0) && severity(&new) > severity(&g->earlier)) {
         finding_clear(&g->earlier);
         g->earlier = new;
+        g->earlier_is_for_message = waits_for_message(victim);
     } else {
         finding_clear(&new);
     }
@@ -413,6 +421,28 @@ static void find_forgotten_calls(process_graph *g)
     }
 }
 
+/* A deadlock within a node stays the reason if the node is paused later. */
+static void find_deadlocks_before_pauses(process_graph *g)
+{
+    bool has_frozen = false;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process_at(g, i)->was_stuck_before_pause = false;
+        has_frozen |= is_frozen(g, process_at(g, i));
+    }
+    if (!has_frozen) {
+        return;
+    }
+    g->ignores_pauses = true;
+    process_graph_reduce(g, true);
+    process_graph_date(g);
+    g->ignores_pauses = false;
+    for (guint i = 0; i < g->processes->len; i++) {
+        process *p = process_at(g, i);
+        p->was_stuck_before_pause =
+            !p->continues && p->step == PROCESS_WAITS && p->hopeless.at < g->paused[p->node].at;
+    }
+}
+
 static void judge_end(process_graph *g, const world *w, run_end end, finding *result)
 {
     setbacks_begin_reason(g->setbacks, end);
@@ -422,6 +452,7 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     if (end.settled && !end.has_events) {
         find_forgotten_calls(g);
     }
+    find_deadlocks_before_pauses(g);
     mark_stuck_servers(g);
     process_graph_reduce(g, false);
     guint stuck = mark_stuck(g);
@@ -463,9 +494,10 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
 }
 
 /* A process is stuck at the end, so a kill has been no recovery. But it need not be the cause. */
-static void append_earlier_wait(const finding *earlier, finding *result)
+static void append_earlier_wait(const process_graph *g, finding *result)
 {
-    if (earlier->record > 0) {
+    const finding *earlier = &g->earlier;
+    if (earlier->record > 0 || g->earlier_is_for_message) {
         const bool has_doubt = g_str_has_suffix(earlier->reason, may_be_recovery);
         GString *text = g_string_append(g_string_new(result->reason), "; before that, ");
         g_string_append(text, earlier->reason);
@@ -489,7 +521,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         return;
     }
     if (result->verdict == VERDICT_VIOLATED && earlier->verdict != VERDICT_VIOLATED) {
-        append_earlier_wait(earlier, result);
+        append_earlier_wait(g, result);
         return;
     }
     char *at_end = result->reason;

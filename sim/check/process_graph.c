@@ -283,7 +283,8 @@ process *process_at(const process_graph *g, guint i)
 
 bool is_frozen(const process_graph *g, const process *p)
 {
-    return g->is_final && g->paused[p->node].record > 0 && !(p->body.future & FUTURE_FAULT);
+    return g->is_final && !g->ignores_pauses && g->paused[p->node].record > 0 &&
+           !p->was_stuck_before_pause && !(p->body.future & FUTURE_FAULT);
 }
 
 /* NULL: the process has ended. */
@@ -791,11 +792,11 @@ static bool can_leave_loop(const process_graph *g, const process *p)
 }
 
 /* It waits for something that can also come without a process that continues now. */
-static bool has_future(const process *p)
+static bool has_future(const process_graph *g, const process *p)
 {
     bool is_open = p->body.awaits == AWAITS_RESOURCE || p->body.awaits == AWAITS_SERVICE ||
                    (waits_for_any(p) && p->blocked.scope == BLOCKED_BY_ANY);
-    return is_open && (p->body.future & (FUTURE_FAULT | FUTURE_EVENT));
+    return is_open && (g->ignores_pauses || (p->body.future & (FUTURE_FAULT | FUTURE_EVENT)));
 }
 
 bool tries_resource_again(const process *p)
@@ -875,7 +876,7 @@ static bool can_continue(const process_graph *g, const process *p)
     if (g->keeps_trying && tries_again(p)) {
         return attempt_can_succeed(g, p);
     }
-    if (has_future(p) || (p->step == PROCESS_REPEATS && can_leave_loop(g, p))) {
+    if (has_future(g, p) || (p->step == PROCESS_REPEATS && can_leave_loop(g, p))) {
         return true;
     }
     if (waits_for_waiting_peers(g, p)) {

@@ -37,14 +37,15 @@ typedef struct process {
     uint64_t failures;    /* of a server: its last attempts to take a lock of its node */
     char *polled; /* of a server that only reads words: see blockers_of_polling(); or NULL */
     blocked_call polling;
-    endless_wait request;     /* that a fault can have left without an answer; record 0: none */
-    moment_of_run hopeless;   /* since then */
-    holder_activity activity; /* as a holder; ... */
-    uint64_t activity_pass;   /* ... computed after this pass */
-    bool continues;           /* it can; in the last reduction */
-    bool needs_request;       /* it cannot continue without one; valid with `only_posters` */
-    bool could_share;         /* it wants to read a resource, and its holder only reads, too */
-    bool is_in_cycle;         /* see find_cycles_of_locks() */
+    endless_wait request;        /* that a fault can have left without an answer; record 0: none */
+    moment_of_run hopeless;      /* since then */
+    holder_activity activity;    /* as a holder; ... */
+    uint64_t activity_pass;      /* ... computed after this pass */
+    bool continues;              /* it can; in the last reduction */
+    bool needs_request;          /* it cannot continue without one; valid with `only_posters` */
+    bool could_share;            /* it wants to read a resource, and its holder only reads, too */
+    bool is_in_cycle;            /* see find_cycles_of_locks() */
+    bool was_stuck_before_pause; /* so the pause of its node is not the reason */
     bool is_stuck, is_listed;
 } process;
 
@@ -84,6 +85,7 @@ typedef struct process_graph {
     moment_of_run *paused; /* by node: since when it is paused; record 0: it is not */
     bool is_incomplete;    /* after an interrupt, the blockers of a process were left out */
     bool is_final;         /* a node that is paused now is never resumed */
+    bool ignores_pauses;   /* assume that it is, and that any message or answer can still come */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
     ended_cycle crashed;         /* the last cycle of locks that a crash has ended */
@@ -92,7 +94,8 @@ typedef struct process_graph {
     noted_fault *warnings;       /* by node: the first one */
     int64_t reported_at;         /* the time at which `processes` are described */
     bool loops_can_end; /* assume that a process of another node changes a variable of each loop */
-    finding earlier;    /* the most serious wait before a crash or a kill; without a reason: none */
+    bool earlier_is_for_message; /* the wait of the next field is for a message or a stream */
+    finding earlier; /* the most serious wait before a crash or a kill; without a reason: none */
 } process_graph;
 
 process_graph *process_graph_new(const world *w);
@@ -107,7 +110,7 @@ static inline bool is_before_death(const process_body *body)
     return (body->future & (FUTURE_CRASH | FUTURE_KILL)) != 0;
 }
 
-/* The node of the process is paused for ever. */
+/* The process cannot continue because its node is paused for ever. */
 bool is_frozen(const process_graph *g, const process *p);
 
 /* It is a server whose last calls have all failed to take the same locks, were futile, have found

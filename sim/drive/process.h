@@ -222,6 +222,8 @@ bool processes_repeat(const processes *p, const world *w);
 /* How long the longest of these repetitions takes. */
 int64_t processes_longest_loop(const processes *p, const world *w);
 
+/* ns: when a process has last ended, also by a crash or a kill; 0: none has. */
+int64_t processes_last_end(const processes *p, const world *w);
 /* A timer or a message is pending whose effect on the processes is not known yet: it has been on
  * its way since they last did something, or others like it had no time to repeat often. */
 bool processes_await_event(const processes *p, const world *w);

@@ -194,6 +194,16 @@ client_load *processes_load(processes *self)
     return &self->load;
 }
 
+int64_t processes_last_end(const processes *self, const world *w)
+{
+    const process_state *s = process_state_of(self, w);
+    int64_t last = 0;
+    for (uint32_t id = 0; id < self->count; id++) {
+        last = process_is_alive(&s->processes[id]) ? last : MAX(last, s->processes[id].since);
+    }
+    return last;
+}
+
 static process_awaits awaits_of(const process *p, process_step step)
 {
     if (step == PROCESS_REPEATS) {

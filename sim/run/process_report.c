@@ -129,6 +129,22 @@ static void report(const session *s, uint32_t process, const process_status *sta
     g_free(call);
 }
 
+/* The channel could answer the call if its node were not slow or paused. For DASIM_WAIT, the
+ * records show that (check/blockers.c). */
+static bool answer_can_be_overdue(const session *s, uint32_t node, const process_status *status)
+{
+    return status->kind == OPERATION_CALL && status->call != DASIM_WAIT &&
+           world_has_overdue_timer(s->world, node, status->object);
+}
+
+/* Its call would end without the help of another process, if its node were not paused. */
+static bool waits_only_for_pause(const session *s, uint32_t process, const process_status *status)
+{
+    const uint32_t node = scenario_process_node(s->scenario, process);
+    return status->step == PROCESS_WAITS && world_is_paused(s->world, node) &&
+           (status->has_timeout || answer_can_be_overdue(s, node, status));
+}
+
 void report_processes(const session *s, const unseen *u, bool is_at_rest)
 {
     uint32_t count = session_process_count(s);
@@ -146,19 +162,12 @@ void report_processes(const session *s, const unseen *u, bool is_at_rest)
     uint32_t common = common_future(s, u, recently);
     for (uint32_t i = 0; i < count; i++) {
         if (process_status_of(s->processes, s->world, i, &status)) {
-            bool is_certain = is_at_rest || status.step == PROCESS_ENDED;
+            bool is_certain = (is_at_rest && !waits_only_for_pause(s, i, &status)) ||
+                              status.step == PROCESS_ENDED;
             status.step = is_certain ? status.step : PROCESS_CONTINUES;
             report(s, i, &status, future_of(s, u, i, status.step, common, recently));
         }
     }
-}
-
-/* The channel could answer the call if its node were not slow or paused. For DASIM_WAIT, the
- * records show that (check/blockers.c). */
-static bool answer_can_be_overdue(const session *s, uint32_t node, const process_status *status)
-{
-    return status->kind == OPERATION_CALL && status->call != DASIM_WAIT &&
-           world_has_overdue_timer(s->world, node, status->object);
 }
 
 /* False: the process is not alive on this node. A call of this instant can still have an answer. */

@@ -221,6 +221,9 @@ static void note_stop(execution *x)
         if (session_is_complete(x->session)) {
             x->recovers_until = faults_last_work(x->session->faults);
         }
+    } else if (x->session->processes) { /* one has started again, but has made no progress */
+        x->completed_at =
+            MAX(x->completed_at, processes_last_end(x->session->processes, x->session->world));
     }
     note_end_of_clients(x);
 }

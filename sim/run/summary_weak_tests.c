@@ -280,6 +280,21 @@ static void put_late_clients(page *p, const scenario *s, const run_result *r)
     }
 }
 
+static void put_unstarted_process(page *p, const scenario *s, const run_result *r)
+{
+    for (uint32_t i = 0; r->status == RUN_DONE && i < s->process_count; i++) {
+        const uint32_t node = scenario_process_node(s, i);
+        if (world_incarnation(r->world, node) == 0) {
+            put_remark(p, "late_clients", "weak test",
+                       g_strdup_printf("the process %s has never started, because node %" PRIu32
+                                       " has not; a node of `late` needs join(%" PRIu32
+                                       ") before the workload ends",
+                                       scenario_process_name(s, i), node, node));
+            return;
+        }
+    }
+}
+
 /* The line "chaos" of the summary is only the plan. */
 static void put_no_chaos(page *p, const run_result *r)
 {
@@ -320,5 +335,6 @@ void put_weak_tests(page *p, const scenario *s, const run_result *r)
     put_missing_reads(p, s, r);
     put_unused_loss(p, s, r);
     put_late_clients(p, s, r);
+    put_unstarted_process(p, s, r);
     put_no_chaos(p, r);
 }

@@ -733,6 +733,18 @@ static const struct ending {
      "a (line 2) waits in p:receive(); b (line 3) is in p:sleep(...) on node 1, which stays "
      "paused; "
      "from 1.00 ms on, none of them can continue"},
+    {"a deadlock before a pause", MEMORY ", faults = { at('1s', pause(0)) }",
+     A(MUTEXES "p:lock(x) p:sleep('1ms') p:lock(y)")
+         B(MUTEXES "p:lock(y) p:sleep('1ms') p:lock(x)"),
+     VERDICT_VIOLATED,
+     "a (line 2) waits for mutex y, which b holds; b (line 3) waits for mutex x, which a holds; "
+     "from 1.0"},
+    {"a wait that a timeout would end after the pause", PIPES ", faults = { at('1s', pause(0)) }",
+     A("local r, w = p:pipe() p:select({ r }, { timeout = '2s' })"), VERDICT_VIOLATED,
+     "a (line 2) is in p:select(pipe 3) on node 0, which stays paused"},
+    {"a wait for a holder that the pause stops", MEMORY ", faults = { at('1s', pause(0)) }",
+     A(MUTEXES "p:sleep('1ms') p:lock(x)") B(MUTEXES "p:lock(x) p:sleep('2s') p:unlock(x)"),
+     VERDICT_VIOLATED, "a (line 2) is in p:lock(mutex x) on node 0, which stays paused"},
     {"a call with a timeout on a node that stays paused", MAIL ", faults = { at('1ms', pause(1)) }",
      B_ON_1("p:receive({ timeout = '1h' })"), VERDICT_VIOLATED,
      "b (line 2) is in p:receive() on node 1, which stays paused"},

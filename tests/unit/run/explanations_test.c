@@ -1937,3 +1937,50 @@ Test (explanations, a_copy_of_an_answer_hides_no_request_with_another_key) {
         "faults = { put(2, 0), put(1, 1), put(1, 2) } }",
         "every_request_answered violated", true);
 }
+
+#define IN_MAILBOXES(keys, processes)                                                              \
+    "return scenario { nodes = 2, run = channel.mailbox {}, " keys ", processes = { " processes    \
+    " } }"
+
+Test (explanations, a_crash_does_not_hide_that_its_process_waited_for_a_message_too) {
+    expect_words(
+        IN_MAILBOXES("faults = { at('20ms', crash(1)) }",
+                     "process(0, function(p) p:receive() p:send(1, 'x') end), "
+                     "process(1, { name = 'b' }, function(p) p:receive() p:send(0, 'y') end)"),
+        "before that, b (line 1) waited in p:receive()", true);
+}
+
+Test (explanations, the_workload_lasts_until_a_process_that_has_started_again_is_killed) {
+    expect_words(IN_MAILBOXES("faults = { at('1ms', crash(1, { lasts = '1ms' })), "
+                              "at('50ms', kill('b')), at('1s', crash(0)) }",
+                              "process(1, { name = 'b', on_recover = true }, function(p) "
+                              "p:sleep('200ms') end)"),
+                 "the workload ended at 50.0 ms", true);
+}
+
+Test (explanations, a_process_on_a_node_that_never_joins_is_a_weak_test) {
+    const char *words = "has never started";
+    expect_words(IN_MAILBOXES("late = { 1 }", "process(1, function() end)"), words, true);
+    expect_words(IN_MAILBOXES("late = { 1 }", "process(0, function() end)"), words, false);
+    expect_words(IN_MAILBOXES("late = { 1 }, faults = { at('1s', join(1)) }",
+                              "process(1, function() end)"),
+                 words, false);
+}
+
+Test (explanations, a_process_that_selects_its_own_pipe_is_not_advised_to_serve) {
+    expect_words("return scenario { nodes = 1, run = channel.pipe {}, processes = { "
+                 "process(0, function(p) local r, w = p:pipe() p:select({ r }) end) } }",
+                 "p:serve()", false);
+}
+
+#define COUNTS_GRANTS(code)                                                                        \
+    "local grants = 0\non({ indication = 'GRANTED' }, function() " code " end) "                   \
+    "return scenario { nodes = 2, run = mutex.coordinator {}, "                                    \
+    "workload = lock_clients { entries = 1 } }"
+
+Test (explanations, a_misspelt_assignment_in_a_callback_gets_a_remark) {
+    expect_words(COUNTS_GRANTS("grnats = grants + 1"), "nothing reads it; did you mean 'grants'?",
+                 true);
+    expect_words(COUNTS_GRANTS("grant = true print(grant)"), "nothing reads it", false);
+    expect_words(COUNTS_GRANTS("other = grants + 1"), "nothing reads it", false);
+}
