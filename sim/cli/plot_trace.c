@@ -8,6 +8,7 @@
 #include "export/diagram.h"
 #include "export/in_flight.h"
 #include "observe/names.h"
+#include "text/escape.h"
 
 #include <string.h>
 
@@ -71,8 +72,12 @@ static void draw_in_flight(const trace_figures *t)
     bool is_part = t->seen.nodes->len > 0 || t->seen.types->len > 0;
     GString *details = g_string_new(NULL);
     if (job->title == NULL && !job->paper->is_slide) {
-        g_string_printf(details, "%s, seed %" G_GUINT64_FORMAT "%s%s", t->about->scenario,
-                        t->about->seed, *t->about->settings ? ", " : "", t->about->settings);
+        enum { SETTINGS_MAX = 300 }; /* bytes */
+        const char *settings = t->about->settings;
+        const size_t shown = whole_characters(settings, strlen(settings), SETTINGS_MAX);
+        g_string_printf(details, "%s, seed %" G_GUINT64_FORMAT "%s%.*s%s", t->about->scenario,
+                        t->about->seed, *settings ? ", " : "", (int)shown, settings,
+                        settings[shown] ? " ..." : "");
     }
     if (t->cut) {
         g_string_append_printf(details, "%sended early: %s", details->len > 0 ? "; " : "", t->cut);

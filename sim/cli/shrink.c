@@ -2,6 +2,7 @@
 #include "cli/cli.h"
 #include "cli/late_output.h"
 #include "cli/launcher.h"
+#include "cli/seal.h"
 
 #include "base/plural.h"
 #include "report/report.h"
@@ -104,6 +105,21 @@ static int write_scenario(const shrink_result *r, uint64_t seed)
     return fine ? EXIT_AS_EXPECTED : EXIT_FILE;
 }
 
+/* The comments and the seal can make a file too large that nearly was. */
+static bool warn_if_too_large(const shrink_result *r)
+{
+    char *sealed = seal_add(r->text, strlen(r->text), SEAL_LUA);
+    const bool is_too_large = strlen(sealed) > scenario_size_max();
+    if (is_too_large) {
+        complain("the new scenario can be too large to run, because a scenario can have at most "
+                 "%zu KiB; "
+                 "delete its comments and the code that it no longer needs",
+                 scenario_size_max() / 1024);
+    }
+    g_free(sealed);
+    return is_too_large;
+}
+
 static int status_of(const GError *error)
 {
     return g_error_matches(error, SHRINK_ERROR, SHRINK_ERROR_NO_FAILURE)     ? EXIT_VIOLATED
@@ -162,6 +178,9 @@ static int shrink_loaded(const shrink_options *o)
     if (!r.is_minimal && status == EXIT_AS_EXPECTED) {
         complain("stopped after %" PRIu64 " run%s; %s, it can become smaller", r.runs,
                  plural_s(r.runs), cli_signal ? "without the interruption" : "with more --runs");
+    }
+    if (status == EXIT_AS_EXPECTED && warn_if_too_large(&r)) {
+        status = EXIT_INCONCLUSIVE;
     }
     g_free(r.change);
     g_free(r.further);

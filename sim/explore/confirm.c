@@ -1019,10 +1019,10 @@ static bool violates_final_read(const exploration *x)
  * random numbers, and times do not change that. */
 static const char *why_not_repeated(const exploration *x)
 {
-    return is_interrupted(x) ? "dasim was interrupted while it tried to repeat this run"
-           : is_too_long_for_file(x)
-               ? "these steps are too many for a scenario file, so dasim could not repeat them, "
-                 "and no random run that was tried has the violation"
+    return is_interrupted(x)         ? "dasim was interrupted while it tried to repeat this run"
+           : is_too_long_for_file(x) ? "these steps are too many for a scenario file that also has "
+                                       "the original text, so dasim could not repeat them, "
+                                       "and no random run that was tried has the violation"
            : sleeps_too_long(x)
                ? "to repeat these steps, dasim lets the processes sleep one after the other, which "
                  "takes longer than the `duration`; remove it, or set a longer one"

@@ -200,8 +200,8 @@ const char *analysis_excluded(const analysis_cell *c, const analysis_metric *m)
     bool cuts_times = m && analysis_censored(c, m) > 0;
     const char *gap = NULL;
     for (size_t i = 0; m && gap == NULL && i < ANALYSIS_GAPS; i++) {
-        bool affects = g_strv_contains(analysis_gaps[i].affected, m->kind->name);
-        gap = affects && c->gaps[i] > 0 ? analysis_gaps[i].mark : NULL;
+        bool affects = c->gaps[i] > 0 && g_strv_contains(analysis_gaps[i].affected, m->kind->name);
+        gap = affects ? analysis_gaps[i].mark : NULL;
     }
     return c->stalled > 0      ? "stalled"
            : c->unexpected > 0 ? "unexpected"
@@ -310,8 +310,11 @@ char *analysis_other_faults(const analysis *a, const analysis_metric *m, const g
     const analysis_cell *own = a->cells->pdata[cell];
     uint64_t missed = 0;
     for (guint i = 0; i < count; i++) {
-        const analysis_cell *other =
-            analysis_takes_part(a, m, cells[i]) ? a->cells->pdata[cells[i]] : own;
+        const analysis_cell *other = cells[i] != G_MAXUINT ? a->cells->pdata[cells[i]] : own;
+        const bool differs = own->missed_faults->len > 0 || !have_same_chaos(own, other);
+        if (!differs || !analysis_takes_part(a, m, cells[i])) {
+            continue;
+        }
         missed = MAX(missed, missed_more_often(own, other));
         /* A user who compares values of --chaos knows that the faults differ. */
         if (can_compare_chaos(own, other) && !have_same_chaos(own, other) &&
