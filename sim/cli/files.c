@@ -99,16 +99,26 @@ static void add(identity id)
     g_array_append_val(files, id);
 }
 
+static bool is_stream(const identity *id, int fd)
+{
+    struct stat status;
+    return id->name == NULL && fstat(fd, &status) == 0 && status.st_dev == id->device &&
+           status.st_ino == id->inode;
+}
+
 static bool is_standard_stream(const identity *id)
 {
-    for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++) {
-        struct stat status;
-        if (id->name == NULL && fstat(fd, &status) == 0 && status.st_dev == id->device &&
-            status.st_ino == id->inode) {
-            return true;
-        }
+    return is_stream(id, STDOUT_FILENO) || is_stream(id, STDERR_FILENO);
+}
+
+/* After 2>> FILE, the message itself would change the file. */
+static void refuse_stream_to_input(const identity *id, const char *file)
+{
+    if (is_stream(id, STDERR_FILENO)) {
+        dup2(is_stream(id, STDOUT_FILENO) ? open("/dev/null", O_WRONLY | O_CLOEXEC) : STDOUT_FILENO,
+             STDERR_FILENO);
     }
-    return false;
+    complain("%s: the command reads this file, so its output must go to another one", file);
 }
 
 bool cli_reads(const char *file)
@@ -125,7 +135,7 @@ bool cli_reads(const char *file)
         return false;
     }
     if (is_standard_stream(&id)) {
-        complain("%s: the command reads this file, so its output must go to another one", file);
+        refuse_stream_to_input(&id, file);
         return false;
     }
     if (known) {
