@@ -91,6 +91,7 @@ typedef struct ranking {
     const setbacks *of;
     const world *world;
     const endless_wait *wait;
+    record arrival; /* followups_last_arrival() */
     suspects found;
 } ranking;
 
@@ -277,6 +278,20 @@ static bool is_late(const ranking *k, const world *w, const record *stop, last_a
     return !of_node->has_message;
 }
 
+/* Other requests can be served after such a crash, or the node can seem to take no part: it has had
+ * the request and can have forgotten it, or a component below needs the node and cannot reach it. */
+static bool can_be_needed(const ranking *k, const world *w, const record *stop)
+{
+    const endless_wait *wait = k->wait;
+    if (stop->kind != RECORD_CRASH || wait->is_common || wait->is_unasked) {
+        return false;
+    }
+    const bool had_request = k->arrival.number > 0 && k->arrival.node == stop->node &&
+                             k->arrival.node != wait->node && k->arrival.number < stop->number;
+    return had_request || (wait->resource == NOBODY && stop->number > wait->served &&
+                           k->of->missed[stop->node] > stop->number && setback_lasts(w, stop));
+}
+
 /* NO_FAULT: it is not to be listed. */
 static closeness listed_closeness(const ranking *k, const world *w, const record *stop)
 {
@@ -285,6 +300,7 @@ static closeness listed_closeness(const ranking *k, const world *w, const record
         return !world_is_up(w, stop->node) && has_messages ? FAULT_REMOTE : NO_FAULT;
     }
     closeness level = closeness_of_stop(k->of, w, k->wait, stop);
+    level = level == FAULT_REMOTE && can_be_needed(k, w, stop) ? FAULT_NEAR : level;
     bool is_bystander = level == FAULT_REMOTE && !has_messages;
     return is_bystander && setback_lasts(w, stop) ? NO_FAULT : level; /* see lasting_faults.h */
 }
@@ -391,7 +407,8 @@ static void keep_direct(suspects *found)
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue)
 {
-    ranking k = {s, w, wait, {.since = wait->since}};
+    const record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
+    ranking k = {s, w, wait, silence, {.since = wait->since}};
     suspects *found = &k.found;
     map_each(&s->lost, rank_way, &k);
     map_each(&s->first_losses, rank_first_loss, &k);
@@ -401,6 +418,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         rank(&k, &(setback){*overdue, .fault = overdue->number}, FAULT_NEAR);
     }
     closeness best = found->closest[0].closeness;
+    bool has_evidence = best > FAULT_REMOTE; /* for the first fault, apart from can_be_needed() */
     if (wait->is_common && best == FAULT_REMOTE && found->count == 1 &&
         found->closest[0].record.reason == REASON_DOWN &&
         setback_lasts(w, &found->closest[0].record)) {
@@ -417,11 +435,17 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         if (each->record.kind == RECORD_LOST) {
             harm = trace_to_fault(s, wait, each);
         } else if (each->record.kind == RECORD_CRASH || each->record.kind == RECORD_PAUSE) {
-            each->is_doubtful = is_unnoticed(s, wait, &each->record);
+            const bool was_remote = each->closeness == FAULT_NEAR &&
+                                    closeness_of_stop(s, w, wait, &each->record) == FAULT_REMOTE;
+            each->is_doubtful = was_remote || is_unnoticed(s, wait, &each->record);
+            has_evidence &= i > 0 || !was_remote;
         } else if (each->record.kind == FAULT_ALTERED) {
             each->is_doubtful = true;
         }
-        if (each->closeness == best && each->record.kind != FAULT_ALTERED) {
+        const bool is_bystander = best == FAULT_REMOTE && each->is_doubtful &&
+                                  (harm.kind == RECORD_CRASH || harm.kind == RECORD_PAUSE) &&
+                                  followups_last_message(s->followups, harm.node) == 0;
+        if (each->closeness == best && each->record.kind != FAULT_ALTERED && !is_bystander) {
             take_later(&found->since, (moment_of_run){harm.number, harm.at});
         }
     }
@@ -429,8 +453,7 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         rank_reserves(&k);
     }
     rank_stops(&k, w, true);
-    record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
-    if (best <= FAULT_REMOTE && !wait->is_common && !s->is_cut &&
+    if (!has_evidence && !wait->is_common && !s->is_cut &&
         !(wait->ignored >> silence.component & 1)) {
         found->silence = silence;
         take_later(&found->since, (moment_of_run){silence.number, silence.at});

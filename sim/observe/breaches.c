@@ -442,6 +442,8 @@ static void on_clock(breaches *b, const world *w, const record *r, int64_t step)
     moment_of_run now = {r->number, r->at};
     if (step != 0) {
         b->others.step = b->others.step.record > 0 ? b->others.step : now;
+    }
+    if (step != 0 && world_is_up(w, r->node)) { /* otherwise it has no timers */
         add_timing(b, (timing_fault){TIMING_STEP, r->node, now, MAX(step, -INT64_MAX),
                                      !world_is_involved(w, r->node)});
     }

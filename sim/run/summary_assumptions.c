@@ -1010,8 +1010,12 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
                          suspicion_log_get(log, count - 1 - i));
     }
     if (count > NAMED_MAX) {
+        int64_t first = suspicion_log_get(log, 0)->when.at;
+        if (suspicion_log_count(of_paused, end.record) > 0) {
+            first = MIN(first, suspicion_log_get(of_paused, 0)->when.at);
+        }
         g_string_append_printf(text, "; the first wrong suspicion was at %s",
-                               duration_format(suspicion_log_get(log, 0)->when.at).text);
+                               duration_format(first).text);
     }
     const uint64_t unsafe = last_unsafe_moment(s, r, component).record;
     if (blamed->losses > 0 && blamed->when.record > unsafe) {

@@ -1984,3 +1984,38 @@ Test (explanations, a_misspelt_assignment_in_a_callback_gets_a_remark) {
     expect_words(COUNTS_GRANTS("grant = true print(grant)"), "nothing reads it", false);
     expect_words(COUNTS_GRANTS("other = grants + 1"), "nothing reads it", false);
 }
+
+Test (explanations, the_crash_of_the_node_that_had_the_request_dates_the_violation) {
+    outcome o =
+        perform("return scenario { nodes = 4, run = mutex.coordinator {}, duration = '5s', "
+                "workload = lock_clients { clients = { 1, 2 }, hold = '100ms', think = '10ms' }, "
+                "faults = { at('50ms', crash(0, { lasts = '10ms' })), "
+                "at('4s', crash(3, { lasts = '5ms' })) } }",
+                1, NULL);
+    cr_expect_eq(verdict_of(&o, "every_request_granted")->finding.at, 50 * DASIM_MS);
+    outcome_clear(&o);
+}
+
+Test (explanations, a_lost_majority_comes_before_harmless_restarts) {
+    expect_words(
+        "return scenario { nodes = 3, duration = '5s', run = memory.replicated { log = log.raft {} "
+        "}, "
+        "workload = memory_clients { think = '50ms', writes = '50%' }, faults = { "
+        "every('300ms', crash(1, { lasts = '10ms' })), at('1s', crash(0), crash(2)) } }",
+        "possible cause: node 0 crashed at 1.00 s; also possible: node 2 crashed at 1.00 s", true);
+}
+
+#define BULLY_WITH(faults)                                                                         \
+    "return scenario { nodes = 3, duration = '3s', clocks = { monotonic = false }, "               \
+    "run = election.bully { failure_detector = failure_detector.heartbeat {} }, "                  \
+    "faults = { at('2s', partition({ 2 })), " faults " } }"
+
+Test (explanations, the_clock_of_a_node_that_is_down_breaks_no_timeout) {
+    expect_words(BULLY_WITH("at('100ms', crash(0)), at('200ms', step_clock(0, '5s'))"), "jumped",
+                 false);
+}
+
+Test (explanations, the_first_wrong_suspicion_can_be_that_of_a_paused_node) {
+    expect_words(BULLY_WITH("at('100ms', pause(0, { lasts = '300ms' }))"),
+                 "the first wrong suspicion was at 251 ms", true);
+}
