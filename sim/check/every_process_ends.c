@@ -150,7 +150,8 @@ static bool could_serve(const process_graph *g)
     bool could = false;
     for (guint i = 0; i < g->processes->len; i++) {
         const process *p = process_at(g, i);
-        const bool has_clients = p->blocked.is_of_server && p->blocked.scope > BLOCKED_BY_ENDS;
+        const bool has_clients =
+            p->blocked.is_of_server && (p->blocked.scope > BLOCKED_BY_ENDS || next_in_chain(g, p));
         could |=
             p->is_stuck && !p->body.serves && (has_clients || p->body.awaits == AWAITS_NOTHING);
     }

@@ -51,6 +51,7 @@ typedef enum fact_kind {
 typedef enum compared {
     COMPARED_TEXT,
     COMPARED_NUMBER,
+    COMPARED_COMPUTED, /* the result of an operator such as -: a number or a value with a unit */
     COMPARED_NEGATIVE, /* a small negative number; there is also a fact with COMPARED_NUMBER */
     COMPARED_BOOLEAN,
     COMPARED_NOT, /* the result of `not` */

@@ -327,7 +327,7 @@ static void read_use_as_list(const input *in, const body *b, size_t n, uint32_t 
 }
 
 /* Instruction n compares two registers. It counts if `other` can be shown to be a table, a count,
- * the result of `not`, or a part of a variable. */
+ * the result of an operator, or a part of a variable. */
 static void read_comparison_with(const input *in, const body *b, size_t n, uint32_t value,
                                  uint32_t other)
 {
@@ -341,6 +341,8 @@ static void read_comparison_with(const input *in, const body *b, size_t n, uint3
         read_comparison(in, b, n, value, is_empty ? COMPARED_EMPTY_TABLE : COMPARED_TABLE, none);
     } else if (is_count(from)) {
         read_comparison(in, b, n, value, COMPARED_NUMBER, none);
+    } else if (made.operation >= OP_ADDI && made.operation < OP_NOT) {
+        read_comparison(in, b, n, value, COMPARED_COMPUTED, none);
     } else if (made.operation == OP_NOT) {
         read_comparison(in, b, n, value, COMPARED_NOT, none);
     } else if (outer.upvalue > 0 || outer.argument > 0) {

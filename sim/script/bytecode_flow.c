@@ -262,12 +262,20 @@ static bool is_field_nodes(origin value)
     return step_back(&value, &name) && text_is(name, "nodes") && value.parameter;
 }
 
-/* Is the register the variable of `for i in pairs(run.nodes)` or `for i = 0, me.nodes - 1`? */
+/* Is the register the variable of `for i in pairs(run.nodes)` or `for i = 0, me.nodes - 1`?
+ * Not after a test of it, which can leave out node 0. */
 static bool counts_nodes(const body *b, size_t n, uint32_t value)
 {
     const local *held = flow_local(b, value, n);
     if (held == NULL || held->first == 0 || !keeps_value(b, held, value)) {
         return false;
+    }
+    for (size_t at = held->first; at < n; at++) { /* keeps_value() has charged for it */
+        const decoded test = decode(b, at);
+        if (flow_is_test(test) &&
+            (test.a == value || (test.operation <= OP_LE && test.b == value))) {
+            return false;
+        }
     }
     const origin loop = {b, held->first - 1};
     const decoded i = origin_instruction(loop);
@@ -318,6 +326,9 @@ const local *flow_set(const body *b, size_t n, uint32_t value)
     for (size_t at = held->first; at < held->end; at++) { /* flow_origin() has charged for it */
         const decoded i = decode(b, at);
         const bool stores = fills_table(i) && i.a == made.a;
+        if (i.operation == OP_GETI && i.b == made.a && i.c == 0) {
+            return NULL; /* the author knows of entry 0 */
+        }
         if (stores ? i.operation != OP_SETTABLE || !adds_to_set(b, at)
                    : i.operation == OP_MOVE && i.b == made.a && !is_only_visited(b, at)) {
             return NULL;

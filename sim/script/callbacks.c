@@ -358,12 +358,15 @@ static int call_function(lua_State *L)
 {
     const record *r = lua_touserdata(L, 2);
     sandbox_works_for(L, (int)lua_tointeger(L, 3));
-    lua_rawgeti(L, LUA_REGISTRYINDEX, lua_tointeger(L, 1));
     if (r) {
         record_push(L, script_of(L)->world, r);
     }
+    lua_rawgeti(L, LUA_REGISTRYINDEX, lua_tointeger(L, 1));
+    if (r) {
+        lua_pushvalue(L, -2);
+    }
     lua_call(L, r ? 1 : 0, 2);
-    if (r && lua_type(L, -2) == LUA_TSTRING && !lua_isnil(L, -1)) {
+    if (r && lua_type(L, -2) == LUA_TSTRING && lua_rawequal(L, -1, -3)) {
         fail_at(L, (int)lua_tointeger(L, 3),
                 "the function for on() returns a reason and a record, which does nothing; only a "
                 "function for property() reports a violation in this way");

@@ -17,6 +17,7 @@ typedef struct judgement {
     bool is_own;        /* it is a field of `me` */
     bool is_nobody;     /* it is compared with nobody */
     bool is_whole_node; /* it is compared with run.nodes[i] */
+    bool is_with_table; /* it is certain to be compared with a table outside of the function */
     const shape *wrong; /* a declaration for which the comparison is a mistake */
     bool can_be_right;
 } judgement;
@@ -60,15 +61,6 @@ static bool can_be_named(lua_State *L)
     return source_mentions(&script_of(L)->text, "const");
 }
 
-static bool has_index(const value_path *path)
-{
-    bool has = false;
-    for (int i = 0; i < path->count; i++) {
-        has |= path->steps[i][0] == '\0';
-    }
-    return has;
-}
-
 static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil)
 {
     if (j->fact->kind == FACT_READS_BELOW_ONE) {
@@ -89,11 +81,10 @@ static bool can_be_right(const judgement *j, const shape *value, bool can_be_nil
     case COMPARED_TABLE:
         return j->is_copy && !shape_is_leaf(value);
     case COMPARED_SUB:
-        return j->is_copy || shape_is_leaf(value);
-    case COMPARED_OUTER: /* of several entries, only some can be tables */
-        return j->is_nobody
-                   ? value->kind == SHAPE_NODE
-                   : j->is_copy || (shape_is_leaf(value) && has_index(j->fact->outer_path));
+    case COMPARED_COMPUTED:
+    case COMPARED_OUTER:
+        return j->is_nobody ? value->kind == SHAPE_NODE
+                            : j->is_copy || (shape_is_leaf(value) && !j->is_with_table);
     case COMPARED_PARAMETER: /* in a handler, this is `me` itself */
         return j->is_copy && !j->is_whole_node;
     default: /* a test for nil is a harmless guard, unless it is meant as one for nobody, or a
@@ -132,6 +123,11 @@ static const shape *flat_field(lua_State *L, const shape *of, const char *name, 
     return found;
 }
 
+static bool is_with_number(const fact *f)
+{
+    return f->with == COMPARED_NUMBER || f->with == COMPARED_COMPUTED;
+}
+
 /* Follows the path from step `first` on, which is a member of the record `value`. */
 static void judge(judgement *j, const shape *value, int first)
 {
@@ -152,7 +148,7 @@ static void judge(judgement *j, const shape *value, int first)
             sandbox_charge(j->L, 1 + value->count);
             value = shape_member(value, path->steps[i]);
         } else if (is_method(value, path->steps[i]) &&
-                   (j->fact->with == COMPARED_NUMBER || j->fact->purpose == PURPOSE_ASSERTION)) {
+                   (is_with_number(j->fact) || j->fact->purpose == PURPOSE_ASSERTION)) {
             value = &any_method;
             can_be_nil = false;
         } else if (shape_is_leaf(value) || path->steps[i][0]) {
@@ -236,6 +232,7 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
     static const char *const results[] =
         {[COMPARED_TEXT] = "so it is never a text",
          [COMPARED_NUMBER] = "so it is never a number",
+         [COMPARED_COMPUTED] = "so it is never a number",
          [COMPARED_NEGATIVE] = "so it is never negative",
          [COMPARED_BOOLEAN] = "so it is never equal to true or false",
          [COMPARED_NIL] = "so it is never nil",
@@ -277,7 +274,7 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
         fail_at(L, f->line, "%s is %s, so it is never equal to a table; compare it with each entry",
                 name, kinds[value->kind]);
     }
-    if (value->kind == SHAPE_ROW && f->with == COMPARED_NUMBER) {
+    if (value->kind == SHAPE_ROW && is_with_number(f)) {
         fail_at(L, f->line, "%s is %s, %s; to count, write %s:count()", name, kinds[value->kind],
                 results[f->with], name);
     }
@@ -472,6 +469,16 @@ static bool is_number_of_me(const value_path *path)
            g_strv_contains(names, path->steps[0]);
 }
 
+/* Of several entries, only some can be tables. And a test with type() can come first. */
+static bool can_compare_single_value(lua_State *L, const value_path *outer)
+{
+    bool can = source_mentions(&script_of(L)->text, "type");
+    for (int i = 0; i < outer->count; i++) {
+        can |= outer->steps[i][0] == '\0';
+    }
+    return can;
+}
+
 static void check_field(const data_search *s, const lua_component *c, const fact *f)
 {
     judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0,
@@ -480,6 +487,8 @@ static void check_field(const data_search *s, const lua_component *c, const fact
     if (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub")) {
         return;
     }
+    j.is_with_table = f->with == COMPARED_OUTER && is_outer(s, f->outer_path, LUA_TTABLE) &&
+                      !can_compare_single_value(s->L, f->outer_path);
     if (is_number_of_me(f->path)) {
         judge_built_in(&j, SHAPE_NUMBER);
     } else if (j.is_own) {
@@ -494,7 +503,9 @@ static void check_field(const data_search *s, const lua_component *c, const fact
         (!can_be_of_variant(&j) || declares(s->L, c, f->text)) &&
         !source_passes_other(&script_of(s->L)->text, f->line, f->path->root) &&
         (f->outer_path == NULL || f->with == COMPARED_OUTER ||
-         variable_is_me(s->L, f->outer_path->root, f->line))) {
+         (f->with == COMPARED_COMPUTED
+              ? !source_passes_other(&script_of(s->L)->text, f->line, f->outer_path->root)
+              : variable_is_me(s->L, f->outer_path->root, f->line)))) {
         refuse(&j, j.wrong);
     }
     if (!j.can_be_right) {
@@ -639,6 +650,26 @@ void comparison_check_list_use(const data_search *s, const lua_component *c, con
     }
 }
 
+/* me.term, m.term: all declarations with this name are numbers, and there is one. */
+static bool is_declared_number(const data_search *s, const lua_component *c, const value_path *path)
+{
+    const shape *field = own_field(c, path);
+    bool is = field && field->kind == SHAPE_NUMBER;
+    if (path->argument != 2 || path->count != 1 || !has_declared_input(s, c)) {
+        return is;
+    }
+    for (uint32_t i = 0; i < c->declaration->message_count + c->declaration->request_count; i++) {
+        const uint32_t messages = c->declaration->message_count;
+        field = shape_member(i < messages ? &c->messages[i] : &c->own_requests[i - messages],
+                             path->steps[0]);
+        if (field && field->kind != SHAPE_NUMBER) {
+            return false;
+        }
+        is |= field != NULL;
+    }
+    return is;
+}
+
 void comparison_check_in_handler(const data_search *s, const lua_component *c, const fact *f)
 {
     const value_path *other = f->outer_path;
@@ -647,9 +678,9 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     }
     if (f->with != COMPARED_PARAMETER || (other->count == 0 && strcmp(other->root, "me") == 0)) {
         check_field(s, c, f);
-    } else if (is_number_of_me(other)) {
+    } else if (is_number_of_me(other) || is_declared_number(s, c, other)) {
         fact with_number = *f;
-        with_number.with = COMPARED_NUMBER;
+        with_number.with = is_number_of_me(other) ? COMPARED_NUMBER : COMPARED_COMPUTED;
         check_field(s, c, &with_number);
     }
 }
@@ -1064,7 +1095,10 @@ void comparison_check_state(lua_State *L, const fact *f)
             judge(&j, value, 0);
         }
     }
-    if (is_mistake(&j) && !can_be_of_variant(&j)) {
+    /* In an algorithm that does not run, the field can have another type. */
+    const bool has_variants = script_of(L)->algorithms->len > components->len;
+    if (is_mistake(&j) && !can_be_of_variant(&j) &&
+        (!has_variants || (f->with == COMPARED_TEXT && j.wrong->kind == SHAPE_CHOICE))) {
         refuse(&j, j.wrong);
     }
 }

@@ -329,7 +329,7 @@ static void remember_misspelt(lua_State *L)
     }
     char hint[96] = "";
     did_you_mean_name(L, string_at(L, 2), true, hint);
-    if (hint[0]) {
+    if (hint[0] && !strpbrk(string_at(L, 2), "0123456789")) { /* not timeout2 beside timeout */
         s->out->unused_name = script_keep(L, string_at(L, 2));
         s->out->unused_hint = script_keep(L, hint);
         s->out->unused_line = line_of_caller(L);

@@ -528,8 +528,8 @@ bool quantity_is_written_as(lua_State *L, int index, int other)
     return has_same_unit && q.value == h->quantity.value;
 }
 
-/* node.role == leader, me.votes.count == m.needed. Argument 1 is the function. Elsewhere, a
- * variable can be either a function or a mark such as "none". */
+/* node.role == leader, me.votes.count == QUORUM. Argument 1 is the function. Its name must be in
+ * the line, because a variable can be either a function or a mark such as "none". */
 static void refuse_uncalled_function(lua_State *L)
 {
     const script *s = script_of(L);
@@ -537,21 +537,15 @@ static void refuse_uncalled_function(lua_State *L)
         return;
     }
     const char *name = globals_name_of_function(L, 1);
-    if (name && lua_type(L, 2) == LUA_TSTRING) {
-        fail_at(L, line_of_caller(L),
-                "%s is a function of the language, so it is never equal to a text; write \"%s\" in "
-                "quotation marks",
-                name, name);
+    const int line = line_of_caller(L);
+    const bool is_number = lua_type(L, 2) == LUA_TNUMBER;
+    if (name && source_line_names(&s->text, line, name)) {
+        fail_at(L, line, "%s is a function of the language, so it is never equal to a %s", name,
+                is_number ? "number; write a field or a variable"
+                          : lua_pushfstring(L, "text; write \"%s\" in quotation marks", name));
     }
-    if (name && lua_type(L, 2) == LUA_TNUMBER) {
-        fail_at(L, line_of_caller(L),
-                "%s is a function of the language, so it is never equal to a number; write a "
-                "field or a variable",
-                name);
-    }
-    if (lua_type(L, 2) == LUA_TNUMBER) {
-        fail_at(L, line_of_caller(L),
-                "a method is never equal to a number; call it, as in me.votes:count()");
+    if (is_number && source_line_names(&s->text, line, "count")) {
+        fail_at(L, line, "count is a method, so it is never a number; write :count()");
     }
 }
 
@@ -575,9 +569,6 @@ static int refuse_wrong_inequality(lua_State *L)
     const handle *first = lua_touserdata(L, 1);
     if (first->kind == HANDLE_VIEW && lua_istable(L, 2)) {
         fail_at(L, line_of_caller(L), "a field of a node or a message is " NEVER_A_TABLE);
-    }
-    if (first->kind == HANDLE_VIEW) {
-        view_check_equal_to_scalar(L);
     }
     if (first->kind == HANDLE_TARGET && lua_type(L, 2) == LUA_TNUMBER && script_of(L)->loaded) {
         fail_at(L, line_of_caller(L),

@@ -33,6 +33,19 @@ bool source_calls(const source *s, int line, const char *name)
     return false;
 }
 
+bool source_line_names(const source *s, int line, const char *name)
+{
+    source_token t, next;
+    for (size_t at = source_line_start(s, line), end = source_line_start(s, line + 1);
+         !source_is_spent(s) && next_token(s, at, &t) && t.at < end; at = t.at + t.size) {
+        if (t.is_name && token_is(s, &t, name) && !token_is_assigned(s, &t) &&
+            !(next_token(s, t.at + t.size, &next) && token_is(s, &next, "("))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool source_ends_with_division(const source *s, int line, const char *name)
 {
     source_token t, last = {0}, before = {0};

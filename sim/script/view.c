@@ -34,19 +34,6 @@ const char *view_words(lua_State *L, int index)
                                           : "a message or a record";
 }
 
-void view_check_equal_to_scalar(lua_State *L)
-{
-    char found[128];
-    const shape_kind kind = view_at(L, 1)->shape->kind;
-    if (lua_type(L, 2) == LUA_TNUMBER && lua_tonumber(L, 2) > 0) {
-        fail_at(L, line_of_caller(L), "%s is never equal to %s; %s", view_words(L, 1),
-                describe(L, 2, found),
-                kind == SHAPE_LIST  ? "use # for its length, or compare one of its entries"
-                : kind == SHAPE_ROW ? "use :count(), or compare one of its entries"
-                                    : "compare one of its fields");
-    }
-}
-
 bool view_is_valid(lua_State *L, int index)
 {
     const view *v = lua_touserdata(L, index);

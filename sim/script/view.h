@@ -39,8 +39,6 @@ int value_refuse_as_list(lua_State *L);
 /* Argument 1 is a copy of a list or a row, and is compared with the number or string in argument 2.
  * Raises an error, unless that can be a mark for "no list yet", such as 0, -1 or "none". */
 void value_check_equal_to_scalar(lua_State *L);
-/* The same for a view. */
-void view_check_equal_to_scalar(lua_State *L);
 /* For the metatable on top of the stack: <, + and - fail, and say what to write instead. */
 void value_refuse_arithmetic(lua_State *L);
 /* Gives the table on top of the stack this check, and the operators and methods of a copy of a row.

@@ -2019,3 +2019,11 @@ Test (explanations, the_first_wrong_suspicion_can_be_that_of_a_paused_node) {
     expect_words(BULLY_WITH("at('100ms', pause(0, { lasts = '300ms' }))"),
                  "the first wrong suspicion was at 251 ms", true);
 }
+
+Test (explanations, a_function_in_a_variable_and_other_results_of_a_callback_are_no_mistakes) {
+    expect_words("local limit, show = math.min, tostring "
+                 "property('p', 'it holds', function() if limit == 0 then return 'no' end\n"
+                 "if show == 'none' then return 'no' end end) " COUNTS_GRANTS(
+                     "return assert('a', 'b')"),
+                 "\"exit_status\":0", true);
+}

@@ -716,6 +716,9 @@ Test (comparisons, a_table_that_a_loop_over_all_nodes_fills_is_no_list) {
         counts_a_set("for n, node in pairs(all.nodes) do t[n] = node.value end", "return #t"));
     cr_expect(counts_a_set("for n = 0, all.nodes - 1 do t[n] = 1 end", "return #t"));
     cr_expect(counts_a_set("for n = 0, #all.nodes - 1 do t[n] = 1 end", "return #t"));
+    cr_expect(
+        !counts_a_set("for n in pairs(all.nodes) do if n > 0 then t[n] = 1 end end", "return #t"));
+    cr_expect(!counts_a_set("for n in pairs(all.nodes) do t[n] = 1 end", "return t[0] + #t"));
     cr_expect(!counts_a_set("for n = 1, all.nodes - 1 do t[n] = 1 end", "return #t"));
     cr_expect(!counts_a_set("for n = 0, all.size - 1 do t[n] = 1 end", "return #t"));
     cr_expect(!counts_a_set("for n, x in pairs(all.log) do t[n] = x end", "return #t"));
@@ -726,6 +729,20 @@ Test (comparisons, a_single_value_is_never_equal_to_a_table) {
     check("print(me.who == GLOBAL)", "", "never equal to a table; compare it with each entry");
     check("print(m.from ~= OUTER.list)", "", "m.from is a number, so it is never equal to a table");
     check("print(me.phase == { 'idle', 'busy' })", "", "compare it with each entry");
+}
+
+Test (comparisons, a_test_with_type_can_come_before_a_comparison_with_a_table) {
+    check("if type(GLOBAL) ~= 'table' then print(me.who == GLOBAL) end", "", NULL);
+}
+
+Test (comparisons, several_values_are_never_a_computed_or_declared_number) {
+    check("print(me.votes == me.nodes - 1)", "", "to count, write me.votes:count()");
+    check("print(me.votes.count == me.nodes // 2)", "", "is a method");
+    check("print(me.marks[#me.marks] == m.n)", "", "me.marks[...] is a record");
+    check("print(me.n == me.log)", "", "me.log is a list");
+    check("print(me.since == 5 * ms, me.who == m.n + 1, me.log[1] == m.n, me.who == me.n)", "",
+          NULL);
+    check("local function tell(to) return to == me.id end print(tell(me.queue))", "", NULL);
 }
 
 Test (comparisons, the_result_of_state_is_checked_like_a_field) {
