@@ -41,6 +41,17 @@ typedef struct failures {
 
 /* ----------------------------------------------------------------------------------- grouping */
 
+/* Two assertions can differ only in their lines: "an assertion failed: line 9: ...", "the
+ * assertion `x > 1` in line 9 of ...". 0: the reason is another one. */
+static long line_of_assertion(const char *reason)
+{
+    static const char mark[] = " line ";
+    const bool is_assertion = g_str_has_prefix(reason, "an assertion failed: ") ||
+                              g_str_has_prefix(reason, "the assertion ");
+    const char *place = is_assertion ? strstr(reason, mark) : NULL;
+    return place ? strtol(place + strlen(mark), NULL, 10) : 0;
+}
+
 /* The same string for similar reasons. Of a violation, what follows a comma, semicolon or colon is
  * a detail of one run: "node 3 waits since 1.5 s, node 4 waits since 3 s". */
 static char *signature(const char *what, const char *reason, const char *age)
@@ -50,7 +61,8 @@ static char *signature(const char *what, const char *reason, const char *age)
     if (g_str_has_suffix(what, " violated")) {
         plain[strcspn(plain, ",;:")] = '\0';
     }
-    char *text = g_strconcat(what, "\n", plain, "\n", age, NULL);
+    char *text =
+        g_strdup_printf("%s\n%s\n%ld\n%s", what, plain, line_of_assertion(reason), age ? age : "");
     g_free(plain);
     return text;
 }

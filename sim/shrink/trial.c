@@ -4,9 +4,12 @@
 #include "observe/breaches.h"
 #include "run/session.h"
 #include "run/summary.h"
+#include "script/source.h"
+#include "shrink/draft.h"
 #include "text/digits.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* A draft can need more events than the first run, but then it is hardly smaller. */
@@ -30,6 +33,8 @@ void trial_end(trial *t)
     losses_free(t->losses);
     g_free(t->reason);
     g_free(t->own_words);
+    g_free(t->assertion);
+    g_free(t->first_text);
     g_free(t->error);
     g_free(t->builds);
 }
@@ -285,6 +290,50 @@ static bool has_other_words(const trial *t, const run_verdict *v)
     return has;
 }
 
+/* The line in which an assertion of the scenario has failed; 0: it is not known. */
+static int line_of_assertion(const run_result *result)
+{
+    const char *place = strstr(result->explanation, result->session->scenario->file);
+    if (world_failure(result->world) || place == NULL) {
+        return world_failure(result->world) ? (int)world_failure(result->world)->line : 0;
+    }
+    place += strlen(result->session->scenario->file);
+    return *place == ':' ? (int)strtol(place + 1, NULL, 10) : 0;
+}
+
+/* For g_free(). */
+static char *text_of_line(const char *text, int line)
+{
+    const char *start = text + source_line_start(&(source){text, strlen(text)}, line);
+    return g_strndup(start, strcspn(start, "\n"));
+}
+
+/* The words of two assertions can differ only in their lines, and drafts move the lines. So the
+ * code decides, unless the draft has changed it. */
+static bool is_other_assertion(const trial *t, const run_result *result)
+{
+    if (t->assertion == NULL || !has_scenario_asserted(result)) {
+        return false;
+    }
+    const int line = line_of_assertion(result);
+    char *draft = scenario_text(result->session->scenario), *code = text_of_line(draft, line);
+    const bool is_other =
+        draft_original_line(draft, line, t->first_text) > 0 && strcmp(code, t->assertion) != 0;
+    g_free(code);
+    g_free(draft);
+    return is_other;
+}
+
+static void learn_assertion(trial *t, const run_result *result)
+{
+    g_clear_pointer(&t->assertion, g_free);
+    g_clear_pointer(&t->first_text, g_free);
+    if (t->property == NULL && t->is_own && line_of_assertion(result) > 0) {
+        t->first_text = scenario_text(result->session->scenario);
+        t->assertion = text_of_line(t->first_text, line_of_assertion(result));
+    }
+}
+
 /* Nobody has called an election that is needed. That also blocks a lock above it. */
 static bool lacks_request(const run_result *result)
 {
@@ -358,6 +407,7 @@ bool trial_learn(trial *t, const run_result *result, const char *wanted)
     t->own_words = !has_failed && scenario_owns(v->property) ? own_words(v->finding.reason) : NULL;
     t->is_own = has_failed ? has_scenario_asserted(result) : scenario_owns(v->property);
     t->has_error = result->status == RUN_CALLBACK;
+    learn_assertion(t, result);
     learn_what_holds(t, result);
     t->builds = t->builds ? t->builds : builds_of(result->session->scenario);
     take(t, result, has_failed ? NULL : v);
@@ -406,6 +456,9 @@ static draft_outcome take_unless_new(trial *t, const run_result *result, const r
 static bool has_failure(const trial *t, const run_result *result, const run_verdict **found)
 {
     if (result->status == RUN_CALLBACK && !t->has_error) { /* it can name a node that was removed */
+        return false;
+    }
+    if (is_other_assertion(t, result)) {
         return false;
     }
     if (t->property == NULL) {
