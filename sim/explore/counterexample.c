@@ -259,7 +259,15 @@ static void append_pause(const exploration *x, const schedule *t, guint i, GStri
             step_at(x, end)->input != INPUT_RESUME)) {
         end++;
     }
-    append_pause_of(x, s->node, t->at[i], t->at[end], out);
+    /* A timer from the start cannot be late, so some attempts pause shortly before it is due. */
+    int64_t from = t->pauses || t->seed % 3 == 2 ? MAX(t->at[i] - t->gap / 2, 0) : t->at[i];
+    for (guint k = 0; k < i; k++) {
+        const bool is_later =
+            step_at(x, k)->node == s->node && schedule_handled_at(x, t, k) >= from;
+        from = is_later ? t->at[i] : from;
+    }
+    const bool is_too_long = x->pause > 0 && t->at[end] - from > x->pause;
+    append_pause_of(x, s->node, from, t->at[end] - (is_too_long ? t->at[i] - from : 0), out);
 }
 
 /* Is step i the first one of its node at an instant with several steps? */

@@ -45,7 +45,9 @@ static bool add_fields(GArray *bounds, const world_config *config, field_bound b
 
 static bool refuse(const char *name, const GPtrArray *names, GError **error)
 {
-    const char *near = nearest_name(name, (const char *const *)names->pdata, names->len);
+    char *meant = name[0] == '#' ? g_strconcat(name + 1, "_count", NULL) : g_strdup(name);
+    const char *near = nearest_name(meant, (const char *const *)names->pdata, names->len);
+    g_free(meant);
     g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
                 "no algorithm of the scenario has a number '%s' in its state%s%s%s", name,
                 near ? "; did you mean '" : "", near ? near : "", near ? "'?" : "");
@@ -80,9 +82,14 @@ void field_bounds_append(const GArray *bounds, const world_config *config, GStri
     const char *before = "";
     for (guint i = 0; i < bounds->len; i++) {
         const field_bound *b = &g_array_index(bounds, field_bound, i);
-        const char *name = fields_of(config, b)[b->field].name;
+        const dasim_field *field = &fields_of(config, b)[b->field];
+        const char *name = field->name;
         if (!g_str_equal(name, before)) {
-            g_string_append_printf(text, "%s%s at most %" PRId64, i > 0 ? ", " : "", name, b->max);
+            g_string_append_printf(text, "%s%s%s at most %" PRId64, i > 0 ? ", " : "",
+                                   field->used ? "each entry of " : "", name, b->max);
+        }
+        if (!g_str_equal(name, before) && field->used) {
+            g_string_append_printf(text, " (its length is %s)", field->used);
         }
         before = name;
     }
