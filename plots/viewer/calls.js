@@ -149,7 +149,7 @@ const callOf = (run, index) => run.calls.get(index);
 
 /*
  * The objects of all nodes after a record. system.processes: "node,process" -> { node, process, files, call, condition,
- * hasEnded }; files: descriptor -> { reads, writes } or { object, isLocked }, which all copies of a descriptor share;
+ * hasEnded }; files: fileKey() -> { reads, writes } or { object, isLocked }, which all copies of a descriptor share;
  * call: the index of the call in which it waits; waitsForChild: it is in p:wait();
  * condition: for which it waits, or null. system.objects: list of { kind, node, name, isLost, ... }, also
  * those that were lost in a crash:
@@ -198,11 +198,11 @@ function advance(run, system, index) {
         } else if (asked?.name === 'WAIT' && asked.text) {
             waitForCondition(system, asked);
         } else if (asked?.name === 'WAIT' && asked.isRequest) { /* the old lock of a file ends before the new one is requested */
-            lockFile(system, processIn(system, asked.node, asked.process).files.get(asked.descriptor), false);
+            lockFile(system, processIn(system, asked.node, asked.process).files.get(fileKey(asked)), false);
         } else if (run.kind[i] === KIND.REQUEST && isWake(run, i) &&
             serviceOf(run, i) === 'channel') {
             const { call: request, files } = processOfField(run, system, i);
-            const pipe = files.get(run.calls.get(request)?.descriptor)?.writes;
+            const pipe = files.get(run.calls.has(request) ? fileKey(run.calls.get(request)) : '')?.writes;
             if (pipe?.blocked.includes(run.calls.get(request))) {
                 findWhetherFull(run, pipe, i);
             }
@@ -233,6 +233,9 @@ function processIn(system, node, process) {
     const key = `${node},${process}`;
     return system.processes.get(key) ?? system.processes.set(key, { node, process, files: new Map(), call: -1, condition: null, hasEnded: false }).get(key);
 }
+
+/* Each module numbers its own descriptors. */
+const fileKey = (call, descriptor = call.descriptor) => `${call.module},${descriptor}`;
 
 const processOfField = (run, system, index) =>
     processIn(system, run.node[index], Number(fieldOf(run, index, 'process')));
@@ -373,7 +376,7 @@ function endProcess(run, system, process, index) {
 }
 
 function beginCall(run, system, call, index) {
-    const process = processIn(system, call.node, call.process), file = process.files.get(call.descriptor);
+    const process = processIn(system, call.node, call.process), file = process.files.get(fileKey(call));
     if (call.flags < CALL_CANCEL) { /* after a timeout, the call can still wait for its monitor */
         process.call = index;
     }
@@ -437,7 +440,7 @@ const ownerOf = (run, mutex, index) => mutex.endedOwner ?? (mutex.owners.length 
 /* The process unlocks the monitor once, so it can still hold a recursive one. Then it waits until
  * another process signals the condition, unless the wait ends immediately. */
 function waitForCondition(system, call) {
-    const process = processIn(system, call.node, call.process), monitor = process.files.get(call.descriptor)?.object;
+    const process = processIn(system, call.node, call.process), monitor = process.files.get(fileKey(call))?.object;
     if (monitor?.owners.includes(call.process) && --monitor.depth === 0) {
         monitor.owners = [];
     }
@@ -461,7 +464,7 @@ function leaveCondition(process) {
 function endCall(run, system, answer, index) {
     const process = processIn(system, answer.node, answer.process), request = run.calls.get(answer.partner);
     process.call = -1;
-    const file = request && process.files.get(request.descriptor);
+    const file = request && process.files.get(fileKey(request));
     if (!request) {
         return;
     }
@@ -522,21 +525,21 @@ const ENDS = {
     PIPE(system, process, request, answer) {
         const pipe = addPipe(system, process.node, 'pipe');
         pipe.ordinal = system.pipeCounts[pipe.node] = (system.pipeCounts[pipe.node] ?? 0) + 1;
-        process.files.set(answer.descriptor, { reads: pipe }).set(answer.value, { writes: pipe });
+        process.files.set(fileKey(answer), { reads: pipe }).set(fileKey(answer, answer.value), { writes: pipe });
     },
     SOCKET(system, process, request, answer) {
         const keepsTexts = ((request.value >> 8) & 255) === 2; /* datagrams */
-        process.files.set(answer.descriptor, { keepsTexts });
+        process.files.set(fileKey(answer), { keepsTexts });
         if (request.flags & CALL_PAIR) {
             const [there, back] = ['socket', 'socket'].map((name) => addPipe(system, process.node, name, keepsTexts));
             there.isSocket = back.isSocket = true;
-            process.files.set(answer.descriptor, { writes: there, reads: back }).set(answer.value, { writes: back, reads: there });
+            process.files.set(fileKey(answer), { writes: there, reads: back }).set(fileKey(answer, answer.value), { writes: back, reads: there });
         }
     },
     OPEN(system, process, request, answer) {
         const name = request.text ?? 'pipe', known = findObject(system, 'pipe', process.node, name);
         const pipe = known ?? Object.assign(addPipe(system, process.node, name), { isNamed: true });
-        process.files.set(answer.descriptor, [{ reads: pipe }, { writes: pipe }, { reads: pipe, writes: pipe }][request.value] ?? {});
+        process.files.set(fileKey(answer), [{ reads: pipe }, { writes: pipe }, { reads: pipe, writes: pipe }][request.value] ?? {});
     },
     FORK(system, process, request) {
         processIn(system, process.node, request.value).files = new Map(process.files);
@@ -547,15 +550,15 @@ const ENDS = {
         if (named) {
             named.isRemoved = true;
         }
-        process.files.delete(request.descriptor);
+        process.files.delete(fileKey(request));
         emptyUnusedPipes(system, [file]);
     },
     DETACH(system, process, request) {
-        process.files.delete(request.descriptor);
+        process.files.delete(fileKey(request));
         findFileOwners(system);
     },
     DUP(system, process, request, answer, file) {
-        process.files.set(answer.descriptor, file ?? {});
+        process.files.set(fileKey(answer), file ?? {});
     },
     INPUT(system, process, request, answer, file) {
         if (file?.reads && !(answer.flags & CALL_NO_EFFECT)) {
@@ -577,7 +580,7 @@ const ENDS = {
         object.isNoLock ??= kind === 'semaphore' && object.count > 1;
         object.isRobust ||= (answer.flags & ATTACH_ROBUST) !== 0;
         object.isMonitor ||= (request.flags & ATTACH_MONITOR) !== 0;
-        process.files.set(answer.descriptor, { object });
+        process.files.set(fileKey(answer), { object });
     },
     LOAD(system, process, request, answer, file) {
         file?.object?.words.set(request.word, answer.value);
@@ -629,7 +632,7 @@ function nameOfPipe(run, { node, name, ordinal }) {
 /* The file of the descriptor of a call, after its request. */
 function fileOf(run, index) {
     const call = run.calls.get(index), system = systemAt(run, index);
-    return processIn(system, call.node, call.process).files.get(call.descriptor);
+    return processIn(system, call.node, call.process).files.get(fileKey(call));
 }
 
 /* What it refers to: "the pipe", "segment account". */

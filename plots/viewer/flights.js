@@ -38,7 +38,17 @@ function flightsAt(run, moment) {
 function carriedText(run, sent) {
     const request = serviceOf(run, sent) === 'transport' ? run.cause[sent] : -1;
     const call = request >= 0 && run.kind[request] === KIND.REQUEST ? callOf(run, run.cause[request]) : null;
-    return call?.isRequest && call.name === 'OUTPUT' && call.text ? quoted(call, 24) : null;
+    return call?.isRequest && call.name === 'OUTPUT' && call.text ? `${isFirstFrame(run, sent) ? '' : 'a later part of '}${quoted(call, 24)}` : null;
+}
+
+function isFirstFrame(run, sent) {
+    const write = run.cause[run.cause[sent]];
+    for (let i = sent - 1; i > write; i--) {
+        if (run.kind[i] === KIND.SEND && run.cause[run.cause[i]] === write) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* The same for the record of a lost message. */

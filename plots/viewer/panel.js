@@ -135,7 +135,7 @@ function countInUse(run, field, state) {
     return length ? Math.min(field.count, state.values[length.slot]) : field.count;
 }
 
-/* Long arrays: only the values that differ from 0. */
+/* Long arrays: only the values that differ from 0. As in a scenario, a list begins at 1. */
 function fieldValue(run, field, state, changed) {
     const valueOf = (slot) => changed.has(slot)
         ? h('span.changed', h('del', formatValue(field, changed.get(slot))), slotValue(field, slot, state))
@@ -155,7 +155,7 @@ function fieldValue(run, field, state, changed) {
             unlisted++;
             continue;
         }
-        parts.push(isLong ? `${i}:` : '', valueOf(slot), ' ');
+        parts.push(isLong ? `${field.used ? i + 1 : i}:` : '', valueOf(slot), ' ');
     }
     const zero = formatValue(field, 0);
     if (left > 0 && left === count) {

@@ -89,16 +89,21 @@ function layOutProcesses(run, node, width, height, size) {
 
 /* ------------------------------------------------------------------------------------ objects */
 
-/* Objects that a process has open, the newest ones if there are too many; memory and locks always. */
-function objectsShown(system, node) {
+/* Objects that a process has open; memory and locks always. */
+function objectsInUse(system, node) {
     const open = new Set([...system.processes.values()].flatMap((process) => [...process.files.values()].flatMap((file) => [file.reads, file.writes, file.object])));
     return system.objects.filter((object) => object.node === node && !object.isLost &&
-        (object.kind !== 'pipe' || open.has(object))).slice(-OBJECTS_MAX);
+        (object.kind !== 'pipe' || open.has(object)));
 }
 
+/* If there are too many, it draws the newest ones, and a line that counts the others. */
 function drawObjects(pen, run, area, system) {
-    const objects = objectsShown(system, area.node), boxes = new Map(), { size } = area;
-    const room = (area.bottom - area.top) / Math.max(objects.length, 1), high = Math.min(2.6 * size, room - 2 * size);
+    const all = objectsInUse(system, area.node), objects = all.slice(-OBJECTS_MAX), boxes = new Map(), { size } = area;
+    const bottom = area.bottom - (all.length > objects.length ? size : 0);
+    const room = (bottom - area.top) / Math.max(objects.length, 1), high = Math.min(2.6 * size, room - 2 * size);
+    if (all.length > objects.length) {
+        writeClear(pen, `and ${all.length - objects.length} more`, area.middle, area.bottom - 0.4 * size, colours.muted, 0.9 * size);
+    }
     objects.forEach((object, i) => {
         const box = { x: area.middle - area.objectWidth / 2, y: area.top + room * (i + 0.5) - high / 2, width: area.objectWidth, height: Math.max(high, size) };
         boxes.set(object, box);
@@ -162,7 +167,8 @@ function drawMemory(pen, run, area, memory, box) {
     const longest = Math.max(1, ...words.map((word) => pen.measureText(String(memory.words.get(word))).width));
     const wide = Math.min(box.width / count, Math.max(6 * size, longest + 6)), left = area.middle - wide * count / 2;
     const digitSize = 1.2 * size * Math.min(1, (wide - 6) / longest); /* a long number must not reach into the next word */
-    writeClear(pen, `${memory.kind} ${memory.name}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
+    const part = memory.words.size > words.length ? ` (${words.length} of ${memory.words.size} words)` : '';
+    writeClear(pen, `${memory.kind} ${memory.name}${part}`, area.middle, box.y - 0.8 * size, colours.ink, size, '600');
     for (let i = 0; i < count; i++) {
         pen.fillStyle = colours.panel;
         pen.fillRect(left + i * wide, box.y, wide, box.height);
@@ -374,7 +380,7 @@ function drawCall(pen, run, area, system, boxes, index, taken) {
     if (call.node !== area.node || !place || !request || !label || hasFailed) {
         return;
     }
-    const process = system.processes.get(`${call.node},${call.process}`), file = process?.files.get(request.descriptor), isLock = call.name === 'WAIT';
+    const process = system.processes.get(`${call.node},${call.process}`), file = process?.files.get(fileKey(request)), isLock = call.name === 'WAIT';
     const isReading = ['INPUT', 'LOAD'].includes(call.name) || (isLock && !call.isRequest);
     const object = process?.condition ?? file?.object ?? (isReading ? file?.reads : file?.writes), box = object && boxes.get(object);
     if (!box ||

@@ -350,7 +350,7 @@ function oddMessages(run, scene) {
         const own = 2 * [from, to].filter((node) => scene.nodes.includes(node)).length + (scene.operations.includes(run.cause[sent]) ? 6 : 0);
         const add = (kind, weight = 0) => found.push({ kind, m, latency, index: sent, weight: WEIGHTS[kind] + own + weight + (isForgotten(run, scene, m) ? FORGOTTEN : 0), at: run.at[sent] });
         if (end >= 0 && run.kind[end] === KIND.LOST) {
-            if (['dropped', 'loss', 'queue full', 'corrupt', 'relay down', 'no link'].includes(what.reason) && isOver) {
+            if (['dropped', 'loss', 'queue full', 'corrupt', 'relay down', 'no link'].includes(what.reason) && isOver && arrivalsOf(run, sent, index).length === 0) {
                 const isForAnchor = scene.anchors.some((anchor) => run.node[anchor] === to);
                 add('dropped', end === named ? WEIGHTS.named : isReplaced(run, scene, m) ? FORGOTTEN : isForAnchor ? 0.5 : 0);
             }

@@ -8,11 +8,11 @@ function serviceOf(run, index) {
     return what.component >= 0 ? run.about.stack[what.component].service : '';
 }
 
-/* Records that are not part of the story: heartbeats repeat, and a transport carries what others say. But a failure detector
+/* Records that are not part of the story: heartbeats repeat, and a transport carries what others say. But a component
  * that runs alone is the story. */
 function isBackground(run, index) {
     const service = serviceOf(run, index);
-    return service === 'transport' || (service === 'failure_detector' && run.kind[index] !== KIND.INDICATION && run.about.stack.length > 1);
+    return run.about.stack.length > 1 && (service === 'transport' || (service === 'failure_detector' && run.kind[index] !== KIND.INDICATION));
 }
 
 /* The value of a field in the body of a record, as text; undefined if there is none. */
@@ -171,6 +171,9 @@ function oddArrivalInWords(run, index) {
     return `${again}${['changed', 'corrupt'].includes(reason) ? `, ${reason}` : ''}${content ? `: ${content}` : ''}`;
 }
 
+/* The record is a LOST. Does another copy of its message arrive, before it or later? */
+const isLostCopy = (run, index) => run.firstMessage[index] >= 0 && arrivalsOf(run, run.cause[index], run.count - 1).length > 0;
+
 /* `all`: the indices of the records that share this sentence. */
 function tellRecords(run, all) {
     const index = all[0], what = run.what[run.whatOf[index]], isMany = new Set(all.map((i) => run.node[i])).size > 1;
@@ -186,7 +189,7 @@ function tellRecords(run, all) {
         return { who, label: odd ? undefined : what.label, text: `receives ${what.label} from n${run.peer[index]}${odd}`, tone: odd ? 'lost' : 'quiet' };
     }
     case 'LOST': return { who: `${who} → ${receiversInWords(run, all)}`, label: what.label,
-        text: `${lostText(run, index) ?? ''} is lost${what.link ? ` between n${what.link[0]} and n${what.link[1]}` : ''}${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
+        text: `${lostText(run, index) ?? ''} ${all.every((i) => isLostCopy(run, i)) ? 'arrives, but a copy of it ' : ''}is lost${what.link ? ` between n${what.link[0]} and n${what.link[1]}` : ''}${{ 'receiver down': ': the receiver is down', dropped: '', loss: '' }[what.reason] ?? `: ${what.reason}`}`.trimStart(), tone: 'lost' };
     case 'REQUEST': case 'INDICATION': {
         const { text, tone } = operationInWords(run, index);
         return { who, text: agree(text, isMany), tone };

@@ -643,7 +643,37 @@ function lossesOnRoutesHaveTheirPlace() {
     claim(causes.includes('node 1 on its way was down'), 'a loss at a relay names the relay', causes);
 }
 
-module.exports = { partsFollowTheirClock, comparisonsNameTheirLimits, lossesOnRoutesHaveTheirPlace,
+function modulesHaveTheirOwnDescriptors() {
+    const story = storyOf(runOfText('two_modules', `return scenario { nodes = 1, run = { channel.pipe {}, channel.socket {} }, processes = {
+        process(0, { name = "a" }, function(p) local r, w = p:pipe() local s, t = p:socketpair("stream") p:write(w, "x") p:write(t, "y") end) } }`));
+    equal(story.filter((text) => text.includes('writes')), ['a writes “x” to the pipe', 'a writes “y” to the socket'], 'a pipe and a socket can have the same number');
+}
+
+function lostCopiesAreNoLosses() {
+    const run = runOfText('lost_copy', `local a = algorithm { name = "a", provides = "mutex", promises = { "every_request_granted" }, messages = { ASK = {} },
+            on_request = { ACQUIRE = function(me) me:send(0, "ASK") end, RELEASE = function() end }, on_message = { ASK = function() end } }
+        return scenario { nodes = 2, run = a {}, workload = lock_clients { clients = { 1 }, entries = 1 }, links = { duplicate = "100%", corrupt = "50%" }, seed = 2 }`);
+    claim(!causesOf(run).includes('lost'), 'a message of which a copy has arrived is not blamed as lost', causesOf(run));
+    claim(storyOf(run).some((text) => text.includes('ASK arrives, but a copy of it is lost')), 'the story tells that only a copy is lost', storyOf(run));
+}
+
+function transportsAloneHaveAStory() {
+    const story = storyOf(runOfText('lone_transport', `local a = algorithm { name = "a", provides = "transport", messages = { DATA = {} },
+            on_request = { OUTPUT = function() end }, on_boot = function(me) me:broadcast("DATA") end, on_message = { DATA = function() end } }
+        return scenario { nodes = 2, run = a {}, duration = "1s" }`));
+    claim(story.some((text) => text.includes('DATA')), 'the messages of a transport that runs alone are told', story);
+}
+
+function laterSegmentsHaveNoText() {
+    const story = storyOf(runOfText('segments', `return scenario { nodes = 2, run = channel.socket { transport = transport.sliding_window {} }, processes = {
+        process(0, function(p) local s = p:socket("internet", "stream") p:bind(s, 80) p:listen(s, 1) local c = p:accept(s) repeat until p:read(c) == "" end),
+        process(1, function(p) p:sleep("1ms") local s = p:socket("internet", "stream") p:connect(s, 0, 80) p:sleep("10ms") p:write(s, ("A"):rep(1500) .. ("B"):rep(2000)) end) },
+        faults = { drop("SEGMENT", nth(3), { from = 1, since = "10ms" }) } }`));
+    claim(story.some((text) => /a later part of “AAA.*is lost/.test(text)), 'a later segment does not have the first bytes of its write', story);
+}
+
+module.exports = { modulesHaveTheirOwnDescriptors, lostCopiesAreNoLosses, transportsAloneHaveAStory, laterSegmentsHaveNoText,
+    partsFollowTheirClock, comparisonsNameTheirLimits, lossesOnRoutesHaveTheirPlace,
     crossStandsAtTheTimeOfTheLoss, readersDoNotConflict, mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
     harmlessFaultsHideNoCause, deadlocksHaveTheirOwnCauses, longWordsAreCut, servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,
     laterEventsAreNotToldAsEarlier, delaysAreThoseOfTheLink, slowLinksBlameNoNode, crashesLoseOnlyVolatileState, reasonsKeepOtherTimes, endsOfCutsPromiseNothing,

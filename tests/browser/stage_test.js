@@ -11,7 +11,7 @@ const { loadViewer, runInPage } = require('./viewer');
 const viewer = loadViewer('bodyOf', 'readRun', 'indexRun', 'explain', 'explanationInWords', 'entriesOf', 'tellRecords', 'systemAt', 'situationAt', 'flightLabel',
     'findControls', 'wordOfCall', 'callsAgain', 'markWord', 'contentOf', 'hasEndedInCrash', 'rowNames', 'systemShownAt', 'hasVolatileState', 'changesShown',
     'situationInWords', 'layOutProcesses', 'drawObjects', 'holdersOf', 'namesBelow', 'portOf',
-    'isUndecided', 'stateOfPipe', 'objectsShown', 'ownerOf');
+    'isUndecided', 'stateOfPipe', 'fileKey', 'objectsInUse', 'ownerOf');
 
 function runOf(scenario, ...options) {
     const { about, columns } = runInPage(writePage(scenario, path.join(work, 'stage.html'), ...options));
@@ -224,7 +224,7 @@ function timeoutsLeadToTheMonitor() {
     const run = runOfProcesses('shared_memory', 'local m = p:monitor("m") p:enter(m) p:wait(m, "c", { timeout = "2ms" })',
         'local m = p:monitor("m") p:sleep("1ms") p:enter(m) p:sleep("9ms") p:leave(m)');
     const { call, condition, files } = viewer.systemAt(run, run.at.findLastIndex((at) => at < 5e6)).processes.get('0,0');
-    equal([condition, files.get(run.calls.get(call).descriptor)?.object.name], [null, 'm'], 'after its timeout, a process waits for the monitor');
+    equal([condition, files.get(viewer.fileKey(run.calls.get(call)))?.object.name], [null, 'm'], 'after its timeout, a process waits for the monitor');
 }
 
 function pipesShowWhatIsKnown() {
@@ -443,7 +443,7 @@ function pipesOfOneNodeDiffer() {
 /* The labels of the pipes on the stage, at the end of each millisecond from the first on. */
 const pipeLabels = (run, count) => Array.from({ length: count }, (_, ms) => {
     const system = viewer.systemAt(run, run.at.findLastIndex((at) => at < (ms + 1) * 1e6));
-    return viewer.objectsShown(system, 0).map(viewer.stateOfPipe).join();
+    return viewer.objectsInUse(system, 0).map(viewer.stateOfPipe).join();
 });
 
 function onlyWrittenBytesAreCounted() {

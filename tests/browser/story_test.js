@@ -8,7 +8,7 @@ const { claim, equal } = require('./tap');
 const { loadViewer, runInPage } = require('./viewer');
 
 const viewer = loadViewer('readRun', 'indexRun', 'mainViolation', 'explain', 'explanationInWords', 'placesOfViolations', 'entriesOf', 'tellRecords', 'momentOf',
-    'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsShown', 'isDown', 'waitsAt', 'chainOf',
+    'placeInRun', 'systemAt', 'flightsAt', 'rowNames', 'situationInWords', 'nameOfObject', 'lastSteps', 'objectsInUse', 'isDown', 'waitsAt', 'chainOf',
     'indexOfRecord', 'messagesInWords', 'ownerOf', 'findDifference', 'stateAt', 'changedAt', 'formatDuration');
 
 function runOf(scenario, ...options) {
@@ -322,7 +322,7 @@ function crashesEndLocks() {
     const run = runOfText('crash', `return scenario { nodes = 1, run = channel.shared_memory {}, preempt = false,
         faults = { at("5ms", crash(0, { lasts = "5ms" })) }, processes = { process(0, { name = "a", on_recover = true }, function(p)
             p:write(p:attach("g", "rw"), 0, 5) p:write(p:attach("f", "rw", { file = true }), 0, 9) p:lock(p:mutex("m")) p:sleep("8ms") end) } }`);
-    const shown = (index) => viewer.objectsShown(viewer.systemAt(run, index), 0).map(({ name }) => name), crash = run.faults[0];
+    const shown = (index) => viewer.objectsInUse(viewer.systemAt(run, index), 0).map(({ name }) => name), crash = run.faults[0];
     equal([shown(crash.from - 1), shown(crash.to), shown(run.count - 1)], [['g', 'f', 'm'], ['f'], ['f', 'g', 'm']], 'only files are on the stage after a crash');
 }
 
