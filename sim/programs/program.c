@@ -228,9 +228,11 @@ static const char *without_margin(const char *line)
     return has_margin ? mark + 2 : line;
 }
 
-static bool is_error_of_go(const char *line)
+/* Go, and the sanitizers of C: "SUMMARY: AddressSanitizer: heap-buffer-overflow a.c:3 in main". */
+static bool has_mark_of_error(const char *line)
 {
-    return g_str_has_prefix(line, "panic: ") || g_str_has_prefix(line, "fatal error: ");
+    return g_str_has_prefix(line, "panic: ") || g_str_has_prefix(line, "fatal error: ") ||
+           (g_str_has_prefix(line, "SUMMARY: ") && strstr(line, "Sanitizer: "));
 }
 
 /* The last line that names an error with a stack trace; NULL: there is none. Python writes this
@@ -243,7 +245,7 @@ static const char *find_error(char **lines)
         const char *text = without_margin(*line);
         if (!follows_error(text)) {
             bool has_calls = is_in_traceback || (line[1] && is_call(line[1]));
-            error = has_calls || is_error_of_go(text) ? text : error;
+            error = has_calls || has_mark_of_error(text) ? text : error;
             is_in_traceback = g_str_has_suffix(text, "Traceback (most recent call last):");
         }
     }
@@ -275,7 +277,7 @@ static void append_last_remark(program *p, GString *reply)
         last = follows_error(*line) ? last : *line;
         last = without_margin(*line) == error ? error : last;
     }
-    last = error && is_error_of_go(error) ? error : last; /* the calls of Go are not indented */
+    last = error && has_mark_of_error(error) ? error : last; /* the calls of Go are not indented */
     error = error ? error : last;
     const char *hint = last ? find_hint(p, last) : NULL;
     hint = hint || !error ? hint : find_hint(p, error);

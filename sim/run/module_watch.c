@@ -125,10 +125,12 @@ static void *watch(void *unused)
             asked_us = used_us();
             was_asleep = is_asleep;
             is_asked = true;
-            pthread_kill(main_thread, SIGURG);
         } else if (is_asked &&
                    ((sleeps += is_asleep) >= SLEEPS_MAX || used_us() - asked_us > ANSWER_US)) {
             end_if_in_module();
+        }
+        if (is_asked) { /* again and again: the jump out of an endless loop can lose the signal */
+            pthread_kill(main_thread, SIGURG);
         }
     }
     return unused;

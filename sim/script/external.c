@@ -928,7 +928,8 @@ static char *find_obstacle(const scenario *s, const world *w)
 static char *missing_init(uint32_t node)
 {
     return g_strdup_printf("the program of node %" PRIu32
-                           " has not answered init; if it has had time to start, " FLUSH_HINT,
+                           " has not answered init; if it has had time to start, " FLUSH_HINT
+                           " Is the `dest` of its answer the `src` of init?",
                            node);
 }
 
