@@ -27,9 +27,9 @@
  * afterwards, it is not a certain cause either, unless the node held the resource or a message
  * waits for it.
  *
- * A crash is not remote if the request had arrived at its node. For a service other than a lock,
- * neither is a lasting crash after the last request that was served, if it has lost a message. A
- * remote crash or pause of a node without any message does not date the wait.
+ * For a service other than a lock, a lasting crash after the last request that was served is not
+ * remote if only components below have lost messages by it. A remote crash or pause of a node
+ * without any message does not date the wait.
  *
  * In an election, a crash after `since` is remote and follows the other faults, unless it has lost
  * a message of the election. A lost message is remote if all nodes named the right leader after it.

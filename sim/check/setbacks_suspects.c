@@ -91,7 +91,6 @@ typedef struct ranking {
     const setbacks *of;
     const world *world;
     const endless_wait *wait;
-    record arrival; /* followups_last_arrival() */
     suspects found;
 } ranking;
 
@@ -278,18 +277,13 @@ static bool is_late(const ranking *k, const world *w, const record *stop, last_a
     return !of_node->has_message;
 }
 
-/* Other requests can be served after such a crash, or the node can seem to take no part: it has had
- * the request and can have forgotten it, or a component below needs the node and cannot reach it. */
-static bool can_be_needed(const ranking *k, const world *w, const record *stop)
+/* A crashed node that seems to take no part can be needed by a component below, such as a log. */
+static bool is_missed_below(const ranking *k, const world *w, const record *stop)
 {
     const endless_wait *wait = k->wait;
-    if (stop->kind != RECORD_CRASH || wait->is_common || wait->is_unasked) {
-        return false;
-    }
-    const bool had_request = k->arrival.number > 0 && k->arrival.node == stop->node &&
-                             k->arrival.node != wait->node && k->arrival.number < stop->number;
-    return had_request || (wait->resource == NOBODY && stop->number > wait->served &&
-                           k->of->missed[stop->node] > stop->number && setback_lasts(w, stop));
+    return stop->kind == RECORD_CRASH && !wait->is_common && !wait->is_unasked &&
+           wait->resource == NOBODY && stop->number > wait->served &&
+           k->of->missed[stop->node] > stop->number && setback_lasts(w, stop);
 }
 
 /* NO_FAULT: it is not to be listed. */
@@ -300,7 +294,8 @@ static closeness listed_closeness(const ranking *k, const world *w, const record
         return !world_is_up(w, stop->node) && has_messages ? FAULT_REMOTE : NO_FAULT;
     }
     closeness level = closeness_of_stop(k->of, w, k->wait, stop);
-    level = level == FAULT_REMOTE && can_be_needed(k, w, stop) ? FAULT_NEAR : level;
+    level =
+        level == FAULT_REMOTE && !has_messages && is_missed_below(k, w, stop) ? FAULT_NEAR : level;
     bool is_bystander = level == FAULT_REMOTE && !has_messages;
     return is_bystander && setback_lasts(w, stop) ? NO_FAULT : level; /* see lasting_faults.h */
 }
@@ -407,8 +402,7 @@ static void keep_direct(suspects *found)
 suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                            const record *overdue)
 {
-    const record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
-    ranking k = {s, w, wait, silence, {.since = wait->since}};
+    ranking k = {s, w, wait, {.since = wait->since}};
     suspects *found = &k.found;
     map_each(&s->lost, rank_way, &k);
     map_each(&s->first_losses, rank_first_loss, &k);
@@ -418,7 +412,6 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         rank(&k, &(setback){*overdue, .fault = overdue->number}, FAULT_NEAR);
     }
     closeness best = found->closest[0].closeness;
-    bool has_evidence = best > FAULT_REMOTE; /* for the first fault, apart from can_be_needed() */
     if (wait->is_common && best == FAULT_REMOTE && found->count == 1 &&
         found->closest[0].record.reason == REASON_DOWN &&
         setback_lasts(w, &found->closest[0].record)) {
@@ -438,7 +431,6 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
             const bool was_remote = each->closeness == FAULT_NEAR &&
                                     closeness_of_stop(s, w, wait, &each->record) == FAULT_REMOTE;
             each->is_doubtful = was_remote || is_unnoticed(s, wait, &each->record);
-            has_evidence &= i > 0 || !was_remote;
         } else if (each->record.kind == FAULT_ALTERED) {
             each->is_doubtful = true;
         }
@@ -453,7 +445,8 @@ suspects setbacks_suspects(const setbacks *s, const world *w, const endless_wait
         rank_reserves(&k);
     }
     rank_stops(&k, w, true);
-    if (!has_evidence && !wait->is_common && !s->is_cut &&
+    record silence = followups_last_arrival(s->followups, wait->node, wait->since.record);
+    if (best <= FAULT_REMOTE && !wait->is_common && !s->is_cut &&
         !(wait->ignored >> silence.component & 1)) {
         found->silence = silence;
         take_later(&found->since, (moment_of_run){silence.number, silence.at});

@@ -266,8 +266,8 @@ static void append_pause(const exploration *x, const schedule *t, guint i, GStri
             step_at(x, k)->node == s->node && schedule_handled_at(x, t, k) >= from;
         from = is_later ? t->at[i] : from;
     }
-    const bool is_too_long = x->pause > 0 && t->at[end] - from > x->pause;
-    append_pause_of(x, s->node, from, t->at[end] - (is_too_long ? t->at[i] - from : 0), out);
+    const bool is_too_long = x->pause > 0 && t->at[end] + t->gap - from > x->pause;
+    append_pause_of(x, s->node, is_too_long ? t->at[i] : from, t->at[end], out);
 }
 
 /* Is step i the first one of its node at an instant with several steps? */

@@ -106,7 +106,8 @@ void flow_path(origin of, value_path *path);
  * Then it sets `key` to the name of that variable. */
 origin flow_table_of_key(const body *b, size_t n, uint32_t value, text *key);
 /* The local variable whose table the value is, if this table begins empty and is only filled as a
- * set, t[e.value] = true, or by node, t[e.node] = x, also in a loop over all nodes. Otherwise NULL. */
+ * set, t[e.value] = true, or by node, t[e.node] = x, also in a loop over all nodes.
+ * Otherwise NULL. */
 const local *flow_set(const body *b, size_t n, uint32_t value);
 /* Instruction `test` is OP_TEST. Is its value the `x` of `condition and x or y`? */
 bool flow_chooses_value(const body *b, size_t test);

@@ -469,10 +469,11 @@ static bool is_number_of_me(const value_path *path)
            g_strv_contains(names, path->steps[0]);
 }
 
-/* Of several entries, only some can be tables. And a test with type() can come first. */
+/* Of several entries, only some can be tables. And a test of type() or of a parameter can come
+ * first. */
 static bool can_compare_single_value(lua_State *L, const value_path *outer)
 {
-    bool can = source_mentions(&script_of(L)->text, "type");
+    bool can = script_of(L)->out->params->len > 0 || source_mentions(&script_of(L)->text, "type");
     for (int i = 0; i < outer->count; i++) {
         can |= outer->steps[i][0] == '\0';
     }
@@ -484,7 +485,8 @@ static void check_field(const data_search *s, const lua_component *c, const fact
     judgement j = {s->L, f, .is_own = strcmp(f->path->root, "me") == 0,
                    .is_nobody = compares_with_nobody(f)};
     luaL_checkstack(s->L, 4, "functions of the scenario");
-    if (f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub")) {
+    if ((f->with == COMPARED_SUB && source_defines(&script_of(s->L)->text, "sub")) ||
+        (f->with == COMPARED_COMPUTED && source_mentions(&script_of(s->L)->text, "setmetatable"))) {
         return;
     }
     j.is_with_table = f->with == COMPARED_OUTER && is_outer(s, f->outer_path, LUA_TTABLE) &&

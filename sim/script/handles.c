@@ -528,8 +528,8 @@ bool quantity_is_written_as(lua_State *L, int index, int other)
     return has_same_unit && q.value == h->quantity.value;
 }
 
-/* node.role == leader, me.votes.count == QUORUM. Argument 1 is the function. Its name must be in
- * the line, because a variable can be either a function or a mark such as "none". */
+/* node.role == leader, me.votes.count == QUORUM. Argument 1 is the function. The source
+ * decides, because a variable can be either a function or a mark such as "none". */
 static void refuse_uncalled_function(lua_State *L)
 {
     const script *s = script_of(L);
@@ -539,12 +539,12 @@ static void refuse_uncalled_function(lua_State *L)
     const char *name = globals_name_of_function(L, 1);
     const int line = line_of_caller(L);
     const bool is_number = lua_type(L, 2) == LUA_TNUMBER;
-    if (name && source_line_names(&s->text, line, name)) {
+    if (name && source_only_compares(&s->text, line, name)) {
         fail_at(L, line, "%s is a function of the language, so it is never equal to a %s", name,
                 is_number ? "number; write a field or a variable"
                           : lua_pushfstring(L, "text; write \"%s\" in quotation marks", name));
     }
-    if (is_number && source_line_names(&s->text, line, "count")) {
+    if (is_number && source_only_compares(&s->text, line, "count")) {
         fail_at(L, line, "count is a method, so it is never a number; write :count()");
     }
 }

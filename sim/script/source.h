@@ -23,8 +23,6 @@ bool source_has_member(const source *s, int line, const char *name);
 bool source_calls_member(const source *s, int line, const char *name, char member[64]);
 /* Returns true if `line` contains `name(`. */
 bool source_calls(const source *s, int line, const char *name);
-/* Returns true if `line` contains this name, and no `(` or `=` follows it. */
-bool source_line_names(const source *s, int line, const char *name);
 /* Returns true if `line` ends with `// name`. */
 bool source_ends_with_division(const source *s, int line, const char *name);
 /* Returns true if an entry in `line` begins with `name: ` or `name:other {`. Lua reads a method. */
@@ -92,6 +90,9 @@ bool source_makes_text(const source *s, const char *text);
 bool source_can_declare_text(const source *s, const char *text);
 /* The same if it is after == or ~=. */
 bool source_compares_text(const source *s, const char *text);
+/* Returns true if `line` has this name without a call, and the source uses a variable of this name
+ * only in calls and comparisons. */
+bool source_only_compares(const source *s, int line, const char *name);
 /* Returns true if this name is in the source, outside of strings and comments. */
 bool source_mentions(const source *s, const char *name);
 /* Returns true if the source can read a variable of this name, also through _G or _ENV. */

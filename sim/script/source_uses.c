@@ -33,19 +33,6 @@ bool source_calls(const source *s, int line, const char *name)
     return false;
 }
 
-bool source_line_names(const source *s, int line, const char *name)
-{
-    source_token t, next;
-    for (size_t at = source_line_start(s, line), end = source_line_start(s, line + 1);
-         !source_is_spent(s) && next_token(s, at, &t) && t.at < end; at = t.at + t.size) {
-        if (t.is_name && token_is(s, &t, name) && !token_is_assigned(s, &t) &&
-            !(next_token(s, t.at + t.size, &next) && token_is(s, &next, "("))) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool source_ends_with_division(const source *s, int line, const char *name)
 {
     source_token t, last = {0}, before = {0};
@@ -460,6 +447,26 @@ bool source_can_declare_text(const source *s, const char *text)
 bool source_compares_text(const source *s, const char *text)
 {
     return has_text(s, text, TEXT_COMPARED);
+}
+
+bool source_only_compares(const source *s, int line, const char *name)
+{
+    const size_t start = source_line_start(s, line), end = source_line_start(s, line + 1);
+    source_token t, last = {0}, next;
+    bool is_in_line = false;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t);
+         at = t.at + t.size, last = t) {
+        if (!token_is(s, &t, name) || token_is_assigned(s, &t) ||
+            !next_token(s, t.at + t.size, &next) || token_is(s, &next, "(")) {
+            continue;
+        }
+        if (!token_selects(s, &last) && !is_comparison(s, &last) && !is_comparison(s, &next) &&
+            !token_is(s, &next, "~")) {
+            return false;
+        }
+        is_in_line |= t.at >= start && t.at < end;
+    }
+    return is_in_line && !source_is_spent(s);
 }
 
 bool source_mentions(const source *s, const char *name)

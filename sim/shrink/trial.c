@@ -301,11 +301,14 @@ static int line_of_assertion(const run_result *result)
     return *place == ':' ? (int)strtol(place + 1, NULL, 10) : 0;
 }
 
-/* For g_free(). */
-static char *text_of_line(const char *text, int line)
+/* The line from its first assertion on, for g_free(). Drafts can renumber a node before it. */
+static char *code_of_assertion(const char *text, int line)
 {
     const char *start = text + source_line_start(&(source){text, strlen(text)}, line);
-    return g_strndup(start, strcspn(start, "\n"));
+    const gssize size = (gssize)strcspn(start, "\n");
+    const char *call = g_strstr_len(start, size, "assert");
+    call = call ? call : g_strstr_len(start, size, "check");
+    return call ? g_strndup(call, (gsize)(start + size - call)) : g_strndup(start, (gsize)size);
 }
 
 /* The words of two assertions can differ only in their lines, and drafts move the lines. So the
@@ -316,7 +319,7 @@ static bool is_other_assertion(const trial *t, const run_result *result)
         return false;
     }
     const int line = line_of_assertion(result);
-    char *draft = scenario_text(result->session->scenario), *code = text_of_line(draft, line);
+    char *draft = scenario_text(result->session->scenario), *code = code_of_assertion(draft, line);
     const bool is_other =
         draft_original_line(draft, line, t->first_text) > 0 && strcmp(code, t->assertion) != 0;
     g_free(code);
@@ -330,7 +333,7 @@ static void learn_assertion(trial *t, const run_result *result)
     g_clear_pointer(&t->first_text, g_free);
     if (t->property == NULL && t->is_own && line_of_assertion(result) > 0) {
         t->first_text = scenario_text(result->session->scenario);
-        t->assertion = text_of_line(t->first_text, line_of_assertion(result));
+        t->assertion = code_of_assertion(t->first_text, line_of_assertion(result));
     }
 }
 

@@ -37,8 +37,8 @@ typedef struct trial {
     char *reason;          /* what happened, in words */
     char *builds;          /* ", module 1a2b3c4d" with the digest of each module of the user */
     char *own_words;       /* that a property() has returned; NULL: the failure is another one */
-    char *assertion;       /* the line of code in which one of the scenario has failed; or NULL */
-    char *first_text;      /* the scenario that has this line */
+    char *assertion;       /* the code of one of the scenario that has failed; or NULL */
+    char *first_text;      /* the scenario that has this code */
     bool is_own;           /* the scenario has made the check: with a property() or an assertion */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
     bool any_text;         /* the caller compares the text of a failed module, in `found` */
