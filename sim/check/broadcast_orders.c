@@ -120,6 +120,11 @@ static bool reverses_order(broadcasts *self, const record *r, uint32_t index, ui
     if (previous == 0 || delivery_of(self, previous - 1, r->node)->place < place) {
         return false;
     }
+    if (self->byzantine.count > 0 && message_at(self, index)->times == 0) {
+        g_array_index(self->messages, message, index).is_delivered_twice =
+            true; /* it can be another message */
+        return false;
+    }
     v->reason = delivery_sentence(self, r, index, "after %s, but before its crash it had it first",
                                   message_text(self, message_at(self, previous - 1)).text);
     return true;

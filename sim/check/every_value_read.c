@@ -83,7 +83,7 @@ static GString *find_missing(const final_reads *self, uint32_t node, const chang
         g_string_append_printf(text,
                                "reads %" PRIu32 " of the %" PRIu32
                                " values that clients of node %" PRIu32
-                               " began to add at %s, but that node has acknowledged ",
+                               " began to add from %s on, but that node has acknowledged ",
                                found, first->count, first->node, duration_format(first->at).text);
         if (found < first->acknowledged) {
             g_string_append_printf(text, "%" PRIu32, first->acknowledged);

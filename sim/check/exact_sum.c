@@ -123,7 +123,9 @@ static GString *judge_sum(read_judge *judge, uint32_t node, const read_answer *a
         g_string_append_printf(text, "make %" PRId64, (int64_t)self->sure);
     }
     if (self->unsure > 0) {
-        g_string_append_printf(text, ", and %u without an answer do not explain it", self->unsure);
+        g_string_append_printf(
+            text, ", and those without an acknowledgement (%u of them) do not explain it",
+            self->unsure);
     }
     final_reads_append_wait(reads, answer, text);
     return text;

@@ -283,7 +283,7 @@ static void check_list(transactions *self, guint index, GHashTable *writers, lis
         }
         int64_t before = writer > 0 ? appended_before(self, writer - 1) : 0;
         if (writer == 0) {
-            report_list(self, p, "", "with a value that no client has appended:", value);
+            report_list(self, p, "", "with a value that no client has appended to it:", value);
         } else if (is_aborted(self, PART(self, writer - 1))) {
             report_aborted(self, p, PART(self, writer - 1));
         } else if (contains(self, p, i, value)) {

@@ -21,6 +21,7 @@ typedef struct generated {
 typedef struct ids {
     operation_reader reader;
     map known;        /* ID -> generated */
+    map pending;      /* node that has had a request -> how many of them have no ID yet */
     finding wrong;    /* the first ID that was there before */
     finding unjudged; /* see operations_check_answer() */
     bool is_given_up; /* a request is */
@@ -31,6 +32,7 @@ static void *make(const property *p, const world *w)
     ids *self = g_new0(ids, 1);
     operations_find(world_config_of(w), p, &self->reader);
     map_init(&self->known, sizeof(generated));
+    map_init(&self->pending, sizeof(uint64_t));
     return self;
 }
 
@@ -41,6 +43,10 @@ static void on_record(void *state, const world *w, const record *r)
         operations_check_answer(w, r, answers, &self->unjudged);
         self->is_given_up |= operations_gives_up(w, r, self->reader.request_op);
     }
+    if (r->kind == RECORD_REQUEST && r->component == self->reader.component &&
+        r->type == self->reader.request_op) {
+        ++*(uint64_t *)map_at(&self->pending, r->node);
+    }
     operation_step s = operations_read(&self->reader, r, NULL);
     if (s.direction != DIRECTION_INDICATION || self->wrong.record > 0) {
         return;
@@ -48,6 +54,13 @@ static void on_record(void *state, const world *w, const record *r)
     const uint64_t parts[] = {s.index, (uint64_t)s.value};
     int64_t id = s.index == 0 ? s.value : (int64_t)digest_of(parts, sizeof parts).low;
     generated *first = map_at(&self->known, (uint64_t)id);
+    uint64_t *pending = map_find(&self->pending, r->node);
+    if (pending && *pending == 0 && first->record > 0 && first->node == r->node) {
+        return; /* a repeated answer, which no client takes */
+    }
+    if (pending && *pending > 0) {
+        --*pending;
+    }
     if (first->record > 0) {
         self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = r->number, .at = r->at};
         self->wrong.reason =
@@ -78,6 +91,7 @@ static void destroy(void *state)
     finding_clear(&self->wrong);
     finding_clear(&self->unjudged);
     map_clear(&self->known);
+    map_clear(&self->pending);
     g_free(self);
 }
 

@@ -1985,7 +1985,7 @@ Test (explanations, a_misspelt_assignment_in_a_callback_gets_a_remark) {
     expect_words(COUNTS_GRANTS("other = grants + 1"), "nothing reads it", false);
 }
 
-Test (explanations, the_crash_of_the_node_that_had_the_request_dates_the_violation) {
+Test (explanations, the_crash_of_a_node_without_messages_does_not_date_the_violation) {
     outcome o =
         perform("return scenario { nodes = 4, run = mutex.coordinator {}, duration = '5s', "
                 "workload = lock_clients { clients = { 1, 2 }, hold = '100ms', think = '10ms' }, "
@@ -2026,4 +2026,45 @@ Test (explanations, a_function_in_a_variable_and_other_results_of_a_callback_are
                  "if show == 'none' then return 'no' end end) " COUNTS_GRANTS(
                      "return assert('a', 'b')"),
                  "\"exit_status\":0", true);
+}
+
+Test (explanations, a_function_that_is_a_value_elsewhere_can_be_compared) {
+    expect_words("local to = param('many', false) and all or 1 "
+                 "property('p', 'it holds', function() if to == all then return 'no' end "
+                 "end) " COUNTS_GRANTS(""),
+                 "\"exit_status\":0", true);
+}
+
+#define REPEATS_AN_ID(delay)                                                                       \
+    "return scenario { nodes = 2, run = algorithm { name = 'a', provides = 'ids', "                \
+    "promises = { 'unique_ids' }, requests = { GENERATE = {} }, state = { n = 0 }, "               \
+    "indications = { GENERATE_OK = { value = 0 } }, answers = { GENERATE = 'GENERATE_OK' }, "      \
+    "messages = { ASK = {}, ID = { value = 0 } }, on_request = { GENERATE = function(me) "         \
+    "me:send(0, 'ASK') end }, on_message = { ID = function(me, m) me:indicate('GENERATE_OK', m) "  \
+    "end, ASK = function(me, m) me.n = me.n + 1 me:send(m.from, 'ID', { value = me.n }) end } } "  \
+    "{}, workload = request_clients { clients = { 1 }, think = '50ms', requests = 3 }, "           \
+    "faults = { duplicate('ID', nth(1), '" delay "') } }"
+
+Test (explanations, a_repeated_id_is_a_violation_only_if_a_request_gets_it) {
+    expect_words(REPEATS_AN_ID("1ms"), "generates the same ID", false);
+    expect_words(REPEATS_AN_ID("51ms"), "generates the same ID", true);
+}
+
+Test (explanations, a_value_that_a_byzantine_node_repeats_after_a_crash_has_no_wrong_order) {
+    outcome o = perform(
+        "return scenario { nodes = 2, byzantine = { 0 }, duration = '1s', run = algorithm { "
+        "name = 'a', provides = 'b', promises = { 'total_order' }, messages = { M = { value = 0 } "
+        "}, "
+        "requests = { BROADCAST = { value = 0 } }, indications = { DELIVER = { origin = nobody, "
+        "value = 0 } }, "
+        "on_request = { BROADCAST = function(me, m) me:broadcast('M', m) end }, on_message = { "
+        "M = function(me, m) me:indicate('DELIVER', { origin = m.from, value = m.value }) end } } "
+        "{}, "
+        "faults = { at('10ms', request(0, 'BROADCAST', { value = 7 })), at('20ms', crash(1, { "
+        "lasts = '5ms' })), "
+        "at('30ms', request(0, 'BROADCAST', { value = 8 })), at('40ms', request(0, 'BROADCAST', { "
+        "value = 7 })) } }",
+        1, NULL);
+    cr_expect_eq(verdict_of(&o, "total_order")->finding.verdict, VERDICT_INCONCLUSIVE);
+    outcome_clear(&o);
 }
