@@ -121,8 +121,8 @@ static bool reverses_order(broadcasts *self, const record *r, uint32_t index, ui
         return false;
     }
     if (self->byzantine.count > 0 && message_at(self, index)->times == 0) {
-        g_array_index(self->messages, message, index).is_delivered_twice =
-            true; /* it can be another message */
+        /* It can be another message of a Byzantine node, with the same value. */
+        g_array_index(self->messages, message, index).is_delivered_twice = true;
         return false;
     }
     v->reason = delivery_sentence(self, r, index, "after %s, but before its crash it had it first",

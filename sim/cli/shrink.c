@@ -112,8 +112,7 @@ static bool warn_if_too_large(const shrink_result *r)
     const bool is_too_large = strlen(sealed) > scenario_size_max();
     if (is_too_large) {
         complain("the new scenario can be too large to run, because a scenario can have at most "
-                 "%zu KiB; "
-                 "delete its comments and the code that it no longer needs",
+                 "%zu KiB; delete its comments and the code that it no longer needs",
                  scenario_size_max() / 1024);
     }
     g_free(sealed);

@@ -232,10 +232,10 @@ static void read_draw_and_number(const input *in, const body *b, size_t n)
     }
     const origin call = flow_origin(b, n, i.a), function = flow_member_called(call, "random");
     const bool is_method = origin_instruction(function).operation == OP_SELF;
+    const uint32_t limit = origin_instruction(call).a + 1 + is_method;
     /* B: 1 + the number of arguments */
     if (function.in && origin_instruction(call).b == 2u + is_method &&
-        is_written_out(call.in, call.at, origin_instruction(call).a + 1 + is_method,
-                       flow_origin(call.in, call.at, origin_instruction(call).a + 1 + is_method)) &&
+        is_written_out(call.in, call.at, limit, flow_origin(call.in, call.at, limit)) &&
         flow_integer(call.in, call.at - 1, 0) > 1) {
         in->report(in->context, &(fact){.kind = FACT_DRAWS_ZERO, .line = b->lines[n]});
     }

@@ -451,6 +451,9 @@ bool source_compares_text(const source *s, const char *text)
 
 bool source_only_compares(const source *s, int line, const char *name)
 {
+    if (source_is_spent(s)) { /* a run can ask very often */
+        return false;
+    }
     const size_t start = source_line_start(s, line), end = source_line_start(s, line + 1);
     source_token t, last = {0}, next;
     bool is_in_line = false;
