@@ -111,12 +111,12 @@ static bool is_standard_stream(const identity *id)
     return is_stream(id, STDOUT_FILENO) || is_stream(id, STDERR_FILENO);
 }
 
-/* After 2>> FILE, the message itself would change the file. */
+/* After 2>> FILE, the message itself would change the file. A confined run cannot open /dev/null,
+ * but standard input is either the terminal or takes no output. */
 static void refuse_stream_to_input(const identity *id, const char *file)
 {
     if (is_stream(id, STDERR_FILENO)) {
-        dup2(is_stream(id, STDOUT_FILENO) ? open("/dev/null", O_WRONLY | O_CLOEXEC) : STDOUT_FILENO,
-             STDERR_FILENO);
+        dup2(is_stream(id, STDOUT_FILENO) ? STDIN_FILENO : STDOUT_FILENO, STDERR_FILENO);
     }
     complain("%s: the command reads this file, so its output must go to another one", file);
 }

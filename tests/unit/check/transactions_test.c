@@ -210,7 +210,7 @@ Test (transactions, only_strict_ones_keep_real_time) {
 Test (transactions, a_list_can_be_wrong_by_itself) {
     judge_all("0:r1 0=5.", 0,
               "the transaction of node 0 at 1 ns reads list 1 with a value that no client has "
-              "appended: 5");
+              "appended to it: 5");
     judge_all("0:a15 0= 1:r1 1=55.", 0,
               "the transaction of node 1 at 3 ns reads list 1 with two times the value 5");
     judge_all("0:a15r1 0=.", 0,
@@ -234,7 +234,7 @@ Test (transactions, the_violation_is_that_with_which_the_history_becomes_wrong) 
               "than the transaction of node 0 at 3 ns, from the value 6");
     judge_all("0:r1 1:r2 1=9. 0=8.", 0,
               "the transaction of node 1 at 2 ns reads list 2 with a value that no client has "
-              "appended: 9");
+              "appended to it: 9");
     judge_all("0:a15r1 0=. 0:a15 0=", 0,
               "internal: the transaction of node 0 at 1 ns reads list 1 without its own 5");
 }
