@@ -260,8 +260,9 @@ const command command_shrink = {
         "original run. If the original scenario expects this violation, the new one does so, "
         "too.\n\n"
         "Exit status: 0 the new scenario was written; 1 the run does not fail; 2 wrong usage, or\n"
-        "a scenario that cannot be changed; 3 the run is inconclusive; 4 a file cannot be read or\n"
-        "written. After SIGINT, the smallest scenario so far is written.",
+        "a scenario that cannot be changed; 3 the run is inconclusive, or the new scenario is too\n"
+        "large to run; 4 a file cannot be read or written. After SIGINT, the smallest\n"
+        "scenario so far is written.",
     .access = CONFINES_ITSELF,
     .run = run,
 };

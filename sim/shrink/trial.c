@@ -293,12 +293,13 @@ static bool has_other_words(const trial *t, const run_verdict *v)
 /* The line in which an assertion of the scenario has failed; 0: it is not known. */
 static int line_of_assertion(const run_result *result)
 {
-    const char *place = strstr(result->explanation, result->session->scenario->file);
-    if (world_failure(result->world) || place == NULL) {
-        return world_failure(result->world) ? (int)world_failure(result->world)->line : 0;
+    const module_failure *failure = world_failure(result->world);
+    if (failure) {
+        return (int)failure->line;
     }
-    place += strlen(result->session->scenario->file);
-    return *place == ':' ? (int)strtol(place + 1, NULL, 10) : 0;
+    const char *file = result->session->scenario->file, *place = strstr(result->explanation, file);
+    const char *after = place ? place + strlen(file) : "";
+    return *after == ':' ? (int)strtol(after + 1, NULL, 10) : 0;
 }
 
 /* The line from its first assertion on, for g_free(). Drafts can renumber a node before it. */

@@ -37,7 +37,7 @@ typedef struct trial {
     char *reason;          /* what happened, in words */
     char *builds;          /* ", module 1a2b3c4d" with the digest of each module of the user */
     char *own_words;       /* that a property() has returned; NULL: the failure is another one */
-    char *assertion;       /* the code of one of the scenario that has failed; or NULL */
+    char *assertion;       /* the code of the failed assertion, if it is in Lua; or NULL */
     char *first_text;      /* the scenario that has this code */
     bool is_own;           /* the scenario has made the check: with a property() or an assertion */
     bool same_words;       /* drafts must fail with the same first sentence of the reason */
