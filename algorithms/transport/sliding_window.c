@@ -35,8 +35,8 @@ enum { FRAME_MAX = 1460, DATAGRAM_MAX = 65536 };
 #define MINUTE (INT64_C(60000) * DASIM_MS)
 
 typedef struct segment {
-    uint64_t from, to; /* session numbers of sender and receiver; to = 0: not known yet */
-    uint64_t number;   /* SEGMENT: number of this frame. ACK: number of the next expected frame */
+    int64_t from, to; /* session numbers of sender and receiver; to = 0: not known yet */
+    uint64_t number;  /* SEGMENT: number of this frame. ACK: number of the next expected frame */
     uint8_t frame[FRAME_MAX];
     uint8_t unused[4];
 } segment;
@@ -89,7 +89,7 @@ typedef struct slot {
 } slot;
 
 typedef struct peer {
-    uint64_t mine, its;     /* the session numbers; its = 0: not known yet */
+    int64_t mine, its;      /* the session numbers; its = 0: not known yet */
     uint64_t oldest, fresh; /* numbers of the first frame that is not acknowledged, and not sent */
     uint64_t end;           /* number of the next frame from the component above */
     uint64_t recover;       /* frames before this number are repeated one after the other */
@@ -117,7 +117,7 @@ typedef struct state {
 } state;
 
 typedef struct stable {
-    uint64_t session; /* the latest number that was used */
+    int64_t session; /* the latest number that was used; 0: none */
 } stable;
 
 #define PEER_FIELD(member)                                                                         \
@@ -336,19 +336,19 @@ static void update_room(dasim_node *self, uint32_t node)
 
 /* ---- sessions */
 
-/* Returns a number that is larger than all before. Thanks to the clock, this is also true if stable
- * storage was lost. */
-static uint64_t new_session(dasim_node *self)
+/* Returns a number that is larger than all before, and not 0. Thanks to the clock, this is also true
+ * if stable storage was lost. The clock can be negative. */
+static int64_t new_session(dasim_node *self)
 {
     stable *kept = self->stable;
     int64_t now = dasim_clock(self);
-    kept->session++;
-    kept->session = now > 0 && (uint64_t)now > kept->session ? (uint64_t)now : kept->session;
+    int64_t next = kept->session == 0 || now > kept->session ? now : kept->session + 1;
+    kept->session = next != 0 ? next : 1;
     return kept->session;
 }
 
 /* Starts a new session. `its` is 0 if this node has ended the old one. */
-static void start_session(dasim_node *self, uint32_t node, uint64_t mine, uint64_t its)
+static void start_session(dasim_node *self, uint32_t node, int64_t mine, int64_t its)
 {
     peer *p = peer_of(self, node);
     state *my = self->state;
@@ -377,7 +377,7 @@ static void end_session(dasim_node *self, uint32_t node, int64_t error)
 
 /* Compares the session number of the other node with the known one. Returns false if the message
  * belongs to an old session. */
-static bool is_current(dasim_node *self, uint32_t node, uint64_t its)
+static bool is_current(dasim_node *self, uint32_t node, int64_t its)
 {
     peer *p = peer_of(self, node);
     if (its > p->its && p->its) { /* the other node has started a new session */
@@ -394,7 +394,7 @@ static bool is_current(dasim_node *self, uint32_t node, uint64_t its)
 
 /* ---- receiving */
 
-static void acknowledge(dasim_node *self, uint32_t node, uint64_t from, uint64_t to, uint64_t due)
+static void acknowledge(dasim_node *self, uint32_t node, int64_t from, int64_t to, uint64_t due)
 {
     segment m = {.from = from, .to = to, .number = due};
     dasim_send(self, node, ACK, &m, HEAD);
@@ -575,7 +575,7 @@ static void on_boot(dasim_node *self, bool recovering)
 {
     (void)recovering;
     state *my = self->state;
-    uint64_t session = new_session(self);
+    int64_t session = new_session(self);
     my->alarm = NEVER;
     for (uint32_t node = 0; node < self->nodes; node++) {
         my->peers[node] = (peer){.mine = session, .due = NEVER};

@@ -238,13 +238,14 @@ static void judge_unreported(const detection *self, const world *w, finding *res
     const ended_cycle *cycle = &self->unreported;
     int64_t step = duration_after(stack_longest_duration(world_config_of(w)), self->round_trip);
     bool is_long = length_of(cycle) / STEPS_MAX > step;
-    if (!is_long && !cycle->is_crash) {
+    if (!is_long && cycle->ended_by != RECORD_CRASH) {
         return;
     }
     GString *text = g_string_new(NULL);
     ended_cycle_append(cycle, text);
     g_string_append_printf(text, ", without a report; a run %s shows whether one comes",
-                           cycle->is_crash ? "without this crash" : "in which it waits longer");
+                           cycle->ended_by == RECORD_CRASH ? "without this crash"
+                                                           : "in which it waits longer");
     result->reason = g_string_free(text, FALSE);
     if (is_long) {
         result->verdict = VERDICT_INCONCLUSIVE;

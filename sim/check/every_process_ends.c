@@ -463,8 +463,8 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
     moment_of_run since = first ? first->hopeless : (moment_of_run){0};
     GString *text = list_stuck_processes(g, stuck > 0);
     g_string_append(text, doubt ? doubt : "");
-    if (stuck > 0 && since.record > 0 && since.record == g->crashed.end.record) {
-        ended_cycle_append(&g->crashed, g_string_append(text, "; before that, "));
+    if (stuck > 0 && since.record > 0 && since.record == g->last_cycle.end.record) {
+        ended_cycle_append(&g->last_cycle, g_string_append(text, "; before that, "));
     }
     guint unfinished = list_other_processes(g, text, false, false);
     list_other_processes(g, text, true, stuck > 0);

@@ -549,6 +549,14 @@ static void append_entry(GString *text, const entries *e, uint32_t index)
     }
 }
 
+/* Does append_entry() write this value as "%d" does? */
+static bool is_plain_number(const entries *e, int64_t value)
+{
+    const dasim_type type = e->field->type;
+    return !e->has_names && type != DASIM_TIME && type != DASIM_BOOL &&
+           (type != DASIM_U64 || value >= 0) && (type != DASIM_NODE || value != NOBODY);
+}
+
 /* The length of "log_entry_" for the fields log_entry_a and log_entry_b. */
 static size_t common_prefix(const dasim_field *fields, uint64_t parts)
 {
@@ -665,9 +673,7 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     bool is_nobody = value.is_list ? reader->knows_none && is_none(reader, fields, value.parts, r)
                                    : first.field->type == DASIM_NODE && number == NOBODY;
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
-    bool is_plain = first.field->type != DASIM_TIME && first.field->type != DASIM_BOOL &&
-                    (first.field->type != DASIM_U64 || number >= 0);
-    if (texts && (value.is_list || first.has_names || is_nobody || !is_plain) &&
+    if (texts && (value.is_list || is_nobody || !is_plain_number(&first, number)) &&
         !has_text(texts, number)) {
         add_text(texts, number, text_of(reader, fields, value, r));
     }
@@ -753,12 +759,11 @@ void operations_values(const operation_reader *reader, const record *r, value_te
     entries e = entries_of(reader, fields, list, r);
     e.has_names = reader->request_value.has_names && reader->indication_value.has_names;
     for (uint32_t i = 0; i < e.count; i++) {
-        int64_t number, value = entry_value(&e, i);
-        const char *name = entry_at(&e, i, &number);
-        if (name && !has_text(texts, value)) {
-            add_text(texts, value, g_strdup(name));
-        } else if (value < 0 && e.field->type == DASIM_U64 && texts && !has_text(texts, value)) {
-            add_text(texts, value, g_strdup_printf("%" PRIu64, (uint64_t)value));
+        const int64_t value = entry_value(&e, i);
+        if (texts && !is_plain_number(&e, value) && !has_text(texts, value)) {
+            GString *text = g_string_new(NULL);
+            append_entry(text, &e, i);
+            add_text(texts, value, g_string_free(text, FALSE));
         }
         g_array_append_val(values, value);
     }

@@ -189,9 +189,11 @@ static void read_note(process_graph *g, const world *w, const record *r)
 void process_graph_record(process_graph *g, const world *w, const record *r)
 {
     if (r->kind != RECORD_PROCESS) {
+        if (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE) {
+            ended_cycle cycle = wait_graph_cycle_of_node(g->locks, r);
+            g->last_cycle = cycle.end.record > 0 ? cycle : g->last_cycle;
+        }
         if (r->kind == RECORD_CRASH) {
-            ended_cycle cycle = wait_graph_ended_cycle(g->locks, r);
-            g->crashed = cycle.end.record > 0 ? cycle : g->crashed;
             g->crash = *r;
             g->last_crashes[r->node] = (moment_of_run){r->number, r->at};
         } else {

@@ -88,7 +88,7 @@ typedef struct process_graph {
     bool ignores_pauses;   /* assume that it is, and that any message or answer can still come */
     /* Its processes are being reported, so `descriptors` has not seen it yet. Number 0: none. */
     record crash;
-    ended_cycle crashed;         /* the last cycle of locks that a crash has ended */
+    ended_cycle last_cycle;      /* of locks, at a crash or a pause of one of its nodes */
     noted_fault kill;            /* the last one */
     moment_of_run *last_crashes; /* by node; record 0: none */
     noted_fault *warnings;       /* by node: the first one */

@@ -172,6 +172,7 @@ char *property_never_tested(const property *p, const world_config *config);
     X(one_leader_per_term)                                                                         \
     X(polls_catch_up)                                                                              \
     X(polls_in_order)                                                                              \
+    X(prefix_order)                                                                                \
     X(race_free)                                                                                   \
     X(read_committed)                                                                              \
     X(reliable_delivery)                                                                           \

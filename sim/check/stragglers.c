@@ -5,6 +5,7 @@
 #include "observe/names.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* A longer chain counts as endless, unless it is shorter than two tours of all nodes. */
 enum { HOPS_MAX = 100 };
@@ -17,13 +18,19 @@ typedef struct chained_message {
     uint64_t hops; /* earlier messages of its chain */
 } chained_message;
 
+typedef struct clock_step {
+    uint32_t node;
+    int64_t at, back; /* ns; `back` is 0 if there is no such step */
+} clock_step;
+
 struct stragglers {
     map undelivered;         /* SEND -> chained_message */
     GArray *late;            /* chained_message: delivered, but stragglers of earlier reads */
     chained_message handled; /* by the handler that runs; delivery 0: none */
     int64_t handled_at, acknowledged_at;
     uint64_t hops_max;
-    bool *is_paused; /* by node */
+    bool *is_paused;     /* by node */
+    clock_step set_back; /* the step that can delay a timer until the latest time */
 };
 
 stragglers *stragglers_new(uint32_t nodes)
@@ -75,6 +82,21 @@ static void on_receive(stragglers *s, const record *r)
     }
 }
 
+static int64_t end_of_delay(const clock_step *step)
+{
+    return duration_after(step->at, step->back);
+}
+
+static void on_clock(stragglers *s, const record *r)
+{
+    int64_t step = 0;
+    memcpy(&step, r->body, MIN(r->size, sizeof step));
+    const clock_step new = {r->node, r->at, step < 0 ? -MAX(step, -INT64_MAX) : 0};
+    if (new.back > 0 && end_of_delay(&new) > end_of_delay(&s->set_back)) {
+        s->set_back = new;
+    }
+}
+
 void stragglers_record(stragglers *s, const record *r)
 {
     if (r->kind == RECORD_SEND) {
@@ -85,6 +107,8 @@ void stragglers_record(stragglers *s, const record *r)
         map_take(&s->undelivered, r->cause, NULL);
     } else if (r->kind == RECORD_TIMER) {
         s->handled.delivery = 0;
+    } else if (r->kind == RECORD_CLOCK) {
+        on_clock(s, r);
     } else if (RECORDS(r->kind) & STRAGGLER_RECORDS) {
         s->is_paused[r->node] = r->kind == RECORD_PAUSE;
     }
@@ -155,6 +179,20 @@ static bool append_straggler(const stragglers *s, const world *w, uint32_t reade
     return m != NULL;
 }
 
+/* As for messages, only a delay beyond the middle of the wait counts. */
+static void append_set_back(const stragglers *s, moment_of_run read, GString *reason)
+{
+    const clock_step *step = &s->set_back;
+    const int64_t half = (read.at - s->acknowledged_at) / 2;
+    if (step->back > half && step->at < read.at && end_of_delay(step) > read.at - half) {
+        g_string_append_printf(reason,
+                               "; the clock of node %" PRIu32
+                               " was set back by %s at %s, which can delay its timers",
+                               step->node, duration_format(step->back).text,
+                               duration_format(step->at).text);
+    }
+}
+
 finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint32_t reader,
                          moment_of_run read, moment_of_run answer, GString *reason)
 {
@@ -164,6 +202,7 @@ finding stragglers_judge(const stragglers *s, const world *w, run_end end, uint3
         g_string_append(reason, "; a message can still have been in flight");
     } else if (!append_straggler(s, w, reader, read,
                                  "was not delivered yet: read later (`final_read`)", reason)) {
+        append_set_back(s, read, reason);
         return finding_at_end(end, answer.record, answer.at, reason);
     }
     return (finding){VERDICT_INCONCLUSIVE, answer.record, answer.at, g_string_free(reason, FALSE)};

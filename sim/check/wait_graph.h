@@ -104,11 +104,13 @@ bool wait_graph_node_may_be_in_cycle(wait_graph *g, uint32_t node);
 typedef struct ended_cycle {
     moment_of_run since, end; /* record 0: there is none */
     uint32_t node;
-    bool is_crash;
+    record_kind ended_by; /* RECORD_CRASH, RECORD_CLIENT, or RECORD_PAUSE, which only hides it */
 } ended_cycle;
 
 /* The cycle that the record ends in this way. Call it before the graph sees the record. */
 ended_cycle wait_graph_ended_cycle(const wait_graph *g, const record *r);
+/* A cycle that the node of this crash or pause is in. */
+ended_cycle wait_graph_cycle_of_node(const wait_graph *g, const record *r);
 /* "node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s" */
 void ended_cycle_append(const ended_cycle *cycle, GString *text);
 

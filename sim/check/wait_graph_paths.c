@@ -205,10 +205,19 @@ static ended_cycle cycle_of_client(const wait_graph *self, uint32_t id, const re
         wait_graph_holds_and_waits(self, id)) {
         moment_of_run since = cycle_since(self, id);
         if (since.record > 0 && since.at < r->at) {
-            return (ended_cycle){since, {r->number, r->at}, r->node, r->kind == RECORD_CRASH};
+            return (ended_cycle){since, {r->number, r->at}, r->node, r->kind};
         }
     }
     return (ended_cycle){0};
+}
+
+ended_cycle wait_graph_cycle_of_node(const wait_graph *self, const record *r)
+{
+    ended_cycle cycle = {0};
+    for (uint32_t id = 0; id < self->clients->len && cycle.end.record == 0; id++) {
+        cycle = cycle_of_client(self, id, r);
+    }
+    return cycle;
 }
 
 ended_cycle wait_graph_ended_cycle(const wait_graph *self, const record *r)
@@ -218,19 +227,20 @@ ended_cycle wait_graph_ended_cycle(const wait_graph *self, const record *r)
         uint32_t id = body->client < 0 ? r->node : self->nodes + (uint32_t)body->client;
         return cycle_of_client(self, id, r);
     }
-    ended_cycle cycle = {0};
-    for (uint32_t id = 0; r->kind == RECORD_CRASH && id < self->clients->len && !cycle.end.record;
-         id++) {
-        cycle = cycle_of_client(self, id, r);
-    }
-    return cycle;
+    return r->kind == RECORD_CRASH ? wait_graph_cycle_of_node(self, r) : (ended_cycle){0};
 }
 
 void ended_cycle_append(const ended_cycle *cycle, GString *text)
 {
-    g_string_append_printf(text, "node %" PRIu32 " was in a deadlock from %s until %s at %s",
-                           cycle->node, duration_format_beside(cycle->since.at, cycle->end.at).text,
-                           cycle->is_crash ? "its crash" : "its client stopped waiting",
+    g_string_append_printf(text, "node %" PRIu32 " was in a deadlock from %s", cycle->node,
+                           duration_format_beside(cycle->since.at, cycle->end.at).text);
+    if (cycle->ended_by == RECORD_PAUSE) {
+        g_string_append(text, " on");
+        return;
+    }
+    g_string_append_printf(text, " until %s at %s",
+                           cycle->ended_by == RECORD_CRASH ? "its crash"
+                                                           : "its client stopped waiting",
                            duration_format_beside(cycle->end.at, cycle->since.at).text);
 }
 

@@ -172,6 +172,10 @@ static bool check_words(const command *c, const arguments *a, guint min, guint m
         complain("--untrusted starts no programs; omit --programs");
         return false;
     }
+    if (arguments_value(a, "stop-at") && arguments_value(a, "untrusted")) {
+        complain("--untrusted starts no debugger, which reads files of the upload; omit --stop-at");
+        return false;
+    }
     if (a->words->len < min) {
         complain("dasim %s needs %s argument: dasim %s %s", c->name,
                  a->words->len > 0 ? "another" : "an", c->name, c->arguments);

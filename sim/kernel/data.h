@@ -327,6 +327,7 @@ typedef struct held_message {
 /* See transmitters.c. Its waiting messages have the indexes from `first` to `end` - 1. */
 typedef struct transmitter {
     int64_t busy_until; /* time at which all messages have left */
+    int64_t reached_at; /* when the last message reaches it: it can still be in an uplink */
     uint64_t waiting_bytes;
     uint32_t id; /* 1, 2, ... */
     uint32_t first, end;

@@ -70,6 +70,7 @@ int64_t transmit(world *w, uint64_t key, uint64_t rate, const link_quality *qual
             (waiting_message){begins, bytes};
         t->waiting_bytes += bytes;
     }
+    t->reached_at = at;
     t->spare = begins > at ? t->spare : 0;
     t->busy_until = duration_after(begins, transmission_time(t, bytes, rate));
     return t->busy_until;
@@ -85,8 +86,9 @@ static void note_backlog(void *context, uint64_t key, int64_t unused)
     (void)unused;
     const backlog_search *s = context;
     const transmitter *t = map_find(&s->w->transmitters, key);
-    if (t->busy_until > s->w->g.now) {
-        map_put(s->lengths, key, t->busy_until - s->w->g.now);
+    const int64_t from = t->reached_at > s->w->g.now ? t->reached_at : s->w->g.now;
+    if (t->busy_until > from) {
+        map_put(s->lengths, key, t->busy_until - from);
     }
 }
 

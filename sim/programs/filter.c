@@ -99,6 +99,8 @@ static const int refused[] = {
     SYS_add_key,
     SYS_keyctl,
     SYS_clock_settime,
+    SYS_adjtimex, /* these two also show the real date */
+    SYS_clock_adjtime,
     SYS_settimeofday,
     SYS_sethostname,
     SYS_reboot,

@@ -132,6 +132,24 @@ static program *start(char **words, const char *path, uint64_t seed, int64_t now
     return p;
 }
 
+/* The first character outside of quotes that only a shell would understand; 0: there is none. */
+static char shell_operator(const char *command)
+{
+    char quote = '\0';
+    for (const char *c = command; *c; c++) {
+        if (*c == '\\' && quote != '\'' && c[1]) {
+            c++;
+        } else if (quote) {
+            quote = *c == quote ? '\0' : quote;
+        } else if (strchr("|&;<>$", *c)) {
+            return *c;
+        } else if (*c == '\'' || *c == '"') {
+            quote = *c;
+        }
+    }
+    return '\0';
+}
+
 program *program_start(const char *folder, const char *command, uint64_t seed, int64_t now,
                        GString *reply)
 {
@@ -158,6 +176,11 @@ program *program_start(const char *folder, const char *command, uint64_t seed, i
         g_string_printf(reply, "its program cannot be started: %s",
                         error ? "the command is empty, or a quote in it is not closed"
                               : "the folder of the scenario cannot be entered");
+    } else if (shell_operator(command)) {
+        g_string_printf(reply,
+                        "its program cannot be started: no shell reads the command, so %c would "
+                        "be part of an argument; use a script, or put the argument in quotes",
+                        shell_operator(command));
     } else {
         p = start(words, path, seed, now, reply);
     }
@@ -362,7 +385,8 @@ static const char *find_failure(program *p, threads_end end, const int64_t *wake
     }
     if (end == THREADS_BLOCK) {
         return "its program has waited for 10 s in a call that dasim does not simulate, such as "
-               "reading a socket or writing to a full pipe; call poll() first";
+               "reading a socket or writing to a full pipe (call poll() first), or locking a mutex "
+               "with PTHREAD_PRIO_INHERIT";
     }
     if (end == THREADS_RUN_ON) {
         return "its program did not wait for the next line within 10 s";

@@ -2,7 +2,7 @@
 
 scenario=tests/mutants/log.lua
 for property in agreement every_access_completed linearizable no_creation one_leader_per_term \
-    uniform_agreement validity; do
+    prefix_order uniform_agreement validity; do
     healthy raft $property
 done
 
@@ -10,6 +10,10 @@ done
 mutant raft__votes_for_every_log linearizable 's/ && is_free && is_complete/ \&\& is_free/'
 mutant raft__elects_leaders_without_the_log uniform_agreement \
     's/ && is_free && is_complete/ \&\& is_free/'
+mutant raft__replaces_commands_with_blank_entries prefix_order \
+    's/ && is_free && is_complete/ \&\& is_free/'
+mutant raft__skips_every_fourth_command_on_node_2 prefix_order \
+    's/if (e->origin == DASIM_NO_NODE)/if (e->origin == DASIM_NO_NODE || (self->id == 2 \&\& my->applied % 4 == 1))/'
 mutant raft__elects_leaders_with_an_old_log agreement \
     's/ && is_free && is_complete/ \&\& is_free/'
 # The leader commits what only it has stored.

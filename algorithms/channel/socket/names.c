@@ -127,11 +127,12 @@ void port_rest(dasim_node *self, const socket *s)
     }
 }
 
-void port_frame(dasim_node *self, uint32_t id, bool is_shut)
+void port_frame(dasim_node *self, uint32_t node, uint32_t id, bool is_shut)
 {
     for (uint32_t i = 0; i < RESTING && id; i++) {
         resting_port *r = &socket_state(self)->resting[i];
-        if (r->socket == id && is_shut) {
+        /* Within a node, this must not depend on the time, or `dasim explore` refuses the close. */
+        if (r->socket == id && is_shut && (node == self->id || r->until > dasim_clock(self))) {
             r->until = dasim_clock(self) + self->params[TIME_WAIT];
         } else if (r->socket == id) {
             *r = (resting_port){0}; /* a SHUT can follow the RESET */

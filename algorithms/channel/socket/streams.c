@@ -161,7 +161,7 @@ void on_frame(dasim_node *self, uint32_t node, const frame *f, const void *bytes
         frame_send(self, node, &no, NULL, 0);
     }
     if (s == NULL) {
-        port_frame(self, f->to, f->kind == SHUT);
+        port_frame(self, node, f->to, f->kind == SHUT);
     }
     if (!due) {
         return;
@@ -586,7 +586,8 @@ void streams_watch(dasim_node *self)
     my->is_probing = probes;
 }
 
-/* Any frame will do; to repeat the last WINDOW changes nothing at the other end. */
+/* Any frame will do; to repeat the last WINDOW changes nothing at the other end. If the transport
+ * has no room, it still repeats earlier frames, and a probe would take the room of other nodes. */
 void streams_probe(dasim_node *self)
 {
     state *my = socket_state(self);
@@ -595,7 +596,7 @@ void streams_probe(dasim_node *self)
         s->probed += s->phase == CONNECTING ? self->params[PROBE_EVERY] : 0;
         if (s->phase == CONNECTING && s->probed >= self->params[CONNECT_TIMEOUT]) {
             give_up_connecting(self, s, DASIM_ETIMEDOUT);
-        } else if (is_stalled(self, s) && s->node != self->id) {
+        } else if (is_stalled(self, s) && s->node != self->id && *socket_allowed(self, s->node)) {
             send_frame(self, s, WINDOW, s->advertised);
         }
     }

@@ -1102,6 +1102,14 @@ Test (explanations, the_loss_of_stable_storage_is_a_possible_cause) {
     "processes = { process(2, both(0, 1)), process(1, both(1, 0)) }, "                             \
     "faults = { drop('PROBE', each()), at('" time "', crash(1)) } }"
 
+Test (explanations, a_pause_does_not_hide_a_deadlock_between_nodes) {
+    expect_words("local function both(a, b) return function(p) p:lock(a) p:sleep('10ms') "
+                 "p:lock(b) end end return scenario { nodes = 3, resources = 2, run = "
+                 "mutex.coordinator {}, faults = { at('30ms', pause(1)) }, "
+                 "processes = { process(2, both(0, 1)), process(1, both(1, 0)) } }",
+                 "before that, node 1 was in a deadlock from 12.0 ms on", true);
+}
+
 Test (explanations, a_crash_does_not_hide_the_deadlock_that_it_ends) {
     expect_words(UNREPORTED("20s"),
                  "before that, node 1 was in a deadlock from 12.0 ms until its crash at 20.0 s",
@@ -2067,4 +2075,18 @@ Test (explanations, a_value_that_a_byzantine_node_repeats_after_a_crash_has_no_w
         1, NULL);
     cr_expect_eq(verdict_of(&o, "total_order")->finding.verdict, VERDICT_INCONCLUSIVE);
     outcome_clear(&o);
+}
+
+#define READS_UNASKED(type, value)                                                                 \
+    "return scenario { nodes = 1, run = algorithm { name = 'a', provides = 's', "                  \
+    "promises = { 'every_value_read' }, requests = { INSERT = { value = " type " }, READ = {} }, " \
+    "indications = { INSERT_OK = {}, READ_OK = { value = list(1, " type ") } }, "                  \
+    "answers = { INSERT = 'INSERT_OK', READ = 'READ_OK' }, on_request = { INSERT = function() "    \
+    "end, READ = function(me) me:indicate('READ_OK', { value = { " value " } }) end } } {}, "      \
+    "duration = '1s', faults = { at('1ms', request(0, 'READ')) } }"
+
+Test (explanations, the_values_of_a_set_are_written_as_their_type_requires) {
+    expect_words(READS_UNASKED("nobody", "nobody"), "node 0 reads nobody, which", true);
+    expect_words(READS_UNASKED("false", "true"), "node 0 reads true, which", true);
+    expect_words(READS_UNASKED("'0s'", "'5ns'"), "node 0 reads 5 ns, which", true);
 }

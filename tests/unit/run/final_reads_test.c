@@ -523,3 +523,12 @@ Test (final_reads, of_streams_that_are_uncertain_are_a_weak_test) {
     cr_expect(o.result->remarks && strstr(o.result->remarks, "1 final read ended without"));
     outcome_clear(&o);
 }
+
+Test (final_reads, that_miss_a_change_name_a_clock_that_was_set_back_for_long) {
+    expect_reads("exact_sum", 1, "faults = { at('9us', step_clock(1, '-60s')) }", VERDICT_VIOLATED,
+                 "the clock of node 1 was set back by 60.0 s at 9.00 ");
+    expect_reads("exact_sum", 1,
+                 "faults = { at('9us', step_clock(2, '-1s'), step_clock(1, '-9s'), "
+                 "step_clock(0, '90s')) }",
+                 VERDICT_VIOLATED, "the clock of node 1 was set back by 9.00 s");
+}

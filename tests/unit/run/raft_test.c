@@ -241,3 +241,49 @@ Test (raft, an_old_pause_is_not_blamed_if_the_majority_is_down) {
     g_free(remarks);
     outcome_clear(&o);
 }
+
+Test (raft, a_blank_entry_that_replaces_a_committed_command_is_a_violation) {
+    for (int is_lost = 0; is_lost <= 1; is_lost++) {
+        char *text = g_strdup_printf(
+            "return scenario { nodes = 3, run = log.raft {}, duration = '3s', faults = { "
+            "at('1ms', elect(0)), at('100ms', crash(2)), "
+            "at('200ms', request(0, 'APPEND', { value = 7 })), "
+            "at('300ms', crash(0), crash(1, { %s lasts = '10ms' }), recover(2)), "
+            "at('1s', request(1, 'APPEND', { value = 8 })), at('1500ms', recover(0)) } }",
+            is_lost ? "stable = 'lost'," : "");
+        outcome o = perform(text, 1, NULL);
+        const finding *f = &verdict_of(&o, "prefix_order")->finding;
+        cr_expect_eq(f->verdict, is_lost ? VERDICT_VIOLATED : VERDICT_HOLDS);
+        cr_expect(!is_lost || g_str_has_prefix(f->reason, "node 0 has APPLIED 7 for index 2 at 202 "
+                                                          "ms, but node 2 skips this index"));
+        outcome_clear(&o);
+        g_free(text);
+    }
+}
+
+/* `steps`: pairs of a node and the index that it applies. `words` NULL: the property holds. */
+static void expect_prefixes(const char *steps, const char *words)
+{
+    char *text = g_strdup_printf(
+        "local faults = {} for i, s in ipairs { %s } do "
+        "faults[i] = at(i * ms, request(s[1], 'APPEND', { value = s[2] })) end "
+        "return scenario { nodes = 2, duration = '1s', faults = faults, run = algorithm { "
+        "name = 'a', provides = 'b', promises = { 'prefix_order' }, requests = { APPEND = { value "
+        "= 0 } }, indications = { APPLIED = { index = 0, value = 0 } }, on_request = { APPEND = "
+        "function(me, m) me:indicate('APPLIED', { index = m.value, value = 5 }) end } } {} }",
+        steps);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, "prefix_order")->finding;
+    cr_expect_eq(f->verdict, words ? VERDICT_VIOLATED : VERDICT_HOLDS, "%s", steps);
+    cr_expect(words == NULL || (f->reason && strstr(f->reason, words)), "%s", f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (raft, a_log_may_lag_repeat_and_have_blank_entries_but_not_skip_a_command) {
+    expect_prefixes("{0, 0}, {0, 2}, {1, 0}, {0, 0}, {0, 2}, {0, 5}, {1, 2}", NULL);
+    expect_prefixes("{0, 1}, {0, 2}, {1, 1}, {1, 3}", "node 1 skips this index");
+    expect_prefixes("{1, 1}, {1, 3}, {0, 1}, {0, 2}", "node 1 skips this index");
+    expect_prefixes("{0, 0}, {1, 1}", "APPLIED 5 for index 0");
+    expect_prefixes("{0, 2}, {0, 1}", "it has skipped this index before");
+}

@@ -804,6 +804,8 @@ Test (settle, nothing_holds_after_the_default_one_while_a_queue_grows) {
         {BUSY("faults = { at('1s', slow(2, '52ms')) }"), "the queue of node 2 has grown"},
         {BUSY("links = { header = '1000B', uplink = '19.7kB/s' }"),
          "the uplink of node 0 has grown"},
+        {BUSY("links = { header = '1000B', uplink = '19.7kB/s', bandwidth = '1GB/s' }"),
+         "the uplink of node 0 has grown"},
         {BUSY("links = { header = '1000B', downlink = '19.7kB/s' }"),
          "the downlink of node 0 has grown"},
         {BUSY("links = { header = '1000B', bandwidth = '9.8kB/s' }"),

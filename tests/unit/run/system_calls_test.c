@@ -475,3 +475,47 @@ Test (system_calls, a_short_timeout_fails_only_if_the_call_must_wait) {
     cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
     outcome_clear(&o);
 }
+
+static void expect_success(const char *keys, const char *list)
+{
+    char *text = g_strdup_printf("local function server(p) p:serve() local l = p:socket("
+                                 "'internet', 'stream') p:bind(l, 80) p:listen(l) while true do "
+                                 "local c = p:accept(l) repeat local t = p:read(c) until not (t "
+                                 "and t ~= '' and p:write(c, t)) p:close(c) end end "
+                                 "local function connect(p, node) local s = p:socket('internet', "
+                                 "'stream') return s, p:connect(s, node, 80) end "
+                                 "return scenario { " SOCKETS ", %s, processes = { %s } }",
+                                 keys, list);
+    outcome o = perform(text, 1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s: %s", keys, o.result->explanation);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (system_calls, probes_to_crashed_nodes_leave_room_for_a_healthy_connection) {
+    expect_success("nodes = 22, children = 20, "
+                   "faults = { at(0, crash(all())), at(0, recover(0), recover(1)) }",
+                   "process(1, { on_recover = true }, server), "
+                   "process(0, { on_recover = true }, function(p) p:sleep('1ms') "
+                   "for n = 2, 21 do p:fork(function(c) "
+                   "assert(select(3, connect(c, n)) == 'ETIMEDOUT') end) end "
+                   "local s = connect(p, 1) for i = 1, 40 do local t = p:now() "
+                   "assert(p:write(s, 'x') and p:read(s) and p:now() - t < 3 * ms) p:sleep('1s') "
+                   "end end)");
+}
+
+Test (system_calls, a_node_with_a_negative_clock_connects_again_after_it_has_lost_its_disk) {
+    expect_success("nodes = 2, clocks = { offset = '-5s' }, "
+                   "faults = { at('500ms', crash(0, { lasts = '100ms', stable = 'lost' })) }",
+                   "process(1, server), process(0, { on_recover = true }, function(p) "
+                   "p:sleep('10ms') local s, ok = connect(p, 1) assert(ok) p:close(s) "
+                   "p:sleep('1s') end)");
+}
+
+Test (system_calls, a_late_close_of_the_client_does_not_occupy_the_port_again) {
+    expect_success("nodes = 2",
+                   "process(1, function(p) local l = p:socket('internet', 'stream') p:bind(l, 80) "
+                   "p:listen(l) p:close(p:accept(l)) p:close(l) p:sleep('610s') "
+                   "assert(p:bind(p:socket('internet', 'stream'), 80)) end), "
+                   "process(0, function(p) p:sleep('1ms') connect(p, 1) p:sleep('600s') end)");
+}
