@@ -336,8 +336,8 @@ static void update_room(dasim_node *self, uint32_t node)
 
 /* ---- sessions */
 
-/* Returns a number that is larger than all before, and not 0. Thanks to the clock, this is also true
- * if stable storage was lost. The clock can be negative. */
+/* Returns a number that is larger than all before, and not 0. Thanks to the clock, this is also
+ * true if stable storage was lost. The clock can be negative. */
 static int64_t new_session(dasim_node *self)
 {
     stable *kept = self->stable;

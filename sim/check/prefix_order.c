@@ -1,7 +1,7 @@
 /*
- * Do all nodes apply the same indexes of a log, in the same order? `uniform_agreement` compares only
- * the indexes that two nodes have both applied. So it misses a command that a new leader replaces
- * with a blank entry, for which there is no APPLIED.
+ * Do all nodes apply the same indexes of a log, in the same order? `uniform_agreement` compares
+ * only the indexes that two nodes have both applied. So it misses a command that a new leader
+ * replaces with a blank entry, for which there is no APPLIED.
  *
  * The indexes that the nodes apply form one chain if each has only one successor. A node can apply
  * an index of the chain again, as it does after a crash.
