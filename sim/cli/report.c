@@ -19,8 +19,9 @@ static bool can_compare(GPtrArray *varied, const char *name)
         return true;
     }
     const char *near = nearest_name(name, (const char *const *)varied->pdata, varied->len);
-    complain("--compare is '%s', but must be a parameter that has several values%s%s%s", name,
-             near ? "; did you mean '" : "", near ? near : "", near ? "'?" : "");
+    complain(
+        "--compare is '%s', but must be a parameter that a sweep has set to several values%s%s%s",
+        name, near ? "; did you mean '" : "", near ? near : "", near ? "'?" : "");
     return false;
 }
 

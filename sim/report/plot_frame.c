@@ -180,11 +180,13 @@ static bool choose_x(plot_frame *f, GError **error)
         }
     }
     if (wanted && (f->x == NULL || !f->x->is_number)) {
-        g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
-                    "--x is '%s', but must be a parameter with several numeric values%s", wanted,
-                    f->x && analysis_has_name(f->x->values, "")
-                        ? " in all cells; choose those that have it with --where"
-                        : "");
+        g_set_error(
+            error, PLOT_ERROR, PLOT_ERROR_CHOICE,
+            "--x is '%s', but must be a parameter that a sweep has set to several numbers%s",
+            wanted,
+            f->x && analysis_has_name(f->x->values, "")
+                ? " in all cells; choose those that have it with --where"
+                : "");
         return false;
     }
     return true;

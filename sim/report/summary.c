@@ -190,6 +190,12 @@ static void append_heading(const sweep *s, const analysis *a, const sweep_option
                                "; for that many seeds, write --seeds 1..%" PRIu64 "\n",
                                seed, seed);
     }
+    for (guint i = 0; i < o->grid->axes->len; i++) {
+        if (g_str_equal(g_array_index(o->grid->axes, grid_axis, i).name, "seed")) {
+            g_string_append(text, "  the runs have the seeds of --seeds; the parameter `seed` does "
+                                  "not change them\n");
+        }
+    }
     if (s->earlier_failures > 0) {
         g_string_append(text,
                         "  runs that failed in an earlier sweep are repeated only with --retry\n");

@@ -52,6 +52,10 @@ static bool can_test_presence(const judgement *j, shape_kind kind)
     if (j->is_own && (f->path->count == 1 || kind == SHAPE_SWITCH)) {
         return f->purpose == PURPOSE_GUARDS_OPERAND && kind != SHAPE_NODE;
     }
+    if (!j->is_copy && !j->is_own && f->path->count == 1 && f->with == COMPARED_AS_CONDITION &&
+        f->purpose == PURPOSE_DECISION) { /* if m.yes then, for yes = 0 */
+        return false;
+    }
     return f->purpose == PURPOSE_GUARDS_OPERAND || kind != SHAPE_NODE;
 }
 

@@ -15,6 +15,7 @@
  *   if p.node == "0" then   nor is a node; p:random(2) is never 0
  *   q:remove(q:find(x))     find() has two results, and remove() takes them as a range
  *   t[e.node] = true; #t    # and ipairs() see only the keys 1, 2, 3, ...
+ *   for _ in pairs(me.votes) do n = n + 1 end   counts all nodes, also those without a vote
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
  *   scenario(t) t.seed = 2  the change is too late
@@ -415,6 +416,36 @@ static void refuse_or_constant(lua_State *L)
     }
 }
 
+/* Is the field a per_node in each algorithm of the scenario that has it, and has one? */
+static bool is_per_node_field(lua_State *L, const char *name)
+{
+    const GPtrArray *components = script_of(L)->components;
+    bool is_row = false;
+    sandbox_charge(L, components->len);
+    for (guint i = 0; i < components->len; i++) {
+        const shape *field = field_of_node(components->pdata[i], name);
+        if (field && field->kind != SHAPE_ROW) {
+            return false;
+        }
+        is_row |= field != NULL;
+    }
+    return is_row;
+}
+
+static void refuse_counting_loop(lua_State *L)
+{
+    const source text = {script_of(L)->text.text, script_of(L)->text.size}; /* it is read once */
+    char field[64];
+    for (size_t at = source_start(&text); source_next_counting_loop(&text, &at, field);) {
+        if (is_per_node_field(L, field)) {
+            fail_at(L, source_line(&text, at),
+                    "pairs(me.%s) visits all entries, also those that are false or 0, so this loop "
+                    "always has the same result; write me.%s:count()",
+                    field, field);
+        }
+    }
+}
+
 static void refuse_late_change(lua_State *L)
 {
     const script *s = script_of(L);
@@ -435,6 +466,7 @@ int find_mistakes(lua_State *L)
     refuse_late_change(L);
     refuse_repeated_key(L);
     refuse_or_constant(L);
+    refuse_counting_loop(L);
     size_t size = g_strv_length((char **)(uintptr_t)scenario_keys) * sizeof(struct key_use);
     key_variables variables = {L, script_allocate(L, size)};
     bytecode_read(L, on_fact, &variables);

@@ -61,6 +61,9 @@ size_t source_or_constant(const source *s);
 /* Offset of the first argument or value in brackets that consists of two strings or numbers with
  * `and` or `or`, as in crash(0 and 1); SOURCE_NOWHERE if there is none. */
 size_t source_joined_constants(const source *s);
+/* Finds the next `for ... in pairs(me.FIELD) do n = n + 1 end` from `*at` on, copies FIELD, and
+ * moves `*at` after it. */
+bool source_next_counting_loop(const source *s, size_t *at, char field[64]);
 /* Returns true if the source contains `name =`: as a key, a field or a variable. */
 bool source_assigns(const source *s, const char *name);
 /* The same if the value is a string that begins with a digit: name = "5ms". */

@@ -139,6 +139,27 @@ static bool is_constant(const source_token *t)
     return t->is_string || t->is_number;
 }
 
+bool source_next_counting_loop(const source *s, size_t *at, char field[64])
+{
+    /* NULL: any name */
+    static const char *const pattern[] = {"in", "pairs", "(", "me", ".", NULL, ")",
+                                          "do", NULL,    "=", NULL, "+", "1",  "end"};
+    enum { LENGTH = sizeof pattern / sizeof *pattern, FIELD = 5, COUNTER = 8, OPERAND = 10 };
+    char counter[64] = "";
+    size_t matched = 0;
+    source_token t;
+    while (matched < LENGTH && next_token(s, *at, &t)) {
+        const char *expected = matched == OPERAND ? counter : pattern[matched];
+        const bool fits = expected ? token_is(s, &t, expected) : t.is_name && t.size < 64;
+        if (fits && (matched == FIELD || matched == COUNTER)) {
+            g_snprintf(matched == FIELD ? field : counter, 64, "%.*s", (int)t.size, s->text + t.at);
+        }
+        matched = fits ? matched + 1 : 0;
+        *at = t.at + t.size;
+    }
+    return matched == LENGTH;
+}
+
 /* Lua makes no instruction for such a constant, so the bytecode does not show it. */
 size_t source_or_constant(const source *s)
 {

@@ -59,8 +59,12 @@ G_GNUC_NORETURN static void fail_quantity(lua_State *L, int index, const locatio
     int line = location_line(L, p);
     location_words(p, words);
     describe(L, index, found);
+    const double value = lua_tonumber(L, index);                      /* also of a string */
+    if (error == UNITS_NO_UNIT && !(value > -1e14 && value < 1e14)) { /* no hint with an exponent */
+        fail_at(L, line, "%s is %s, but %s needs a finite number and a unit, for example \"1%s\"",
+                words, found, kinds[d], usual[d]);
+    }
     if (error == UNITS_NO_UNIT) {
-        double value = lua_tonumber(L, index);             /* also of a string */
         bool is_certain = value == 1 && max == 1000000000; /* a probability, unlike a drift */
         bool is_fraction = d == DIMENSION_RATIO && ((value > -1 && value < 1) || is_certain);
         bool is_in_bytes = d == DIMENSION_RATE && value >= 1000; /* the unit of the tables */

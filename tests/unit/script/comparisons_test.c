@@ -854,3 +854,18 @@ Test (comparisons, a_count_that_no_other_process_can_see_is_noted) {
     cr_expect_not(has_unseen_count("n = n + 1 if n > 3 then n = n - 1 end"));
     cr_expect_not(has_unseen_count("if n == 0 then n = n + 1 else n = n - 1 end"));
 }
+
+Test (comparisons, a_number_in_a_message_is_no_condition) {
+    check("if m.n then me.ok = true else me.ok = false end", "", "m.n is a number");
+    check("if not m.n then me.ok = false end", "", "m.n is a number");
+    check("if m.n then me.n = m.n end", "", NULL);
+    check("if not m.n then return end me.n = m.n", "", NULL);
+}
+
+Test (comparisons, a_loop_over_a_per_node_does_not_count_votes) {
+    check("local n = 0 for _ in pairs(me.votes) do n = n + 1 end", "", "write me.votes:count()");
+    check("local n = 0 for i, v in pairs(me.counts) do n = n + 1 end", "", "me.counts:count()");
+    check("local n = 0 for _ in pairs(me.log) do n = n + 1 end", "", NULL);
+    check("local n = 0 for _, v in pairs(me.votes) do if v then n = n + 1 end end", "", NULL);
+    check("local n = 0 for _, v in pairs(me.counts) do n = v + 1 end", "", NULL);
+}
