@@ -158,6 +158,27 @@ static bool could_serve(const process_graph *g)
     return could;
 }
 
+/* Is a child of a server stuck that does not serve itself? The children of `a` are a.1, a.2, ... */
+static bool has_stuck_worker(const process_graph *g)
+{
+    GHashTable *servers = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < g->processes->len; i++) {
+        if (process_at(g, i)->body.serves) {
+            g_hash_table_add(servers, process_at(g, i)->name);
+        }
+    }
+    bool has = false;
+    for (guint i = 0; i < g->processes->len && !has; i++) {
+        const process *p = process_at(g, i);
+        const char *dot = strrchr(p->name, '.');
+        char *parent = g_strndup(p->name, dot ? (gsize)(dot - p->name) : 0);
+        has = p->is_stuck && !p->body.serves && g_hash_table_contains(servers, parent);
+        g_free(parent);
+    }
+    g_hash_table_destroy(servers);
+    return has;
+}
+
 /* The records do not say whether the scenario has a duration, so the words fit both cases. */
 #define SET_DURATION "set a `duration` longer than this run"
 
@@ -474,7 +495,9 @@ static void judge_end(process_graph *g, const world *w, run_end end, finding *re
         if (!name_earlier_fault(g, w, text)) {
             name_noted_fault(g, end.notes, text);
         }
-        if (could_serve(g)) {
+        if (has_stuck_worker(g)) {
+            g_string_append(text, "; a child does not inherit p:serve()");
+        } else if (could_serve(g)) {
             g_string_append(text,
                             "; a process that is meant to wait or go on forever can say so with "
                             "p:serve()");

@@ -85,7 +85,7 @@ static void read_compared_type(const input *in, const body *b, size_t n, uint32_
         f.kind = FACT_COMPARES_STATE;
         report_name(in, f, constant_in(from.in, from.at, origin_instruction(from).a + 2), other,
                     none);
-    } else {
+    } else if (!text_is(flow_callee(from), "select") || flow_object_of_call(from, "select").in) {
         f.kind = FACT_COMPARES_CALL;
         report_name(in, f, flow_callee(from), none, none);
     }
@@ -117,6 +117,8 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     }
     if (name == NULL &&
         (with == COMPARED_NUMBER || with == COMPARED_TEXT || with == COMPARED_BOOLEAN)) {
+        read_compared_type(in, b, n, value, f, from, other);
+    } else if (name == NULL && with == COMPARED_NEGATIVE && flow_object_of_call(from, "write").in) {
         read_compared_type(in, b, n, value, f, from, other);
     }
     const bool is_test = f.purpose != PURPOSE_ASSERTION;

@@ -179,40 +179,74 @@ static void check_node_of_process(lua_State *L, const fact *f)
     }
 }
 
-/* Only a lock service returns a fencing token. */
-static bool has_lock_service(const scenario *s)
+static bool has_service(const scenario *s, const char *service)
 {
     bool has = false;
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        has |= algorithm_provides(s->world.stack[i].algorithm, DASIM_MUTEX);
+        has |= algorithm_provides(s->world.stack[i].algorithm, service);
     }
     return has;
 }
 
-/* In C, these calls return 0 or -1, and a flag can be compared with true. */
+/* The first result of these calls is never a number or a text. */
+static const char *const calls_without_value[] = {"unlock",  "try_wait", "post",  "enter",
+                                                  "leave",   "flock",    "bind",  "listen",
+                                                  "connect", "shutdown", "close", "mkfifo",
+                                                  "unlink",  "kill",     "open",  "socket",
+                                                  "accept",  "attach",   "fork",  NULL};
+static const char *const lock_calls[] = {"lock", "try_lock", NULL};
+
+/* Why the result of the call is never a number; NULL: it can be one. Only a lock service returns a
+ * fencing token, and only a memory has words. */
+static const char *why_no_number(const script *s, const char *call)
+{
+    static const char *const receiving[] = {"receive", "receive_from", NULL};
+    if (strcmp(call, "wait") == 0) {
+        return "returns true, false or a child, but no number; the status of a child is the "
+               "second result: local child, status = p:wait()";
+    }
+    if (strcmp(call, "select") == 0) {
+        return "returns two lists of descriptors, but no number; after a timeout, both are empty";
+    }
+    if (g_strv_contains(receiving, call) ||
+        (strcmp(call, "read") == 0 && !has_service(s->out, DASIM_MEMORY) &&
+         !source_mentions(&s->text, "attach"))) {
+        return "returns a text, but no number, unlike in C; it returns \"\" at the end of the "
+               "data, "
+               "and nil if it fails";
+    }
+    if (g_strv_contains(calls_without_value, call) ||
+        (g_strv_contains(lock_calls, call) && !has_service(s->out, DASIM_MUTEX))) {
+        return "returns no number, unlike in C; it returns nil or false if it fails, so test its "
+               "result with `if` or `if not` alone";
+    }
+    return NULL;
+}
+
+/* In C, these calls return 0, -1 or an error, and a flag can be compared with true. */
 static void check_test_as_in_c(lua_State *L, const fact *f)
 {
-    static const char *const locks[] = {"lock", "try_lock", NULL};
-    static const char *const others[] = {"unlock", "try_wait", "post",   "enter",   "leave",
-                                         "flock",  "bind",     "listen", "connect", "shutdown",
-                                         "close",  "mkfifo",   "unlink", "kill",    "open",
-                                         "socket", "accept",   "attach", "fork",    NULL};
+    static const char *const others[] = {"wait", "write", "select", NULL};
     const script *s = script_of(L);
     const char *words = NULL;
+    if (s->out->process_count == 0) {
+        return;
+    }
     if (f->with == COMPARED_BOOLEAN && strcmp(f->name, "read") == 0 &&
         !source_mentions(&s->text, "false")) {
         words = "never returns true or false; compare a word with a number, such as 0 or 1, and "
                 "test for an error with `not`";
-    } else if (f->with == COMPARED_NUMBER && strcmp(f->name, "wait") == 0) {
-        words = "returns true, false or a child, but no number; the status of a child is the "
-                "second result: local child, status = p:wait()";
-    } else if (f->with == COMPARED_NUMBER &&
-               (g_strv_contains(others, f->name) ||
-                (g_strv_contains(locks, f->name) && !has_lock_service(s->out)))) {
-        words = "returns no number, unlike in C; it returns nil or false if it fails, so test its "
-                "result with `if` or `if not` alone";
+    } else if (f->with == COMPARED_NUMBER) {
+        words = why_no_number(s, f->name);
+    } else if (f->with == COMPARED_NEGATIVE) { /* only for write() */
+        words = "returns no negative number, unlike in C; it returns nil if it fails";
+    } else if (f->with == COMPARED_TEXT &&
+               (g_strv_contains(calls_without_value, f->name) ||
+                g_strv_contains(lock_calls, f->name) || g_strv_contains(others, f->name))) {
+        words = "has no text as its first result; the name of an error is the second one, as in "
+                "local ok, reason = ...";
     }
-    if (words && s->out->process_count > 0 && !can_have_own_method(&s->text, f->name)) {
+    if (words && !can_have_own_method(&s->text, f->name)) {
         fail_at(L, f->line, "p:%s() %s", f->name, words);
     }
 }

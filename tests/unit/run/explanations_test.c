@@ -2090,3 +2090,10 @@ Test (explanations, the_values_of_a_set_are_written_as_their_type_requires) {
     expect_words(READS_UNASKED("false", "true"), "node 0 reads true, which", true);
     expect_words(READS_UNASKED("'0s'", "'5ns'"), "node 0 reads 5 ns, which", true);
 }
+
+Test (explanations, a_worker_of_a_server_must_serve_itself) {
+    expect_words("return scenario { nodes = 1, run = { channel.pipe {}, channel.mailbox {} }, "
+                 "processes = { process(0, function(p) p:serve() local r = p:pipe() "
+                 "p:fork(function(c) c:read(r) end) p:receive() end) } }",
+                 "a child does not inherit p:serve()", true);
+}

@@ -827,6 +827,16 @@ Test (comparisons, results_of_calls_are_not_tested_as_in_c) {
         {"channel.socket", "local r = p:accept(n) or -1 if r == -1 then end", NULL},
         {"channel.pipe", "local t = p:read(n) if t == nil or t == false then end", NULL},
         {"mutex.coordinator", "if p:try_lock(0) == 1 then end", NULL},
+        {"channel.pipe", "if p:select({ n }) == 0 then end", "two lists"},
+        {"channel.pipe", "if select('#', n) == 0 or select(1, n) == 'a' then end", NULL},
+        {"channel.pipe", "if p:write(n, 'x') == -1 then end", "no negative number"},
+        {"channel.pipe", "if p:write(n, 'x') == 1 or p:read(n) == 'EOF' then end", NULL},
+        {"channel.pipe", "if p:read(n) == 0 then end", "at the end of the data"},
+        {"channel.mailbox", "if p:receive() == -1 then end", "returns a text"},
+        {"channel.shared_memory", "if p:read(p:attach('a'), 0) == -1 then end", NULL},
+        {"memory.write_invalidate", "if p:read(0) == 0 then end", NULL},
+        {"channel.shared_memory", "if p:lock(n) == 'EOWNERDEAD' then end", "the second one"},
+        {"channel.shared_memory", "local _, e = p:lock(n) if e == 'EOWNERDEAD' then end", NULL},
     };
     for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
         scenario *s = load_process(cases[i].run, cases[i].code);
