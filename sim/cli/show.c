@@ -9,6 +9,7 @@
 
 #include <dasim_channel.h>
 #include <string.h>
+#include <sys/stat.h>
 
 static const option options[] = {
     {"why", "RECORD",
@@ -36,6 +37,11 @@ static void show_record(void *self, const world *w, const record *r)
 
 static int show_all(native_trace *t, const char *file, world *w, writing *out)
 {
+    struct stat status_of_output;
+    /* A file must say that it is cut. But a signal must not wait for the reader of a pipe. */
+    if (fstat(fileno(out->out.file), &status_of_output) == 0 && S_ISREG(status_of_output.st_mode)) {
+        cli_catch_signals();
+    }
     world_observe(w, &(observer){out, show_record});
     writing_begin(out, w, *native_about(t));
     int status = reading_replay(t, file, out, 1);
@@ -217,6 +223,7 @@ static int run(int count, char **words)
         status = a.help ? EXIT_AS_EXPECTED : show_with(&a);
     }
     arguments_clear(&a);
+    cli_raise_again();
     return status;
 }
 
