@@ -35,10 +35,10 @@
  *           stable storage. At some time messages arrive again, and a coordinator is up.
  * Promises: every request is granted. With fencing and epochs, two grants never have the same
  *           fencing token (fencing_safe), whatever happens. With epochs and a lease, and clocks
- *           that drift by at most `drift`: mutual exclusion, as long as no node is paused, and no
- *           partition or loss keeps the queries of a new coordinator from the old one for a whole
- *           lease. With alive_timeout instead of a lease: mutual exclusion as long as only crashed
- *           nodes do not answer.
+ *           that drift by at most `drift`: mutual exclusion, as long as no holder is paused or
+ *           slow, and no partition or loss keeps the queries of a new coordinator from the old one
+ *           for a whole lease. With alive_timeout instead of a lease: mutual exclusion as long as
+ *           only crashed nodes do not answer.
  */
 #include <dasim.h>
 
@@ -127,6 +127,7 @@ typedef struct node_lock {
     uint32_t grants;  /* number of grants in this epoch; 0 in the plain version */
     uint32_t missing; /* `silent` nodes: they must answer a QUERY before the next GRANT */
     int64_t since;    /* the latest answer, or the start of the wait for these nodes */
+    int64_t queried;  /* the latest QUERY of a new coordinator with a lease and an election */
 } node_lock;
 
 typedef struct state {
@@ -175,6 +176,8 @@ static const dasim_field state_fields[] = {
      .help = "with request_timeout: nodes that must answer a QUERY first"},
     {"since", DASIM_TIME, LOCK_FIELD(since),
      .help = "with request_timeout: start of the wait for these nodes"},
+    {"queried", DASIM_TIME, LOCK_FIELD(queried),
+     .help = "with lease and an election: latest QUERY of a new coordinator"},
     {"asked", DASIM_TIME, PER_NODE,
      .help = "with request_timeout: time of the latest REQUEST, on the clock of its node"},
     {"queue", DASIM_NODE, PER_NODE, .help = "ring with the waiting nodes"},
@@ -414,6 +417,24 @@ static void end_silent_requests(dasim_node *self, uint32_t resource)
     serve(self, resource);
 }
 
+/* Can a former coordinator that has missed a QUERY still grant leases? */
+static bool awaits_former_coordinator(dasim_node *self, const node_lock *lock)
+{
+    return lock->missing > 0 && lock->holder == DASIM_NO_NODE && self->params[LEASE] > 0 &&
+           dasim_has(self, ELECTION);
+}
+
+/* The clients in the queue can crash or pause. A time in which they have caused no QUERY does not
+ * count for the wait. */
+static void skip_time_without_queries(dasim_node *self, node_lock *lock, int64_t now)
+{
+    const int64_t last = lock->queried > lock->since ? lock->queried : lock->since;
+    if (now - last > TRIES * self->params[REQUEST_TIMEOUT]) {
+        lock->since += now - last - self->params[REQUEST_TIMEOUT];
+    }
+    lock->queried = now;
+}
+
 /* A client has repeated its request, so the coordinator queries the nodes whose answer it needs. */
 static void query_silent(dasim_node *self, uint32_t resource)
 {
@@ -423,6 +444,9 @@ static void query_silent(dasim_node *self, uint32_t resource)
         b.silent[b.lock->holder] = true;
         b.lock->missing++;
         b.lock->since = now;
+    }
+    if (awaits_former_coordinator(self, b.lock)) {
+        skip_time_without_queries(self, b.lock, now);
     }
     if (timeout > 0 && now - b.lock->since >= timeout) {
         end_silent_requests(self, resource);
@@ -476,8 +500,7 @@ static bool is_new(dasim_node *self, uint32_t from, const lock_message *m)
  * proves nothing: one QUERY can be lost, and the old coordinator can have granted another lease. */
 static void restart_wait(dasim_node *self, node_lock *lock)
 {
-    if (lock->waiting == 0 && lock->missing > 0 && lock->holder == DASIM_NO_NODE &&
-        self->params[LEASE] > 0 && dasim_has(self, ELECTION) &&
+    if (lock->waiting == 0 && awaits_former_coordinator(self, lock) &&
         dasim_clock(self) - lock->since > self->params[REQUEST_TIMEOUT]) {
         lock->since = dasim_clock(self);
     }
@@ -675,7 +698,8 @@ DASIM_ALGORITHM(
             "The promises need more than the list below. A crashed node must recover, unless an\n"
             "election replaces it as coordinator and a timeout or lease ends its request. A new\n"
             "coordinator needs `epochs`, and so does one that is elected again, even without a\n"
-            "fault. A lease needs clocks that drift by at most `drift`.\n"
+            "fault. A lease needs clocks that drift by at most `drift`, and a holder that is\n"
+            "neither paused nor slow when it expires.\n"
             "`alive_timeout` is wrong if all messages of a live holder are lost for this time;\n"
             "then there can be two holders. One lost QUERY or HOLD can be enough.\n"
             "With an election, a partition that lasts longer than the lease can lead to two\n"

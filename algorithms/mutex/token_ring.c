@@ -90,9 +90,10 @@ static const dasim_param params[] = {
     [RETRIES] = {"retries", DASIM_COUNT, 8, 1, 1000000,
                  "number of messages without an answer after which a node is suspected",
                  .needs = "acknowledge"},
-    [SILENCE] = {"silence", DASIM_DURATION, 0, 0, HOUR,
-                 "a node that has received no token for this time sends ALIVE; 0: never",
-                 .needs = "acknowledge"},
+    [SILENCE] =
+        {"silence", DASIM_DURATION, 0, 0, HOUR,
+         "a node that has not received one of the tokens for this time sends ALIVE; 0: never",
+         .needs = "acknowledge"},
     [REGENERATE] = {"regenerate", DASIM_DURATION, 0, 0, HOUR,
                     "create a new token if none has arrived for this time; must be longer than "
                     "two rounds, with their critical sections; 0: never",
@@ -114,6 +115,7 @@ static const int64_t never = INT64_MAX;
 typedef struct resource_state {
     int64_t repeat_at;   /* local time at which TOKEN or RECALL is repeated */
     int64_t deadline;    /* local time at which the token counts as lost */
+    int64_t call_at;     /* local time at which this node sends ALIVE */
     uint32_t passing_to; /* the node that has not acknowledged TOKEN, or DASIM_NO_NODE */
     uint32_t tries;
     bool token; /* this node has the token */
@@ -123,11 +125,6 @@ typedef struct resource_state {
     uint8_t unused[3];
 } resource_state;
 
-typedef struct state {
-    int64_t call_at; /* local time at which this node sends ALIVE */
-    resource_state resources[];
-} state;
-
 /* In stable storage: the highest (epoch, count) that this node has received, or has promised to
  * wait for. If the node has the token, this is its pair. */
 typedef struct token_number {
@@ -135,11 +132,10 @@ typedef struct token_number {
 } token_number;
 
 #define OF_RESOURCE(member)                                                                        \
-    offsetof(state, resources) + offsetof(resource_state, member), DASIM_PER_RESOURCE,             \
-        sizeof(resource_state)
+    offsetof(resource_state, member), DASIM_PER_RESOURCE, sizeof(resource_state)
 
 static const dasim_field state_fields[] = {
-    {"call_at", DASIM_TIME, offsetof(state, call_at),
+    {"call_at", DASIM_TIME, OF_RESOURCE(call_at),
      .help = "with silence: when this node sends ALIVE"},
     {"repeat_at", DASIM_TIME, OF_RESOURCE(repeat_at),
      .help = "with acknowledge: when TOKEN or RECALL is repeated"},
@@ -175,7 +171,7 @@ static const dasim_field stable_fields[] = {
 static size_t state_size(const dasim_config *config)
 {
     size_t flags = config->nodes + (size_t)config->resources * config->nodes;
-    return sizeof(state) + config->resources * sizeof(resource_state) + flags;
+    return config->resources * sizeof(resource_state) + flags;
 }
 
 static size_t stable_size(const dasim_config *config)
@@ -185,7 +181,7 @@ static size_t stable_size(const dasim_config *config)
 
 static resource_state *state_of(dasim_node *self, uint32_t resource)
 {
-    return &((state *)self->state)->resources[resource];
+    return &((resource_state *)self->state)[resource];
 }
 
 static token_number *highest_of(dasim_node *self, uint32_t resource)
@@ -342,7 +338,7 @@ static void on_token(dasim_node *self, uint32_t from, const ring_message *m)
     }
     DASIM_CHECK(self, dasim_ring_node(self, (uint64_t)m->epoch + m->count) == self->id);
     *s = (token_number){m->epoch, m->count};
-    ((state *)self->state)->call_at = in(self, self->params[SILENCE]);
+    state_of(self, m->resource)->call_at = in(self, self->params[SILENCE]);
     take_token(self, m->resource);
 }
 
@@ -493,14 +489,25 @@ static void on_alive(dasim_node *self, uint32_t node)
     }
 }
 
+/* Each resource counts by itself: the ring can have split into parts with one token each. */
+static void call_if_left_out(dasim_node *self, int64_t now)
+{
+    bool is_due = false;
+    for (uint32_t r = 0; r < self->resources; r++) {
+        is_due |= state_of(self, r)->call_at <= now;
+    }
+    if (is_due) {
+        dasim_broadcast(self, ALIVE, NULL, 0);
+        for (uint32_t r = 0; r < self->resources; r++) {
+            state_of(self, r)->call_at = in(self, self->params[SILENCE]);
+        }
+    }
+}
+
 static void wake(dasim_node *self)
 {
-    state *my = self->state;
     int64_t now = dasim_clock(self);
-    if (my->call_at <= now) {
-        dasim_broadcast(self, ALIVE, NULL, 0);
-        my->call_at = in(self, self->params[SILENCE]);
-    }
+    call_if_left_out(self, now);
     for (uint32_t r = 0; r < self->resources; r++) {
         const resource_state *p = state_of(self, r);
         if (p->repeat_at <= now && p->recalling) {
@@ -515,10 +522,10 @@ static void wake(dasim_node *self)
 
 static void arm(dasim_node *self)
 {
-    const state *my = self->state;
-    int64_t first = my->call_at;
+    int64_t first = never;
     for (uint32_t r = 0; r < self->resources; r++) {
         const resource_state *p = state_of(self, r);
+        first = p->call_at < first ? p->call_at : first;
         first = p->repeat_at < first ? p->repeat_at : first;
         first = p->deadline < first ? p->deadline : first;
     }
@@ -533,11 +540,10 @@ static void arm(dasim_node *self)
 
 static void on_boot(dasim_node *self, bool recovering)
 {
-    state *my = self->state;
     uint64_t start = dasim_ring_position(self, (uint32_t)self->params[FIRST]);
-    my->call_at = in(self, self->params[SILENCE]);
     for (uint32_t r = 0; r < self->resources; r++) {
         resource_state *p = state_of(self, r);
+        p->call_at = in(self, self->params[SILENCE]);
         p->passing_to = DASIM_NO_NODE;
         p->repeat_at = p->deadline = never;
         await(self, r);
@@ -610,7 +616,8 @@ DASIM_ALGORITHM(
             "rounds, with their critical sections, and with acknowledge * retries for a node that\n"
             "is down. If the TOKEN or its TAKEN is lost `retries` times in a row, a live node is\n"
             "left out; `silence` brings it back. If one of these TOKENs has arrived, there can be\n"
-            "two tokens and two holders; then only `fencing` protects the resource.\n"
+            "two tokens and two holders; then only `fencing` protects the resource. If a\n"
+            "partition leaves two rings that each have all tokens, they never join again.\n"
             "Without `acknowledge`, `regenerate` and `fencing`, messages leave out `epoch` and\n"
             "`count`.",
         .provides = DASIM_MUTEX,

@@ -366,7 +366,7 @@ function explain(run, violation, index = violation.index) {
 }
 
 /* One run cannot show which pause or clock has made a timeout wrong. Often all clocks drift, so only one is named.
- * For an alternative, see withLongerFirst(), withLossFirst(), withLossBeside(), withRecovery() and withRecentBeside(). */
+ * For an alternative, see withLongerFirst(), withLossFirst(), withLossBeside(), withDamageBeside(), withRecovery() and withRecentBeside(). */
 function otherCauses(reasons, best) {
     const alternative = best === reasons[0] ? reasons.filter(({ isAlternative }) => isAlternative) : [];
     const clock = reasons.find(({ kind }) => kind === 'clock'), all = reasons.filter((reason) => reason.kind === 'pause' || reason === clock);
@@ -402,6 +402,12 @@ function causesOf(run, violation, reasons) {
     return [isFound ? found : { text, number: blamed ?? 0 }, rest];
 }
 
+/* The faults that last until the end. The reason names some before and some after its own part, which the page can have replaced by `told`. */
+function lastingFaults({ lasting, reason }, told) {
+    const further = /; at the end, ([^;]+)/.exec(reason ?? '')?.[1] ?? '';
+    return [lasting, told.includes(further) ? '' : further].filter(Boolean).join(', ');
+}
+
 function makeExplanation(run, violation) {
     const happened = whatHappened(run, violation), isDeadlock = violation.property === 'no_deadlock' ? happened.because : violation.cycle;
     const endsInCycle = ['every_process_ends', 'deadlock_detected'].includes(violation.property) && deadlockAt(run, run.count - 1).length > 0;
@@ -409,7 +415,7 @@ function makeExplanation(run, violation) {
     const isAtEnd = hasNoRecord(run, violation);
     const own = !isAtEnd || near.length > 0 ? near
         : reasonsOf(run, violation, { nodes: [...Array(run.nodes).keys()], anchors: [] });
-    const [best, others] = causesOf(run, violation, own), lasting = violation.lasting ?? '';
+    const [best, others] = causesOf(run, violation, own), lasting = lastingFaults(violation, happened.text);
     const isQuoted = best?.number !== undefined, reasons = isQuoted ? [best, ...own] : own;
     const isTold = best?.fault && isNamedAsLasting(violation, best.fault) && !lasting.includes(', ');
     const isGuess = isAtEnd || best?.number === 0;

@@ -352,7 +352,8 @@ function oddMessages(run, scene) {
         if (end >= 0 && run.kind[end] === KIND.LOST) {
             if (['dropped', 'loss', 'queue full', 'corrupt', 'relay down', 'no link'].includes(what.reason) && isOver && arrivalsOf(run, sent, index).length === 0) {
                 const isForAnchor = scene.anchors.some((anchor) => run.node[anchor] === to);
-                add('dropped', end === named ? WEIGHTS.named : isReplaced(run, scene, m) ? FORGOTTEN : isForAnchor ? 0.5 : 0);
+                const isOfOvertaken = scene.overtaken >= 0 && isInvolved(run, scene, m);
+                add('dropped', end === named ? WEIGHTS.named : isReplaced(run, scene, m) ? FORGOTTEN : isOfOvertaken ? 5 : isForAnchor ? 0.5 : 0);
             }
             continue;
         }
@@ -613,6 +614,14 @@ function withLossBeside(run, scene, reasons) {
     return reasons.map((reason) => (reason === loss ? { ...reason, isAlternative: true } : reason));
 }
 
+/* An algorithm can survive a copy but not a change, or copies of only one type of message. The first other one gets `isAlternative`. */
+function withDamageBeside(run, reasons) {
+    const [best] = reasons, isDamage = ({ kind }) => kind === 'twice' || kind === 'changed';
+    const differs = ({ kind, index }) => kind !== best.kind || run.whatOf[index] !== run.whatOf[best.index];
+    const other = best && isDamage(best) && reasons.find((reason) => isDamage(reason) && reason.weight >= WEIGHTS.crash && differs(reason));
+    return reasons.map((reason) => (reason === other ? { ...reason, isAlternative: true } : reason));
+}
+
 /* Many algorithms do not survive a recovery, so it stands beside the best reason if that is a message, a clock or a pause, unless the property
  * names it, the message was lost after the recovery, or a timeout has expired during the pause of a holder.
  * Correct algorithms survive slow messages, so the recovery comes
@@ -642,7 +651,7 @@ function reasonsOf(run, violation, happened) {
     const scene = sceneOf(run, violation, happened), faults = oddFaults(run, violation, scene);
     const sorted = [...oddMessages(run, scene), ...faults, ...wrongSuspicions(run, scene, faults)]
         .sort((a, b) => b.weight - a.weight || b.at - a.at || a.index - b.index);
-    const ordered = withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted)));
+    const ordered = withDamageBeside(run, withLossBeside(run, scene, withLongerFirst(run, scene, withLossFirst(run, scene, sorted))));
     return withRecentBeside(run, scene, withRecovery(run, scene, ordered)).slice(0, 8 * REASONS_MAX)
         .map((reason) => ({ ...reason, text: reasonText(run, reason, violation), mark: markOfReason(run, reason) }))
         .filter((reason, i, all) => all.findIndex((other) => other.text === reason.text) === i)

@@ -251,7 +251,8 @@ function processInWords(run, index) {
     const name = distinctName(run, node, process, nameIn(run, index));
     const call = readable(fieldOf(run, index, 'call')?.slice(1, -1) ?? '');
     const condition = systemAt(run, index).processes.get(`${node},${process}`)?.condition;
-    const when = index > run.kind.findLastIndex((kind) => kind !== KIND.PROCESS) ? 'at the end of the run' : 'just before a crash or a kill';
+    const isAtEnd = index > run.kind.findLastIndex((kind) => kind !== KIND.PROCESS) && run.at[index] >= run.about.ended && !isDown(run, node, index);
+    const when = isAtEnd ? 'at the end of the run' : 'just before a crash or a kill';
     if (condition) {
         return { who: name, text: `still waits for ${nameOfObject(condition)} ${when}`, tone: 'lost' };
     }

@@ -357,6 +357,7 @@ static void add_instant(picture *p, const world *w, const record *r)
     if (mark.text == NULL) {
         return;
     }
+    p->last_instant_at = r->at;
     p->instant_count++;
     for (guint i = 0; i < p->instants->len; i++) {
         instant_mark *other = &g_array_index(p->instants, instant_mark, i);
@@ -400,8 +401,9 @@ void diagram_record(diagram *d, const world *w, const record *r, bool selected)
         on_send(d, w, r, selected);
     } else if (r->kind == RECORD_RECEIVE || r->kind == RECORD_LOST) {
         on_end_of_message(d, r, selected);
-    } else if (selected && is_event(d, r)) {
-        add_instant(&d->picture, w, r);
+    } else if (selected && r->at >= d->window->from && r->at <= d->window->until &&
+               has_bars(d, r->node)) {
+        add_instant(&d->picture, w, r); /* a diagram without messages goes on after `until` */
     }
     if (is_event(d, r)) {
         widen(&d->picture, r->at);

@@ -311,10 +311,15 @@ static bool name_instant(drawing *d, segment *pole, const char *text, int crossi
     return false;
 }
 
+bool diagram_has_too_many_instants(const drawing *d)
+{
+    return d->picture->instant_count > INSTANTS_MAX && d->picture->last_instant_at <= d->last;
+}
+
 void diagram_draw_instants(drawing *d)
 {
     const GArray *instants = d->picture->instants;
-    for (guint i = 0; d->picture->instant_count <= INSTANTS_MAX && i < instants->len; i++) {
+    for (guint i = 0; !diagram_has_too_many_instants(d) && i < instants->len; i++) {
         const instant_mark *mark = &g_array_index(instants, instant_mark, i);
         if (mark->at <= d->last) {
             int64_t x = diagram_x(d, mark->at), y = diagram_y(d, mark->node);

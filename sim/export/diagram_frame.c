@@ -486,7 +486,7 @@ static int64_t draw_legend(drawing *d)
         add_count(&l, d->unnamed, "message", "not named");
         add_count(&l, d->picture->left_out, "message", "left out");
     }
-    if (d->picture->instant_count > INSTANTS_MAX) {
+    if (diagram_has_too_many_instants(d)) {
         add_entry(&l, 0, "local accesses and jumps of clocks are left out");
     }
     uint64_t late_bars = d->picture->left_out_from <= d->last ? d->picture->left_out_bars : 0;

@@ -73,7 +73,8 @@ typedef struct picture {
     uint64_t left_out_nodes; /* that are selected, but have no line */
     uint64_t left_out_bars;  /* that are not in `intervals` */
     int64_t left_out_from;   /* the beginning of the first of these bars */
-    uint32_t instant_count;  /* records in `instants` */
+    uint32_t instant_count;  /* records in `instants`; at most INSTANTS_MAX + 1 */
+    int64_t last_instant_at; /* the time of the last one */
     bool has_selected_types; /* `arrows` and `instants` have only those of --type */
 } picture;
 
@@ -148,6 +149,7 @@ int64_t diagram_gantt_step(const drawing *d);
 GArray *diagram_plan_bars(drawing *d); /* adds their places to d->taken */
 void diagram_draw_bars(const drawing *d, const GArray *bars);
 void diagram_name_bars(drawing *d, const GArray *bars);
+bool diagram_has_too_many_instants(const drawing *d);
 void diagram_draw_instants(drawing *d);
 void diagram_draw_partitions(drawing *d);
 void diagram_draw_cuts(drawing *d);

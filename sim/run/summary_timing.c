@@ -338,6 +338,27 @@ static bool is_possible(const timing *t, const timing_fault *f)
     return t->sees_steps && !(f->was_idle && t->is_monotonic) && ABS(f->amount) >= t->clock_slack;
 }
 
+static bool is_second_holder(const run_result *r, moment_of_run moment)
+{
+    bool is = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        is |= v->property == &mutual_exclusion && v->finding.verdict == VERDICT_VIOLATED &&
+              v->finding.record == moment.record;
+    }
+    return is;
+}
+
+/* A holder must notice the end of its lease in time, so even a short delay matters if it lasts
+ * until the violation. */
+static bool can_delay_end_of_lease(const timing *t, const timing_fault *f, const run_result *r,
+                                   moment_of_run until)
+{
+    return (f->kind == TIMING_SLOW_NODE || (f->kind == TIMING_PAUSE && !f->was_idle)) &&
+           duration_named(t->config, "lease") > 0 && f->amount >= until.at - f->since.at &&
+           is_second_holder(r, until);
+}
+
 /* Any of several timeouts can have expired. Returns false, and appends nothing, unless one of them
  * is longer than the shortest. */
 static bool append_all_timeouts(GString *text, const timing *t, int64_t other)
@@ -405,7 +426,8 @@ static void append_fault(GString *text, const timing_fault *f)
         return;
     }
     const int64_t end = duration_after(f->since.at, f->amount);
-    g_string_append_printf(text, "node %" PRIu32 " was paused from %s", f->node,
+    g_string_append_printf(text, "node %" PRIu32 " was %s from %s", f->node,
+                           f->kind == TIMING_PAUSE ? "paused" : "slow",
                            duration_format_beside(f->since.at, end).text);
     if (f->amount < INT64_MAX) {
         g_string_append_printf(text, " to %s", duration_format_beside(end, f->since.at).text);
@@ -471,7 +493,8 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
     append_clocks(text, &of_clocks, clocks, true, &found);
     for (uint32_t i = count; i-- > 0;) {
         const timing_fault *f = &all[i];
-        if (f->since.at > until.at || !is_possible(&of_clocks, f) ||
+        if (f->since.at > until.at ||
+            !(is_possible(&of_clocks, f) || can_delay_end_of_lease(t, f, r, until)) ||
             is_harmless_pause(t, f, r->breaches, until) ||
             (f->kind == TIMING_STEP &&
              !clock_matters(&of_clocks, r->breaches, f->node, f->since.record))) {

@@ -271,6 +271,20 @@ static void explain_success(const shrink_options *o, const run_result *result, G
     }
 }
 
+/* The run was cut after these events. Only the whole run shows whether it breaks an expectation,
+ * which matters more than a violation that it allows. */
+static bool can_fail_later(const run_result *result, uint64_t events)
+{
+    bool is_open = result->status == RUN_LIMIT && result->events >= events &&
+                   find_inconclusive(result->verdicts, NULL) != NULL;
+    for (guint i = 0; i < result->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(result->verdicts, run_verdict, i);
+        is_open &= v->finding.verdict != VERDICT_VIOLATED ||
+                   (v->as_expected && v->expected != EXPECT_VIOLATED);
+    }
+    return is_open;
+}
+
 /* `events`: maximum; 0: none. Returns false if the run does not fail. */
 static bool run_until(const shrink_options *o, trial *t, first_run *run, uint64_t events,
                       GError **error)
@@ -292,6 +306,9 @@ static bool run_until(const shrink_options *o, trial *t, first_run *run, uint64_
     run->messages = witness_new();
     watches = witness_observer(run->messages);
     run->result = trial_execute(t, run->scenario, options, error);
+    if (run->result && events > 0 && o->property == NULL && can_fail_later(run->result, events)) {
+        return false;
+    }
     return run->result && trial_learn(t, run->result, o->property);
 }
 

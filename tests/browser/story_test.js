@@ -87,6 +87,9 @@ const CAUSES = {
     old_copy_and_pause: /node 1 was paused from 1\.0/,
     own_reason: /^Node 2 is granted resource 0 first, but node 1 still waits/,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
+    cut_and_pauses: /At the end of the run, node 1 is still paused, node 2 is still paused\.$/,
+    two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,
+    bypassed_after_loss: /^Node 0 has waited .* Before that, REQUEST .* from node 1 to node 3 was lost at 50\.0 ms/,
     two_violations: /^Node 0 names node 1, node 1 names node 1, node 2 names no leader, but the highest live node is 2; /,
 };
 

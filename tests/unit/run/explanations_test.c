@@ -2097,3 +2097,38 @@ Test (explanations, a_worker_of_a_server_must_serve_itself) {
                  "p:fork(function(c) c:read(r) end) p:receive() end) } }",
                  "a child does not inherit p:serve()", true);
 }
+
+#define LEASE_EXPIRES(fault)                                                                       \
+    "return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '20ms', lease = "    \
+    "'200ms' }, workload = lock_clients { clients = { 1, 2 }, think = '10ms', hold = '300ms' }, "  \
+    "duration = '400ms', faults = { at('15ms', cut(0, 1, { lasts = '300ms', both = true "          \
+    "})), " fault " } }"
+
+Test (explanations, a_short_delay_of_a_holder_at_the_end_of_its_lease_is_a_cause) {
+    expect_words(LEASE_EXPIRES("at('205ms', pause(1, { lasts = '50ms' }))"),
+                 "node 1 was paused from 205 ms to 255 ms", true);
+    expect_words(LEASE_EXPIRES("at('15ms', slow(1, '50ms', { lasts = '300ms' }))"),
+                 "node 1 was slow from 15.0 ms to 315 ms", true);
+}
+
+Test (explanations, a_new_coordinator_does_not_count_the_time_in_which_it_has_sent_no_query) {
+    expect_words(
+        "local function uses(after, hold) return function(p) p:sleep(after) p:lock(0) "
+        "p:sleep(hold) p:unlock(0) end end return scenario { nodes = 4, run = "
+        "mutex.coordinator { request_timeout = '20ms', lease = '500ms', epochs = true, "
+        "election = election.bully { timeout = '10ms', terms = true, patience = '50ms', "
+        "contest = true, announce_every = '2s' } }, processes = { process(0, "
+        "uses('1005ms', '1ms')), process(1, uses('1600ms', '50ms')), process(2, function(p) "
+        "uses('220ms', '1us')(p) uses('1250ms', '300ms')(p) end) }, faults = { at('100ms', "
+        "crash(3, { lasts = '900ms' })), at('200ms', elect(2)), at('999ms', cut(3, 2, { "
+        "lasts = '2ms' })), at('1010ms', crash(0)) } }",
+        "mutual_exclusion holds", true);
+}
+
+Test (explanations, a_ring_that_has_split_with_one_token_in_each_part_joins_again) {
+    expect_words("return scenario { nodes = 4, resources = 2, run = mutex.token_ring { acknowledge "
+                 "= '5ms', retries = 3, silence = '100ms', first = 1 }, workload = lock_clients { "
+                 "start = '1s', think = '10ms', hold = '5ms', entries = 5 }, faults = { "
+                 "at('500us', partition({ 0, 1 }, { 2, 3 }, { lasts = '80ms' })) } }",
+                 "every_request_granted holds", true);
+}
