@@ -418,10 +418,10 @@ static void end_silent_requests(dasim_node *self, uint32_t resource)
 }
 
 /* Can a former coordinator that has missed a QUERY still grant leases? */
-static bool awaits_former_coordinator(dasim_node *self, const node_lock *lock)
+static bool awaits_former_coordinator(dasim_node *self, const resource_book *b)
 {
-    return lock->missing > 0 && lock->holder == DASIM_NO_NODE && self->params[LEASE] > 0 &&
-           dasim_has(self, ELECTION);
+    const bool awaits_holder = b->lock->holder != DASIM_NO_NODE && b->silent[b->lock->holder];
+    return b->lock->missing > awaits_holder && self->params[LEASE] > 0 && dasim_has(self, ELECTION);
 }
 
 /* The clients in the queue can crash or pause. A time in which they have caused no QUERY does not
@@ -445,7 +445,7 @@ static void query_silent(dasim_node *self, uint32_t resource)
         b.lock->missing++;
         b.lock->since = now;
     }
-    if (awaits_former_coordinator(self, b.lock)) {
+    if (awaits_former_coordinator(self, &b)) {
         skip_time_without_queries(self, b.lock, now);
     }
     if (timeout > 0 && now - b.lock->since >= timeout) {
@@ -498,11 +498,12 @@ static bool is_new(dasim_node *self, uint32_t from, const lock_message *m)
 
 /* Only a waiting client makes the coordinator repeat its QUERY. Until the first request, silence
  * proves nothing: one QUERY can be lost, and the old coordinator can have granted another lease. */
-static void restart_wait(dasim_node *self, node_lock *lock)
+static void restart_wait(dasim_node *self, const resource_book *b)
 {
-    if (lock->waiting == 0 && awaits_former_coordinator(self, lock) &&
-        dasim_clock(self) - lock->since > self->params[REQUEST_TIMEOUT]) {
-        lock->since = dasim_clock(self);
+    if (b->lock->waiting == 0 && b->lock->holder == DASIM_NO_NODE &&
+        awaits_former_coordinator(self, b) &&
+        dasim_clock(self) - b->lock->since > self->params[REQUEST_TIMEOUT]) {
+        b->lock->since = dasim_clock(self);
     }
 }
 
@@ -512,7 +513,7 @@ static void on_request_message(dasim_node *self, uint32_t from, const lock_messa
     if (has_timeouts(self) && !is_new(self, from, m)) {
         return;
     }
-    restart_wait(self, b.lock);
+    restart_wait(self, &b);
     if (b.lock->waiting < self->nodes) { /* a longer queue would contain duplicates */
         b.queue[(b.lock->first + b.lock->waiting++) % self->nodes] = from;
     }

@@ -196,8 +196,15 @@ static const char *const calls_without_value[] = {"unlock",  "try_wait", "post",
                                                   "accept",  "attach",   "fork",  NULL};
 static const char *const lock_calls[] = {"lock", "try_lock", NULL};
 
+/* A parameter can choose a variant of the scenario with a memory. */
+static bool can_have_words(const script *s)
+{
+    return has_service(s->out, DASIM_MEMORY) || source_mentions(&s->text, DASIM_MEMORY) ||
+           source_mentions(&s->text, "attach");
+}
+
 /* Why the result of the call is never a number; NULL: it can be one. Only a lock service returns a
- * fencing token, and only a memory has words. */
+ * fencing token. */
 static const char *why_no_number(const script *s, const char *call)
 {
     static const char *const receiving[] = {"receive", "receive_from", NULL};
@@ -208,9 +215,7 @@ static const char *why_no_number(const script *s, const char *call)
     if (strcmp(call, "select") == 0) {
         return "returns two lists of descriptors, but no number; after a timeout, both are empty";
     }
-    if (g_strv_contains(receiving, call) ||
-        (strcmp(call, "read") == 0 && !has_service(s->out, DASIM_MEMORY) &&
-         !source_mentions(&s->text, "attach"))) {
+    if (g_strv_contains(receiving, call) || (strcmp(call, "read") == 0 && !can_have_words(s))) {
         return "returns a text, but no number, unlike in C; it returns \"\" at the end of the "
                "data, "
                "and nil if it fails";

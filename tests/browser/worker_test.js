@@ -91,7 +91,7 @@ function limitsHold() {
     const tooLarge = [
         ['nodes = 200000, run = mutex.ricart_agrawala {}', 'case.lua: the states of all nodes need more than 64 GiB'],
         ['nodes = 1000000000, run = mutex.coordinator {}',
-            'case.lua: state_size of coordinator is 17000000080 bytes for each node, but the maximum is 1 GiB'],
+            'case.lua: state_size of coordinator is 17000000088 bytes for each node, but the maximum is 1 GiB'],
         ['nodes = 70000, resources = 70000, run = mutex.lamport {}',
             'case.lua: state_size of lamport is 78400070008 bytes for each node, but the maximum is 1 GiB'],
     ];

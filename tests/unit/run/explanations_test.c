@@ -2125,6 +2125,21 @@ Test (explanations, a_new_coordinator_does_not_count_the_time_in_which_it_has_se
         "mutual_exclusion holds", true);
 }
 
+Test (explanations, nor_does_a_new_coordinator_that_knows_a_holder) {
+    expect_words(
+        "local function uses(after, hold) return function(p) p:sleep(after) p:lock(0) "
+        "p:sleep(hold) p:unlock(0) end end return scenario { nodes = 4, duration = '3s', run = "
+        "mutex.coordinator { request_timeout = '20ms', lease = '200ms', epochs = true, "
+        "election = election.bully {} }, processes = { process(1, uses('400ms', '1ms')), "
+        "process(1, uses('990ms', '100ms')), process(0, uses('1030ms', '50ms')), "
+        "process(2, uses('1100ms', '150ms')) }, faults = { at('100ms', crash(3)), "
+        "at('200ms', elect(2)), at('1s', recover(3)), "
+        "drop('COORDINATOR', nth(1), { from = 3, to = 2, since = '1s' }), "
+        "drop('QUERY', nth(1, 2), { from = 3, to = 2, since = '1s' }), "
+        "at('1020ms', crash(1)), at('1055ms', pause(0, { lasts = '300ms' })) } }",
+        "mutual_exclusion holds", true);
+}
+
 Test (explanations, a_ring_that_has_split_with_one_token_in_each_part_joins_again) {
     expect_words("return scenario { nodes = 4, resources = 2, run = mutex.token_ring { acknowledge "
                  "= '5ms', retries = 3, silence = '100ms', first = 1 }, workload = lock_clients { "

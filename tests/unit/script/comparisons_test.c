@@ -834,6 +834,7 @@ Test (comparisons, results_of_calls_are_not_tested_as_in_c) {
         {"channel.pipe", "if p:read(n) == 0 then end", "at the end of the data"},
         {"channel.mailbox", "if p:receive() == -1 then end", "returns a text"},
         {"channel.shared_memory", "if p:read(p:attach('a'), 0) == -1 then end", NULL},
+        {"false and memory.write_update {} or channel.pipe", "if p:read(0) == 0 then end", NULL},
         {"memory.write_invalidate", "if p:read(0) == 0 then end", NULL},
         {"channel.shared_memory", "if p:lock(n) == 'EOWNERDEAD' then end", "the second one"},
         {"channel.shared_memory", "local _, e = p:lock(n) if e == 'EOWNERDEAD' then end", NULL},
