@@ -7,7 +7,8 @@
  * before the MARKER of this channel was in flight. So there are three mistakes: a node receives a
  * message that was sent after the cut of its sender, before its own cut; such a message arrives
  * after its own cut, but overtakes the MARKER; or a message that was sent before the cut arrives
- * after the MARKER. Only messages of the component itself count.
+ * after the MARKER. Only messages of the component itself count: dasim cannot know whether a
+ * snapshot includes the state of other components.
  *
  * Neither its time nor its cause shows to which snapshot a MARKER belongs. So the field `index`
  * says it, and without this field a run has one snapshot. A message only updates its channel, so
@@ -21,6 +22,7 @@
 #include "check/safety.h"
 
 #include "base/map.h"
+#include "observe/names.h"
 
 #include <string.h>
 
@@ -83,11 +85,13 @@ typedef struct cuts {
     bool has_index;
     bool all_record; /* all nodes have RECORDED one snapshot, so no node does it for the others */
     GPtrArray *snapshots;
-    map positions;   /* index -> position in `snapshots` + 1 */
-    map arrived;     /* the first MARKER of each snapshot and channel, see marker_key() */
-    map undelivered; /* the SENDs of which no copy has arrived */
-    map channels;    /* cut_channel *, see channel() */
-    char *doubt;     /* why the verdict is inconclusive; NULL: it is not */
+    map positions;        /* index -> position in `snapshots` + 1 */
+    map arrived;          /* the first MARKER of each snapshot and channel, see marker_key() */
+    map undelivered;      /* the SENDs of which no copy has arrived */
+    map channels;         /* cut_channel *, see channel() */
+    uint32_t others;      /* a bit for each other component, except elections and detectors */
+    const char *unjudged; /* the name of their first message; NULL: there is none */
+    char *doubt;          /* why the verdict is inconclusive; NULL: it is not */
     cut_node of[];
 } cuts;
 
@@ -123,6 +127,8 @@ static void start(void *state, const world *w)
     const dasim_algorithm *a = config->stack[self->reader.component].algorithm;
     self->nodes = world_nodes(w);
     self->marker = find_marker(a);
+    self->others = ~(1u << self->reader.component | stack_providers(config, DASIM_ELECTION) |
+                     stack_providers(config, DASIM_DETECTOR));
     self->of_marker = self->reader;
     self->of_marker.indication = &a->messages[self->marker];
     const dasim_message *request = self->reader.request;
@@ -405,11 +411,29 @@ static bool on_recorded(cuts *self, snapshot *s, const record *r, finding *v)
     return own->cut == 0 && on_cut(self, s, r, v);
 }
 
+/* For the cost, only the latest snapshot is examined. */
+static void on_other_message(cuts *self, const world *w, const record *r)
+{
+    const guint count = self->snapshots->len;
+    const snapshot *s = count > 0 ? self->snapshots->pdata[count - 1] : NULL;
+    self->unjudged = self->unjudged ? self->unjudged : record_type_name(w, r);
+    if (s && s->at[r->peer].cut > 0 && r->cause > s->at[r->peer].cut && s->at[r->node].start == 0 &&
+        s->at[r->node].cut == 0) {
+        doubt(self,
+              "before its cut, node %" PRIu32 " received at %s a %s that node %" PRIu32
+              " had sent after its own; if the snapshot includes the state of %s, it is wrong",
+              r->node, duration_format(r->at).text, record_type_name(w, r), r->peer,
+              world_config_of(w)->stack[r->component].algorithm->name);
+    }
+}
+
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
-    (void)w;
     cuts *self = state;
     bool is_marker = r->type == self->marker;
+    if (r->kind == RECORD_RECEIVE && r->peer != r->node && self->others >> r->component & 1) {
+        on_other_message(self, w, r);
+    }
     if (r->component != self->reader.component) {
         return false;
     }
@@ -493,7 +517,11 @@ static void finish(void *state, const world *w, finding *result)
         reason = reason ? reason : final_doubt(self, s);
     }
     result->verdict = reason ? VERDICT_INCONCLUSIVE : VERDICT_HOLDS;
-    result->reason = g_strdup(reason);
+    result->reason =
+        reason || result->is_empty || self->unjudged == NULL
+            ? g_strdup(reason)
+            : g_strdup_printf("messages of other components, such as %s, are not judged",
+                              self->unjudged);
 }
 
 static const safety_rule rule = {
@@ -515,7 +543,8 @@ const property consistent_cut = {
         "Only the order of messages is judged, not the values that nodes record. The cut of\n"
         "a node is the first message with the name MARKER that it sends, or else its\n"
         "RECORDED. A channel counts until its MARKER arrives, as Chandy and Lamport have it.\n"
-        "Messages of a node to itself are not judged.\n"
+        "Messages of a node to itself are not judged, nor are those of other components. If\n"
+        "one of the latter arrives from the future of the snapshot, the verdict is inconclusive.\n"
         "If SNAPSHOT, MARKER and RECORDED all have a field `index`, it names the snapshot, and\n"
         "snapshots may overlap. Otherwise only the first one is judged, and a further one makes\n"
         "the verdict inconclusive. So it is if the order does not decide: a node delays its\n"

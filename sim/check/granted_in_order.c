@@ -284,7 +284,8 @@ const property granted_in_order = {
                  "the lock count",
     .detail = "A request is the ACQUIRE of a node. A process that waits after another process of\n"
               "its node has no such request yet. Messages of components that the lock uses\n"
-              "count as its own, except those of elections and failure detectors.",
+              "count as its own, except those of elections and failure detectors.\n"
+              "Two readers can be granted in any order.",
     .reference = "L. Lamport, \"Time, Clocks, and the Ordering of Events in a Distributed "
                  "System\", CACM 21(7), 1978, condition II",
     .service = DASIM_MUTEX,

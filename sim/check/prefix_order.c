@@ -4,7 +4,7 @@
  * replaces with a blank entry, for which there is no APPLIED.
  *
  * The indexes that the nodes apply form one chain if each has only one successor. A node can apply
- * an index of the chain again, as it does after a crash.
+ * an index again. After a crash, it can go back to any index, but must follow the chain from there.
  *
  * The state is not flat: a log can have any number of entries.
  */
@@ -25,6 +25,12 @@ typedef struct application {
     uint32_t node;
 } application;
 
+typedef struct log_reader {
+    application highest; /* in any incarnation */
+    application last;    /* the highest one in this incarnation */
+    int64_t lowest;      /* the first index of this incarnation */
+} log_reader;
+
 typedef struct applied_chain {
     operation_reader reader;
     node_set byzantine;
@@ -32,7 +38,7 @@ typedef struct applied_chain {
     application first; /* of the whole log */
     map successors;    /* index -> the first application of the index after it */
     map applied;       /* index -> 1 */
-    application *last; /* by node: that with its highest index */
+    log_reader *of_node;
 } applied_chain;
 
 static void start(void *state, const world *w)
@@ -42,7 +48,7 @@ static void start(void *state, const world *w)
     self->byzantine = world_config_of(w)->byzantine;
     map_init(&self->successors, sizeof(application));
     map_init(&self->applied, sizeof(uint64_t));
-    self->last = g_new0(application, world_nodes(w));
+    self->of_node = g_new0(log_reader, world_nodes(w));
 }
 
 static void clear(void *state)
@@ -51,7 +57,7 @@ static void clear(void *state)
     value_texts_clear(&self->texts);
     map_clear(&self->successors);
     map_clear(&self->applied);
-    g_free(self->last);
+    g_free(self->of_node);
 }
 
 static char *describe_gap(const applied_chain *self, const application *a, const application *b)
@@ -75,26 +81,46 @@ static char *describe_late(const application *new, const application *last)
                            duration_format(last->moment.at).text);
 }
 
+/* Returns the reason if the index is not the next one after `before`, else NULL. */
+static char *follow_chain(applied_chain *self, const application *before, const application *new)
+{
+    application *next = before->moment.record > 0
+                            ? map_at(&self->successors, (uint64_t)before->index)
+                            : &self->first;
+    *next = next->moment.record > 0 ? *next : *new;
+    map_put(&self->applied, (uint64_t) new->index, 1);
+    return next->index == new->index ? NULL : describe_gap(self, next, new);
+}
+
+static char *apply(applied_chain *self, log_reader *node, const application *new)
+{
+    const bool is_first = node->last.moment.record == 0; /* of this incarnation */
+    const application before = is_first ? node->highest : node->last;
+    const bool goes_back = before.moment.record > 0 && new->index <= before.index;
+    node->lowest = is_first ? new->index : node->lowest;
+    node->last = is_first || !goes_back ? *new : node->last;
+    if (node->highest.moment.record == 0 || new->index > node->highest.index) {
+        node->highest = *new;
+    }
+    if (!goes_back) {
+        return follow_chain(self, &before, new);
+    }
+    const bool is_repeated =
+        new->index >= node->lowest &&map_find(&self->applied, (uint64_t) new->index);
+    return is_repeated ? NULL : describe_late(new, &before);
+}
+
 static bool step(void *state, const world *w, const record *r, finding *v)
 {
     (void)w;
     applied_chain *self = state;
     const operation_step s = operations_read(&self->reader, r, &self->texts);
-    if (s.direction != DIRECTION_INDICATION || node_set_has(self->byzantine, r->node)) {
-        return false;
+    if (r->kind == RECORD_CRASH) {
+        self->of_node[r->node].last = (application){0};
+    } else if (s.direction == DIRECTION_INDICATION && !node_set_has(self->byzantine, r->node)) {
+        const application new = {{r->number, r->at}, (int64_t)s.index, s.value, r->node};
+        v->reason = apply(self, &self->of_node[r->node], &new);
     }
-    const application new = {{r->number, r->at}, (int64_t)s.index, s.value, r->node};
-    application *last = &self->last[r->node];
-    if (last->moment.record > 0 && new.index <= last->index) {
-        v->reason = map_find(&self->applied, s.index) ? NULL : describe_late(&new, last);
-        return v->reason != NULL;
-    }
-    application *next =
-        last->moment.record > 0 ? map_at(&self->successors, (uint64_t)last->index) : &self->first;
-    *next = next->moment.record > 0 ? *next : new;
-    *last = new;
-    map_put(&self->applied, s.index, 1);
-    v->reason = next->index == new.index ? NULL : describe_gap(self, next, &new);
     return v->reason != NULL;
 }
 
@@ -117,7 +143,7 @@ static const char *missing(const world_config *config)
 }
 
 static const safety_rule rule = {
-    .records = RECORDS(RECORD_INDICATION),
+    .records = RECORDS(RECORD_CRASH) | RECORDS(RECORD_INDICATION),
     .size = sizeof(applied_chain),
     .start = start,
     .step = step,
@@ -129,10 +155,10 @@ const property prefix_order = {
     .name = "prefix_order",
     .subject = "applied command",
     .statement = "each node applies the log in the order of its indexes, and skips no command",
-    .detail =
-        "An index that no node applies is no command, such as a blank entry. A node can apply\n"
-        "a command again. A log with snapshots skips commands, so it cannot promise this.\n"
-        "The values at an index are the subject of uniform_agreement.",
+    .detail = "An index that no node applies is no command, such as a blank entry. A node can\n"
+              "apply a command again. After a crash, it can go back to any index, and continues\n"
+              "in order from there. A log with snapshots skips commands, so it cannot promise\n"
+              "this. The values at an index are the subject of uniform_agreement.",
     .reference = "X. Defago, A. Schiper, P. Urban, \"Total Order Broadcast and Multicast "
                  "Algorithms\", ACM Computing Surveys 36(4), 2004",
     .outlives_clients = true,

@@ -84,7 +84,8 @@ static const char *missing(const world_config *config)
                "in C: .role = \"token_holder\"";
     }
     return holder.values < config->resources
-               ? "the field token_holder needs a value for each resource"
+               ? "the field token_holder needs a value for each resource; in Lua, for two: "
+                 "token_holder = list(2, false), with entry 1 for resource 0"
                : NULL;
 }
 

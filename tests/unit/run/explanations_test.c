@@ -2147,3 +2147,22 @@ Test (explanations, a_ring_that_has_split_with_one_token_in_each_part_joins_agai
                  "at('500us', partition({ 0, 1 }, { 2, 3 }, { lasts = '80ms' })) } }",
                  "every_request_granted holds", true);
 }
+
+#define BANK_ABOVE_SNAPSHOT(delay)                                                                 \
+    "local function cut(me) if not me.done then me.done = true me:broadcast('MARKER') "            \
+    "me:indicate('RECORDED') end end local s = algorithm { name = 's', provides = 'snapshot', "    \
+    "requests = { SNAPSHOT = {} }, indications = { RECORDED = {} }, messages = { MARKER = {} }, "  \
+    "state = { done = false }, on_request = { SNAPSHOT = cut }, on_message = { MARKER = cut } } "  \
+    "local b = algorithm { name = 'bank', provides = 'bank', uses = { 'snapshot' }, requests = { " \
+    "GO = {} }, messages = { MONEY = {} }, on_request = { GO = function(me) "                      \
+    "me:request('snapshot', 'SNAPSHOT') me:arm('t', '1ms') end }, on_timer = { t = function(me) "  \
+    "me:send(1, 'MONEY') end }, on_message = { MONEY = function() end }, on_indication = { "       \
+    "RECORDED = function() end } } return scenario { nodes = 2, duration = '1s', run = b { "       \
+    "snapshot = s {} }, expect = { consistent_cut = 'holds' }, faults = { at('1ms', request(0, "   \
+    "'GO')), delay('MARKER', nth(1), '" delay "') } }"
+
+Test (explanations, a_snapshot_does_not_ignore_the_messages_of_other_components_silently) {
+    expect_words(BANK_ABOVE_SNAPSHOT("50ms"), "consistent_cut inconclusive", true);
+    expect_words(BANK_ABOVE_SNAPSHOT("1us"), "other components, such as MONEY, are not judged",
+                 true);
+}

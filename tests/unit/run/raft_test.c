@@ -261,12 +261,14 @@ Test (raft, a_blank_entry_that_replaces_a_committed_command_is_a_violation) {
     }
 }
 
-/* `steps`: pairs of a node and the index that it applies. `words` NULL: the property holds. */
+/* `steps`: pairs of a node and the index that it applies; a node alone restarts.
+ * `words` NULL: the property holds. */
 static void expect_prefixes(const char *steps, const char *words)
 {
     char *text = g_strdup_printf(
         "local faults = {} for i, s in ipairs { %s } do "
-        "faults[i] = at(i * ms, request(s[1], 'APPEND', { value = s[2] })) end "
+        "faults[i] = at(i * ms, s[2] and request(s[1], 'APPEND', { value = s[2] }) "
+        "or crash(s[1], { lasts = '1us' })) end "
         "return scenario { nodes = 2, duration = '1s', faults = faults, run = algorithm { "
         "name = 'a', provides = 'b', promises = { 'prefix_order' }, requests = { APPEND = { value "
         "= 0 } }, indications = { APPLIED = { index = 0, value = 0 } }, on_request = { APPEND = "
@@ -286,4 +288,7 @@ Test (raft, a_log_may_lag_repeat_and_have_blank_entries_but_not_skip_a_command) 
     expect_prefixes("{1, 1}, {1, 3}, {0, 1}, {0, 2}", "node 1 skips this index");
     expect_prefixes("{0, 0}, {1, 1}", "APPLIED 5 for index 0");
     expect_prefixes("{0, 2}, {0, 1}", "it has skipped this index before");
+    expect_prefixes("{0, 1}, {0, 2}, {0, 3}, {0}, {0, 1}, {0}, {0, 2}, {0, 3}, {0}, {0, 4}", NULL);
+    expect_prefixes("{0, 1}, {0, 2}, {0}, {0, 1}, {0, 3}", "node 0 skips this index");
+    expect_prefixes("{0, 1}, {0, 2}, {0}, {0, 2}, {0, 1}", "it has skipped this index before");
 }
