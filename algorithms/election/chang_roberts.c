@@ -226,6 +226,20 @@ static void on_indication(dasim_node *self, uint32_t from, uint32_t op, const vo
     }
 }
 
+/* If the present leader is higher and not suspected, it has just crashed, or this ELECTED is older
+ * than its election. Another election decides that. */
+static void on_elected(dasim_node *self, uint32_t node)
+{
+    const state *my = self->state;
+    const bool is_doubtful =
+        my->leader != DASIM_NO_NODE && my->leader > node && !my->peers[my->leader].suspected;
+    follow(self, node);
+    pass_on(self, ELECTED, node);
+    if (is_doubtful) {
+        take_part(self, self->id);
+    }
+}
+
 static void on_message(dasim_node *self, const dasim_envelope *message)
 {
     state *my = self->state;
@@ -237,8 +251,7 @@ static void on_message(dasim_node *self, const dasim_envelope *message)
     } else if (node < self->id) { /* the election has left this node out */
         take_part(self, self->id);
     } else if (node > self->id) {
-        follow(self, node);
-        pass_on(self, ELECTED, node);
+        on_elected(self, node);
     }
 }
 

@@ -199,8 +199,9 @@ static const dasim_param params[] = {
                "a new leader appends a blank entry, which commits the entries of earlier terms"},
     [CAPACITY] = {"capacity", DASIM_COUNT, 10000, SHOWN, 10000000,
                   "entries for which the log has room"},
-    [WAITING] = {"waiting", DASIM_COUNT, 1000, 1, 1000000,
-                 "requests of clients that can wait on a node"},
+    [WAITING] =
+        {"waiting", DASIM_COUNT, 1000, 1, 1000000,
+         "requests of clients that can wait on a node, and reads of all nodes on the leader"},
     {0},
 };
 

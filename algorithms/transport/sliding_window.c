@@ -383,6 +383,7 @@ static bool is_current(dasim_node *self, uint32_t node, int64_t its)
     if (its > p->its && p->its) { /* the other node has started a new session */
         start_session(self, node, p->mine, its);
         close(self, node, -DASIM_ECONNRESET);
+        update_room(self, node);
     } else if (p->its == 0) {
         p->its = its;
         if (p->fresh > p->oldest) { /* it was not accepted: the session was unknown */

@@ -2166,3 +2166,20 @@ Test (explanations, a_snapshot_does_not_ignore_the_messages_of_other_components_
     expect_words(BANK_ABOVE_SNAPSHOT("1us"), "other components, such as MONEY, are not judged",
                  true);
 }
+
+Test (explanations, an_old_announcement_does_not_replace_the_leader_of_a_ring_for_ever) {
+    expect_words(
+        "return scenario { nodes = 3, duration = '5s', late = { 2 }, run = "
+        "election.chang_roberts { patience = '500ms', failure_detector = "
+        "failure_detector.heartbeat {} }, links = { latency = '1ms', fifo = true, link(1, 0, "
+        "{ latency = '30ms' }) }, faults = { at('1s', elect(1)), at('1040ms', join(2)) } }",
+        "agreement_on_leader holds", true);
+}
+
+Test (explanations, a_leader_of_raft_does_not_drop_a_read_that_no_node_repeats) {
+    expect_words(
+        "return scenario { nodes = 3, run = memory.replicated { log = log.raft { waiting = 1, "
+        "repeat_every = 0 } }, workload = memory_clients { start = '1s', think = 0, writes = '0%', "
+        "accesses = 1 } }",
+        "increase the parameter `waiting`", true);
+}

@@ -519,3 +519,22 @@ Test (system_calls, a_late_close_of_the_client_does_not_occupy_the_port_again) {
                    "assert(p:bind(p:socket('internet', 'stream'), 80)) end), "
                    "process(0, function(p) p:sleep('1ms') connect(p, 1) p:sleep('600s') end)");
 }
+
+Test (system_calls, a_reset_by_another_node_frees_room_for_a_write_that_waits) {
+    outcome o = perform(
+        "local function socket(p) return p:socket('internet', 'stream') end "
+        "local function listen(p, port, n) local s = socket(p) p:bind(s, port) p:listen(s, n) "
+        "return s end "
+        "return scenario { nodes = 3, run = channel.socket { transport = transport.sliding_window "
+        "{ pool = 8 } }, "
+        "faults = { at('100ms', crash(1)), at('3s', recover(1)) }, processes = { "
+        "process(0, function(p) listen(p, 90, 0) p:connect(socket(p), 0, 90) p:sleep('10ms') "
+        "local a, b = socket(p), socket(p) p:connect(a, 1, 80) p:sleep('200ms') "
+        "for i = 1, 6 do p:write(a, 'x') end p:connect(b, 2, 80) p:write(b, 'hello') end), "
+        "process(1, { on_recover = true }, function(p) if p:now() < ms then "
+        "p:accept(listen(p, 80, 1)) p:sleep('1s') else p:connect(socket(p), 0, 90) end end), "
+        "process(2, function(p) p:read(p:accept(listen(p, 80, 1))) end) } }",
+        1, NULL);
+    cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
+    outcome_clear(&o);
+}
