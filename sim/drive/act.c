@@ -237,7 +237,10 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
     if (up && mark->in_broadcast > 0 && mark->in_broadcast - 1 != index) {
         fault_had_effect(fault_progress_at(f, w, mark->in_broadcast - 1), EFFECT_REPLACED);
     }
-    if (up && a->in_broadcast) {
+    if (!up && a->in_broadcast) {
+        return; /* it has no step, so this crash does not prolong the earlier one */
+    }
+    if (a->in_broadcast) {
         fault_had_effect(p, EFFECT_IS_PENDING);
         fault_plan_crash(f, w, a, node, index);
         return;

@@ -82,12 +82,16 @@ bool target_can_be(target t, uint32_t node)
     return can;
 }
 
-/* Has the node a link to one of the listed nodes that is up? True if there is no list. */
-static bool has_listed_peer(const world *w, uint32_t node, const target *peers)
+/* Has the node a link to a node that is up, and that can be the other end? True unless that end is
+ * random. */
+static bool has_live_peer(const world *w, uint32_t node, const target *peers)
 {
-    bool has = peers->among == NULL;
-    for (uint32_t i = 0; !has && i < peers->number; i++) {
-        has = world_is_up(w, peers->among[i]) && fault_has_link(w, node, peers->among[i]);
+    uint32_t count = peers->number;
+    const uint32_t *all = peers->among ? peers->among : world_neighbours(w, node, &count);
+    bool has = peers->among == NULL && peers->kind != TARGET_RANDOM;
+    for (uint32_t i = 0; !has && i < (all ? count : world_nodes(w)); i++) {
+        const uint32_t peer = all ? all[i] : i;
+        has = world_is_up(w, peer) && fault_has_link(w, node, peer);
     }
     return has;
 }
@@ -109,7 +113,7 @@ static bool is_candidate(const world *w, const action *a, const target *t, uint3
         uint32_t named = a->whom.kind == TARGET_NODE ? a->whom.number : NOBODY;
         return world_is_up(w, node) && fault_has_link(w, except, node) &&
                fault_has_link(w, node, named) &&
-               (t == &a->whom || has_listed_peer(w, node, &a->whom));
+               (t == &a->whom || has_live_peer(w, node, &a->whom));
     }
     return world_is_up(w, node);
 }

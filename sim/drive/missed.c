@@ -86,6 +86,9 @@ static bool is_missed(const faults *f, const world *w, uint32_t i, missed_fault 
     const fault *t = &c->faults[i];
     bool is = fault_is_missed(w, t, p, out);
     out->has_no_time = is && t->draw_first && fault_first_time(f, i) > t->until;
+    if (is && t->draw_first && out->at == t->at) {
+        out->at = fault_first_time(f, i);
+    }
     return is;
 }
 

@@ -568,10 +568,11 @@ static void put_harmless_crashes(page *p, const run_result *r)
     }
     node = world_crashed_in_sync(r->world);
     if (node != NOBODY) {
-        put_harmless(p, "stable storage", "a slow sync was completed",
-                     g_strdup_printf(", and its messages were sent, although node %" PRIu32
-                                     " crashed during it",
-                                     node));
+        put_harmless(
+            p, "stable storage", "a slow sync was completed",
+            g_strdup_printf(", although node %" PRIu32 " crashed during it: a crash changes "
+                            "neither the result of a sync nor the messages that wait for it",
+                            node));
     }
 }
 

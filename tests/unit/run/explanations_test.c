@@ -2183,3 +2183,22 @@ Test (explanations, a_leader_of_raft_does_not_drop_a_read_that_no_node_repeats) 
         "accesses = 1 } }",
         "increase the parameter `waiting`", true);
 }
+
+#define LOCK_WITH_FAULTS(keys, faults)                                                             \
+    "return scenario { run = mutex.coordinator {}, duration = '3s', " keys ", faults = { " faults  \
+    " }, "                                                                                         \
+    "workload = lock_clients { clients = { 0 }, think = '50ms' } }"
+
+Test (explanations, faults_that_cannot_happen_say_why_and_others_find_their_target) {
+    expect_words(LOCK_WITH_FAULTS("nodes = 2", "at('10ms', crash(1, { lasts = '10ms' })), "
+                                               "at('15ms', crash(1, { after_sends = 5 }))"),
+                 "was down already", true);
+    expect_words(LOCK_WITH_FAULTS("nodes = 2",
+                                  "chaos { pause = { every = '5s', down = '10ms' }, from = '2s' }"),
+                 "it was planned for 7.00 s", true);
+    expect_words(LOCK_WITH_FAULTS("nodes = 9, topology = ring()",
+                                  "at(0, crash(1), crash(3), crash(5), crash(7)), "
+                                  "at('1s', cut(random_node(), random_node())), at('2s', heal(), "
+                                  "cut(random_node(), random_node()))"),
+                 "found no node", false);
+}

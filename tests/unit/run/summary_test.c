@@ -583,7 +583,7 @@ Test (summary, faults_without_an_effect_have_their_true_reason) {
     summary_has(LOCK("faults = { at('1ms', partition({ 0 })), at('2ms', mend(0, 2)) }"),
                 "heal() ends partitions\n");
     summary_has(LOCK("faults = { every('1h', pause(1)) }"),
-                DID_NOT "the workload ended before it, at 8.00 ms\n");
+                DID_NOT "it was planned for 3600 s, but the workload ended at 8.00 ms\n");
     summary_has(LOCK("faults = { at(0, crash(1, { after_sends = 5 })), at('1ms', crash(1)) }"),
                 DID_NOT "another crash() of the node replaced it while it waited\n");
 }
