@@ -456,7 +456,7 @@ DASIM_ALGORITHM(
             "forwards the PROBE to the next holder. If the PROBE returns to its first sender,\n"
             "there is a cycle: DEADLOCK. This can be a phantom deadlock if a client has stopped\n"
             "waiting since its node forwarded the PROBE. `numbered` prevents this only if no\n"
-            "timeout and no `preempt` ends a wait, and no lease expires.\n"
+            "timeout, kill or `preempt` ends a wait, and no lease expires.\n"
             "A search sends one PROBE along each edge. So it costs at most n only if each node "
             "waits\n"
             "for one resource at a time. To find the holders, each entry also costs WAITS, HELD\n"

@@ -309,7 +309,7 @@ static void on_coordinator(dasim_node *self, uint32_t from, uint64_t term)
     bool is_known = may_repeat && my->phase == NORMAL && my->leader == from && my->term == term;
     if (is_old && self->params[CONTEST] && !is_lower) {
         send(self, from, ELECTION, kept->term); /* tells the sender that its term is old */
-    } else if (is_lower && !is_old) {
+    } else if (is_lower && !(is_old && has_leader(self))) {
         start_if_none(self);
     } else if (!is_lower && !is_old && !is_known) {
         follow(self, from, term);
@@ -353,7 +353,8 @@ DASIM_ALGORITHM(
             "answers with OK and starts its own election. A node that receives no OK in time is\n"
             "the highest live node: it sends COORDINATOR to all lower nodes. A node that recovers\n"
             "also starts an election. Without a failure detector, no node notices that the leader\n"
-            "has crashed: a client must call the election.\n"
+            "has crashed: a client must call the election. It must call again if a last\n"
+            "COORDINATOR of the crashed leader arrives afterwards, and so ends the election.\n"
             "The promise needs more than the list below. Without `patience`, no node may crash\n"
             "during an election. Without `terms`, no node may recover during an election. With\n"
             "`terms`, a node that recovers needs `contest` to learn the latest term. A node that\n"

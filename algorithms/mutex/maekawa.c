@@ -66,7 +66,8 @@ static const dasim_param params[] = {
          "quorums from a projective plane if there are 3, 7, 13, 21 or 31 nodes, else a grid"},
     [VOTE_TIMEOUT] = {"vote_timeout", DASIM_DURATION, 0, 0, INT64_C(3600000) * DASIM_MS,
                       "a voter votes again if its vote is not returned after this time; must be "
-                      "longer than any waiting time plus the critical section; 0: never",
+                      "longer than any waiting time plus the critical section and the delay of the "
+                      "RELEASE; 0: never",
                       .timely = true},
     {0},
 };
@@ -397,8 +398,9 @@ DASIM_ALGORITHM(
             "node in a grid, or a line of a projective plane. Any two quorums have a node in\n"
             "common, and each node has one vote. An earlier request can take a vote back\n"
             "(INQUIRE, YIELD) from a node that cannot enter now (FAILED).\n"
-            "`vote_timeout` must be longer than any waiting time plus the critical section:\n"
-            "otherwise there are two holders.",
+            "`vote_timeout` must be longer than any waiting time plus the critical section and "
+            "the\n"
+            "delay of the RELEASE: otherwise there are two holders.",
         .provides = DASIM_MUTEX,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH |
                    DASIM_MONOTONIC_CLOCK,

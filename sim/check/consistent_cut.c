@@ -545,6 +545,7 @@ const property consistent_cut = {
         "RECORDED. A channel counts until its MARKER arrives, as Chandy and Lamport have it.\n"
         "Messages of a node to itself are not judged, nor are those of other components. If\n"
         "one of the latter arrives from the future of the snapshot, the verdict is inconclusive.\n"
+        "Messages of elections and failure detectors never count.\n"
         "If SNAPSHOT, MARKER and RECORDED all have a field `index`, it names the snapshot, and\n"
         "snapshots may overlap. Otherwise only the first one is judged, and a further one makes\n"
         "the verdict inconclusive. So it is if the order does not decide: a node delays its\n"

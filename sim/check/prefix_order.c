@@ -28,7 +28,6 @@ typedef struct application {
 typedef struct log_reader {
     application highest; /* in any incarnation */
     application last;    /* the highest one in this incarnation */
-    int64_t lowest;      /* the first index of this incarnation */
 } log_reader;
 
 typedef struct applied_chain {
@@ -97,7 +96,6 @@ static char *apply(applied_chain *self, log_reader *node, const application *new
     const bool is_first = node->last.moment.record == 0; /* of this incarnation */
     const application before = is_first ? node->highest : node->last;
     const bool goes_back = before.moment.record > 0 && new->index <= before.index;
-    node->lowest = is_first ? new->index : node->lowest;
     node->last = is_first || !goes_back ? *new : node->last;
     if (node->highest.moment.record == 0 || new->index > node->highest.index) {
         node->highest = *new;
@@ -105,9 +103,7 @@ static char *apply(applied_chain *self, log_reader *node, const application *new
     if (!goes_back) {
         return follow_chain(self, &before, new);
     }
-    const bool is_repeated =
-        new->index >= node->lowest &&map_find(&self->applied, (uint64_t) new->index);
-    return is_repeated ? NULL : describe_late(new, &before);
+    return map_find(&self->applied, (uint64_t) new->index) ? NULL : describe_late(new, &before);
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)

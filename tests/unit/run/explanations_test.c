@@ -2202,3 +2202,22 @@ Test (explanations, faults_that_cannot_happen_say_why_and_others_find_their_targ
                                   "cut(random_node(), random_node()))"),
                  "found no node", false);
 }
+
+Test (explanations, a_node_without_a_detector_contests_a_lower_leader_with_an_old_term) {
+    expect_words(
+        "return scenario { nodes = 3, duration = '5s', run = election.bully { terms = true, "
+        "contest = true, patience = '500ms', announce_every = '100ms' }, faults = { "
+        "at('20ms', crash(2, { lasts = '10ms' })), drop('COORDINATOR', nth(1), { to = 0 }), "
+        "at('100ms', crash(2)), at('300ms', elect(0)), "
+        "drop('ELECTION', nth(1), { from = 0, to = 1 }) } }",
+        "agreement_on_leader holds", true);
+}
+
+Test (explanations, a_regenerated_token_serves_a_node_that_has_been_served_before) {
+    expect_words("local function use(p, hold) p:lock(0) p:sleep(hold) p:unlock(0) end "
+                 "return scenario { nodes = 3, run = mutex.suzuki_kasami { regenerate = '1s' }, "
+                 "faults = { drop('TOKEN', nth(2)) }, processes = { "
+                 "process(1, function(p) use(p, '5ms') p:sleep('1095ms') use(p, '5ms') end), "
+                 "process(2, function(p) p:sleep('100ms') use(p, '20ms') end) } }",
+                 "2 tokens", false);
+}

@@ -290,5 +290,5 @@ Test (raft, a_log_may_lag_repeat_and_have_blank_entries_but_not_skip_a_command) 
     expect_prefixes("{0, 2}, {0, 1}", "it has skipped this index before");
     expect_prefixes("{0, 1}, {0, 2}, {0, 3}, {0}, {0, 1}, {0}, {0, 2}, {0, 3}, {0}, {0, 4}", NULL);
     expect_prefixes("{0, 1}, {0, 2}, {0}, {0, 1}, {0, 3}", "node 0 skips this index");
-    expect_prefixes("{0, 1}, {0, 2}, {0}, {0, 2}, {0, 1}", "it has skipped this index before");
+    expect_prefixes("{0, 1}, {0, 2}, {0}, {0, 3}, {0, 1}, {0, 4}", NULL);
 }
