@@ -35,7 +35,7 @@
  *           stable storage. At some time messages arrive again, and a coordinator is up.
  * Promises: every request is granted. With fencing and epochs, two grants never have the same
  *           fencing token (fencing_safe), whatever happens. With epochs and a lease, and clocks
- *           that drift by at most `drift`: mutual exclusion, as long as no holder is paused or
+ *           that drift by at most `drift`: mutual exclusion, as long as no node is paused or
  *           slow, and no partition or loss keeps the queries of a new coordinator from the old one
  *           for a whole lease. With alive_timeout instead of a lease: mutual exclusion as long as
  *           only crashed nodes do not answer.

@@ -398,9 +398,8 @@ DASIM_ALGORITHM(
             "node in a grid, or a line of a projective plane. Any two quorums have a node in\n"
             "common, and each node has one vote. An earlier request can take a vote back\n"
             "(INQUIRE, YIELD) from a node that cannot enter now (FAILED).\n"
-            "`vote_timeout` must be longer than any waiting time plus the critical section and "
-            "the\n"
-            "delay of the RELEASE: otherwise there are two holders.",
+            "`vote_timeout` must be longer than any waiting time plus the critical section\n"
+            "and the delay of the RELEASE: otherwise there are two holders.",
         .provides = DASIM_MUTEX,
         .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_FIFO | DASIM_NO_CRASH |
                    DASIM_MONOTONIC_CLOCK,

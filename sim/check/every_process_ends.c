@@ -158,7 +158,8 @@ static bool could_serve(const process_graph *g)
     return could;
 }
 
-/* Is a child of a server stuck that does not serve itself? The children of `a` are a.1, a.2, ... */
+/* Does a child of a server wait for something else than a lock, without p:serve()? The children of
+ * `a` are a.1, a.2, ... */
 static bool has_stuck_worker(const process_graph *g)
 {
     GHashTable *servers = g_hash_table_new(g_str_hash, g_str_equal);
@@ -172,7 +173,8 @@ static bool has_stuck_worker(const process_graph *g)
         const process *p = process_at(g, i);
         const char *dot = strrchr(p->name, '.');
         char *parent = g_strndup(p->name, dot ? (gsize)(dot - p->name) : 0);
-        has = p->is_stuck && !p->body.serves && g_hash_table_contains(servers, parent);
+        has = p->is_stuck && !p->body.serves && p->body.awaits == AWAITS_ANSWER &&
+              p->blocked.scope != BLOCKED_BY_OWNERS && g_hash_table_contains(servers, parent);
         g_free(parent);
     }
     g_hash_table_destroy(servers);

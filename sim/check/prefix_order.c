@@ -71,39 +71,39 @@ static char *describe_gap(const applied_chain *self, const application *a, const
                            duration_format(later->moment.at).text);
 }
 
-static char *describe_late(const application *new, const application *last)
+static char *describe_late(const application *entry, const application *last)
 {
     return g_strdup_printf("node %" PRIu32 " has APPLIED for index %" PRId64
                            " at %s, but it has skipped this index before: it has applied index "
                            "%" PRId64 " at %s",
-                           new->node, new->index, duration_format(new->moment.at).text, last->index,
-                           duration_format(last->moment.at).text);
+                           entry->node, entry->index, duration_format(entry->moment.at).text,
+                           last->index, duration_format(last->moment.at).text);
 }
 
 /* Returns the reason if the index is not the next one after `before`, else NULL. */
-static char *follow_chain(applied_chain *self, const application *before, const application *new)
+static char *follow_chain(applied_chain *self, const application *before, const application *entry)
 {
     application *next = before->moment.record > 0
                             ? map_at(&self->successors, (uint64_t)before->index)
                             : &self->first;
-    *next = next->moment.record > 0 ? *next : *new;
-    map_put(&self->applied, (uint64_t) new->index, 1);
-    return next->index == new->index ? NULL : describe_gap(self, next, new);
+    *next = next->moment.record > 0 ? *next : *entry;
+    map_put(&self->applied, (uint64_t)entry->index, 1);
+    return next->index == entry->index ? NULL : describe_gap(self, next, entry);
 }
 
-static char *apply(applied_chain *self, log_reader *node, const application *new)
+static char *apply(applied_chain *self, log_reader *node, const application *entry)
 {
     const bool is_first = node->last.moment.record == 0; /* of this incarnation */
     const application before = is_first ? node->highest : node->last;
-    const bool goes_back = before.moment.record > 0 && new->index <= before.index;
-    node->last = is_first || !goes_back ? *new : node->last;
-    if (node->highest.moment.record == 0 || new->index > node->highest.index) {
-        node->highest = *new;
+    const bool goes_back = before.moment.record > 0 && entry->index <= before.index;
+    node->last = is_first || !goes_back ? *entry : node->last;
+    if (node->highest.moment.record == 0 || entry->index > node->highest.index) {
+        node->highest = *entry;
     }
     if (!goes_back) {
-        return follow_chain(self, &before, new);
+        return follow_chain(self, &before, entry);
     }
-    return map_find(&self->applied, (uint64_t) new->index) ? NULL : describe_late(new, &before);
+    return map_find(&self->applied, (uint64_t)entry->index) ? NULL : describe_late(entry, &before);
 }
 
 static bool step(void *state, const world *w, const record *r, finding *v)
@@ -114,8 +114,8 @@ static bool step(void *state, const world *w, const record *r, finding *v)
     if (r->kind == RECORD_CRASH) {
         self->of_node[r->node].last = (application){0};
     } else if (s.direction == DIRECTION_INDICATION && !node_set_has(self->byzantine, r->node)) {
-        const application new = {{r->number, r->at}, (int64_t)s.index, s.value, r->node};
-        v->reason = apply(self, &self->of_node[r->node], &new);
+        const application entry = {{r->number, r->at}, (int64_t)s.index, s.value, r->node};
+        v->reason = apply(self, &self->of_node[r->node], &entry);
     }
     return v->reason != NULL;
 }

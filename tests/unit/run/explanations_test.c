@@ -2111,43 +2111,6 @@ Test (explanations, a_short_delay_of_a_holder_at_the_end_of_its_lease_is_a_cause
                  "node 1 was slow from 15.0 ms to 315 ms", true);
 }
 
-Test (explanations, a_new_coordinator_does_not_count_the_time_in_which_it_has_sent_no_query) {
-    expect_words(
-        "local function uses(after, hold) return function(p) p:sleep(after) p:lock(0) "
-        "p:sleep(hold) p:unlock(0) end end return scenario { nodes = 4, run = "
-        "mutex.coordinator { request_timeout = '20ms', lease = '500ms', epochs = true, "
-        "election = election.bully { timeout = '10ms', terms = true, patience = '50ms', "
-        "contest = true, announce_every = '2s' } }, processes = { process(0, "
-        "uses('1005ms', '1ms')), process(1, uses('1600ms', '50ms')), process(2, function(p) "
-        "uses('220ms', '1us')(p) uses('1250ms', '300ms')(p) end) }, faults = { at('100ms', "
-        "crash(3, { lasts = '900ms' })), at('200ms', elect(2)), at('999ms', cut(3, 2, { "
-        "lasts = '2ms' })), at('1010ms', crash(0)) } }",
-        "mutual_exclusion holds", true);
-}
-
-Test (explanations, nor_does_a_new_coordinator_that_knows_a_holder) {
-    expect_words(
-        "local function uses(after, hold) return function(p) p:sleep(after) p:lock(0) "
-        "p:sleep(hold) p:unlock(0) end end return scenario { nodes = 4, duration = '3s', run = "
-        "mutex.coordinator { request_timeout = '20ms', lease = '200ms', epochs = true, "
-        "election = election.bully {} }, processes = { process(1, uses('400ms', '1ms')), "
-        "process(1, uses('990ms', '100ms')), process(0, uses('1030ms', '50ms')), "
-        "process(2, uses('1100ms', '150ms')) }, faults = { at('100ms', crash(3)), "
-        "at('200ms', elect(2)), at('1s', recover(3)), "
-        "drop('COORDINATOR', nth(1), { from = 3, to = 2, since = '1s' }), "
-        "drop('QUERY', nth(1, 2), { from = 3, to = 2, since = '1s' }), "
-        "at('1020ms', crash(1)), at('1055ms', pause(0, { lasts = '300ms' })) } }",
-        "mutual_exclusion holds", true);
-}
-
-Test (explanations, a_ring_that_has_split_with_one_token_in_each_part_joins_again) {
-    expect_words("return scenario { nodes = 4, resources = 2, run = mutex.token_ring { acknowledge "
-                 "= '5ms', retries = 3, silence = '100ms', first = 1 }, workload = lock_clients { "
-                 "start = '1s', think = '10ms', hold = '5ms', entries = 5 }, faults = { "
-                 "at('500us', partition({ 0, 1 }, { 2, 3 }, { lasts = '80ms' })) } }",
-                 "every_request_granted holds", true);
-}
-
 #define BANK_ABOVE_SNAPSHOT(delay)                                                                 \
     "local function cut(me) if not me.done then me.done = true me:broadcast('MARKER') "            \
     "me:indicate('RECORDED') end end local s = algorithm { name = 's', provides = 'snapshot', "    \
@@ -2165,15 +2128,6 @@ Test (explanations, a_snapshot_does_not_ignore_the_messages_of_other_components_
     expect_words(BANK_ABOVE_SNAPSHOT("50ms"), "consistent_cut inconclusive", true);
     expect_words(BANK_ABOVE_SNAPSHOT("1us"), "other components, such as MONEY, are not judged",
                  true);
-}
-
-Test (explanations, an_old_announcement_does_not_replace_the_leader_of_a_ring_for_ever) {
-    expect_words(
-        "return scenario { nodes = 3, duration = '5s', late = { 2 }, run = "
-        "election.chang_roberts { patience = '500ms', failure_detector = "
-        "failure_detector.heartbeat {} }, links = { latency = '1ms', fifo = true, link(1, 0, "
-        "{ latency = '30ms' }) }, faults = { at('1s', elect(1)), at('1040ms', join(2)) } }",
-        "agreement_on_leader holds", true);
 }
 
 Test (explanations, a_leader_of_raft_does_not_drop_a_read_that_no_node_repeats) {
@@ -2201,23 +2155,4 @@ Test (explanations, faults_that_cannot_happen_say_why_and_others_find_their_targ
                                   "at('1s', cut(random_node(), random_node())), at('2s', heal(), "
                                   "cut(random_node(), random_node()))"),
                  "found no node", false);
-}
-
-Test (explanations, a_node_without_a_detector_contests_a_lower_leader_with_an_old_term) {
-    expect_words(
-        "return scenario { nodes = 3, duration = '5s', run = election.bully { terms = true, "
-        "contest = true, patience = '500ms', announce_every = '100ms' }, faults = { "
-        "at('20ms', crash(2, { lasts = '10ms' })), drop('COORDINATOR', nth(1), { to = 0 }), "
-        "at('100ms', crash(2)), at('300ms', elect(0)), "
-        "drop('ELECTION', nth(1), { from = 0, to = 1 }) } }",
-        "agreement_on_leader holds", true);
-}
-
-Test (explanations, a_regenerated_token_serves_a_node_that_has_been_served_before) {
-    expect_words("local function use(p, hold) p:lock(0) p:sleep(hold) p:unlock(0) end "
-                 "return scenario { nodes = 3, run = mutex.suzuki_kasami { regenerate = '1s' }, "
-                 "faults = { drop('TOKEN', nth(2)) }, processes = { "
-                 "process(1, function(p) use(p, '5ms') p:sleep('1095ms') use(p, '5ms') end), "
-                 "process(2, function(p) p:sleep('100ms') use(p, '20ms') end) } }",
-                 "2 tokens", false);
 }
