@@ -199,7 +199,8 @@ const command command_view = {
     .more =
         "FILE is a trace, or a scenario, which is run first. The page is written to a temporary\n"
         "file; its name is printed, and the browser of the desktop opens it, if there is one. For\n"
-        "two files, the page shows where their runs begin to differ.",
+        "two files, the page shows where their runs begin to differ. Of --lessons, only the first\n"
+        "is run here; errors in the runs of the others appear in the page.",
     .access = CONFINES_ITSELF | WRITES_PAGE,
     .run = run,
 };

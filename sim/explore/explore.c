@@ -113,8 +113,10 @@ static client_kind kind_of(const exploration *x)
 /* Returns NULL, or why the clients cannot be explored. */
 static const char *read_clients(exploration *x)
 {
-    if (x->entries > 0 && x->scenario->process_count > 0) {
-        return "--entries is for a `workload`; change the loops of the processes instead";
+    if (x->entries > 0 && x->scenario->workload.make == NULL) {
+        return x->scenario->process_count > 0
+                   ? "--entries is for a `workload`; change the loops of the processes instead"
+                   : "--entries is for a `workload`; add further requests with at() instead";
     }
     if (sharing_is_possible(x->scenario)) {
         x->client_kind = CLIENTS_OF_CHANNELS;
