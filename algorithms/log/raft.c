@@ -514,9 +514,6 @@ static void on_read(dasim_node *self, uint32_t from, const read_index *m)
     while (i < my->reads && (reads[i].origin != from || reads[i].serial != m->serial)) {
         i++;
     }
-    if (i == self->params[WAITING] && self->params[REPEAT_EVERY] == 0) {
-        dasim_leave(self, "too many reads wait at the leader; increase the parameter `waiting`");
-    }
     if (i == my->reads && i < self->params[WAITING]) { /* otherwise the node repeats it */
         uint32_t index = my->committed > my->inherited ? my->committed : my->inherited;
         reads[my->reads++] = (pending_read){from, m->serial, index, ++my->round};

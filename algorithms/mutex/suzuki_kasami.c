@@ -153,8 +153,9 @@ static void append(dasim_node *self, uint32_t resource, uint32_t node)
 {
     token *t = token_of(self, resource);
     uint32_t *queue = t->numbers + self->nodes;
-    /* The difference is at most 1, unless regenerate() has taken a request for not served. */
-    bool waits = requested_of(self, resource)[node] > t->numbers[node];
+    bool waits = requested_of(self, resource)[node] == t->numbers[node] + 1;
+    /* regenerate() can have taken a served request for an open one: then the difference is 2. */
+    waits |= self->params[REGENERATE] > 0 && requested_of(self, resource)[node] > t->numbers[node];
     for (uint32_t i = 0; i < t->waiting; i++) {
         waits = waits && queue[i] != node;
     }

@@ -31,4 +31,4 @@ mutant chang_roberts__swallows_the_higher agreement_on_leader \
     's/^    if (node > self->id) {/    if (node < self->id) {/'
 # The first node does not forward the result.
 mutant chang_roberts__does_not_pass_on_the_news agreement_on_leader \
-    '/else if (node > self->id) {/,/}/s/pass_on(self, ELECTED, node);//'
+    '/^static void on_elected/,/^}/s/pass_on(self, ELECTED, node);//'

@@ -8,7 +8,7 @@ done
 
 # An old request counts as new, so the token goes to a node that does not need it.
 mutant suzuki_kasami__serves_old_requests every_request_granted \
-    's/> t->numbers\[node\];/>= t->numbers[node];/'
+    's/== t->numbers\[node\] + 1;/>= t->numbers[node];/'
 # The token does not store which requests were served.
 mutant suzuki_kasami__forgets_who_was_served every_request_granted \
     's/t->numbers\[self->id\] = requested_of.*/(void)t;/'

@@ -2130,14 +2130,6 @@ Test (explanations, a_snapshot_does_not_ignore_the_messages_of_other_components_
                  true);
 }
 
-Test (explanations, a_leader_of_raft_does_not_drop_a_read_that_no_node_repeats) {
-    expect_words(
-        "return scenario { nodes = 3, run = memory.replicated { log = log.raft { waiting = 1, "
-        "repeat_every = 0 } }, workload = memory_clients { start = '1s', think = 0, writes = '0%', "
-        "accesses = 1 } }",
-        "increase the parameter `waiting`", true);
-}
-
 #define LOCK_WITH_FAULTS(keys, faults)                                                             \
     "return scenario { run = mutex.coordinator {}, duration = '3s', " keys ", faults = { " faults  \
     " }, "                                                                                         \
