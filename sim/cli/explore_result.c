@@ -106,6 +106,9 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
         gsize from = text->len;
         g_string_append(text, hidden);
         mark_false_verdicts(text, from);
+    } else if (is_final && x->result.has_no_end && !e->may_repeat) {
+        g_string_append(text, "not violated within the bound\n"
+                              "      but no run ends within it, so it can stay false in all runs");
     } else if (is_final && x->options.keeps && !e->may_repeat && x->config.nodes > 1) {
         g_string_append(text, "holds if each message arrives again and again\n"
                               "      it can be false if a message arrives only once: also search "

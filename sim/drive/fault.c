@@ -222,15 +222,16 @@ static const body_values *change_for(const message_rule *rule, uint32_t componen
     return c;
 }
 
-static void change_body(const body_values *c, const record *send, interception *what)
+/* Returns false if the message already has the values. */
+static bool change_body(const body_values *c, const record *send, interception *what)
 {
-    if (c->value == NULL) {
-        return;
-    }
+    bool differs = false;
     for (uint32_t i = 0; i < c->size && i < send->size; i++) {
+        differs |= ((what->body[i] ^ c->value[i]) & c->mask[i]) != 0;
         what->body[i] = (unsigned char)((what->body[i] & ~c->mask[i]) | (c->value[i] & c->mask[i]));
     }
     what->changed = send->size > 0 && memcmp(what->body, send->body, send->size) != 0;
+    return differs;
 }
 
 /* Rule number `i` has counted this message: adds what it does to `all`, unless chance spares it. */
@@ -255,7 +256,8 @@ static void apply_rule(const faults *f, world *w, uint32_t i, const record *send
                                 world_choose(w, PURPOSE_RULE_DELAY, i, p->count, 0));
     }
     interception_add(all, &what);
-    change_body(change_for(rule, send->component), send, all);
+    const body_values *change = change_for(rule, send->component);
+    p->unchanged += change->value && !change_body(change, send, all);
 }
 
 static void on_send(void *self, world *w, const record *send, interception *what)

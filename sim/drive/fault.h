@@ -309,6 +309,7 @@ typedef enum fault_effect {
     EFFECT_NO_SYNC,    /* it needs a disk, but no algorithm has used one */
     EFFECT_SPARED,     /* a rule with a probability has spared all messages that it has counted */
     EFFECT_WASTED,     /* all messages that a rule has hit were lost anyway */
+    EFFECT_UNCHANGED,  /* all messages that a change() has hit had its values already */
     EFFECT_DONE
 } fault_effect;
 
@@ -324,7 +325,7 @@ typedef struct missed_fault {
     int line;
     fault_effect effect;
     const event_pattern *event; /* that it waited for; NULL: it was planned for the time `at` */
-    uint64_t seen; /* matching events; with EFFECT_SPARED or EFFECT_WASTED: those messages */
+    uint64_t seen; /* matching events; of a rule with an `effect`: the messages that it is about */
     uint64_t requests, made; /* with EFFECT_DONE: it has made only a part of its requests, or it
                                  * is a crash that could not lose the storage of a node */
     uint32_t from, to;       /* the nodes of EFFECT_NO_LINK */

@@ -77,6 +77,7 @@ typedef struct fault_progress {
     uint64_t first_hit, last_hit; /* of a message rule: SEND records; 0: none */
     uint64_t hits, spared;        /* of the messages that the rule counts from its `nth` on */
     uint64_t wasted;              /* messages that the rule has hit, and that were lost anyway */
+    uint64_t unchanged;           /* messages that a change() has hit, and that had its values */
     uint64_t has_missed_loss; /* of a crash that loses stable storage: a node was down already */
     uint64_t has_seen_short;  /* of change(): a matching message has lacked one of its fields */
 } fault_progress;

@@ -13,6 +13,11 @@ static bool rule_is_missed(const message_rule *rule, const fault_progress *p, bo
                           .at = rule->since,
                           .has_seen_short = p->has_seen_short,
                           .rule = rule};
+    if (p->hits > 0 && p->unchanged == p->hits) {
+        out->effect = EFFECT_UNCHANGED;
+        out->seen = p->hits;
+        return true;
+    }
     if (p->hits + p->spared > 0) {
         out->effect = p->hits > 0 ? EFFECT_WASTED : EFFECT_SPARED;
         out->seen = p->hits > 0 ? p->wasted : p->spared;

@@ -852,7 +852,8 @@ void search_run(world *w, uint32_t component, const search_options *o, search_re
         judge_endless_runs(x, result, cycle);
     }
     finish(x, cycle, result);
-    if (result->end == SEARCH_COMPLETE && result->is_bounded && !x->has_end) {
+    result->has_no_end = result->end == SEARCH_COMPLETE && result->is_bounded && !x->has_end;
+    if (result->has_no_end) {
         judge_leave_out_final(o->judge);
     }
     step_relay_free(x->relay);

@@ -182,6 +182,7 @@ typedef struct search_result {
     char text[160];
     bool may_repeat; /* some runs may never end: SEARCH_COMPLETE does not say who waits in them */
     bool is_bounded; /* states beyond a bound were left out */
+    bool has_no_end; /* no run ends within this bound */
     bool is_idle;    /* within this bound, only time passes and faults happen */
     bool has_crowded_link;  /* one of the deepest states has several messages on one link */
     bool own_messages_wait; /* of a node to itself, in all of the deepest states of a deep search */

@@ -179,30 +179,48 @@ bool wait_has_alarm(const world *w, core *c)
     return slot != SLAB_NONE;
 }
 
-/* Would this message overtake an earlier one on a link that keeps the order? */
-static bool overtakes(const world *w, const core *c, uint32_t slot)
+/* With this, one search reads each waiting event only once for all calls of overtakes(). */
+typedef struct earlier_senders {
+    uint32_t unread; /* a slot in the list of waiting events */
+    map senders;     /* of the messages before it */
+} earlier_senders;
+
+/* Would this message overtake an earlier one on a link that keeps the order? The calls of one
+ * search must follow the order of the list. */
+static bool overtakes(const world *w, earlier_senders *earlier, uint32_t slot)
 {
     const event *e = event_at(w, slot);
     if (!is_message(e) || !((w->stack[e->component].algorithm->assumes & DASIM_FIFO) ||
                             world_quality(w, e->peer, e->node)->fifo)) {
         return false;
     }
-    uint32_t earlier = c->wait_head;
-    while (earlier != slot &&
-           !(is_message(event_at(w, earlier)) && event_at(w, earlier)->peer == e->peer)) {
-        earlier = event_at(w, earlier)->next;
+    if (map_find(&earlier->senders, e->peer)) {
+        return true;
     }
-    return earlier != slot;
+    for (; earlier->unread != slot; earlier->unread = event_at(w, earlier->unread)->next) {
+        const event *other = event_at(w, earlier->unread);
+        if (is_message(other) && other->peer == e->peer) {
+            return true;
+        }
+        if (is_message(other)) {
+            map_put(&earlier->senders, other->peer, 1);
+        }
+    }
+    return false;
 }
 
 uint32_t wait_take(world *w, core *c, wake_kind kind)
 {
     uint32_t before = last_refused(w, c);
     uint32_t slot = before == SLAB_NONE ? c->wait_head : event_at(w, before)->next;
-    while (w->is_selective && slot != SLAB_NONE &&
-           (overtakes(w, c, slot) || !event_is_accepted(w, slot))) {
-        before = slot;
-        slot = event_at(w, slot)->next;
+    if (w->is_selective) {
+        earlier_senders earlier = {.unread = c->wait_head};
+        map_init(&earlier.senders, sizeof(int64_t));
+        while (slot != SLAB_NONE && (overtakes(w, &earlier, slot) || !event_is_accepted(w, slot))) {
+            before = slot;
+            slot = event_at(w, slot)->next;
+        }
+        map_clear(&earlier.senders);
     }
     if (slot == SLAB_NONE) {
         wait_set_refused(w, c, before);

@@ -190,6 +190,10 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         g_string_append(text, missed->seen == 1 ? ": the message was lost anyway"
                                                 : ": all of its messages were lost anyway");
         break;
+    case EFFECT_UNCHANGED:
+        g_string_append(text, missed->seen == 1 ? ": the message already had these values"
+                                                : ": all of its messages already had these values");
+        break;
     case EFFECT_REPLACED:
         g_string_append(text, ": another crash() of the node replaced it while it waited");
         break;

@@ -91,6 +91,8 @@ static GPtrArray *messages_about(const input *in)
     grid_set_seeds(g, "1..5", NULL);
     loader_init(&l, file, g, path);
     g_assert(loader_facts(&l, 0, &facts, NULL));
+    g_ptr_array_set_size(facts.files, 0); /* the inputs must not depend on the name of the folder */
+    g_ptr_array_add(facts.files, g_strdup("rows.lua"));
     g_ptr_array_add(messages, g_byte_array_new());
     cell_facts_put(messages->pdata[0], &facts);
     for (uint64_t seed = 1; seed <= RUNS; seed++) {

@@ -72,6 +72,28 @@ Test (waiting, links_that_keep_the_order_let_no_later_message_pass) {
     world_free(w);
 }
 
+/* Node 1 refuses the first message of each sender, and would accept the second ones. */
+static void send_late_and_early(dasim_node *self, bool recovering)
+{
+    (void)recovering;
+    if (self->id != 1) {
+        send_number(self, 1, self->id == 3 ? 1 : 9);
+        send_number(self, 1, 0);
+    }
+}
+
+Test (waiting, the_order_is_kept_for_each_sender_by_itself) {
+    world_config c = selective();
+    algorithms[0].on_boot = send_late_and_early;
+    c.nodes = 4;
+    c.network.usual.fifo = true;
+    world *w = begin(&c);
+    cr_assert_eq(run_all(w), WORLD_IDLE);
+    expect_received((const uint64_t[]){1, 0}, 2);
+    cr_expect_eq(seen_nth(RECORD_RECEIVE, 1, 1)->r.peer, 3);
+    world_free(w);
+}
+
 static void crash_1(world *w)
 {
     world_crash(w, 1, false);

@@ -364,6 +364,13 @@ Test (summary, a_rule_whose_messages_are_lost_anyway_is_named) {
                 NTH_DID_NOT(3) "all of its messages were lost anyway\n");
 }
 
+Test (summary, a_change_to_the_values_that_the_messages_have_is_named) {
+    summary_has(TWO_MESSAGES("change('M', nth(1), { k = 0 })"),
+                NTH_DID_NOT(2) "the message already had these values\n");
+    summary_has(TWO_MESSAGES("change('M', each(), { k = 0 })"),
+                NTH_DID_NOT(2) "all of its messages already had these values\n");
+}
+
 Test (summary, a_change_of_a_field_that_the_messages_leave_out_is_named) {
     const char *missed = "it does not count messages that are sent without one of its fields";
     const char *const scenarios[] = {
