@@ -287,6 +287,11 @@ uint32_t judge_selects(property_judge *j, const world *w, const record *r)
 void judge_begin(property_judge *j, const world *w)
 {
     hide(j);
+    if (j->past && judge_lacks_operations(j)) {
+        /* A function can have failed only because it saw a past without these operations. */
+        GError *error = scenario_take_error(j->scenario);
+        g_clear_error(&error);
+    }
     past_free(j->past);
     j->past = past_new();
     j->world = w;
@@ -529,12 +534,15 @@ bool judge_needs_nodes(const property_judge *j, uint32_t number, bool is_end)
     return i < j->all->len;
 }
 
-/* What the last function of a scenario has read. It decides nothing if it has read a time. */
+/* What the last function of a scenario has read. It decides nothing if it has read a time, unless
+ * it saw an incomplete past: then the search begins again. */
 static property_needs needs_of(property_judge *j, judged *each)
 {
     property_needs read =
         scenario_owns(each->property) ? scenario_property_needs(j->scenario) : (property_needs){0};
-    each->reason = read.reason && !each->reason ? g_strdup(read.reason) : each->reason;
+    if (read.reason && !each->reason && !judge_lacks_operations(j)) {
+        each->reason = g_strdup(read.reason);
+    }
     return read;
 }
 

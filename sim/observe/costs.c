@@ -200,11 +200,12 @@ static costs_rate steady_rate(const costs *c, costs_rate plain)
     return is_close && plain.completed >= STEADY_REQUESTS_MIN ? cut : plain;
 }
 
-costs_rate costs_rate_with_late(costs_rate plain, costs_rate all)
+costs_rate costs_rate_with_late(costs_rate plain, costs_rate all, bool is_disturbed)
 {
-    const bool is_close =
-        (__int128)all.completed * plain.time >= ((__int128)plain.completed - 1) * all.time;
-    return is_close ? all : plain;
+    /* In requests, multiplied by the time of `all`. */
+    const __int128 gain =
+        (__int128)all.completed * plain.time - (__int128)plain.completed * all.time;
+    return gain < -all.time || (is_disturbed && gain > all.time) ? plain : all;
 }
 
 costs_rate costs_rate_from(const costs *c, costs_rate all, uint64_t late)
@@ -216,7 +217,7 @@ costs_rate costs_rate_from(const costs *c, costs_rate all, uint64_t late)
     if (c->is_steady) {
         return steady_rate(c, plain);
     }
-    const costs_rate whole = costs_rate_with_late(plain, all);
+    const costs_rate whole = costs_rate_with_late(plain, all, c->has_faults || c->has_losses);
     const bool can_hide_fault = c->has_faults && c->early_end > c->warm_up;
     if (can_hide_fault || c->early_end == 0 || whole.completed <= c->ended_first) {
         return whole;

@@ -86,6 +86,7 @@ typedef struct costs {
     bool is_steady;             /* see above; its cuts are `begin` and `end` */
     bool has_faults;            /* no cut is used */
     bool counts_early;          /* and the early requests count, with their later messages */
+    bool has_losses;            /* see costs_note_losses() */
     bool is_uncertain;          /* see early_messages_uncertain() */
     costs_cut begin, end;       /* in the first and in the last tenth */
     uint32_t passed;            /* how many of these two tenths have ended */
@@ -111,6 +112,11 @@ void costs_request(costs *c, uint32_t node, int64_t at, uint64_t others, const m
 /* A request is completed. `is_early`: it was made before the end of the
  * warm-up. */
 void costs_complete(costs *c, int64_t at, bool is_early);
+/* Messages were lost by chance after the warm-up. */
+static inline void costs_note_losses(costs *c)
+{
+    c->has_losses = true;
+}
 /* The run ends. `have_finished`: the clients had no more requests before the duration.
  * `counted`: the completed entries or accesses, without those for which a process has waited since
  * the warm-up. `has_faults`: before the end of the measured part.
@@ -136,8 +142,10 @@ typedef struct costs_rate {
 
 /* `plain` ends with the `duration`; `all` also has the requests that end later, and their time.
  * These make the rate of regular requests exact, but one slow request can make it far too low.
- * Returns `plain` if the rate `all` would lose more than one request in the time of `plain`. */
-costs_rate costs_rate_with_late(costs_rate plain, costs_rate all);
+ * Returns `plain` if the rate `all` would lose more than one request in the time of `plain`.
+ * `is_disturbed`: by faults or losses. They stop at the `duration`, so a backlog can then end much
+ * faster than before. In such a run, `all` may not gain more than one request either. */
+costs_rate costs_rate_with_late(costs_rate plain, costs_rate all, bool is_disturbed);
 /* `total`: from the warm-up to the end of the measured part. */
 costs_rate costs_rate_of(const costs *c, int64_t total);
 /* The same for a caller that counts the requests of the measured part itself. `late`: those of

@@ -45,7 +45,8 @@ static inline bool creates_stream(uint32_t op, const dasim_call *call)
  * condition is such a call, too, but the call alone does not show that. */
 static inline bool call_listens(uint32_t op, const dasim_call *call, const void *text)
 {
-    return op == DASIM_INPUT || op == DASIM_ACCEPT || op == DASIM_OPTION ||
+    return op == DASIM_INPUT || op == DASIM_ACCEPT ||
+           (op == DASIM_OPTION && call->flags == DASIM_OPTION_AVAILABLE) ||
            (op == DASIM_SELECT && !dasim_needs_room(op, text, text ? call->size : 0));
 }
 

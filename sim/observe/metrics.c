@@ -701,6 +701,11 @@ void metrics_end(metrics *m, int64_t worked_until)
     }
     uint32_t uncertain = early_messages_uncertain(m->early);
     bool has_faults = m->warm_up > 0 && m->first_fault_at - m->warm_up < metrics_span(m);
+    if (m->lost_by_chance_at >= m->warm_up) {
+        costs_note_losses(&m->lock_costs);
+        costs_note_losses(&m->memory_costs);
+        costs_note_losses(&m->answer_costs);
+    }
     costs_end(&m->lock_costs, m->entries, have_ended, has_faults, uncertain, lock_is_busy(m),
               m->messages);
     uint64_t accessed = m->accesses ? accesses_completed(m->accesses, ACCESS_READ) +

@@ -521,6 +521,27 @@ Test (measured_part, a_rate_with_a_warm_up_ends_with_the_duration_also_after_a_f
 
 Test (measured_part, other_late_requests_do_not_let_a_slow_one_lower_the_rate) {
     const costs_rate plain = {3, 1000};
-    cr_expect_eq(costs_rate_with_late(plain, (costs_rate){6, 21000}).time, 1000);
-    cr_expect_eq(costs_rate_with_late(plain, (costs_rate){6, 2100}).time, 2100);
+    cr_expect_eq(costs_rate_with_late(plain, (costs_rate){6, 21000}, false).time, 1000);
+    cr_expect_eq(costs_rate_with_late(plain, (costs_rate){6, 2100}, false).time, 2100);
+}
+
+/* One entry takes a GRANT, the holding time and a RELEASE: 200 ms, and 3 ms after the stop. */
+Test (measured_part, a_backlog_that_ends_after_the_stop_of_faults_does_not_raise_the_rate) {
+    outcome o = perform("return scenario { nodes = 11, run = mutex.coordinator {}, "
+                        "duration = '10s', warm_up = '8s', workload = lock_clients { hold = '2ms', "
+                        "clients = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 } }, "
+                        "faults = { at(0, set_links({ latency = '99ms' }, { lasts = '1min' })) } }",
+                        1, NULL);
+    expect_metric(o.result->metrics, "entries_per_second", "5.000", "with a slow link");
+    outcome_clear(&o);
+}
+
+Test (measured_part, nor_does_one_that_ends_after_the_stop_of_losses) {
+    outcome o = perform("return scenario { nodes = 41, run = mutex.coordinator { request_timeout = "
+                        "'200ms' }, duration = '10s', warm_up = '8s', links = { loss = '20%' }, "
+                        "workload = lock_clients { think = '10ms', hold = '1ms' } }",
+                        1, NULL);
+    const metric_value rate = metric_read(metric_find("entries_per_second"), o.result->metrics);
+    cr_expect_eq(rate.denominator, 2 * INT64_C(1000000000), "the time ends with the duration");
+    outcome_clear(&o);
 }

@@ -809,6 +809,14 @@ Test (servers, a_holder_may_look_for_requests_for_ever) {
     }
 }
 
+Test (servers, to_set_an_option_is_not_to_look_for_a_request) {
+    static const char *const lists[] = {HOLDER_POLLS("p:nonblock(r, true)"),
+                                        HOLDER_POLLS("p:consistent(m) p:post(s)")};
+    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+        expect_verdict("duration = '1s',", lists[i], VERDICT_INCONCLUSIVE, "mutex m");
+    }
+}
+
 #define SERVES_ON(node, body) "process(" #node ", function(p) p:serve() " body " end),\n"
 #define KEEPS(step) ON(0, RECURSIVE "local n = 0 p:lock(m) while true do " step " end")
 #define OPENS_S "local s = p:semaphore('s', 0) "
