@@ -156,6 +156,17 @@ static void read_compared_entry(const input *in, const body *b, size_t n, uint32
     in->report(in->context, &(fact){FACT_COMPARES_FOUND, b->lines[n], .with = with, .path = &path});
 }
 
+/* p:select(..., { timeout = ... }) */
+static bool is_select_with_timeout(origin call)
+{
+    if (flow_object_of_call(call, "select").in == NULL) {
+        return false;
+    }
+    const decoded last = decode(call.in, call.at - 1);
+    return last.operation == OP_SETFIELD && last.b < call.in->constant_count &&
+           text_is(call.in->constants[last.b], "timeout");
+}
+
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
@@ -166,6 +177,10 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
         flow_decides_alone(b, n)) {
         in->report(in->context,
                    &(fact){is_arithmetic ? FACT_TESTS_ARITHMETIC : FACT_TESTS_NUMBER, b->lines[n]});
+    }
+    if (is_select_with_timeout(from) && is_written_out(b, n, value, from) &&
+        flow_decides_alone(b, n)) {
+        in->report(in->context, &(fact){FACT_TESTS_SELECT, b->lines[n]});
     }
     read_comparison(in, b, n, value, COMPARED_AS_CONDITION, (text){.size = 0});
 }

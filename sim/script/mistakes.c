@@ -366,6 +366,11 @@ static void on_fact(void *context, const fact *f)
                 "the result of # or count() is a number, which is always true, even 0; compare it, "
                 "for example #me.queue > 0");
     }
+    if (f->kind == FACT_TESTS_SELECT && !can_have_own_method(&script_of(L)->text, "select")) {
+        fail_at(L, f->line,
+                "after a timeout, p:select() returns an empty list, which counts as true; test its "
+                "length, for example #p:select(...) > 0");
+    }
     if (f->kind == FACT_TESTS_ARITHMETIC && !source_mentions(&script_of(L)->text, "setmetatable")) {
         fail_at(L, f->line,
                 "the result of an operator such as %%, & or - is always true, even 0; compare it, "
