@@ -351,7 +351,9 @@ $(BUILD_DIR)/obj/built_in_files.o: $(BUILD_DIR)/built_in_files.c $(STAMP)
 # With PKG_CONFIG_PATH=build, modules can be built without an installed dasim.
 # Local variables of users' modules have the same values in each run, also before their first write.
 # A write past their end is found before the function returns (sim/plugin/canary.h).
+# If a list such as .messages is out of order, its final {0} replaces an entry; the compiler warns.
 USER_CFLAGS = $(MODULE_CFLAGS) $(call accepts,-ftrivial-auto-var-init=pattern) \
+    $(call accepts,-Woverride-init) \
     $(call accepts,-fstack-protector-strong -mstack-protector-guard=global)
 $(BUILD_DIR)/%.pc: include/%.pc.in Makefile $(STAMP)
 	$(Q)sed -e 's|@VERSION@|$(VERSION)|' \

@@ -226,7 +226,8 @@ typedef struct dasim_param {
     const char *help;
     const char *needs; /* NULL, or other parameters: "lease", "lease and epochs". dasim refuses a
                         * scenario in which one of them is 0, but this parameter is neither 0 nor
-                        * its default */
+                        * its default. Or "!" and an optional service of `uses`: "!election". A
+                        * scenario that provides this service must not set the parameter */
     /* If the parameter is not 0: */
     bool timely;        /* the algorithm assumes that a message and its answer take less time than
                          * this: DASIM_TIMELY, or DASIM_EVENTUALLY_TIMELY if that is in `assumes`.

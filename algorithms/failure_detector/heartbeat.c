@@ -10,6 +10,7 @@
  * disconnected; no other node can know which. If a heartbeat arrives from a suspected node, the
  * suspicion ends: it was wrong, or the node has recovered. With `grow`, the timeout for this node
  * then becomes longer. So if delays have a bound, known or not, there is a last wrong suspicion.
+ * With `all_nodes`, every other node counts as a neighbour; the network must forward messages.
  *
  * Cost:     one message per interval for each link and direction: n(n-1) if all nodes have links.
  * Assumes:  nothing. If interval + the largest difference of two delays < timeout, and the first
@@ -29,7 +30,7 @@ static const dasim_message messages[] = {
 
 #define HOUR (INT64_C(3600000) * DASIM_MS)
 
-enum param { INTERVAL, TIMEOUT, GROW };
+enum param { INTERVAL, TIMEOUT, GROW, ALL_NODES };
 
 static const dasim_param params[] = {
     [INTERVAL] = {"interval", DASIM_DURATION, 50 * DASIM_MS, 1000, HOUR,
@@ -38,6 +39,8 @@ static const dasim_param params[] = {
                  "a node is suspected if no heartbeat arrives for this time", .timely = true},
     [GROW] = {"grow", DASIM_DURATION, 0, 0, HOUR,
               "each suspicion that ends makes the timeout for that node longer by this time"},
+    [ALL_NODES] = {"all_nodes", DASIM_SWITCH, 0, 0, 1,
+                   "also monitor nodes that are no neighbours; the scenario needs `routing`"},
     {0},
 };
 
@@ -70,10 +73,17 @@ static size_t state_size(const dasim_config *config)
     return config->nodes * sizeof(peer);
 }
 
+/* As dasim_neighbours(): NULL means all other nodes. */
+static const uint32_t *monitored_nodes(dasim_node *self, uint32_t *count)
+{
+    const uint32_t *neighbours = dasim_neighbours(self, count);
+    return self->params[ALL_NODES] ? NULL : neighbours;
+}
+
 static void beat(dasim_node *self)
 {
     uint32_t count;
-    const uint32_t *neighbours = dasim_neighbours(self, &count);
+    const uint32_t *neighbours = monitored_nodes(self, &count);
     if (neighbours == NULL) {
         dasim_broadcast(self, HEARTBEAT, NULL, 0);
     }
@@ -111,7 +121,7 @@ static void on_boot(dasim_node *self, bool recovering)
     (void)recovering; /* at first, no node is suspected */
     peer *peers = self->state;
     uint32_t count;
-    const uint32_t *neighbours = dasim_neighbours(self, &count);
+    const uint32_t *neighbours = monitored_nodes(self, &count);
     int64_t deadline = dasim_clock(self) + self->params[TIMEOUT];
     for (uint32_t node = 0; node < self->nodes; node++) {
         bool linked = neighbours == NULL && node != self->id;
@@ -158,7 +168,8 @@ DASIM_ALGORITHM(
             "A live node is suspected, too, if heartbeats are lost, or if\n"
             "`timeout` is not longer than `interval` plus the largest difference of two delays.\n"
             "At the start, `timeout` must also be longer than the delay itself.\n"
-            "Only neighbours are monitored, even with routing; the cost below is for `full()`.",
+            "Without `all_nodes`, only neighbours are monitored, even with routing.\n"
+            "The cost below is for `full()`.",
         .provides = DASIM_DETECTOR, .assumes = DASIM_MONOTONIC_CLOCK,
         .costs = (const dasim_cost[]){{"messages per interval", "n*(n-1)", "always"}, {0}},
         .messages = messages, .state = state_fields, .params = params,

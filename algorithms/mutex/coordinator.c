@@ -79,8 +79,8 @@ static const dasim_message messages[] = {
 enum param { COORDINATOR, REQUEST_TIMEOUT, ALIVE_TIMEOUT, LEASE, DRIFT, FENCING, EPOCHS };
 
 static const dasim_param params[] = {
-    [COORDINATOR] = {"coordinator", DASIM_ID, 0, 0, UINT32_MAX - 1,
-                     "the coordinator, if there is no election"},
+    [COORDINATOR] = {"coordinator", DASIM_ID, 0, 0, UINT32_MAX - 1, "the fixed coordinator",
+                     .needs = "!election"},
     [REQUEST_TIMEOUT] = {"request_timeout", DASIM_DURATION, 0, 0, HOUR,
                          "a waiting client repeats its request after this time; 0: never",
                          .tolerates = DASIM_RELIABLE | DASIM_NO_DUPLICATES},

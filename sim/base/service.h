@@ -44,6 +44,12 @@ bool algorithm_has_answers(const dasim_algorithm *a);
 /* The number of indications that complete such a request. */
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request);
 
+/* The service that makes the parameter needless: "election" for "!election"; NULL: there is none. */
+static inline const char *param_excluded_service(const dasim_param *p)
+{
+    return p->needs && p->needs[0] == '!' ? p->needs + 1 : NULL;
+}
+
 /* Reads the next name of a `.needs`, and moves `*needs` to the one after it, or to NULL. Returns
  * the parameter of `all` with this name, or the end of that list. */
 const dasim_param *param_next_needed(const dasim_param *all, const char **needs);

@@ -280,6 +280,19 @@ static bool is_doubtful(const suspects *found)
     return found->count > 1 || (found->count == 1 && found->closest[0].closeness <= FAULT_REMOTE);
 }
 
+/* Such a component is made to survive a crash or a pause, but fails if its timeouts are wrong. */
+static bool can_fail_by_timing(const setbacks *s, const world *w)
+{
+    const world_config *config = world_config_of(w);
+    bool can = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        const uint32_t assumes = config->stack[i].algorithm->assumes;
+        can |= s->below >> i & 1 && assumes & (DASIM_TIMELY | DASIM_EVENTUALLY_TIMELY) &&
+               !(assumes & DASIM_NO_CRASH);
+    }
+    return can;
+}
+
 static void prepend_suspects(const setbacks *s, const world *w, const endless_wait *wait,
                              const suspects *found, GString *text)
 {
@@ -288,7 +301,8 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
                                   found->closest[0].record.kind == RECORD_CRASH &&
                                   !setback_lasts(w, &found->closest[0].record);
     bool is_uncertain = wait->is_election || wait->request > 0 || is_doubtful(found) ||
-                        found->closest[0].is_doubtful || can_miss_message;
+                        found->closest[0].is_doubtful || can_miss_message ||
+                        can_fail_by_timing(s, w);
     char held[48];
     g_snprintf(held, sizeof held, " while it held resource %" PRIu32 "; ", wait->resource);
     size_t before = text->len;

@@ -50,7 +50,10 @@ static void append_params(GString *text, const dasim_param *params)
             g_string_append_printf(text, " (%s to %s)", value_text(params->unit, params->min, min),
                                    value_text(params->unit, params->max, max));
         }
-        if (params->needs) {
+        if (param_excluded_service(params)) {
+            g_string_append_printf(text, "; not together with `%s`",
+                                   param_excluded_service(params));
+        } else if (params->needs) {
             g_string_append_printf(text, "; needs %s", params->needs);
         }
         g_string_append_c(text, '\n');

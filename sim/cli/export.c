@@ -124,6 +124,7 @@ static int write_all(native_trace *t, const char *file, world *w, writings *x)
         writing_begin(&x->all[i], w, *native_about(t));
     }
     int status = reading_replay_until(t, file, end_full_pages, &e);
+    reading_report_interrupt(t, file);
     for (size_t i = 0; i < x->count; i++) {
         if (!x->all[i].is_full) {
             writing_end(&x->all[i], w, native_end(t));

@@ -219,6 +219,7 @@ static bool read_trace(const char *file, collection *c, int *status)
         begin_page(c, w, *native_about(t));
         world_observe(w, &(observer){c, collect});
         *status = reading_replay_until(t, file, reason_to_stop, c);
+        reading_report_interrupt(t, file);
         c->cut = reading_limit(t); /* a page that is full after the last record lacks nothing */
         html_run_end(c->run, w, native_end(t));
     }

@@ -408,11 +408,13 @@ typedef struct stop_condition {
     const void *context;
 } stop_condition;
 
+static const char replay_is_interrupted[] = "interrupted before the end of the trace";
+
 static const char *reason_to_stop(const void *context)
 {
     const stop_condition *condition = context;
     if (cli_signal) { /* without cli_catch_signals() it is always 0 */
-        return "interrupted before the end of the trace";
+        return replay_is_interrupted;
     }
     return condition->reason(condition->context);
 }
@@ -455,6 +457,13 @@ static const char *failed_output(const void *context)
 int reading_replay(native_trace *t, const char *file, const writing *all, size_t count)
 {
     return reading_replay_until(t, file, failed_output, &(outputs){all, count});
+}
+
+void reading_report_interrupt(const native_trace *t, const char *file)
+{
+    if (native_end(t)->explanation == replay_is_interrupted) {
+        complain("%s: %s; the output is incomplete", file, replay_is_interrupted);
+    }
 }
 
 const char *reading_limit(const native_trace *t)

@@ -102,6 +102,8 @@ int reading_replay(native_trace *t, const char *file, const writing *outputs, si
 /* The same, but it ends early after a signal, or when `reason` returns a text. */
 int reading_replay_until(native_trace *t, const char *file,
                          const char *(*reason)(const void *context), const void *context);
+/* After a replay: says that the output is incomplete, if a signal has ended the replay. */
+void reading_report_interrupt(const native_trace *t, const char *file);
 /* After a replay: the limit of size or memory at which a page has ended it; NULL: none. */
 const char *reading_limit(const native_trace *t);
 /* Reports the error of a replay, which it frees, or else the damage of the trace. Returns the exit

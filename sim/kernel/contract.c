@@ -85,7 +85,9 @@ __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *wh
         snprintf(hint, sizeof hint, "; are %s exchanged?", exchanged);
     } else if (may_have_gap) {
         snprintf(hint, sizeof hint,
-                 "; is its entry %" PRIu32 " missing? An empty entry ends the list", count);
+                 "; is its entry %" PRIu32
+                 " missing, or out of order? An empty entry ends the list",
+                 count);
     }
     return count > 0
                ? misuse(self, "%s %" PRIu32 ", but %s has only %" PRIu32 "%s", what, number, list,

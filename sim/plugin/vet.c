@@ -507,13 +507,23 @@ static bool vet_param(const report *r, const dasim_param *p)
     return vet_text(r, "help", p->name, p->help, false);
 }
 
-static bool vet_need(const report *r, const dasim_param *all, const dasim_param *p)
+static bool vet_need(const report *r, const dasim_algorithm *a, const dasim_param *p)
 {
     if (!vet_text(r, "needs", p->name, p->needs, false)) {
         return false;
     }
+    const char *excluded = param_excluded_service(p);
+    if (excluded) {
+        const dasim_use *use = a->uses;
+        while (use && use->service && !(use->optional && service_is(use->service, excluded))) {
+            use++;
+        }
+        return (use && use->service) ||
+               refuse(r, "parameter %s excludes %s, which is no optional service of .uses", p->name,
+                      excluded);
+    }
     for (const char *needs = p->needs; needs;) {
-        const dasim_param *other = param_next_needed(all, &needs);
+        const dasim_param *other = param_next_needed(a->params, &needs);
         if (other->name == NULL || other == p) {
             return refuse(r, "parameter %s needs %s, which is not another parameter", p->name,
                           p->needs);
@@ -542,7 +552,7 @@ static bool vet_params(const report *r, const dasim_algorithm *a)
         }
     }
     for (uint32_t i = 0; i < list.count; i++) {
-        if (!vet_need(r, all, &all[i])) {
+        if (!vet_need(r, a, &all[i])) {
             return false;
         }
     }

@@ -650,6 +650,26 @@ static void put_refusing_disks(page *p, const scenario *s, const run_result *r, 
     put_remark(p, "no_leader", "no leader", g_string_free(text, FALSE));
 }
 
+/* The same if no node has links to a majority. Such a component tolerates the lost messages, so
+ * the run does not end at the first missing link. */
+static void put_too_few_links(page *p, const scenario *s, const run_result *r, uint32_t component)
+{
+    if (s->world.network.forwards || !lacks_leader(r, component)) {
+        return;
+    }
+    for (uint32_t node = 0; node < world_nodes(r->world); node++) {
+        uint32_t links;
+        world_neighbours(r->world, node, &links);
+        if (links + 1 > world_nodes(r->world) / 2) {
+            return;
+        }
+    }
+    put_remark(p, "no_leader", "no leader",
+               g_strdup_printf("%s has no leader at the end; no node has links to a majority: "
+                               "choose another topology or routing" GLUE "=" GLUE "\"shortest\"",
+                               s->world.stack[component].algorithm->name));
+}
+
 /* A leader can keep its role without a disk, because its heartbeats store nothing. */
 static void put_leader_without_disks(page *p, const scenario *s, const run_result *r,
                                      uint32_t component)
@@ -1031,6 +1051,53 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
     put_remark(p, "wrong_suspicion", "wrong suspicion", g_string_free(text, FALSE));
 }
 
+/* The first node that is up and has no link to this one; NOBODY: there is none. */
+static uint32_t first_without_link(const world *w, uint32_t to)
+{
+    uint32_t count, next = 0;
+    const uint32_t *neighbours = world_neighbours(w, to, &count);
+    for (uint32_t node = 0; neighbours && node < world_nodes(w); node++) {
+        if (next < count && neighbours[next] == node) {
+            next++;
+        } else if (node != to && world_is_up(w, node)) {
+            return node;
+        }
+    }
+    return NOBODY;
+}
+
+/* A detector that monitors only neighbours can let other nodes wait for a crashed node forever. */
+static void put_unmonitored_node(page *p, const scenario *s, const run_result *r,
+                                 uint32_t component)
+{
+    const component_config *c = &s->world.stack[component];
+    bool waits = false;
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        waits |= is_surprise(v) && v->property->liveness;
+    }
+    if (!waits || timing_interval(c) == 0 || !is_switched_off(c, "all_nodes")) {
+        return;
+    }
+    for (uint32_t node = 0; node < world_nodes(r->world); node++) {
+        const bool is_down = !world_is_up(r->world, node);
+        const uint32_t other = is_down || world_is_paused(r->world, node)
+                                   ? first_without_link(r->world, node)
+                                   : NOBODY;
+        if (other != NOBODY) {
+            put_remark(p, "unmonitored_node", "not monitored",
+                       g_strdup_printf("node %" PRIu32 " is %s, but %s on node %" PRIu32
+                                       " monitors only its neighbours: set all_nodes" GLUE "=" GLUE
+                                       "true%s",
+                                       node, is_down ? "down" : "paused", c->algorithm->name, other,
+                                       s->world.network.forwards ? ""
+                                                                 : " and routing" GLUE "=" GLUE
+                                                                   "\"shortest\""));
+            return;
+        }
+    }
+}
+
 /* Algorithms also rely on their stable storage. Each loss before the violation can be its cause. */
 static void put_lost_storage(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
@@ -1103,6 +1170,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         put_overlaps(p, s, a);
         put_failed_elections(p, s, r, i);
         put_refusing_disks(p, s, r, i);
+        put_too_few_links(p, s, r, i);
         put_leader_without_disks(p, s, r, i);
         put_rare_heartbeat(p, s, r, i);
         for (size_t k = 0; k < ASSUMPTIONS; k++) {
@@ -1122,6 +1190,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
         put_timeout_rules(p, s, r, i);
         put_short_timeout(p, s, r, i);
         put_suspicions(p, s, r, i);
+        put_unmonitored_node(p, s, r, i);
         put_lost_storage(p, s, r, i);
         put_lone_detector(p, s, r, i);
     }

@@ -84,6 +84,7 @@ bool can_have_expired(const run_result *r, int64_t timeout, int64_t until);
 /* In ns. 0: the component has no such parameter, or it is no duration. */
 int64_t duration_named(const component_config *c, const char *name);
 bool has_duration_named(const component_config *c, const char *name);
+bool is_switched_off(const component_config *c, const char *name); /* false: no such parameter */
 /* "must be longer than two rounds; ...": this part of the help of a timeout; NULL: it has none. */
 const char *timeout_rule(const dasim_param *param);
 /* The parameter `interval` of a failure detector with heartbeats, in ns. 0: there is none. */

@@ -61,6 +61,12 @@ bool has_duration_named(const component_config *c, const char *name)
     return find_param(c, DASIM_DURATION, name) != NULL;
 }
 
+bool is_switched_off(const component_config *c, const char *name)
+{
+    const int64_t *found = find_param(c, DASIM_SWITCH, name);
+    return found && *found == 0;
+}
+
 int64_t duration_named(const component_config *c, const char *name)
 {
     const int64_t *found = find_param(c, DASIM_DURATION, name);

@@ -35,11 +35,11 @@ static bool is_answer_left;                     /* by a run that was interrupted
 
 #define FLUSH_HINT "does it write each line at once, as with flush=True or fflush(stdout)?"
 
-/* An answer that cannot be meant for the client that has received it. */
-typedef struct stray_answer {
-    uint64_t number; /* its in_reply_to */
+/* An answer to a request that is no longer open. */
+typedef struct ignored_answer {
+    uint64_t number; /* its in_reply_to; 0: there is no such answer */
     char type[TYPE_SIZE];
-} stray_answer;
+} ignored_answer;
 
 /* What a program has written to its standard error, in the order of importance. */
 typedef enum remark_kind {
@@ -51,8 +51,9 @@ typedef enum remark_kind {
 
 typedef struct state {
     open_request open[OPEN_MAX];
-    open_request sent[SENT_MAX];    /* the last ones, each at its number modulo SENT_MAX */
-    stray_answer strays[STRAY_MAX]; /* a ring of the last ones */
+    open_request sent[SENT_MAX];      /* the last ones, each at its number modulo SENT_MAX */
+    ignored_answer last_ignored;      /* since the last answer that the client has taken */
+    ignored_answer strays[STRAY_MAX]; /* a ring of the last ones that were not meant for it */
     uint64_t stray_count;
     uint64_t init, topology;      /* the numbers of these requests; 0: there was none */
     int64_t wake, stepped;        /* of the pending TIMER_WAKE, as in its request; wake 0: none */
@@ -290,6 +291,8 @@ static bool has_open_request(const state *my)
 /* The answer has no effect. Perhaps the program has meant a request that still waits. */
 static void ignore_answer(state *my, uint64_t number, const char *type)
 {
+    my->last_ignored.number = number;
+    g_strlcpy(my->last_ignored.type, type, sizeof my->last_ignored.type);
     for (open_request *r = my->open; r < my->open + OPEN_MAX; r++) {
         if (r->number != 0 && request_is_answered(r) && reply_has_type_for(r, type)) {
             r->ignored = number;
@@ -360,12 +363,10 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         r++;
     }
     if (r == my->open + OPEN_MAX) {
-        if (is_stray(my, number, body)) {
-            stray_answer *stray = &my->strays[my->stray_count++ % STRAY_MAX];
-            stray->number = number;
-            g_strlcpy(stray->type, type, sizeof stray->type);
-        }
         ignore_answer(my, number, type);
+        if (is_stray(my, number, body)) {
+            my->strays[my->stray_count++ % STRAY_MAX] = my->last_ignored;
+        }
         return;
     }
     reply_read(r, body, &reply);
@@ -381,6 +382,7 @@ static void answer_client(dasim_node *self, uint32_t writer, const char *body)
         *r = (open_request){0};
     } else {
         forget_releases(my, r);
+        my->last_ignored = (ignored_answer){0};
         if (reply.remark[0] != '\0') {
             dasim_note(self, "%s", reply.remark);
         }
@@ -871,7 +873,7 @@ static uint32_t find_stray(const world *w, const open_request *r)
 {
     for (uint32_t node = 0; node < world_nodes(w); node++) {
         const state *of_node = state_of(w, node);
-        for (const stray_answer *a = of_node->strays; a < of_node->strays + STRAY_MAX; a++) {
+        for (const ignored_answer *a = of_node->strays; a < of_node->strays + STRAY_MAX; a++) {
             if (a->number == r->number && reply_has_type_for(r, a->type)) {
                 return node;
             }
@@ -880,9 +882,32 @@ static uint32_t find_stray(const world *w, const open_request *r)
     return NOBODY;
 }
 
+/* An answer that was ignored before the request can still show why the program is confused. */
+static char *ignored_before_request(const world *w)
+{
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        const state *of_node = state_of(w, node);
+        const ignored_answer *a = &of_node->last_ignored;
+        for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
+            if (r->number != 0 && request_is_answered(r) && a->number != 0 &&
+                reply_has_type_for(r, a->type)) {
+                return g_strdup_printf("the client of node %" PRIu32
+                                       " waits for the answer to msg_id %" PRIu64
+                                       "; before this request, it has ignored one of this type "
+                                       "with in_reply_to %" PRIu64,
+                                       node, r->number, a->number);
+            }
+        }
+    }
+    return NULL;
+}
+
 char *external_ignored_answer(const scenario *s, const world *w)
 {
-    for (uint32_t node = 0; external_is_used(s) && node < world_nodes(w); node++) {
+    if (!external_is_used(s)) {
+        return NULL;
+    }
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
         const state *of_node = state_of(w, node);
         for (const open_request *r = of_node->open; r < of_node->open + OPEN_MAX; r++) {
             bool waits = r->number != 0 && request_is_answered(r);
@@ -902,7 +927,7 @@ char *external_ignored_answer(const scenario *s, const world *w)
             }
         }
     }
-    return NULL;
+    return ignored_before_request(w);
 }
 
 /* What can keep a program from answering. */

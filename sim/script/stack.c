@@ -68,7 +68,7 @@ static int64_t take_param(lua_State *L, const location *p, const dasim_param *pa
     }
 }
 
-/* Parameters without effect or meaning if another one is 0. */
+/* Parameters without effect or meaning if another one is 0, or if a service is provided. */
 static void check_needs(const reader *r, const dasim_algorithm *a, const int64_t *values)
 {
     static const char *const examples[] =
@@ -77,7 +77,17 @@ static void check_needs(const reader *r, const dasim_algorithm *a, const int64_t
     location p;
     for (uint32_t i = 0; i < param_count(a); i++) {
         const dasim_param *param = &a->params[i];
-        const char *needs = values[i] != 0 && values[i] != param->value ? param->needs : NULL;
+        const char *excluded = param_excluded_service(param);
+        if (excluded && reader_get(r, excluded, &p)) {
+            lua_pop(r->L, 1);
+            if (reader_get(r, param->name, &p)) {
+                fail_at(r->L, location_line(r->L, &p),
+                        "%s has no effect together with %s; remove one of them", param->name,
+                        excluded);
+            }
+        }
+        const bool is_set = values[i] != 0 && values[i] != param->value;
+        const char *needs = is_set && !excluded ? param->needs : NULL;
         while (needs) {
             const dasim_param *other = param_next_needed(a->params, &needs);
             if (values[other - a->params] == 0) {

@@ -385,6 +385,10 @@ static bool read_header(store *s, const char *sql, int64_t *value, GError **erro
 /* Refuses files of other programs, so that they are never overwritten. */
 static bool check_file(store *s, store_mode mode, GError **error)
 {
+    struct stat file;
+    if (stat(sqlite3_db_filename(s->db, "main"), &file) == 0 && file.st_size == 1) {
+        return fail_foreign(s, "no database", error); /* SQLite takes this file for an empty one */
+    }
     int64_t tables = integer_of(s, count_tables);
     if (tables < 0) { /* before the next statement replaces the error */
         if (sqlite3_errcode(s->db) == SQLITE_NOTADB) {

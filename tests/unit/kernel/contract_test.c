@@ -417,7 +417,8 @@ static void long_argument(dasim_node *self)
     dasim_indicate(self, 1, arg, sizeof arg);
 }
 
-#define MAY_HAVE_GAP(entry) "; is its entry " #entry " missing? An empty entry ends the list"
+#define MAY_HAVE_GAP(entry)                                                                        \
+    "; is its entry " #entry " missing, or out of order? An empty entry ends the list"
 
 static const struct {
     void (*misuse)(dasim_node *self);

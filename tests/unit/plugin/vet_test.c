@@ -405,6 +405,8 @@ Test (vet, parameters_have_defaults_within_their_bounds) {
     REFUSED("parameter wait needs far, which is not another parameter", p.params[0].needs = "far");
     REFUSED("parameter wait needs fair and fa, which is not another parameter",
             p.params[0].needs = "fair and fa");
+    REFUSED("parameter wait excludes log, which is no optional service of .uses",
+            p.params[0].needs = "!log");
     ACCEPTED(p.params[0].needs = "fair", p.params[1].value = 0);
     ACCEPTED(p.params[0].needs = "fair");
     REFUSED("two parameters are called wait", p.params[1].name = "wait");

@@ -678,6 +678,35 @@ Test (explanations, elections_of_a_log_that_never_end_are_named) {
     expect_words(RAFT_ALONE("", "faults = { at(0, partition({ 0 }, { 1, 2 })) }"), remark, false);
 }
 
+#define RAFT_IN_RING(nodes, more)                                                                  \
+    "return scenario { nodes = " nodes                                                             \
+    ", topology = ring(), run = log.raft {}, duration = '3s', " more " }"
+
+Test (explanations, a_log_whose_nodes_have_too_few_links_is_named) {
+    static const char remark[] = "no node has links to a majority";
+    expect_words(RAFT_IN_RING("6", ""), remark, true);
+    expect_words(RAFT_IN_RING("5", ""), remark, false);
+    expect_words(RAFT_IN_RING("6", "routing = 'shortest'"), remark, false);
+}
+
+Test (explanations, a_crash_is_only_a_possible_cause_if_the_algorithm_can_survive_it) {
+    expect_words(RAFT_ALONE("", "links = { latency = '200ms' }, expect = { every_request_answered "
+                                "= 'holds' }, faults = { at('1s', request(0, 'APPEND', { value = "
+                                "1 })), at(0, crash(2, { lasts = '1ms' })) }"),
+                 "possible cause: node 2 crashed", true);
+}
+
+#define BULLY_IN_STAR(params)                                                                      \
+    "return scenario { nodes = 3, topology = star(), routing = 'shortest', duration = '3s', "      \
+    "run = election.bully { terms = true, contest = true, patience = '500ms', announce_every = "   \
+    "'100ms', failure_detector = failure_detector.heartbeat { " params " } }, "                    \
+    "faults = { at(0, elect(0)), at('1s', crash(2)) } }"
+
+Test (explanations, a_crash_that_only_neighbours_can_detect_is_named) {
+    expect_words(BULLY_IN_STAR(""), "node 2 is down, but heartbeat on node 1 monitors only", true);
+    expect_words(BULLY_IN_STAR("all_nodes = true"), "violated", false);
+}
+
 Test (explanations, a_log_has_no_leader_although_its_former_leader_is_up) {
     static const char remark[] = "raft has no leader at the end";
     expect_words(RAFT_ALONE("", "faults = { at('1s', set_links({ latency = '400ms' })) }"), remark,
