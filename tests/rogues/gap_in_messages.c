@@ -1,6 +1,6 @@
 /* Has no entry for a message type in the middle of its list.
  *
- * page: it sent message type 2, but .messages has only 1; is its entry 1 missing?
+ * page: it sent message type 2, but .messages has only 1; is its entry 1 missing, or out of order?
  * status: 1
  */
 #include <dasim.h>
