@@ -91,6 +91,20 @@ static void read_compared_type(const input *in, const body *b, size_t n, uint32_
     }
 }
 
+/* Is the register at instruction n the only result of p:select(..., { timeout = ... }), and is this
+ * list never read? A variable whose list is read can be tested for an error first. */
+static bool is_unread_selection(const body *b, size_t n, uint32_t value, origin call)
+{
+    if (call.in != b || flow_object_of_call(call, "select").in == NULL) {
+        return false;
+    }
+    const decoded made = origin_instruction(call), last = decode(b, call.at - 1);
+    return last.operation == OP_SETFIELD && last.b < b->constant_count &&
+           text_is(b->constants[last.b], "timeout") && made.a == value &&
+           made.c <= 2 && /* C: 1 + the number of results; 0: all */
+           flow_ignores_table(b, n, value);
+}
+
 /* Instruction number n uses the register `value` as a condition or compares it. It counts if the
  * value is a field, an entry of a field, a global variable, or the result of a call. */
 static void report_comparison(const input *in, const body *b, size_t n, uint32_t value, fact f,
@@ -118,10 +132,18 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     if (name == NULL &&
         (with == COMPARED_NUMBER || with == COMPARED_TEXT || with == COMPARED_BOOLEAN)) {
         read_compared_type(in, b, n, value, f, from, other);
-    } else if (name == NULL && with == COMPARED_NEGATIVE && flow_object_of_call(from, "write").in) {
+    } else if (name == NULL && with == COMPARED_NEGATIVE &&
+               (flow_object_of_call(from, "write").in || flow_object_of_call(from, "send").in ||
+                flow_object_of_call(from, "send_to").in)) {
         read_compared_type(in, b, n, value, f, from, other);
     }
     const bool is_test = f.purpose != PURPOSE_ASSERTION;
+    if (is_unread_selection(b, n, value, from) &&
+        (with == COMPARED_AS_CONDITION
+             ? !is_test || flow_decides_alone(b, n)
+             : with == COMPARED_NIL || with == COMPARED_BOOLEAN || with == COMPARED_EMPTY_TABLE)) {
+        in->report(in->context, &(fact){FACT_TESTS_SELECT, b->lines[n]});
+    }
     if (name == NULL || (with == COMPARED_AS_CONDITION && is_test && flow_chooses_value(b, n))) {
         return;
     }
@@ -156,17 +178,6 @@ static void read_compared_entry(const input *in, const body *b, size_t n, uint32
     in->report(in->context, &(fact){FACT_COMPARES_FOUND, b->lines[n], .with = with, .path = &path});
 }
 
-/* p:select(..., { timeout = ... }) */
-static bool is_select_with_timeout(origin call)
-{
-    if (flow_object_of_call(call, "select").in == NULL) {
-        return false;
-    }
-    const decoded last = decode(call.in, call.at - 1);
-    return last.operation == OP_SETFIELD && last.b < call.in->constant_count &&
-           text_is(call.in->constants[last.b], "timeout");
-}
-
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
@@ -177,10 +188,6 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
         flow_decides_alone(b, n)) {
         in->report(in->context,
                    &(fact){is_arithmetic ? FACT_TESTS_ARITHMETIC : FACT_TESTS_NUMBER, b->lines[n]});
-    }
-    if (is_select_with_timeout(from) && is_written_out(b, n, value, from) &&
-        flow_decides_alone(b, n)) {
-        in->report(in->context, &(fact){FACT_TESTS_SELECT, b->lines[n]});
     }
     read_comparison(in, b, n, value, COMPARED_AS_CONDITION, (text){.size = 0});
 }

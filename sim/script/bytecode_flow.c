@@ -615,6 +615,34 @@ bool flow_decides_alone(const body *b, size_t test)
            !jumps_into(b, test, test + 2, test + 2);
 }
 
+/* Does the instruction read the table in this register, or pass it on? A closure can do both. */
+static bool uses_table(decoded i, uint32_t value)
+{
+    const bool is_source = i.operation == OP_MOVE || i.operation == OP_TESTSET ||
+                           i.operation == OP_LEN || i.operation == OP_SELF ||
+                           (i.operation >= OP_GETTABLE && i.operation <= OP_GETFIELD);
+    const bool is_stored = i.operation >= OP_SETTABUP && i.operation <= OP_SETFIELD && !i.k;
+    const bool leaves = i.operation == OP_SETUPVAL || i.operation == OP_RETURN1 ||
+                        (i.operation == OP_RETURN && i.b != 1); /* B: 1 + the number of values */
+    return (is_source && i.b == value) || (is_stored && i.c == value) || (leaves && i.a == value) ||
+           i.operation == OP_CLOSURE;
+}
+
+bool flow_ignores_table(const body *b, size_t n, uint32_t value)
+{
+    const local *list = flow_local(b, value, n);
+    if (list == NULL) {
+        return true;
+    }
+    charge(b, list->end - list->first);
+    for (size_t at = list->first; at < list->end; at++) {
+        if (uses_table(decode(b, at), value)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* A function from outside can read the entry, too. */
 bool flow_ignores_entry(const body *b, size_t test)
 {

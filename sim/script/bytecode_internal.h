@@ -125,6 +125,9 @@ bool flow_is_same_value(origin first, origin second);
 /* Instruction `test` is OP_TEST. Is its value neither a guard for another operand nor the `x` of
  * `condition and x or y`? */
 bool flow_decides_alone(const body *b, size_t test);
+/* The register has a table at instruction n. False if it is a variable whose entries can be read,
+ * here or elsewhere. */
+bool flow_ignores_table(const body *b, size_t n, uint32_t value);
 /* Instruction `test` is a comparison. Is its result stored, or is it an argument of a call? */
 bool flow_keeps_result(const body *b, size_t test);
 /* Is it `if t[i] then ... end`, with a block that cannot need this entry? */

@@ -243,7 +243,7 @@ static void check_test_as_in_c(lua_State *L, const fact *f)
                 "test for an error with `not`";
     } else if (f->with == COMPARED_NUMBER) {
         words = why_no_number(s, f->name);
-    } else if (f->with == COMPARED_NEGATIVE) { /* only for write() */
+    } else if (f->with == COMPARED_NEGATIVE) { /* only for calls that return a number of bytes */
         words = "returns no negative number, unlike in C; it returns nil if it fails";
     } else if (f->with == COMPARED_TEXT &&
                (g_strv_contains(calls_without_value, f->name) ||

@@ -314,12 +314,14 @@ bool params_check(const script *s, GError **error)
     }
     if (unknown) {
         char found[128], hint[96];
+        const bool is_seed = g_str_equal(unknown, "seed") || g_str_equal(unknown, "seeds");
         char *list = g_strjoinv(", ", (char **)(void *)names);
         g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
                     "%s: --set: unknown parameter %s; the scenario has %s%.300s%s", s->out->file,
                     quote(unknown, strlen(unknown), found),
                     params->len ? "" : "no parameters; param(NAME, DEFAULT) makes one", list,
-                    did_you_mean(unknown, names, hint));
+                    is_seed ? "; for the seed, use --seed, or --seeds in a sweep"
+                            : did_you_mean(unknown, names, hint));
         g_free(list);
     }
     g_free(names);

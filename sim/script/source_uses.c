@@ -149,13 +149,17 @@ bool source_next_counting_loop(const source *s, size_t *at, char field[64])
     size_t matched = 0;
     source_token t;
     while (matched < LENGTH && next_token(s, *at, &t)) {
+        *at = t.at + t.size;
+        if ((matched == COUNTER || matched == OPERAND) &&
+            (token_is(s, &t, "me") || token_is(s, &t, "."))) {
+            continue; /* the counter is a field */
+        }
         const char *expected = matched == OPERAND ? counter : pattern[matched];
         const bool fits = expected ? token_is(s, &t, expected) : t.is_name && t.size < 64;
         if (fits && (matched == FIELD || matched == COUNTER)) {
             g_snprintf(matched == FIELD ? field : counter, 64, "%.*s", (int)t.size, s->text + t.at);
         }
         matched = fits ? matched + 1 : 0;
-        *at = t.at + t.size;
     }
     return matched == LENGTH;
 }

@@ -702,6 +702,14 @@ Test (explanations, a_crash_is_only_a_possible_cause_if_the_algorithm_can_surviv
     "'100ms', failure_detector = failure_detector.heartbeat { " params " } }, "                    \
     "faults = { at(0, elect(0)), at('1s', crash(2)) } }"
 
+Test (explanations, a_crashed_relay_is_named_as_the_reason_of_a_suspicion) {
+    expect_words(
+        "return scenario { nodes = 5, topology = ring(), routing = 'shortest', run = "
+        "election.bully { failure_detector = failure_detector.heartbeat { all_nodes = true "
+        "} }, duration = '3s', faults = { at(0, elect(0)), at('1s', crash(4)) } }",
+        "a node on its fixed route was down", true);
+}
+
 Test (explanations, a_crash_that_only_neighbours_can_detect_is_named) {
     expect_words(BULLY_IN_STAR(""), "node 2 is down, but heartbeat on node 1 monitors only", true);
     expect_words(BULLY_IN_STAR("all_nodes = true"), "violated", false);
