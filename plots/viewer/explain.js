@@ -195,8 +195,8 @@ function reasonInWords(run, violation) {
 function reasonWithoutTime(run, violation) {
     const property = /^"(.*?)" is false/.exec(violation.reason ?? '');
     const whole = ownReason(violation).replace(/^".*?" is false (?:at the end of the run|at [^:]*)(?:: |$)/, '');
-    const comparesTimes = property && whole.match(/\b\d[\d.]* [nµum]?s\b/g)?.length > 1;
-    const withoutOwnTime = (words, time) => (!comparesTimes && time.replace('us', 'µs') === formatDuration(run.at[violation.index]) ? '' : words);
+    /* In the words of a scenario, the time can be a part of the statement. */
+    const withoutOwnTime = (words, time) => (!property && time.replace('us', 'µs') === formatDuration(run.at[violation.index]) ? '' : words);
     const reason = whole
         .replace(/^at (\d[\d.]* [nµum]?s) /, withoutOwnTime).replace(/(?<! last) at (\d[\d.]* [nµum]?s)$/, withoutOwnTime)
         .replace(/; from \d[\d.]*(?: [nµum]?s)? on, (?:none of them|it) can(?:not)? continue(?=;|$)/g, '');

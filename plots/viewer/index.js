@@ -44,7 +44,7 @@ function indexRun(run) {
     return run;
 }
 
-/* A failed assert() of a process has no record. It has ended the run, so only the list of the processes follows it. */
+/* A failed assert() of a process has only a note, and none in older traces. It has ended the run, so only the list of the processes follows it. */
 function addFailedAssertion(run) {
     const { status, explanation, kept, records, ended } = run.about;
     if (status === 'check' && explanation.startsWith('an assertion failed') && kept === records && run.count > 0) {

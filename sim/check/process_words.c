@@ -133,7 +133,41 @@ static void append_other_end(const process_graph *g, GString *text, const proces
                           : others->len > 0 ? " has open"
                           : is_own          ? ", whose other end only it has open"
                                             : ", whose other end no process has open");
+    g_string_append(text, is_own && others->len > 0 ? ", as it has itself" : "");
     g_ptr_array_free(others, TRUE);
+}
+
+/* Has the process accepted a connection at the listener to which `end` is connected? */
+static bool has_accepted(const process_graph *g, const process *p, uint32_t component,
+                         const open_end *end)
+{
+    const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
+    for (guint i = 0; c && i < c->ends->len; i++) {
+        const open_end *own = &g_array_index(c->ends, open_end, i);
+        if (own->kind == KIND_STREAM && own->side == SIDE_ACCEPTED && own->object == end->object) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A server that forgets to close its socket lets the client wait for the end of the stream. Records
+ * do not show which of its connections is that of this client. */
+static void append_server(const process_graph *g, GString *text, const process *p)
+{
+    for (uint32_t component = 0; component < STACK_MAX; component++) {
+        const caller *c = find_caller(g->descriptors, p->node, component, p->body.index);
+        const open_end *end = c && c->op == DASIM_INPUT ? end_at(c, c->call.descriptor) : NULL;
+        const bool is_client = end && end->kind == KIND_STREAM && end->side == SIDE_CONNECTED;
+        for (guint i = 0; is_client && i < g->processes->len; i++) {
+            if (has_accepted(g, process_at(g, i), component, end)) {
+                g_string_append(text, ", while ");
+                append_name(g, text, process_at(g, i));
+                g_string_append(text, " keeps an accepted socket open");
+                return;
+            }
+        }
+    }
 }
 
 /* "mutex m": what stands between the brackets of the call; NULL: nothing */
@@ -165,6 +199,8 @@ static void append_call(const process_graph *g, GString *text, const process *p)
         g_string_append_printf(text, "waits in %s", p->call);
         if (p->body.awaits == AWAITS_ANSWER && p->blocked.scope == BLOCKED_BY_ENDS) {
             append_other_end(g, text, p);
+        } else if (p->body.awaits == AWAITS_ANSWER) {
+            append_server(g, text, p);
         }
     }
     g_free(object);

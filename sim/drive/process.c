@@ -393,6 +393,9 @@ static void run(const processes *self, world *w, uint32_t id, answer last)
             return;
         }
         if (next.kind == OPERATION_FAIL) {
+            if (next.size > 0) { /* no other record need show this time and this process */
+                world_note(w, process_node(self, s, id), id, next.text, next.size);
+            }
             /* The run ends here. Records of its end would show effects before their cause. */
             s->processes[id].since = world_now(w);
             process_change(s, &s->processes[id], PHASE_OVER, s->processes[id].holds);

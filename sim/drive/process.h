@@ -64,7 +64,7 @@ typedef enum operation_kind {
 
     /* These end the process. */
     OPERATION_END, /* `value` is its status */
-    OPERATION_FAIL /* ends the run, too */
+    OPERATION_FAIL /* ends the run, too; a `text` that is not empty becomes a RECORD_NOTE */
 } operation_kind;
 
 typedef struct operation {

@@ -276,6 +276,9 @@ void scenario_resume(scenario *of, const world *w, uint32_t process, const answe
     }
     next->kind = outcome != THREAD_FAILED ? OPERATION_END : OPERATION_FAIL;
     if (outcome == THREAD_FAILED) {
+        const bool has_asserted = g_error_matches(error, SANDBOX_ERROR, SANDBOX_ERROR_ASSERTION);
+        next->text = has_asserted ? "assert() has failed" : "";
+        next->size = strlen(next->text);
         fail_process(s, h, error);
         g_error_free(error);
     }

@@ -46,6 +46,10 @@ function failedAssertionIsShown() {
     const run = runOfProcesses('shared_memory', 'p:sleep("1s")', 'assert(p:read(p:attach("m", "rw"), 0) == 1, "not set")');
     equal(run.violations.map((v) => [v.at, explanationOf(run, v.property).replace(/\S*stage\.lua/, 'stage.lua')]),
         [[125, "An assertion failed: stage.lua:2: not set (process 'b' on node 0)."]], 'a failed assert() is a violation in the story');
+    const late = runOfKeys(`nodes = 3, run = mutex.coordinator {}, faults = { delay("GRANT", nth(1), "50ms") }, preempt = false,
+        processes = { process(1, function(p) p:sleep("5s") assert(false) end), process(2, function(p) p:lock(0) p:unlock(0) end) }`);
+    equal(late.violations.map(({ index }) => [late.at[index], late.node[index]]), [[5e9, 1]], 'it has the time and the node of its process');
+    claim(!explanationOf(late, 'assertion failed').includes('GRANT'), 'a message of other nodes is not its cause');
 }
 
 function onlyEndedWritesAreCalledWritten() {

@@ -339,6 +339,15 @@ static const struct ending {
      VERDICT_VIOLATED,
      "a (line 2) waits in p:write(pipe 4), whose other end b has open; b (line 2) waits in "
      "p:write(pipe 6), whose other end a has open; from "},
+    {"a write end that neither the parent nor the child closes", PIPES,
+     A("local r, w = p:pipe() p:fork({ name = 'b' }, function(c) c:read(r) end) p:wait()"),
+     VERDICT_VIOLATED,
+     "a (line 2) waits for the end of b; b (line 2) waits in p:read(pipe 3), whose other end a "
+     "has open, as it has itself; "},
+    {"a server that does not close a connection", SOCKETS,
+     A("p:serve() " LISTENS "while true do p:accept(l) end") B_ON_1(CONNECTS "p:read(s)"),
+     VERDICT_VIOLATED,
+     "b (line 3) waits in p:read(socket 3), while a keeps an accepted socket open; "},
     {"two named pipes that are opened in opposite order", PIPES,
      A("p:mkfifo(\"x\") p:mkfifo(\"y\") p:sleep(\"1ms\") p:open(\"x\", \"r\")")
          B("p:sleep(\"1ms\") p:open(\"y\", \"w\")"),
@@ -395,7 +404,8 @@ static const struct ending {
      A("p:serve() " SERVER)
          B_ON_1("p:sleep(\"5ms\") local s = p:socket(\"internet\", \"stream\") p:connect(s, 0, 80) "
                 "p:read(s)"),
-     VERDICT_VIOLATED, "b (line 3) waits in p:read(socket 3); from "},
+     VERDICT_VIOLATED,
+     "b (line 3) waits in p:read(socket 3), while a keeps an accepted socket open; "},
     {"two servers in a deadlock", MEMORY,
      A("p:serve() " MUTEXES "p:lock(x) p:sleep(\"1ms\") p:lock(y)")
          B("p:serve() " MUTEXES "p:lock(y) p:sleep(\"1ms\") p:lock(x)"),

@@ -897,6 +897,7 @@ Test (comparisons, a_loop_over_a_per_node_does_not_count_votes) {
     check("local n = 0 for _ in pairs(me.votes) do n = n + 1 end", "", "write me.votes:count()");
     check("local n = 0 for i, v in pairs(me.counts) do n = n + 1 end", "", "me.counts:count()");
     check("local n = 0 for _ in pairs(me.log) do n = n + 1 end", "", NULL);
+    check("for _ in pairs(me.votes) do me.n = me.n + 1 end", "", "write me.votes:count()");
     check("local n = 0 for _, v in pairs(me.votes) do if v then n = n + 1 end end", "", NULL);
     check("local n = 0 for _, v in pairs(me.counts) do n = v + 1 end", "", NULL);
 }
