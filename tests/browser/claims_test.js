@@ -264,7 +264,7 @@ function crashesLoseOnlyVolatileState() {
 function reasonsKeepOtherTimes() {
     const what = (time) => explanationOf(runOfText('own_time', `property("p", "a", function(run) return "node 0 has no grant at ${time}", run.GRANTED[1] end)
         return scenario { nodes = 2, run = mutex.coordinator {}, workload = lock_clients { clients = { 1 }, think = "3ms", entries = 1 } }`)).what;
-    equal(['4.00 ms', '5.00 ms'].map(what), ['Node 0 has no grant at 4.00 ms', 'Node 0 has no grant'], 'a reason loses only the time that stands beside it');
+    equal(['4.00 ms', '5.00 ms'].map(what), ['Node 0 has no grant at 4.00 ms', 'Node 0 has no grant at 5.00 ms'], 'a reason of the scenario keeps its time');
 }
 
 function endsOfCutsPromiseNothing() {

@@ -862,7 +862,7 @@ Test (endings, a_failed_assertion_ends_the_run_before_its_process_releases_anyth
         "p:sleep('1ms') assert(false) end), process(0, function(p) p:lock(p:mutex('m')) end) } }",
         1, NULL);
     cr_expect_eq(o.result->status, RUN_CHECK);
-    /* 12 until the second process waits, and one for the report of each process. */
-    cr_expect_eq(o.result->records, 14);
+    /* 12 until the second process waits, a note, and one for the report of each process. */
+    cr_expect_eq(o.result->records, 15);
     outcome_clear(&o);
 }
