@@ -53,6 +53,9 @@ function isTold(run, index) {
     if (kind === KIND.RECEIVE) {
         return oddArrivalInWords(run, index) !== '';
     }
+    if (kind === KIND.NOTE && run.violations.at(-1)?.index === index && bodyOf(run, index) === 'assert() has failed') {
+        return false; /* the violation tells it */
+    }
     return !(kind === KIND.BOOT && run.at[index] === 0) && !isQuietCall(run, index) && !isPassedOn(run, index) &&
         !isIdleSync(run, index);
 }
