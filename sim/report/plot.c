@@ -339,8 +339,9 @@ static void add_means(const plot_frame *f, const analysis_metric *m, GPtrArray *
     }
 }
 
-/* The line below the title of a property. `n`: the runs of the cells that have a point. */
-static char *verdicts_in_words(tally n, uint64_t points, uint64_t cells)
+/* The line below the title of a property. `n`: the runs of the cells that have a point. `missed`:
+ * those of them in which a fault did not happen. */
+static char *verdicts_in_words(tally n, uint64_t missed, uint64_t points, uint64_t cells)
 {
     GString *text = g_string_new(NULL);
     uint64_t runs = n.runs + n.undecided;
@@ -352,6 +353,7 @@ static char *verdicts_in_words(tally n, uint64_t points, uint64_t cells)
             ? ": they count as no violation in the points, and as a possible one in the intervals"
             : "");
     append_share(text, n.untested, runs, "never tested the property, which counts as no violation");
+    append_share(text, missed, runs, "missed a fault of the scenario");
     if (points < cells) {
         g_string_append_printf(text,
                                "%sno point for %" PRIu64 " of %" PRIu64
@@ -369,10 +371,13 @@ static guint add_property(const plot_frame *f, const GArray *shares, guint first
                      g_new0(estimate, f->analysis->cells->len), 0.01};
     tally sum = {0};
     guint end = first, points = 0;
+    uint64_t missed = 0;
     for (; end < shares->len && g_str_equal(all[end].label, head->label); end++) {
         const report_share *s = &all[end];
-        if (plot_is_chosen(f->analysis->cells->pdata[s->cell], f->choice->where)) {
+        const analysis_cell *cell = f->analysis->cells->pdata[s->cell];
+        if (plot_is_chosen(cell, f->choice->where)) {
             v.cells[s->cell] = s->share;
+            missed += cell->missed;
             sum.count += s->n.count;
             sum.runs += s->n.runs;
             sum.undecided += s->n.undecided;
@@ -387,7 +392,7 @@ static guint add_property(const plot_frame *f, const GArray *shares, guint first
     GString *name = g_string_new(is_free ? "" : "property_");
     append_file_name(name, head->property);
     g_string_truncate(name, NAME_MAX_BYTES);
-    plot *p = lines_or_dots(f, name->str, verdicts_in_words(sum, points, f->cells->len), v);
+    plot *p = lines_or_dots(f, name->str, verdicts_in_words(sum, missed, points, f->cells->len), v);
     if (p) {
         p->is_optional = sum.count == 0;
         g_ptr_array_add(out, p);

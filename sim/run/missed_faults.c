@@ -35,7 +35,7 @@ static void append_missing_target(GString *text, const missed_fault *missed)
 /* Why did an action change nothing that needs a node in another state? */
 static const char *wrong_state(action_kind kind)
 {
-    return kind == ACTION_RECOVER   ? ": the node was up already"
+    return kind == ACTION_RECOVER   ? ": the node was up already; resume() ends a pause"
            : kind == ACTION_RESUME  ? ": the node was not paused"
            : kind == ACTION_REQUEST ? ": the node of the request was down"
            : kind == ACTION_MEND    ? ": there was no cut in this direction; heal() ends partitions"

@@ -178,6 +178,17 @@ static void read_compared_entry(const input *in, const body *b, size_t n, uint32
     in->report(in->context, &(fact){FACT_COMPARES_FOUND, b->lines[n], .with = with, .path = &path});
 }
 
+/* Is the test at instruction n the first `x` of `x and x > 0`, or that of `x or 1`? */
+static bool is_needless_guard(const body *b, size_t n, origin tested)
+{
+    const decoded test = decode(b, n), next = decode(b, n + 2);
+    const origin again = next.operation == OP_GETUPVAL ? flow_origin(b, n + 3, next.a)
+                         : flow_is_test(next)          ? flow_origin(b, n + 2, next.a)
+                                                       : (origin){NULL};
+    return !flow_decides_alone(b, n) &&
+           (test.k || (again.in == tested.in && again.at == tested.at));
+}
+
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
@@ -188,6 +199,10 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
         flow_decides_alone(b, n)) {
         in->report(in->context,
                    &(fact){is_arithmetic ? FACT_TESTS_ARITHMETIC : FACT_TESTS_NUMBER, b->lines[n]});
+    }
+    if (text_is(flow_callee(from), "param") && !is_needless_guard(b, n, from)) {
+        read_compared_result(in, (fact){.line = b->lines[n], .with = COMPARED_AS_CONDITION}, from,
+                             (text){.size = 0});
     }
     read_comparison(in, b, n, value, COMPARED_AS_CONDITION, (text){.size = 0});
 }

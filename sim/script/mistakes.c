@@ -10,6 +10,7 @@
  *   me:check(has_quorum)    so is a function that is not called
  *   if #queue then          so is a length
  *   if id % 2 then          so is the result of arithmetic
+ *   if crashes then         so is a parameter, after local crashes = param("crashes", 0)
  *   if a == 1 or 2 then     so is the 2
  *   if #queue == "2" then   a length is never a text; the result of test_and_set() is never true
  *   if p.node == "0" then   nor is a node; p:random(2) is never 0
@@ -18,6 +19,8 @@
  *   for _ in pairs(me.votes) do n = n + 1 end   counts all nodes, also those without a vote
  *   faults = { ... }        outside of scenario { ... }, it is a variable that nothing reads
  *   { a = 1, a = 2 }        the first value is lost
+ *   { table.unpack(t), x }  so are all values of t but the first
+ *   local loss = 0,5        so is the 5
  *   scenario(t) t.seed = 2  the change is too late
  */
 #include "script/bytecode.h"
@@ -79,7 +82,18 @@ static void check_param_comparison(lua_State *L, const fact *f)
     const GArray *params = script_of(L)->out->params;
     for (guint i = 0; i < params->len; i++) {
         const scenario_param *p = &g_array_index(params, scenario_param, i);
-        if (!p->has_unit || strcmp(p->name, f->name) != 0) {
+        if (strcmp(p->name, f->name) != 0) {
+            continue;
+        }
+        const bool is_switch =
+            strcmp(p->fallback, "true") == 0 || strcmp(p->fallback, "false") == 0;
+        if (f->with == COMPARED_AS_CONDITION && !is_switch) {
+            fail_at(L, f->line,
+                    "parameter %s is a number or a text, which is always true, even 0; compare it, "
+                    "or give it the default true or false",
+                    p->name);
+        }
+        if (f->with == COMPARED_AS_CONDITION || !p->has_unit) {
             continue;
         }
         if (p->is_string && f->with == COMPARED_NUMBER) {
@@ -302,8 +316,9 @@ static bool is_part_of_scenario(const source *text, const source_variable *v)
 {
     static const char *const keys[] = {"faults",    "links",  "topology", "clocks", "workload",
                                        "processes", "expect", "reach",    NULL};
+    const bool has_maker = makes_part_of_scenario(v->maker) || strcmp(v->maker, "param") == 0;
     return g_strv_contains(keys, v->name) ||
-           (makes_part_of_scenario(v->maker) && !source_has_local(text, v->at, v->maker));
+           (has_maker && !source_has_local(text, v->at, v->maker));
 }
 
 /* Only a remark: dasim itself leaves such variables behind when it shrinks a scenario. */
@@ -460,6 +475,22 @@ static void refuse_or_constant(lua_State *L)
     }
 }
 
+static void refuse_lost_values(lua_State *L)
+{
+    const source text = {script_of(L)->text.text, script_of(L)->text.size}; /* it is read once */
+    const size_t unpack = source_cut_unpack(&text), comma = source_number_with_comma(&text);
+    if (unpack != SOURCE_NOWHERE) {
+        fail_at(L, source_line(&text, unpack),
+                "table.unpack() gives only its first value, because something follows it; put it "
+                "last, or add the other values to its list before");
+    }
+    if (comma != SOURCE_NOWHERE) {
+        fail_at(L, source_line(&text, comma),
+                "a comma separates two values, and this variable gets only the first; write a "
+                "number as 0.5 or 1000");
+    }
+}
+
 /* Is the field a per_node in each algorithm of the scenario that has it, and has one? */
 static bool is_per_node_field(lua_State *L, const char *name)
 {
@@ -511,6 +542,7 @@ int find_mistakes(lua_State *L)
     refuse_repeated_key(L);
     refuse_or_constant(L);
     refuse_counting_loop(L);
+    refuse_lost_values(L);
     size_t size = g_strv_length((char **)(uintptr_t)scenario_keys) * sizeof(struct key_use);
     key_variables variables = {L, script_allocate(L, size)};
     bytecode_read(L, on_fact, &variables);

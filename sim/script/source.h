@@ -61,6 +61,11 @@ size_t source_or_constant(const source *s);
 /* Offset of the first argument or value in brackets that consists of two strings or numbers with
  * `and` or `or`, as in crash(0 and 1); SOURCE_NOWHERE if there is none. */
 size_t source_joined_constants(const source *s);
+/* Offset of the first table.unpack(...) that is not the last argument or entry of its list, so that
+ * Lua keeps only one of its values; SOURCE_NOWHERE if there is none. */
+size_t source_cut_unpack(const source *s);
+/* Offset of the comma in the first `local NAME = 0,5`; SOURCE_NOWHERE if there is none. */
+size_t source_number_with_comma(const source *s);
 /* Finds the next `for ... in pairs(me.FIELD) do n = n + 1 end` from `*at` on, copies FIELD, and
  * moves `*at` after it. */
 bool source_next_counting_loop(const source *s, size_t *at, char field[64]);

@@ -537,3 +537,43 @@ bool source_has_key_with_colon(const source *s, int line, const char *name)
     }
     return false;
 }
+
+size_t source_cut_unpack(const source *s)
+{
+    enum { DEPTH_MAX = 256 }; /* Lua allows 200 levels */
+    static const char *const list_marks[] = {"(", "{", ",", NULL};
+    size_t
+        calls[DEPTH_MAX]; /* for each open "(": where its table.unpack begins, or SOURCE_NOWHERE */
+    size_t depth = 0;
+    source_token t, comma, next, before[4] = {{0}};
+    for (size_t at = source_start(s); depth < DEPTH_MAX && next_token(s, at, &t);
+         at = t.at + t.size) {
+        if (token_is(s, &t, "(")) {
+            const bool unpacks = token_is(s, &before[0], "unpack") &&
+                                 token_is(s, &before[1], ".") && token_is(s, &before[2], "table") &&
+                                 token_is_any(s, &before[3], list_marks);
+            calls[depth++] = unpacks ? before[2].at : SOURCE_NOWHERE;
+        } else if (token_is(s, &t, ")") && depth > 0 && calls[--depth] != SOURCE_NOWHERE &&
+                   next_token(s, t.at + t.size, &comma) && token_is(s, &comma, ",") &&
+                   next_token(s, comma.at + comma.size, &next) && !token_is(s, &next, "}")) {
+            return calls[depth];
+        }
+        memmove(before + 1, before, 3 * sizeof *before);
+        before[0] = t;
+    }
+    return SOURCE_NOWHERE;
+}
+
+size_t source_number_with_comma(const source *s)
+{
+    source_token t, before[5] = {{0}};
+    for (size_t at = source_start(s); next_token(s, at, &t); at = t.at + t.size) {
+        if (t.is_number && token_is(s, &before[0], ",") && before[1].is_number &&
+            token_is(s, &before[2], "=") && token_is(s, &before[4], "local")) {
+            return before[0].at;
+        }
+        memmove(before + 1, before, 4 * sizeof *before);
+        before[0] = t;
+    }
+    return SOURCE_NOWHERE;
+}

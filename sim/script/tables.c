@@ -100,8 +100,10 @@ static void fail_key(const reader *r, const wrong_key *wrong, const char *const 
         found[0] = found[strlen(found) - 1] = '\'';
     }
     if (keys == NULL || keys[0] == NULL) {
-        fail_at(r->L, line, "unknown %s %s %s, which %s", kind, name, table,
-                lists ? "is a list" : "has no keys");
+        const bool follows_gap = lists && is_number && g_ascii_strtoll(name + 1, NULL, 10) > 1;
+        fail_at(r->L, line, "unknown %s %s %s, which %s%s", kind, name, table,
+                lists ? "is a list" : "has no keys",
+                follows_gap ? "; an earlier entry is nil or missing, and that ends a list" : "");
     }
     if (strcmp(r->name, "scenario") == 0 && home_of(wrong->name)) {
         fail_at(r->L, line, "unknown key %s %s; it belongs in %s", name, table,

@@ -2023,6 +2023,12 @@ Test (explanations, a_process_that_selects_its_own_pipe_is_not_advised_to_serve)
     "return scenario { nodes = 2, run = mutex.coordinator {}, "                                    \
     "workload = lock_clients { entries = 1 } }"
 
+Test (explanations, a_parameter_that_nothing_reads_gets_a_remark) {
+    expect_words("local n = param('nodes', 6) " COUNTS_GRANTS("print(grants)"),
+                 "`local n` in line 1 has no effect", true);
+    expect_words("local n = param('nodes', 6) " COUNTS_GRANTS("print(n)"), "`local n`", false);
+}
+
 Test (explanations, a_misspelt_assignment_in_a_callback_gets_a_remark) {
     expect_words(COUNTS_GRANTS("grnats = grants + 1"), "nothing reads it; did you mean 'grants'?",
                  true);

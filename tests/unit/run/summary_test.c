@@ -483,7 +483,8 @@ Test (summary, a_fault_that_finds_no_target_is_named) {
 }
 
 Test (summary, a_fault_that_changes_nothing_is_named) {
-    summary_has(LOCK("faults = { at('1ms', recover(1)) }"), DID_NOT "the node was up already\n");
+    summary_has(LOCK("faults = { at('1ms', recover(1)) }"),
+                DID_NOT "the node was up already; resume() ends a pause\n");
     summary_has(LOCK("faults = { at('1ms', crash(1), crash(1)) }"),
                 NTH_DID_NOT(2) "the node was down already\n");
     summary_has(LOCK("faults = { at('1ms', crash(2, { after_sends = 1 })) }"),
