@@ -14,11 +14,12 @@ typedef struct recording {
     GArray *positions;   /* uint64_t: of the process before each action */
     time_bounds time;    /* since the last action */
     time_bounds gap;     /* see client_action */
-    bool loses;          /* each p:unlock() returns false */
+    uint64_t losses;     /* bit i: call i, i + 64, ... of p:unlock() returns false */
+    uint32_t unlocks;    /* calls of it so far */
     uint64_t token;      /* each p:lock() returns this fencing token; 0: true */
     uint64_t *variables; /* of each process, see scenario_process_variables() */
     bool has_failed;     /* the last step has raised an error */
-    char error[200];
+    char error[400];
 } recording;
 
 static bool refuse(recording *r, const char *reason)
@@ -31,6 +32,16 @@ static bool refuse(recording *r, const char *reason)
         size_t end = strlen(r->error);
         g_snprintf(r->error + end, sizeof r->error - end, " (line %d)", line);
     }
+    return false;
+}
+
+static bool refuse_failure(recording *r)
+{
+    const GError *error = scenario_callback_error(r->scenario);
+    g_snprintf(r->error, sizeof r->error, "%s%s", error->message,
+               error->code == SCENARIO_ERROR_ASSERTION
+                   ? "; this assertion fails as soon as the process reaches it: use dasim run"
+                   : "");
     return false;
 }
 
@@ -74,8 +85,7 @@ static bool take_operation(recording *r, const operation *o)
     case OPERATION_UNLOCK:
         return add_action(r, o);
     case OPERATION_FAIL:
-        g_strlcpy(r->error, scenario_callback_error(r->scenario)->message, sizeof r->error);
-        return false;
+        return refuse_failure(r);
     case OPERATION_ASK:
         return refuse(r, "calls p:ask()");
     case OPERATION_HEAR:
@@ -144,11 +154,13 @@ static bool record_process(recording *r, client_program *program)
             break;
         }
         is_fine = take_operation(r, &next);
-        last = (answer){.kind = ANSWER_DONE, .value = next.kind == OPERATION_UNLOCK && !r->loses};
-        last.value = next.kind == OPERATION_LOCK ? r->token : last.value;
+        last = (answer){.kind = ANSWER_DONE, .value = next.kind == OPERATION_LOCK ? r->token : 0};
+        if (next.kind == OPERATION_UNLOCK) {
+            last.value = !(r->losses >> r->unlocks++ % 64 & 1);
+        }
         is_action = next.kind == OPERATION_LOCK || next.kind == OPERATION_UNLOCK;
     } while (is_fine && !(is_action && has_repeated(r, program)) && ++count < CALLS_MAX);
-    if (is_fine &&
+    if ((is_fine || r->has_failed) &&
         (ignored->len > 0 || scenario_process_surprises(r->scenario, r->process) != surprises)) {
         is_fine = refuse(r, "uses the time, random numbers, state() or act()");
     }
@@ -217,15 +229,40 @@ static bool are_equal(const GArray *a, const GArray *b)
            (a->len == 0 || memcmp(a->data, b->data, a->len * sizeof(uint64_t)) == 0);
 }
 
-/* Runs the process with the other answers that it can receive. If it stores a token, its positions
- * differ. */
+/* The process does the same if all calls of p:unlock() return false. But it stores their results,
+ * so it can react to a mixture. With too many calls to try each mixture, this is assumed. */
+static bool reacts_to_some_losses(scenario *s, const world *w, uint32_t process,
+                                  const client_program *program, uint64_t *variables)
+{
+    enum { UNLOCKS_MAX = 6 };
+    uint32_t unlocks = 0;
+    for (uint32_t i = 0; i < program->count; i++) {
+        unlocks += !program->actions[i].acquires;
+    }
+    bool does = unlocks > UNLOCKS_MAX || program->rounds > 1;
+    for (uint64_t losses = 1; !does && losses >> unlocks == 0; losses++) {
+        GArray *positions;
+        recording r = recording_new(s, w, process, variables);
+        r.losses = losses;
+        does = reacts(r, program, &positions);
+        g_array_unref(positions);
+    }
+    return does;
+}
+
+/* Runs the process with the other answers that it can receive. If it stores an answer, its
+ * positions differ from those in the `usual` recording. */
 static void find_reactions(scenario *s, const world *w, uint32_t process, client_program *program,
                            uint64_t *variables)
 {
-    GArray *positions[3];
+    GArray *positions[3], *usual;
+    reacts(recording_new(s, w, process, variables), program, &usual);
     recording r = recording_new(s, w, process, variables);
-    r.loses = true;
-    program->reacts_to_loss = reacts(r, program, &positions[0]);
+    r.losses = UINT64_MAX;
+    program->reacts_to_loss = reacts(r, program, &positions[0]) ||
+                              (!are_equal(usual, positions[0]) &&
+                               reacts_to_some_losses(s, w, process, program, variables));
+    g_array_unref(usual);
     /* After a loss, a re-entrant p:lock() is a request, and an inner p:unlock() returns false. */
     program->reacts_to_loss |= scenario_process_has_reentered(s, process);
     for (uint64_t token = 1; token <= 2; token++) {
@@ -240,7 +277,7 @@ static void find_reactions(scenario *s, const world *w, uint32_t process, client
 }
 
 static bool fails_with_token(scenario *s, const world *w, uint32_t process, uint64_t *variables,
-                             uint64_t token)
+                             uint64_t token, const char *words)
 {
     GError *error = scenario_take_error(s);
     g_clear_error(&error);
@@ -252,20 +289,21 @@ static bool fails_with_token(scenario *s, const world *w, uint32_t process, uint
     g_clear_error(&error);
     g_free(other.actions);
     g_array_unref(r.positions);
-    return r.has_failed;
+    return r.has_failed && strcmp(r.error, words) == 0;
 }
 
-/* The process has failed when p:lock() returned true. It can also have failed because of a variable
+/* The process has failed with these words when p:lock() returned true. It can also have failed because of a variable
  * that it has changed meanwhile, so it must fail in this way again. */
-static bool needs_token(scenario *s, const world *w, uint32_t process, uint64_t *variables)
+static bool needs_token(scenario *s, const world *w, uint32_t process, uint64_t *variables,
+                        const char *words)
 {
-    return fails_with_token(s, w, process, variables, 0) &&
-           !fails_with_token(s, w, process, variables, 1);
+    return fails_with_token(s, w, process, variables, 0, words) &&
+           !fails_with_token(s, w, process, variables, 1, words);
 }
 
 const char *client_processes_read(scenario *s, const world *w, client_program *programs)
 {
-    static char error[200];
+    static char error[400];
     uint64_t *variables = g_new(uint64_t, s->process_count);
     error[0] = '\0';
     for (uint32_t i = 0; i < s->process_count; i++) {
@@ -275,7 +313,8 @@ const char *client_processes_read(scenario *s, const world *w, client_program *p
         recording r = recording_new(s, w, i, variables);
         read_process(&r, programs);
         g_array_free(r.positions, TRUE);
-        g_strlcpy(error, r.has_failed && needs_token(s, w, i, variables) ? USES_TOKEN : r.error,
+        g_strlcpy(error,
+                  r.has_failed && needs_token(s, w, i, variables, r.error) ? USES_TOKEN : r.error,
                   sizeof error);
     }
     for (uint32_t i = 0; i < s->process_count && error[0] == '\0'; i++) {

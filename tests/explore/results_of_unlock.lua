@@ -1,0 +1,26 @@
+-- A process that only locks, unlocks and sleeps is recorded once. A search must refuse it if other
+-- answers change what it does, and give the right reason.
+-- explore | 2 | depends on the result of p:unlock()
+-- explore --set case=stores | 0 | holds in all runs
+-- explore --set case=tokens | 2 | a process uses the fencing token
+-- explore --set case=state | 2 | state() or act()
+-- explore --set case=fails | 2 | this assertion fails as soon as the process reaches it
+local function enter(p)
+  local token = p:lock(0)
+  p:sleep(exponential("3ms"))
+  return p:unlock(0), token
+end
+
+local cases = {
+  mixture = function(p) local first = enter(p) assert(first == enter(p)) end,
+  stores = function(p) local first = enter(p) enter(p) p:note(tostring(first)) end,
+  tokens = function(p) local _, first = enter(p) assert(select(2, enter(p)) > first) end,
+  state = function(p) enter(p) assert(state(p.node, "up")) end,
+  fails = function(p) enter(p) assert(p.node == 0) end,
+}
+
+return scenario {
+  nodes = 2,
+  run = mutex.coordinator { lease = "20ms", request_timeout = "10ms" },
+  processes = { process(1, cases[param("case", "mixture")]) },
+}
