@@ -100,7 +100,8 @@ static void fail_key(const reader *r, const wrong_key *wrong, const char *const 
         found[0] = found[strlen(found) - 1] = '\'';
     }
     if (keys == NULL || keys[0] == NULL) {
-        const bool follows_gap = lists && is_number && g_ascii_strtoll(name + 1, NULL, 10) > 1;
+        const bool follows_gap =
+            lists && is_number && strchr("123456789", name[1]) && strcmp(name, "[1]") != 0;
         fail_at(r->L, line, "unknown %s %s %s, which %s%s", kind, name, table,
                 lists ? "is a list" : "has no keys",
                 follows_gap ? "; an earlier entry is nil or missing, and that ends a list" : "");
