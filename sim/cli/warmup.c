@@ -133,6 +133,13 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
         g_string_append(text, " that goes on long after it: does a client starve?\n");
         return;
     }
+    if (r->disturbed_at > 0) {
+        g_string_append(text, "  the times are usual until ");
+        append_duration(text, r->disturbed_at);
+        g_string_append(
+            text, ", and a warm-up would hide the long waits after that: is there a fault?\n");
+        return;
+    }
     char *setting = duration_setting(r->until);
     append_mean(text, "after the warm-up", r->rest);
     g_string_append_printf(text, "  exclude the first %zu request%s (MSER-5): warm_up = \"%s\"\n",
@@ -178,7 +185,8 @@ static int find_warm_up(const arguments *a, const grid *g)
         GString *text = g_string_new(NULL);
         warm_up_find(w, &r);
         append_result(a->words->pdata[0], g, &r, warm_up_early_end(w), text);
-        bool is_found = r.cut < r.length && !r.changes && r.hidden == 0 && r.inconclusive == 0;
+        bool is_found = r.cut < r.length && !r.changes && r.hidden == 0 && r.disturbed_at == 0 &&
+                        r.inconclusive == 0;
         status = !cli_print(text) ? EXIT_FILE : is_found ? EXIT_AS_EXPECTED : EXIT_INCONCLUSIVE;
         g_string_free(text, TRUE);
     }

@@ -327,6 +327,39 @@ static int64_t hidden_wait(const GArray *requests, int64_t until)
     return hidden;
 }
 
+/* A warm-up is at the beginning of a run. If many requests are as fast as those after `until`, and
+ * then one takes far longer, a fault is the likely reason. Returns its time; 0: there is none. */
+static int64_t disturbance(const GArray *requests, int64_t until)
+{
+    enum { USUAL_MIN = 20, FACTOR = 10 };
+    int64_t longest = 0;
+    for (guint k = 0; k < requests->len; k++) {
+        const timed_request *r = request_at(requests, k);
+        longest = r->at >= until ? MAX(longest, r->took) : longest;
+    }
+    for (guint k = 0; longest > 0 && k < requests->len && request_at(requests, k)->at < until;
+         k++) {
+        const timed_request *r = request_at(requests, k);
+        if (r->took / 2 > longest) {
+            return k >= USUAL_MIN && r->took / FACTOR > longest ? r->at : 0;
+        }
+    }
+    return 0;
+}
+
+/* The first of these times, if most runs have one; otherwise 0. */
+static int64_t common_disturbance(const warm_up *w, int64_t until)
+{
+    int64_t first = INT64_MAX;
+    guint count = 0;
+    for (guint i = 0; i < w->runs->len; i++) {
+        const int64_t at = disturbance(w->runs->pdata[i], until);
+        first = at > 0 ? MIN(first, at) : first;
+        count += at > 0;
+    }
+    return count > w->runs->len / 2 ? first : 0;
+}
+
 /* Requests of one instant are sorted by their durations, which is no change in time. */
 static bool is_one_instant(const warm_up *w)
 {
@@ -359,6 +392,7 @@ static void judge_series(const series *s, warm_up_result *result)
         const int64_t hidden = hidden_wait(w->runs->pdata[i], result->until);
         result->hidden = MAX(result->hidden, hidden);
     }
+    result->disturbed_at = common_disturbance(w, result->until);
     if (result->rest.runs < result->runs) {
         result->cut = s->length;
     }

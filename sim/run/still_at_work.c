@@ -229,8 +229,26 @@ static bool can_be_lucky(const execution *x)
     return false;
 }
 
-/* Whether messages collide in a queue depends on the distances between the timers of their senders.
- * If clocks have different rates, later rounds have distances that no earlier round has tried. */
+/* Do the messages of the first node whose client waits take random times? */
+static bool waits_for_random_delays(const session *s)
+{
+    const world *w = s->world;
+    uint32_t node = 0;
+    while (node < world_nodes(w) && !(is_active(w, node) && settling_client_waits(s, node))) {
+        node++;
+    }
+    for (uint32_t i = 0; node < world_nodes(w) && i < world_nodes(w); i++) {
+        if (i != node && is_active(w, i) && are_connected(w, node, i) &&
+            round_trip(w, node, i, 0) < round_trip(w, node, i, UINT64_MAX)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether messages collide in a queue depends on the distances between their arrivals. If clocks
+ * have different rates, or latencies are random, later rounds have distances that no earlier round
+ * has tried. Beside random latencies, a permanent fault is the likelier reason for a wait. */
 static bool collisions_can_end(const execution *x)
 {
     const world *w = x->session->world;
@@ -241,8 +259,9 @@ static bool collisions_can_end(const execution *x)
             fastest = MAX(fastest, world_clock_drift(w, node));
         }
     }
-    return !x->scenario->has_settle && slowest < fastest &&
-           still_happens(x, world_queue_lost_at(w));
+    return !x->scenario->has_settle && still_happens(x, world_queue_lost_at(w)) &&
+           (slowest < fastest ||
+            (!has_permanent_fault(x->session) && waits_for_random_delays(x->session)));
 }
 
 /* Do the rounds so far fail to show what later ones do? An algorithm of the user can count its

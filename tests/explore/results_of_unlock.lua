@@ -1,9 +1,9 @@
 -- A process that only locks, unlocks and sleeps is recorded once. A search must refuse it if other
 -- answers change what it does, and give the right reason.
--- explore | 2 | depends on the result of p:unlock()
+-- explore | 2 | depends on the result of p:unlock
 -- explore --set case=stores | 0 | holds in all runs
 -- explore --set case=tokens | 2 | a process uses the fencing token
--- explore --set case=state | 2 | state() or act()
+-- explore --set case=state | 2 | uses the time, random numbers, state
 -- explore --set case=fails | 2 | this assertion fails as soon as the process reaches it
 local function enter(p)
   local token = p:lock(0)

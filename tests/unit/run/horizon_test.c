@@ -300,6 +300,14 @@ Test (horizon, endless_crashes_after_the_clients_do_not_fill_the_log_of_raft) {
     "links = { downlink = '10kB/s', queue = '48B' }, " more                                        \
     "workload = lock_clients { think = '5ms', hold = '2ms', entries = 5 } }"
 
+Test (horizon, collisions_that_a_random_latency_can_end_are_no_violation) {
+    expect_end(
+        "return scenario { nodes = 2, duration = '1s', links = { downlink = '1279B/s', header "
+        "= '40B', queue = '100B', latency = normal('5ms', '1ms') }, run = mutex.coordinator "
+        "{ request_timeout = '23ms' }, workload = lock_clients { hold = '5ms' } }",
+        1, "every_request_granted", VERDICT_INCONCLUSIVE, "the nodes can still change");
+}
+
 Test (horizon, collisions_that_a_drift_can_end_are_no_violation) {
     expect_end(COLLISIONS("clocks = { drift = uniform('-50ppm', '50ppm') }, "), 1,
                "every_request_granted", VERDICT_INCONCLUSIVE, "can still change");

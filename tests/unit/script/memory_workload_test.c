@@ -106,7 +106,9 @@ static const struct {
     {"memory_clients { pick = 4 }", "memory_clients.pick is 4, but must be an object from 0 to 3"},
     {"programs { [-1] = { read(0) } }", "key -1 in programs { ... } is not a node; write for "
                                         "example programs { [0] = { write(0, 1), read(1) } }"},
-    {"programs { [0] = { [2] = read(0) } }", "unknown entry [2] in [0] { ... }, which is a list"},
+    {"programs { [0] = { [2] = read(0) } }",
+     "unknown entry [2] in [0] { ... }, which is a list; an earlier entry is nil or missing, and "
+     "that ends a list"},
     {"programs { [0] = { read(4) } }", "there is no object 4; the objects are 0 to 3"},
     {"programs { [0] = { crash(0) } }",
      "entry 1 of program [0] is an action, but must be read(0), write(0, 1) or wait(\"5ms\")"},

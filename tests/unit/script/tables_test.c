@@ -19,8 +19,8 @@ static const struct {
      "case.lua:2: unknown entry [true] in links { ... }; the keys are latency, loss, burst, "
      "duplicate, reorder, corrupt, fifo, bandwidth, uplink, downlink, queue, header, base, "
      "symmetric, matrix"},
-    {"faults = { [2] = heal() }",
-     "case.lua:2: unknown entry [2] in faults { ... }, which is a list"},
+    {"faults = { [2] = heal() }", "case.lua:2: unknown entry [2] in faults { ... }, which is a "
+                                  "list; an earlier entry is nil or missing, and that ends a list"},
     {"faults = { x = heal() }", "case.lua:2: unknown key 'x' in faults { ... }, which is a list"},
     {"links = { [\"late\\nncy\"] = 5 }",
      "case.lua:2: unknown key 'late\\nncy' in links { ... }; did you mean 'latency'?"},
@@ -50,7 +50,8 @@ Test (tables, metatables_do_not_make_keys) {
 
 Test (tables, entries_after_a_gap_in_a_list_are_errors) {
     refuses_parts("faults = { at(\"1s\", heal()), nil, at(\"1s\", heal()) }",
-                  "case.lua:2: unknown entry [3] in faults { ... }, which is a list");
+                  "case.lua:2: unknown entry [3] in faults { ... }, which is a list; an earlier "
+                  "entry is nil or missing, and that ends a list");
 }
 
 Test (tables, a_nil_value_is_a_missing_key) {
