@@ -1018,7 +1018,7 @@ Test (explanations, a_fault_in_a_variable_that_nothing_reads_is_named) {
         {"local stops = at('10ms', crash(1))", "`local stops` in line 1 has no effect"},
         {"losses = { drop('OK', nth(1)) }", "`losses` in line 1 has no effect"},
         {"local stop = crash(1)", "`local stop` in line 1 has no effect"},
-        {"local stops = at('10ms', crash(1)) local used = param('all', false) and stops"},
+        {"local stops = at('10ms', crash(1)) local used = nil and stops"},
         {"local t = { stops = at('10ms', crash(1)) } t.faults = {}"},
         {"local function delay(n) return n end local unused = delay(1)"},
         {"faults = {} local used = _G['faults']"},
