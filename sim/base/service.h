@@ -44,7 +44,7 @@ bool algorithm_has_answers(const dasim_algorithm *a);
 /* The number of indications that complete such a request. */
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request);
 
-/* The service that makes the parameter needless: "election" for "!election"; NULL: there is none. */
+/* The service that makes the parameter needless: "election" for "!election"; or NULL. */
 static inline const char *param_excluded_service(const dasim_param *p)
 {
     return p->needs && p->needs[0] == '!' ? p->needs + 1 : NULL;

@@ -134,7 +134,7 @@ static void append_result(const char *file, const grid *g, const warm_up_result 
         return;
     }
     if (r->disturbed_at > 0) {
-        g_string_append(text, "  the times are usual until ");
+        g_string_append(text, "  the times are stable before ");
         append_duration(text, r->disturbed_at);
         g_string_append(
             text, ", and a warm-up would hide the long waits after that: is there a fault?\n");

@@ -5,6 +5,9 @@
 #include <string.h>
 
 enum { CALLS_MAX = 10000 };
+enum { UNLOCKS_MAX = 6 }; /* for so many calls of p:unlock(), each mixture of results is tried */
+
+#define USES_UNLOCK "a process fails unless a call of p:unlock() returns false"
 
 typedef struct recording {
     scenario *scenario;
@@ -234,7 +237,6 @@ static bool are_equal(const GArray *a, const GArray *b)
 static bool reacts_to_some_losses(scenario *s, const world *w, uint32_t process,
                                   const client_program *program, uint64_t *variables)
 {
-    enum { UNLOCKS_MAX = 6 };
     uint32_t unlocks = 0;
     for (uint32_t i = 0; i < program->count; i++) {
         unlocks += !program->actions[i].acquires;
@@ -276,29 +278,41 @@ static void find_reactions(scenario *s, const world *w, uint32_t process, client
     }
 }
 
-static bool fails_with_token(scenario *s, const world *w, uint32_t process, uint64_t *variables,
-                             uint64_t token, const char *words)
+/* Does the process fail with the same words as in `first` if it gets these answers? */
+static bool fails_again(const recording *first, uint64_t token, uint64_t losses)
 {
+    scenario *s = first->scenario;
     GError *error = scenario_take_error(s);
     g_clear_error(&error);
-    recording r = recording_new(s, w, process, variables);
+    recording r = recording_new(s, first->world, first->process, first->variables);
     client_program other;
     r.token = token;
+    r.losses = losses;
     record_process(&r, &other);
     error = scenario_take_error(s);
     g_clear_error(&error);
     g_free(other.actions);
     g_array_unref(r.positions);
-    return r.has_failed && strcmp(r.error, words) == 0;
+    return r.has_failed && strcmp(r.error, first->error) == 0;
 }
 
-/* The process has failed with these words when p:lock() returned true. It can also have failed because of a variable
- * that it has changed meanwhile, so it must fail in this way again. */
-static bool needs_token(scenario *s, const world *w, uint32_t process, uint64_t *variables,
-                        const char *words)
+/* The process has failed when each p:lock() and p:unlock() returned true, but runs can give other
+ * answers. It can also have failed because of a variable that it has changed meanwhile; then it
+ * does not fail in this way again. */
+static const char *reason_of_failure(const recording *r)
 {
-    return fails_with_token(s, w, process, variables, 0, words) &&
-           !fails_with_token(s, w, process, variables, 1, words);
+    if (!fails_again(r, 0, 0)) {
+        return r->error;
+    }
+    if (!fails_again(r, 1, 0)) {
+        return USES_TOKEN;
+    }
+    for (uint64_t losses = 1; losses >> MIN(r->unlocks, UNLOCKS_MAX) == 0; losses++) {
+        if (!fails_again(r, 0, losses)) {
+            return USES_UNLOCK;
+        }
+    }
+    return r->unlocks > UNLOCKS_MAX && !fails_again(r, 0, UINT64_MAX) ? USES_UNLOCK : r->error;
 }
 
 const char *client_processes_read(scenario *s, const world *w, client_program *programs)
@@ -313,9 +327,7 @@ const char *client_processes_read(scenario *s, const world *w, client_program *p
         recording r = recording_new(s, w, i, variables);
         read_process(&r, programs);
         g_array_free(r.positions, TRUE);
-        g_strlcpy(error,
-                  r.has_failed && needs_token(s, w, i, variables, r.error) ? USES_TOKEN : r.error,
-                  sizeof error);
+        g_strlcpy(error, r.has_failed ? reason_of_failure(&r) : r.error, sizeof error);
     }
     for (uint32_t i = 0; i < s->process_count && error[0] == '\0'; i++) {
         find_reactions(s, w, i, &programs[s->processes[i].node], variables);

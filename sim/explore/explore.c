@@ -422,8 +422,8 @@ static bool adapt_times(exploration *x, GError **error)
             "since the start of the run; subtract another time first, or use dasim sweep");
     case STEP_LOSES:
         return refuse(x->scenario, error, "processes",
-                      "a process can lose a resource that it holds, and what it does depends on "
-                      "the result of p:unlock(), or it locks re-entrantly");
+                      "a process can lose a resource that it holds, and what it does can depend "
+                      "on the results of p:unlock(), or it locks re-entrantly");
     case STEP_READS_TOKEN:
         return refuse(x->scenario, error, "processes", USES_TOKEN);
     case STEP_ENDLESS:

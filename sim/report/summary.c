@@ -196,7 +196,6 @@ static void append_heading(const sweep *s, const analysis *a, const sweep_option
                                   "not change them\n");
         }
     }
-    g_string_append(text, s->doubts ? s->doubts : "");
     if (s->earlier_failures > 0) {
         g_string_append(text,
                         "  runs that failed in an earlier sweep are repeated only with --retry\n");

@@ -327,22 +327,25 @@ static int64_t hidden_wait(const GArray *requests, int64_t until)
     return hidden;
 }
 
-/* A warm-up is at the beginning of a run. If many requests are as fast as those after `until`, and
- * then one takes far longer, a fault is the likely reason. Returns its time; 0: there is none. */
+/* A warm-up is at the beginning of a run. If requests are as fast as those after `until` for a
+ * long time, and then one takes far longer, a fault is the likely reason. Returns the time of this
+ * request; 0: there is none. */
 static int64_t disturbance(const GArray *requests, int64_t until)
 {
     enum { USUAL_MIN = 20, FACTOR = 10 };
-    int64_t longest = 0;
+    int64_t longest = 0, usual_since = 0;
+    guint usual = 0;
     for (guint k = 0; k < requests->len; k++) {
         const timed_request *r = request_at(requests, k);
         longest = r->at >= until ? MAX(longest, r->took) : longest;
     }
-    for (guint k = 0; longest > 0 && k < requests->len && request_at(requests, k)->at < until;
-         k++) {
+    for (guint k = 0; longest > 0 && k < requests->len; k++) {
         const timed_request *r = request_at(requests, k);
-        if (r->took / 2 > longest) {
-            return k >= USUAL_MIN && r->took / FACTOR > longest ? r->at : 0;
+        if (r->took / FACTOR > longest && usual >= USUAL_MIN && r->at - usual_since >= until / 4) {
+            return r->at;
         }
+        usual = r->took / 2 > longest ? 0 : usual + 1;
+        usual_since = usual == 1 ? r->at : usual_since;
     }
     return 0;
 }

@@ -41,8 +41,8 @@ typedef struct warm_up_result {
     int64_t until;      /* ns: these requests have been made by then; rounded up a little */
     estimate all, rest; /* mean times, ns: of all requests, and of those from `until` on */
     int64_t hidden;     /* ns: the longest long wait (early_waits.h) that `until` hides; 0: none */
-    int64_t
-        disturbed_at; /* ns: before `until`, most runs have usual times, and then a far longer one; 0: they do not */
+    /* ns: before `until`, most runs have usual times, and then a far longer one; 0: they do not */
+    int64_t disturbed_at;
     bool changes; /* the times still change after `cut`, which MSER-5 does not notice */
     estimate parts[WARM_UP_PARTS]; /* mean times, ns, of equal parts of the requests after `cut` */
     size_t inconclusive;      /* runs with such a verdict, for example because a limit ended them */

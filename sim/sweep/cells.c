@@ -4,7 +4,6 @@
 
 #include "check/property.h"
 #include "drive/chaos.h"
-#include "run/summary.h"
 
 #include <string.h>
 
@@ -42,7 +41,6 @@ void cell_facts_clear(cell_facts *facts)
     g_free(facts->question);
     g_free(facts->liveness);
     g_free(facts->replaced);
-    g_free(facts->doubts);
     g_array_free(facts->parameters, TRUE);
     g_array_free(facts->modules, TRUE);
     g_ptr_array_free(facts->measures, TRUE);
@@ -86,7 +84,6 @@ void cell_facts_put(GByteArray *out, const cell_facts *facts)
     frame_put_text(out, facts->question);
     frame_put_text(out, facts->liveness);
     frame_put_text(out, facts->replaced);
-    frame_put_text(out, facts->doubts);
     frame_put_number(out, facts->nodes);
     frame_put_number(out, facts->together);
     frame_put_number(out, facts->serves_all_seeds);
@@ -118,7 +115,6 @@ bool cell_facts_take(frame *f, cell_facts *facts)
     facts->question = g_strdup(frame_take_text(f));
     facts->liveness = g_strdup(frame_take_text(f));
     facts->replaced = g_strdup(frame_take_text(f));
-    facts->doubts = g_strdup(frame_take_text(f));
     facts->nodes = (uint32_t)frame_take_number(f);
     facts->together = (uint32_t)frame_take_number(f);
     facts->serves_all_seeds = frame_take_number(f) > 0;
@@ -288,9 +284,6 @@ static bool collect_facts(loader *l, const scenario *s, cell_facts *facts, GErro
     facts->question = g_strdup(s->question);
     facts->liveness = property_names(s, is_own_liveness);
     facts->replaced = property_names(s, property_replaces);
-    GString *doubts = g_string_new(NULL);
-    summary_append_doubts(s, doubts);
-    facts->doubts = g_string_free(doubts, FALSE);
     facts->nodes = s->world.nodes;
     facts->together = MAX(s->world.together, 1);
     facts->serves_all_seeds = s->serves_all_seeds;

@@ -32,7 +32,6 @@ typedef struct cell_facts {
     char *question;
     char *liveness; /* names of the scenario's own liveness properties, each before a space */
     char *replaced; /* the same for its properties that replace one of dasim */
-    char *doubts;   /* the lines of summary_append_doubts(); they are not stored */
     uint32_t nodes;
     uint32_t together;     /* resources that a client acquires for one entry; 1 or more */
     bool serves_all_seeds; /* as in script/scenario.h */

@@ -115,9 +115,6 @@ static void on_cell(void *context, uint32_t cell, cell_facts *facts)
         }
         x->lacks_measures |= !metric_learn(texts[0], texts[1], "", less_is_better);
     }
-    if (x->sweep->doubts == NULL && facts->doubts[0]) {
-        x->sweep->doubts = g_strdup(facts->doubts);
-    }
     g_array_append_val(x->facts, *facts);
 }
 
@@ -428,7 +425,6 @@ void sweep_clear(sweep *s)
     sweep_close(s);
     g_array_free(s->cells, TRUE);
     g_free(s->error);
-    g_free(s->doubts);
 }
 
 /* --------------------------------------------------------------------------------- exit status */

@@ -60,7 +60,6 @@ typedef struct sweep {
     GArray *cells; /* int64_t: ids in the database, in the order of the grid */
     int status;    /* exit status: 0, or 2, 4 or 70 if the sweep was impossible */
     char *error;   /* the reason, in one line; else NULL */
-    char *doubts;  /* those of the first cell that has some, see cell_facts; or NULL */
     bool interrupted;
     uint64_t earlier_failures; /* runs that had failed before, and were not repeated */
 } sweep;

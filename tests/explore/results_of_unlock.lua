@@ -1,6 +1,7 @@
 -- A process that only locks, unlocks and sleeps is recorded once. A search must refuse it if other
 -- answers change what it does, and give the right reason.
--- explore | 2 | depends on the result of p:unlock
+-- explore | 2 | can depend on the results of p:unlock
+-- explore --set case=loses | 2 | a process fails unless a call of p:unlock
 -- explore --set case=stores | 0 | holds in all runs
 -- explore --set case=tokens | 2 | a process uses the fencing token
 -- explore --set case=state | 2 | uses the time, random numbers, state
@@ -13,6 +14,7 @@ end
 
 local cases = {
   mixture = function(p) local first = enter(p) assert(first == enter(p)) end,
+  loses = function(p) local first = enter(p) assert(first ~= enter(p)) end,
   stores = function(p) local first = enter(p) enter(p) p:note(tostring(first)) end,
   tokens = function(p) local _, first = enter(p) assert(select(2, enter(p)) > first) end,
   state = function(p) enter(p) assert(state(p.node, "up")) end,
