@@ -168,7 +168,9 @@ bool operations_are_alike(const operation_reader *r, const dasim_message *a, con
                           const dasim_message *b, const char *field_of_b)
 {
     const value_fields of_a = fields_or_value(a, field_of_a), of_b = fields_or_value(b, field_of_b);
-    if (field_of_a && field_of_b &&
+    /* Members are compared in the order of their names, so other names could pair wrong ones. */
+    const bool are_records = (of_a.parts & (of_a.parts - 1)) && (of_b.parts & (of_b.parts - 1));
+    if (((field_of_a && field_of_b) || are_records) &&
         !have_same_members(a->fields, of_a.parts, b->fields, of_b.parts)) {
         return false;
     }
@@ -206,10 +208,15 @@ static bool find_values(operation_reader *r, const operation_names *names)
     const value_fields *a = &r->request_value, *b = &r->indication_value;
     bool are_clear = operations_find_value(r->request, &r->request_value);
     are_clear &= operations_find_value(r->indication, &r->indication_value);
+    /* In BROADCAST = {} and DELIVER = { origin }, the sender is all that tells messages apart. */
+    const bool has_only_origin = are_clear && a->parts == 0 && names_broadcaster(r->indication) &&
+                                 b->parts == fields_named(r->indication, "origin").parts;
+    r->indication_value = has_only_origin ? (value_fields){0} : r->indication_value;
     bool are_compared = !names->only_indications && a->parts != 0 && b->parts != 0;
     /* Two operations without a value are about the same thing. */
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
-    are_clear &= names->only_indications ? b->parts != 0 : (a->parts == 0) == (b->parts == 0);
+    are_clear &= names->only_indications ? b->parts != 0 || has_only_origin
+                                         : (a->parts == 0) == (b->parts == 0);
     return are_clear && !find_unmatched(r) &&
            (!are_compared || operations_are_alike(r, r->request, NULL, r->indication, NULL));
 }
@@ -481,7 +488,7 @@ char *operations_missing(const world_config *config, const property *p)
     }
     if (r.request && r.indication) {
         return g_strdup_printf("the property cannot compare the values of %s and %s; each needs a "
-                               "field `value` of the same kind",
+                               "field `value` of the same kind, and records need the same members",
                                r.request->name, r.indication->name);
     }
     GString *text = g_string_new("the property needs an algorithm with the request ");

@@ -168,3 +168,37 @@ Test (value_shapes, records_with_other_members_are_not_compared) {
                    DECISION("index = { b = 1 }", "index = { b = 1 }"), VERDICT_INCONCLUSIVE,
                    "same kind");
 }
+
+static void expect_broadcast(const char *name, const char *declared, const char *fields,
+                             verdict expected)
+{
+    char *text = g_strdup_printf(
+        "local a = algorithm { name = 'a', provides = 'b', promises = { 'total_order', "
+        "'no_creation' }, %s, messages = { M = {} },\n"
+        "  on_request = { BROADCAST = function(me) me:send(all(), 'M') end },\n"
+        "  on_message = { M = function(me, m) me:indicate('DELIVER', { %s }) end } }\n"
+        "local function b(node) return request(node, 'BROADCAST') end\n"
+        "return scenario { nodes = 2, run = a {}, duration = '1s',\n"
+        "  faults = { at('1ms', b(0)), at('10ms', b(0), b(1)) } }",
+        declared, fields);
+    outcome o = perform(text, 1, NULL);
+    const finding *f = &verdict_of(&o, name)->finding;
+    cr_expect_eq(f->verdict, expected, "%s: %s", declared, f->reason);
+    outcome_clear(&o);
+    g_free(text);
+}
+
+Test (value_shapes, an_origin_alone_is_no_value) {
+    expect_broadcast("total_order",
+                     "requests = { BROADCAST = {} }, indications = { DELIVER = { origin = 0 } }",
+                     "origin = m.from", VERDICT_VIOLATED);
+}
+
+#define RECORDS(member)                                                                            \
+    "requests = { BROADCAST = { value = { client = 0, seq = 0 } } }, "                             \
+    "indications = { DELIVER = { value = { " member " = 0, seq = 0 } } }"
+
+Test (value_shapes, records_with_other_members_are_not_compared) {
+    expect_broadcast("no_creation", RECORDS("client"), "", VERDICT_HOLDS);
+    expect_broadcast("no_creation", RECORDS("source"), "", VERDICT_INCONCLUSIVE);
+}
