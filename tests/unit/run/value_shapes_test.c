@@ -198,7 +198,7 @@ Test (value_shapes, an_origin_alone_is_no_value) {
     "requests = { BROADCAST = { value = { client = 0, seq = 0 } } }, "                             \
     "indications = { DELIVER = { value = { " member " = 0, seq = 0 } } }"
 
-Test (value_shapes, records_with_other_members_are_not_compared) {
+Test (value_shapes, values_with_other_members_are_not_compared) {
     expect_broadcast("no_creation", RECORDS("client"), "", VERDICT_HOLDS);
     expect_broadcast("no_creation", RECORDS("source"), "", VERDICT_INCONCLUSIVE);
 }
