@@ -132,13 +132,14 @@ uint32_t channels_add(channels *c, uint32_t channel, const transit *t)
 
 uint32_t channels_repeat(channels *c, uint32_t channel, uint32_t position)
 {
-    uint32_t size, all[CHANNEL_MAX], result = c->is_fifo ? 0 : channel;
-    const uint32_t *before = numbers_bytes(c->lists, channel, &size);
-    memcpy(all, before, size);
-    transit t = transit_of(c, all[position]);
-    result = channels_add(c, result, &t);
-    for (uint32_t i = 0; c->is_fifo && i < size / sizeof *all; i++) {
-        t = transit_of(c, all[i]);
+    const transit copy = channels_message(c, channel, position);
+    if (!c->is_fifo) {
+        return channels_add(c, channel, &copy);
+    }
+    uint32_t result = 0;
+    for (uint32_t i = 0, count = channels_count(c, channel); i < count; i++) {
+        const transit t = channels_message(c, channel, i);
+        result = i == position ? channels_add(c, result, &copy) : result;
         result = channels_add(c, result, &t);
     }
     return result;

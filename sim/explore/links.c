@@ -83,6 +83,10 @@ link_view link_view_of(const world *w, GArray *rules)
 {
     uint32_t n = world_nodes(w), links = 0, fifo = 0, instant[SEARCH_NODES_MAX] = {0};
     link_view view = {.keeps_order = !world_config_of(w)->shuffle_ties};
+    for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
+        /* Only with `fifo` does a message wait behind one that its node does not accept yet. */
+        view.keeps_order &= world_config_of(w)->stack[i].algorithm->accepts == NULL;
+    }
     for (uint32_t i = 0; i < n * n; i++) {
         link_rule rule = {i / n, i % n, {.loss = UINT64_MAX}};
         const link_quality *quality = world_quality(w, rule.from, rule.to);

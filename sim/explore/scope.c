@@ -246,7 +246,10 @@ static void append_omissions(const exploration *x, GString *text)
     _Static_assert(LED_TERMS == 8, "the words contain this number");
     for (size_t i = 0; i < G_N_ELEMENTS(restrictions) && !x->result.steps; i++) {
         if (x->result.omissions & restrictions[i].kind) {
-            g_string_append_printf(text, "; %s", restrictions[i].words);
+            const bool hides_state =
+                restrictions[i].kind == OMITS_OWN_LAST && x->options.sees_nodes;
+            g_string_append_printf(text, "; %s%s", restrictions[i].words,
+                                   hides_state ? ", before any property sees its state" : "");
         }
     }
 }

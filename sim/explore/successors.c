@@ -406,6 +406,22 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
     }
 }
 
+/* The message at `position` of a channel is lost or duplicated. */
+static void fail_message(successors *s, uint32_t place, uint32_t position, uint32_t message)
+{
+    const uint32_t channel = s->row.numbers[place];
+    if (is_left(s, LOSSES)) {
+        row_set(&s->row, place, channels_remove(s->channels, channel, position));
+        use(s, LOSSES);
+        finish_step(s, message, FATE_LOST, 0);
+    }
+    if (is_left(s, DUPLICATES)) {
+        row_set(&s->row, place, channels_repeat(s->channels, channel, position));
+        use(s, DUPLICATES);
+        finish_step(s, message, FATE_DUPLICATE, 0);
+    }
+}
+
 /* What can happen to the message at `position` of a channel. */
 static void step_message(successors *s, uint32_t place, uint32_t position, uint32_t message)
 {
@@ -421,19 +437,10 @@ static void step_message(successors *s, uint32_t place, uint32_t position, uint3
         row_set(&s->row, place, then);
         finish_step(s, message, FATE_ARRIVES, 0);
     }
-    bool can_fail = is_left(s, LOSSES) || is_left(s, DUPLICATES);
-    if (!can_fail || s->is_patient || s->tried > 0 || instant_node(s) < s->row.n) {
-        return; /* faults can happen before */
-    }
-    if (is_left(s, LOSSES)) {
-        row_set(&s->row, place, rest);
-        use(s, LOSSES);
-        finish_step(s, message, FATE_LOST, 0);
-    }
-    if (is_left(s, DUPLICATES)) {
-        row_set(&s->row, place, channels_repeat(s->channels, channel, position));
-        use(s, DUPLICATES);
-        finish_step(s, message, FATE_DUPLICATE, 0);
+    const bool can_fail = is_left(s, LOSSES) || is_left(s, DUPLICATES);
+    /* Within an instant, faults have happened before: see fail_messages_early(). */
+    if (can_fail && !s->is_patient && s->tried == 0 && instant_node(s) == s->row.n) {
+        fail_message(s, place, position, message);
     }
 }
 
@@ -468,6 +475,29 @@ static void step_channel(successors *s, uint32_t place)
         }
         before = t;
     }
+}
+
+/* A message usually fails when it would arrive. On a FIFO link, that leaves out those that would
+ * arrive within an instant that begins now, and a first one that the node never accepts. */
+static void fail_messages_early(successors *s, uint32_t node)
+{
+    for (s->from = 0; s->from < s->row.n && !is_over(s); s->from++) {
+        const uint32_t place = row_channel(&s->row, s->from, node), channel = s->row.numbers[place];
+        const uint32_t count = channels_count(s->channels, channel);
+        transit before = {0};
+        for (uint32_t i = 0; count > 1 && i < count; i++) {
+            const transit t = channels_message(s->channels, channel, i);
+            const bool is_left_out =
+                i == 0 ? t.wait.min > 0 &&
+                             !node_steps_accepts(s->nodes, s->row.numbers[node], t.message)
+                       : s->has_own && search_has_instants(s->options) && !are_equal(&t, &before);
+            if (is_left_out) {
+                fail_message(s, place, i, t.message);
+            }
+            before = t;
+        }
+    }
+    s->from = node;
 }
 
 static bool calls_election(const successors *s, uint32_t node)
@@ -581,6 +611,9 @@ static void step_node(successors *s, uint32_t node)
         take_input(s, INPUT_RESUME, 0, 0);
     } else {
         successors_step_running(s, node);
+    }
+    if (s->options->fifo && v.is_up && (is_left(s, LOSSES) || is_left(s, DUPLICATES))) {
+        fail_messages_early(s, node);
     }
     if (s->has_own && !is_over(s)) {
         instant_begin(s, node);

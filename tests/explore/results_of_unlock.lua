@@ -4,6 +4,7 @@
 -- explore --set case=loses | 2 | a process fails unless a call of p:unlock
 -- explore --set case=stores | 0 | holds in all runs
 -- explore --set case=tokens | 2 | a process uses the fencing token
+-- explore --set case=third | 2 | a process uses the fencing token
 -- explore --set case=state | 2 | uses the time, random numbers, state
 -- explore --set case=fails | 2 | this assertion fails as soon as the process reaches it
 local function enter(p)
@@ -17,12 +18,13 @@ local cases = {
   loses = function(p) local first = enter(p) assert(first ~= enter(p)) end,
   stores = function(p) local first = enter(p) enter(p) p:note(tostring(first)) end,
   tokens = function(p) local _, first = enter(p) assert(select(2, enter(p)) > first) end,
+  third = function(p) assert(p:lock(0) ~= 3) p:unlock(0) end,
   state = function(p) enter(p) assert(state(p.node, "up")) end,
   fails = function(p) enter(p) assert(p.node == 0) end,
 }
 
 return scenario {
   nodes = 2,
-  run = mutex.coordinator { lease = "20ms", request_timeout = "10ms" },
+  run = mutex.coordinator { lease = "20ms", request_timeout = "10ms", fencing = param("case", "mixture") == "third" },
   processes = { process(1, cases[param("case", "mixture")]) },
 }
