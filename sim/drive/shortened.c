@@ -112,9 +112,17 @@ GArray *faults_shortened(const faults *f, int64_t at)
     map *lines = map_new();
     for (uint32_t i = 0; i < progress_count(f); i++) {
         shortened_fault found;
-        if (is_shortened(f, i, at, &found) && map_find(lines, (uint64_t)found.line) == NULL) {
-            map_at(lines, (uint64_t)found.line);
+        if (!is_shortened(f, i, at, &found)) {
+            continue;
+        }
+        uint64_t *place = map_at(lines, (uint64_t)found.line); /* in `all`, + 1 */
+        if (*place == 0) {
             g_array_append_val(all, found);
+            *place = all->len;
+        }
+        shortened_fault *known = &g_array_index(all, shortened_fault, *place - 1);
+        if (known->is_repair && found.planned > known->planned) {
+            *known = found;
         }
     }
     map_free(lines);

@@ -13,7 +13,8 @@ typedef struct shortened_fault {
 
 /* `at` is the time of faults_stop() or, without one, of the end of the run. A fault that repeats
  * counts only if not even its first occurrence had its full time. Returns a GArray of
- * shortened_fault with at most one for each line, to be freed. */
+ * shortened_fault with at most one for each line, to be freed. Of several repairs in a line, it
+ * has the latest. */
 GArray *faults_shortened(const faults *f, int64_t at);
 
 /* Would faults_stop() recover or resume a node now? */

@@ -280,7 +280,8 @@ static void put_late_clients(page *p, const scenario *s, const run_result *r)
     }
 }
 
-static void put_unstarted_process(page *p, const scenario *s, const run_result *r)
+/* Its processes and clients wait for nothing, so all properties can hold without them. */
+static void put_unstarted_node(page *p, const scenario *s, const run_result *r)
 {
     for (uint32_t i = 0; r->status == RUN_DONE && i < s->process_count; i++) {
         const uint32_t node = scenario_process_node(s, i);
@@ -290,6 +291,17 @@ static void put_unstarted_process(page *p, const scenario *s, const run_result *
                                        " has not; a node of `late` needs join(%" PRIu32
                                        ") before the workload ends",
                                        scenario_process_name(s, i), node, node));
+            return;
+        }
+    }
+    for (uint32_t node = 0; r->status == RUN_DONE && s->workload.make && node < s->world.nodes;
+         node++) {
+        if (world_incarnation(r->world, node) == 0) {
+            put_remark(p, "late_clients", "weak test",
+                       g_strdup_printf("node %" PRIu32 " has never started, so it has had no "
+                                       "client; a node of `late` needs join(%" PRIu32
+                                       ") before the workload ends",
+                                       node, node));
             return;
         }
     }
@@ -335,6 +347,6 @@ void put_weak_tests(page *p, const scenario *s, const run_result *r)
     put_missing_reads(p, s, r);
     put_unused_loss(p, s, r);
     put_late_clients(p, s, r);
-    put_unstarted_process(p, s, r);
+    put_unstarted_node(p, s, r);
     put_no_chaos(p, r);
 }

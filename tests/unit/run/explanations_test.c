@@ -2010,6 +2010,9 @@ Test (explanations, a_process_on_a_node_that_never_joins_is_a_weak_test) {
     expect_words(IN_MAILBOXES("late = { 1 }, faults = { at('1s', join(1)) }",
                               "process(1, function() end)"),
                  words, false);
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator {}, late = { 2 }, "
+                 "workload = lock_clients { entries = 1 } }",
+                 "node 2 has never started", true);
 }
 
 Test (explanations, a_process_that_selects_its_own_pipe_is_not_advised_to_serve) {

@@ -707,6 +707,8 @@ Test (summary, a_fault_that_duration_cuts_short_is_named) {
     }
     expect_shortened("at('100ms', crash(0, { after_sends = 0, lasts = '5s' }))", "was cut short");
     expect_shortened("every('300ms', pause(1, { lasts = '5s' }))", "was cut short");
+    expect_shortened("at('100ms', pause(1), crash(0)), at('2s', recover(0)), at('5s', resume(1))",
+                     "came early: at 1.00 s instead of 5.00 s");
     expect_shortened("at('100ms', pause(1)), at('5s', resume(1))",
                      "came early: at 1.00 s instead of 5.00 s");
     expect_shortened("at('100ms', crash(1)), every('5s', recover(random_node()))",
