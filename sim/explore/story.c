@@ -78,16 +78,17 @@ static uint32_t add_copy(story *s, uint32_t index, uint32_t sent)
     return append_message(s, copy, number);
 }
 
-/* The oldest one with this number that has not arrived. If all have, messages stay, and it is a
- * copy. */
+/* The oldest one with this number that has not arrived; a fault can also hit a later one. If all
+ * have arrived, messages stay, and it is a copy. */
 static uint32_t find_message(story *s, const origin *o)
 {
     guint arrived = 0;
+    uint32_t skipped = o->fate == FATE_LOST || o->fate == FATE_DUPLICATE ? o->choice : 0;
     for (guint k = 0; k < s->present->len; k++) {
         const guint i = present_at(s, k);
         const search_message *m = message_at(s, i);
         if (m->to == o->node && g_array_index(s->numbers, uint32_t, i) == o->input) {
-            if (m->arrived == 0) {
+            if (m->arrived == 0 && skipped-- == 0) {
                 return i;
             }
             arrived = m->is_lost ? arrived : i;

@@ -19,7 +19,9 @@ typedef struct origin {
     uint32_t input;
     uint8_t node : 4, from : 4;
     uint8_t fate;
-    uint16_t choice : 15;     /* which of the possible results, see COMBINATIONS_MAX */
+    /* Which of the possible results, see COMBINATIONS_MAX. If a message of a FIFO link is lost or
+     * duplicated: the number of equal messages before it. */
+    uint16_t choice : 15;
     uint16_t is_optional : 1; /* a run can end, or go on for ever, without this step */
 } origin;
 

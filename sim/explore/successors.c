@@ -410,15 +410,19 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
 static void fail_message(successors *s, uint32_t place, uint32_t position, uint32_t message)
 {
     const uint32_t channel = s->row.numbers[place];
+    uint32_t choice = 0; /* equal messages before it */
+    for (uint32_t i = 0; s->options->fifo && i < position; i++) {
+        choice += channels_message(s->channels, channel, i).message == message;
+    }
     if (is_left(s, LOSSES)) {
         row_set(&s->row, place, channels_remove(s->channels, channel, position));
         use(s, LOSSES);
-        finish_step(s, message, FATE_LOST, 0);
+        finish_step(s, message, FATE_LOST, choice);
     }
     if (is_left(s, DUPLICATES)) {
         row_set(&s->row, place, channels_repeat(s->channels, channel, position));
         use(s, DUPLICATES);
-        finish_step(s, message, FATE_DUPLICATE, 0);
+        finish_step(s, message, FATE_DUPLICATE, choice);
     }
 }
 
