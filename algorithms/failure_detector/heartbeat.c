@@ -40,7 +40,7 @@ static const dasim_param params[] = {
     [GROW] = {"grow", DASIM_DURATION, 0, 0, HOUR,
               "each suspicion that ends makes the timeout for that node longer by this time"},
     [ALL_NODES] = {"all_nodes", DASIM_SWITCH, 0, 0, 1,
-                   "also monitor nodes that are no neighbours; the scenario needs `routing`"},
+                   "also monitor nodes that are not neighbours; the scenario needs `routing`"},
     {0},
 };
 

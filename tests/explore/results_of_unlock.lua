@@ -13,6 +13,7 @@ local function enter(p)
   return p:unlock(0), token
 end
 
+local case = param("case", "mixture")
 local cases = {
   mixture = function(p) local first = enter(p) assert(first == enter(p)) end,
   loses = function(p) local first = enter(p) assert(first ~= enter(p)) end,
@@ -25,6 +26,6 @@ local cases = {
 
 return scenario {
   nodes = 2,
-  run = mutex.coordinator { lease = "20ms", request_timeout = "10ms", fencing = param("case", "mixture") == "third" },
-  processes = { process(1, cases[param("case", "mixture")]) },
+  run = mutex.coordinator { lease = "20ms", request_timeout = "10ms", fencing = case == "third" },
+  processes = { process(1, cases[case]) },
 }
