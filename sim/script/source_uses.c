@@ -542,8 +542,8 @@ size_t source_cut_unpack(const source *s)
 {
     enum { DEPTH_MAX = 256 }; /* Lua allows 200 levels */
     static const char *const list_marks[] = {"(", "{", ",", NULL};
-    size_t
-        calls[DEPTH_MAX]; /* for each open "(": where its table.unpack begins, or SOURCE_NOWHERE */
+    /* For each open "(": where its table.unpack begins, or SOURCE_NOWHERE. */
+    size_t calls[DEPTH_MAX];
     size_t depth = 0;
     source_token t, comma, next, before[4] = {{0}};
     for (size_t at = source_start(s); depth < DEPTH_MAX && next_token(s, at, &t);
