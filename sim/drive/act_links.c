@@ -11,12 +11,7 @@ bool action_is_on_links(const action *a)
 
 bool fault_has_link(const world *w, uint32_t from, uint32_t to)
 {
-    if (from == NOBODY || to == NOBODY) {
-        return true;
-    }
-    uint32_t count;
-    const uint32_t *neighbours = world_neighbours(w, from, &count);
-    return from != to && load_has_client(neighbours, count, to); /* the same kind of list */
+    return from == NOBODY || to == NOBODY || world_has_link(w, from, to);
 }
 
 /* Replaces the planned end of the cut, unless that comes later. Returns false in this case. */

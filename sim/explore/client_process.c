@@ -252,48 +252,23 @@ static bool reacts_to_some_losses(scenario *s, const world *w, uint32_t process,
     return does;
 }
 
-/* A process can compare a token with a constant, and not store it. This tries the first tokens of
- * the first epochs; a search rarely reaches later ones. */
-static bool compares_token(scenario *s, const world *w, uint32_t process,
-                           const client_program *program, uint64_t *variables)
-{
-    enum { EPOCHS = 4, COUNTS = 32 };
-    bool does = false;
-    for (uint64_t i = 0; !does && i < EPOCHS * COUNTS; i++) {
-        GArray *positions;
-        recording r = recording_new(s, w, process, variables);
-        r.token = (i / COUNTS << 32) + i % COUNTS + 1;
-        does = reacts(r, program, &positions);
-        g_array_unref(positions);
-    }
-    return does;
-}
-
 /* Runs the process with the other answers that it can receive. If it stores an answer, its
  * positions differ from those in the `usual` recording. */
 static void find_reactions(scenario *s, const world *w, uint32_t process, client_program *program,
                            uint64_t *variables)
 {
-    GArray *positions[3], *usual;
+    GArray *positions, *usual;
     reacts(recording_new(s, w, process, variables), program, &usual);
     recording r = recording_new(s, w, process, variables);
     r.losses = UINT64_MAX;
-    program->reacts_to_loss = reacts(r, program, &positions[0]) ||
-                              (!are_equal(usual, positions[0]) &&
-                               reacts_to_some_losses(s, w, process, program, variables));
+    program->reacts_to_loss =
+        reacts(r, program, &positions) ||
+        (!are_equal(usual, positions) && reacts_to_some_losses(s, w, process, program, variables));
     g_array_unref(usual);
+    g_array_unref(positions);
     /* After a loss, a re-entrant p:lock() is a request, and an inner p:unlock() returns false. */
     program->reacts_to_loss |= scenario_process_has_reentered(s, process);
-    for (uint64_t token = 1; token <= 2; token++) {
-        r = recording_new(s, w, process, variables);
-        r.token = token;
-        program->reads_token |= reacts(r, program, &positions[token]);
-    }
-    program->reads_token = program->reads_token || !are_equal(positions[1], positions[2]) ||
-                           compares_token(s, w, process, program, variables);
-    for (size_t i = 0; i < G_N_ELEMENTS(positions); i++) {
-        g_array_unref(positions[i]);
-    }
+    program->reads_token = scenario_process_token_line(s, process) > 0;
 }
 
 /* Does the process fail with the same words as in `first` if it gets these answers? */

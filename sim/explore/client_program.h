@@ -62,7 +62,7 @@ typedef struct client_program {
     bool stops_early; /* it has a limit, but can think until the `duration` is over */
     bool serves;      /* it is a process that is meant to go on for ever */
     bool reacts_to_loss;       /* then it does something else than `actions` */
-    bool reads_token;          /* a fencing token changes its variables, or what it does */
+    bool reads_token;          /* it uses a result of p:lock() */
     bool remembers_reads;      /* `reads` of its client lasts until the next request */
     bool starts_often_at_zero; /* `start` is often 0 */
     client_return returns;     /* when its node starts again after a crash */

@@ -352,6 +352,15 @@ static bool refuse_timed_processes(exploration *x, GError **error)
     return refuse(x->scenario, error, "processes", text);
 }
 
+static int first_token_line(const scenario *s)
+{
+    int line = 0;
+    for (uint32_t i = 0; line == 0 && i < s->process_count; i++) {
+        line = scenario_process_token_line(s, i);
+    }
+    return line;
+}
+
 /* Changes the times as the search needs it. Returns false and an error if that is not possible. */
 static bool adapt_times(exploration *x, GError **error)
 {
@@ -425,7 +434,8 @@ static bool adapt_times(exploration *x, GError **error)
                       "a process can lose a resource that it holds, and what it does can depend "
                       "on the results of p:unlock(), or it locks re-entrantly");
     case STEP_READS_TOKEN:
-        return refuse(x->scenario, error, "processes", USES_TOKEN);
+        g_snprintf(text, sizeof text, USES_TOKEN " (line %d)", first_token_line(x->scenario));
+        return refuse(x->scenario, error, "processes", text);
     case STEP_ENDLESS:
         return refuse(x->scenario, error, "run", "a node sends messages to itself without end");
     default:

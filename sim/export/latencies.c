@@ -6,13 +6,7 @@ enum { NODES_MAX = 32 };
 
 static bool has_relays(const world *w, uint32_t from, uint32_t to)
 {
-    uint32_t count;
-    const uint32_t *neighbours = world_neighbours(w, from, &count);
-    bool is_near = from == to || world_route_links(w) == 1 || neighbours == NULL;
-    for (uint32_t i = 0; i < count && !is_near; i++) {
-        is_near = neighbours[i] == to;
-    }
-    return !is_near;
+    return from != to && world_route_links(w) != 1 && !world_has_link(w, from, to);
 }
 
 /* A message that `accepts` refuses has arrived, but no record says when. */

@@ -114,8 +114,11 @@ static bool is_cut(const world *w, uint32_t from, uint32_t to)
     return false;
 }
 
-static bool has_link(const world *w, uint32_t from, uint32_t to)
+bool world_has_link(const world *w, uint32_t from, uint32_t to)
 {
+    if (w->neighbours == NULL) {
+        return from != to;
+    }
     uint32_t low = w->neighbour_first[from], high = w->neighbour_first[from + 1];
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
@@ -136,7 +139,7 @@ record_reason link_block(const world *w, uint32_t from, uint32_t to)
     if (to == NOBODY) {
         return REASON_NO_LINK;
     }
-    if (w->neighbours && !has_link(w, from, to)) {
+    if (w->neighbours && !world_has_link(w, from, to)) {
         return REASON_NO_LINK;
     }
     if (w->g.partitioned && core_of(w, from)->group != core_of(w, to)->group) {

@@ -471,6 +471,8 @@ uintptr_t world_handler(const world *w, const record *r, bool *is_running);
 
 /* As dasim_neighbours(), for any node. */
 const uint32_t *world_neighbours(const world *w, uint32_t node, uint32_t *count);
+/* Are these two nodes neighbours in the topology? Faults and routing do not matter. */
+bool world_has_link(const world *w, uint32_t from, uint32_t to);
 
 /* True if local times can differ from simulated time (before the start: if they will). */
 bool world_keeps_clocks(const world *w);

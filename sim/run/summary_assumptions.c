@@ -1056,12 +1056,8 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
 /* The first node that is up and has no link to this one; NOBODY: there is none. */
 static uint32_t first_without_link(const world *w, uint32_t to)
 {
-    uint32_t count, next = 0;
-    const uint32_t *neighbours = world_neighbours(w, to, &count);
-    for (uint32_t node = 0; neighbours && node < world_nodes(w); node++) {
-        if (next < count && neighbours[next] == node) {
-            next++;
-        } else if (node != to && world_is_up(w, node)) {
+    for (uint32_t node = 0; node < world_nodes(w); node++) {
+        if (node != to && world_is_up(w, node) && !world_has_link(w, to, node)) {
             return node;
         }
     }

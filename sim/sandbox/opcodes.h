@@ -48,6 +48,7 @@ enum opcode {
     OP_TEST = 66,
     OP_TESTSET = 67,
     OP_CALL = 68,
+    OP_TAILCALL = 69,
     OP_RETURN = 70,
     OP_RETURN1 = 72,
     OP_FORLOOP = 73,

@@ -153,6 +153,12 @@ void sandbox_stop_iterator(lua_State *lua, int index, lua_CFunction refuse);
 /* Like luaL_tolstring(), but never shows an address. Pushes the string. */
 const char *sandbox_tostring(lua_State *lua, int index, size_t *size);
 
+/* For the metamethod of an operator: is its result only an operand of `..`? */
+bool sandbox_result_becomes_text(lua_State *lua);
+/* For a C function whose result counts as true: can its value matter? False if the script discards
+ * it, only asserts it, or returns it from the function of the thread. */
+bool sandbox_result_is_used(lua_State *lua);
+
 /* ------------------------------------------------------------------------------------- other */
 
 /* In all sandboxes, print() writes this label in place of its file and line. With "" it writes

@@ -7,8 +7,6 @@
 #include "script/shape.h"
 
 #include "kernel/steps.h"
-#include "sandbox/lua_layout.h"
-#include "sandbox/opcodes.h"
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
@@ -368,31 +366,6 @@ static int64_t nearest_quotient(int64_t value, int64_t divisor)
     return (int64_t)(halves / 2 + halves % 2);
 }
 
-/* For the metamethod of an operator: is its result only an operand of `..`? These operands stand in
- * consecutive registers, which only `..` reads. The instructions before it compute the further
- * operands, in higher registers. */
-static bool result_becomes_text(lua_State *L)
-{
-    lua_Debug caller;
-    if (!lua_getstack(L, 1, &caller) || !lua_getinfo(L, "l", &caller) || caller.currentline < 0) {
-        return false;
-    }
-    const uint32_t *next = ((const lua_frame *)(const void *)caller.i_ci)->next_instruction;
-    if (instruction_decode(next[-1]).operation != OP_MMBIN) {
-        return false;
-    }
-    for (const uint32_t result = instruction_decode(next[-2]).a;; next++) {
-        const decoded i = instruction_decode(*next);
-        bool is_metamethod = i.operation >= OP_MMBIN && i.operation <= OP_MMBINK;
-        bool computes = (i.operation <= OP_GETFIELD && i.operation != OP_SETUPVAL) ||
-                        (i.operation >= OP_SELF && i.operation <= OP_CONCAT) ||
-                        i.operation == OP_CALL;
-        if (!is_metamethod && !(computes && i.a > result)) {
-            return i.operation == OP_CONCAT;
-        }
-    }
-}
-
 /* The operands of /, // or %. */
 static dimension division_operands(lua_State *L, quantity *a, quantity *b)
 {
@@ -401,7 +374,7 @@ static dimension division_operands(lua_State *L, quantity *a, quantity *b)
         fail_at(L, line_of_caller(L), "division by 0");
     }
     for (int i = 1; i <= 2; i++) {
-        if (is_watched(L, i) && result_becomes_text(L)) {
+        if (is_watched(L, i) && sandbox_result_becomes_text(L)) {
             script_of(L)->time_watch.makes_text = true;
         } else if (is_watched(L, i)) {
             time_watch_divide(&script_of(L)->time_watch, terms_of(L, i, i == 1 ? *a : *b),

@@ -342,6 +342,11 @@ bool scenario_process_has_reentered(const scenario *of, uint32_t process)
     return of->script->processes[process]->has_reentered;
 }
 
+int scenario_process_token_line(const scenario *of, uint32_t process)
+{
+    return of->script->processes[process]->token_line;
+}
+
 uint64_t scenario_process_surprises(const scenario *of, uint32_t process)
 {
     return of->script->processes[process]->surprises;

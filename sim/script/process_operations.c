@@ -247,6 +247,9 @@ static int lock(lua_State *L, const char *method, lock_options options)
     check_lonely(L, method);
     operation o = {OPERATION_LOCK, .object = take_object(L, method), .timeout = options.timeout,
                    .value = options.shared};
+    if (s->running->token_line == 0 && sandbox_result_is_used(L)) {
+        s->running->token_line = MAX(line_of_caller(L), 1);
+    }
     held_resource *held = held_at(s->running, o.object);
     bool to_write = !options.shared;
     if (held && (!options.reentrant || (held->reads && to_write))) {

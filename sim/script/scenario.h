@@ -283,6 +283,8 @@ uint64_t scenario_process_surprises(const scenario *s, uint32_t process);
 int scenario_process_surprise_line(const scenario *s, uint32_t process);
 /* Has the process ever locked a resource that it held already? */
 bool scenario_process_has_reentered(const scenario *s, uint32_t process);
+/* The line of the first p:lock() of a resource whose result the process has used; 0: none. */
+int scenario_process_token_line(const scenario *s, uint32_t process);
 /* For processes_config.position. Only to be compared with others of this scenario, as long as it is
  * loaded. */
 uint64_t scenario_process_position(const scenario *s, uint32_t process);

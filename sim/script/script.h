@@ -192,6 +192,7 @@ typedef struct process_handle {
     uint32_t last_resource;     /* of that call */
     bool locks;                 /* it has called p:lock */
     bool has_reentered;         /* for a resource that it held already */
+    int token_line;             /* of its first p:lock whose result it has used; 0: none */
     uint32_t held_count, held_room;
     call_state *call;     /* NULL: no call yet */
     GArray *serials;      /* of its descriptors: see process_memory.c. NULL: none yet */
