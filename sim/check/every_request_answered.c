@@ -19,7 +19,7 @@
 /* The requests of one kind on one node, since its last crash. */
 typedef struct request_counts {
     uint32_t missing;     /* answers */
-    uint32_t other;       /* the last answer to another kind of request since `since`; 0: none */
+    uint32_t other;       /* the last stray answer of another kind since `since`; 0: none */
     int64_t since;        /* answers have been missing since then */
     uint64_t answered;    /* in this time */
     moment_of_run last;   /* request */
@@ -153,12 +153,24 @@ static void on_answer(answers *self, const record *r, uint32_t op, gsize index)
     }
 }
 
+/* Is the indication an answer for which no request of its node waits? */
+static bool is_stray_answer(const answers *self, const record *r)
+{
+    bool is_stray = r->kind == RECORD_INDICATION && operation_is_answer(self->algorithm, r->type);
+    for (uint32_t kind = 0; is_stray && kind < self->kinds; kind++) {
+        is_stray = self->counts[(gsize)r->node * self->kinds + kind].missing == 0 ||
+                   !operation_completes(self->algorithm, r->type, DASIM_OWN + kind);
+    }
+    return is_stray;
+}
+
 static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     answers *self = state;
     const bool is_call = (r->kind == RECORD_REQUEST || r->kind == RECORD_INDICATION) &&
                          r->component == self->component;
+    const bool is_stray = is_call && is_stray_answer(self, r);
     setbacks_record(self->setbacks, r);
     waiting_requests_record(&self->deferred, r);
     pairing_record(self->pairing, r, is_call && r->kind == RECORD_REQUEST);
@@ -174,7 +186,7 @@ static void on_record(void *state, const world *w, const record *r)
             }
         } else if (operation_completes(self->algorithm, r->type, op)) {
             on_answer(self, r, op, index);
-        } else if (operation_is_answer(self->algorithm, r->type)) {
+        } else if (is_stray) {
             self->counts[index].other = r->type;
         }
     }

@@ -186,6 +186,7 @@ static bool on_granted(exclusion *self, const record *next, finding *v)
     }
     if (rival != NOBODY) {
         v->reason = with_unasked(self, rival, sentence(self, rival, has_left));
+        v->holder = rival + 1;
         return true;
     }
     reader *client = reader_at(self, r->node, resource);

@@ -39,6 +39,7 @@ typedef struct finding {
     /* "write": such requests were given up, and no answer shows the result of any. A
      * property that holds was then never tested. NULL: the run is not like that. */
     const char *given_up;
+    uint32_t holder; /* of mutual_exclusion: 1 + the node that had the resource first; 0: none */
 } finding;
 
 /* Frees the reason and its parts. */

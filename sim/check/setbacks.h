@@ -31,6 +31,9 @@
  * remote if only components below have lost messages by it. A remote crash or pause of a node
  * without any message does not date the wait.
  *
+ * A lost message of another request is a certain cause only for a lock. An election, a broadcast
+ * and a decision have no certain cause: they are made to survive some faults.
+ *
  * In an election, a crash after `since` is remote and follows the other faults, unless it has lost
  * a message of the election. A lost message is remote if all nodes named the right leader after it.
  *
@@ -61,7 +64,7 @@ typedef struct endless_wait {
     /* All nodes wait for the same result: a leader, a delivery or a decision. So `since` need not
      * be a request of this node, and `served` is the record after which it needs messages. */
     bool is_common;
-    /* Elections survive most faults, so no cause is certain, and fewer are named: no messages of
+    /* Elections survive most faults, so fewer are named: no messages of
      * the components below, and only the direct faults if there are any, with those before a
      * direct pause. */
     bool is_election;
@@ -73,7 +76,7 @@ typedef struct endless_wait {
      * granted its resource since then; 0: none. */
     uint64_t unreleased;
     /* With setbacks_separate(), if `since` is no request: the record of the request that has led to
-     * it; 0: none is known. The wait can depend on other requests, so no cause is certain. */
+     * it; 0: none is known. */
     uint64_t request;
 } endless_wait;
 

@@ -300,7 +300,10 @@ static void prepend_suspects(const setbacks *s, const world *w, const endless_wa
     const bool can_miss_message = followups_has_forgotten(s->followups) && found->count > 0 &&
                                   found->closest[0].record.kind == RECORD_CRASH &&
                                   !setback_lasts(w, &found->closest[0].record);
-    bool is_uncertain = wait->is_election || wait->request > 0 || is_doubtful(found) ||
+    const bool is_of_other_request = wait->resource == NOBODY &&
+                                     found->closest[0].record.kind == RECORD_LOST &&
+                                     found->closest[0].closeness < FAULT_DIRECT;
+    bool is_uncertain = wait->is_common || is_of_other_request || is_doubtful(found) ||
                         found->closest[0].is_doubtful || can_miss_message ||
                         can_fail_by_timing(s, w);
     char held[48];

@@ -226,7 +226,11 @@ void fault_plan_crash(faults *f, world *w, const action *a, uint32_t node, uint3
     node_mark *mark = fault_mark_of(f, w, node);
     mark->down_for = a->lasts;
     mark->in_broadcast = index + 1;
-    world_crash_in_broadcast(w, node, a->sends, a->immediately, a->lose_stable);
+    if (a->before_sync) {
+        world_crash_before_sync(w, node, a->lose_stable);
+    } else {
+        world_crash_in_broadcast(w, node, a->sends, a->immediately, a->lose_stable);
+    }
 }
 
 static void crash(faults *f, world *w, const action *a, uint32_t node, fault_progress *p)
@@ -239,6 +243,9 @@ static void crash(faults *f, world *w, const action *a, uint32_t node, fault_pro
     }
     if (!up && a->in_broadcast) {
         return; /* it has no step, so this crash does not prolong the earlier one */
+    }
+    if (up) {
+        world_set_sector(w, node, a->sector);
     }
     if (a->in_broadcast) {
         fault_had_effect(p, EFFECT_IS_PENDING);

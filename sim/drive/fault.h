@@ -38,7 +38,7 @@ typedef struct target {
 } target;
 
 typedef enum action_kind {
-    ACTION_CRASH,     /* who; lose_stable; in_broadcast, sends, immediately */
+    ACTION_CRASH,     /* who; lose_stable, sector; in_broadcast, sends, immediately, before_sync */
     ACTION_RECOVER,   /* who; also starts a node that joins late */
     ACTION_PAUSE,     /* who */
     ACTION_RESUME,    /* who */
@@ -75,10 +75,12 @@ typedef struct action {
     action_kind kind;
     target who, whom;
     stable_loss lose_stable;
+    uint32_t sector; /* see world_set_sector() */
     disk_config disk;
     bool both, in_broadcast;
     uint32_t sends;
     bool immediately;  /* with in_broadcast: directly after the last of `sends` messages */
+    bool before_sync;  /* with in_broadcast: before the next sync, instead of a message */
     bool keeps_larger; /* DRIFT: a clock that drifts more than `amount` does not change */
     bool tests_disk;   /* CRASH of one node: if it has a disk, it loses its unsynced writes */
     int64_t amount;

@@ -312,7 +312,7 @@ static void crash_within(handler *h)
 /* The node crashes at this send, counted from the next one, which is 1; 0: at none. */
 static uint32_t crashing_send(const handler *h)
 {
-    if (LIKELY(h->sends_left == UINT32_MAX)) {
+    if (LIKELY(h->sends_left == UINT32_MAX) || h->sends_left == CRASH_BEFORE_SYNC) {
         return 0;
     }
     uint32_t sends = h->sends_left & SENDS_MAX;
@@ -520,6 +520,11 @@ static void note_timer(world *w, uint32_t component, int64_t after)
 int64_t world_shortest_timer(const world *w, uint32_t component)
 {
     return w->shortest_timers[component] > 0 ? (int64_t)~w->shortest_timers[component] : 0;
+}
+
+bool world_has_read_clock(const world *w, uint32_t component)
+{
+    return w->shortest_timers[component] == UINT64_MAX;
 }
 
 const short_timers *world_short_timers(const world *w)
@@ -793,9 +798,19 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
     emit_note(h, text, size, REASON_AGREE);
 }
 
+static bool crashes_at_sync(const handler *h)
+{
+    return h->sends_left == CRASH_BEFORE_SYNC && h->info->stable_size > 0;
+}
+
 bool module_sync(dasim_node *self)
 {
     handler *h = enter(self);
+    if (crashes_at_sync(h)) {
+        crash_within(h);
+        h->sends_left = 0;
+        calls_share_count(h->world);
+    }
     if (h->crashes || h->info->stable_size == 0) {
         return true;
     }
@@ -857,7 +872,8 @@ module_context module_context_of(const dasim_node *self)
     return (module_context){.world = h->world,
                             .algorithm = h->world->stack[h->component].algorithm,
                             .stable_is_new = h->stable_is_new,
-                            .crashing_send = crashing_send(h)};
+                            .crashing_send = crashing_send(h),
+                            .crashes_at_sync = crashes_at_sync(h)};
 }
 
 bool module_send_to_service(dasim_node *self, uint32_t type, service_ticket ticket, uint32_t size,

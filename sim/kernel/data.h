@@ -56,6 +56,7 @@ enum core_flag {
 };
 
 enum { SENDS_MAX = 0x3FFFFFFF, CRASH_IMMEDIATELY = 0x40000000 }; /* in core.crash_after */
+#define CRASH_BEFORE_SYNC UINT32_C(0x80000000)                   /* instead of a count there */
 
 /* WAKE_LOOKS: the node will look for an event that it can handle. WAKE_SERVED: by then, it has also
  * spent the service time of one event. */
@@ -428,6 +429,7 @@ struct world {
     struct copied_message *copied; /* see world_copies(); NULL: no message was duplicated */
     record damaged;                /* see world_last_damaged() */
     uint32_t kept_unsynced;        /* 1 + world_kept_unsynced(); 0: none */
+    uint32_t not_torn;             /* 1 + world_not_torn(); 0: none; NOBODY: a crash could tear */
     uint32_t crashed_in_sync;      /* 1 + world_crashed_in_sync(); 0: none */
     uint32_t synced;               /* a bit for each component that has called dasim_sync() */
     uint32_t spared[STACK_MAX];    /* 1 + the last node of world_note_spared(); 0: none */

@@ -17,15 +17,14 @@
 
 const char *const stable_loss_names[] = {"kept", "lost", "unsynced lost", "torn", NULL};
 
-enum { SECTOR = 512 /* bytes that a disk writes completely or not at all */ };
-
 /* Before the copy of the stable storage of each node. */
 typedef struct node_disk {
     disk_config config;
     int64_t busy_until;
     uint64_t draws;
     uint64_t has_copy;     /* a bit for each component whose dasim_sync() has succeeded */
-    uint64_t planned_loss; /* stable_loss: see disk_plan_loss() */
+    uint32_t planned_loss; /* stable_loss: see disk_plan_loss() */
+    uint32_t sector;       /* see world_set_sector() */
     uint64_t has_failed;   /* a sync has failed while the disk was broken */
 } node_disk;
 
@@ -79,14 +78,17 @@ void disk_set_copy(world *w, uint32_t node, uint32_t component, const void *copy
     }
 }
 
-bool disk_has_unsynced(const world *w, uint32_t node)
+uint32_t world_unsynced_components(const world *w, uint32_t node)
 {
-    bool has = false;
-    for (uint32_t i = 0; i < w->config.stack_size && !has; i++) {
+    ALWAYS(!w->keeps_unsynced);
+    uint32_t components = 0;
+    for (uint32_t i = 0; w->disks && i < w->config.stack_size; i++) {
         const unsigned char *copy = disk_copy(w, node, i);
-        has = copy && memcmp(copy, part_of(w, stable_of(w, node), i), w->stack[i].stable_size) != 0;
+        if (copy && memcmp(copy, part_of(w, stable_of(w, node), i), w->stack[i].stable_size) != 0) {
+            components |= 1u << i;
+        }
     }
-    return has;
+    return components;
 }
 
 bool disk_lacks_data(const world *w, uint32_t node, uint32_t component)
@@ -149,7 +151,8 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
         d->has_failed |= disk_always_fails(&d->config);
         return false;
     }
-    if (!w->keeps_unsynced && world_allows_effort(w, w->stack[component].stable_size / SECTOR)) {
+    if (!w->keeps_unsynced &&
+        world_allows_effort(w, w->stack[component].stable_size / SECTOR_USUAL)) {
         disk_set_copy(w, node, component, part_of(w, stable_of(w, node), component));
     }
     return true;
@@ -243,17 +246,36 @@ void world_disk(world *w, uint32_t node, const disk_config *config)
     emit(w, RECORD_NOTE, 0, node, NOBODY, NOBODY, w->cause, text, (uint32_t)size, REASON_NONE);
 }
 
-/* Of each sector that differs, the disk has the old or the new content. */
-static void tear(world *w, uint32_t node, node_disk *d, unsigned char *stable,
-                 const unsigned char *copy, uint32_t size)
+void world_set_sector(world *w, uint32_t node, uint32_t bytes)
 {
-    for (uint32_t at = 0; at < size; at += SECTOR) {
-        uint32_t part = size - at < SECTOR ? size - at : SECTOR;
-        if (memcmp(stable + at, copy + at, part) != 0 &&
-            choose(w, PURPOSE_DISK, node, d->draws++, 2) == 0) {
-            memcpy(stable + at, copy + at, part);
+    ALWAYS(node < w->node_count && bytes % SECTOR_MIN == 0);
+    if (w->disks || bytes > 0) {
+        disks_need(w);
+        disk_of(w, node)->sector = bytes;
+    }
+}
+
+/* Of each sector that differs, the disk has the old or the new content. Returns their number. */
+static uint32_t tear(world *w, uint32_t node, node_disk *d, unsigned char *stable,
+                     const unsigned char *copy, uint32_t size)
+{
+    const uint32_t sector = d->sector > 0 ? d->sector : SECTOR_USUAL;
+    uint32_t count = 0;
+    for (uint32_t at = 0; at < size; at += sector) {
+        uint32_t part = size - at < sector ? size - at : sector;
+        if (memcmp(stable + at, copy + at, part) != 0) {
+            count++;
+            if (choose(w, PURPOSE_DISK, node, d->draws++, 2) == 0) {
+                memcpy(stable + at, copy + at, part);
+            }
         }
     }
+    return count;
+}
+
+uint32_t world_not_torn(const world *w)
+{
+    return w->not_torn == NOBODY ? NOBODY : w->not_torn - 1;
 }
 
 void disk_plan_loss(world *w, uint32_t node, stable_loss loss)
@@ -322,6 +344,7 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
         ALWAYS(loss == STABLE_KEPT || loss == STABLE_LOST);
         return;
     }
+    uint32_t sectors = 0;
     for (uint32_t i = 0; i < w->config.stack_size; i++) {
         unsigned char *stable = part_of(w, stable_of(w, node), i), *copy = part_of(w, all, i);
         uint32_t size = w->stack[i].stable_size;
@@ -331,8 +354,11 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
         if (loss == STABLE_UNSYNCED_LOST) {
             memcpy(stable, copy, size);
         } else if (loss == STABLE_TORN) {
-            tear(w, node, d, stable, copy, size);
+            sectors += tear(w, node, d, stable, copy, size);
         }
+    }
+    if (sectors > 0 && w->not_torn != NOBODY) {
+        w->not_torn = sectors == 1 && d->sector != SECTOR_MIN ? node + 1 : NOBODY;
     }
     if (w->stable_stride > 0) {
         memcpy(all, stable_of(w, node), w->stable_stride); /* this is what the disk has now */

@@ -58,7 +58,7 @@ void world_crash(world *w, uint32_t node, stable_loss loss)
     if (!(c->flags & CORE_UP)) {
         return;
     }
-    if (w->steps_have_disks && disk_has_unsynced(w, node)) {
+    if (w->steps_have_disks && world_unsynced_components(w, node) != 0) {
         loss = choose(w, PURPOSE_DISK, node, 0, 2) ? STABLE_UNSYNCED_LOST : STABLE_KEPT;
     }
     w->last_crash = emit(w, RECORD_CRASH, 0, node, NOBODY, loss, w->cause, NULL, 0, REASON_NONE);
@@ -191,15 +191,26 @@ void world_slow(world *w, uint32_t node, int64_t service_ns)
     }
 }
 
+static void plan_crash(world *w, uint32_t node, uint32_t sends_left, stable_loss loss)
+{
+    ALWAYS(node < w->node_count);
+    core *c = core_of(w, node);
+    if (c->flags & CORE_UP) {
+        c->crash_after = sends_left + 1;
+        disk_plan_loss(w, node, loss);
+    }
+}
+
 void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately,
                               stable_loss loss)
 {
-    ALWAYS(node < w->node_count && sends < SENDS_MAX);
-    core *c = core_of(w, node);
-    if (c->flags & CORE_UP) {
-        c->crash_after = (sends | (immediately ? CRASH_IMMEDIATELY : 0)) + 1;
-        disk_plan_loss(w, node, loss);
-    }
+    ALWAYS(sends < SENDS_MAX);
+    plan_crash(w, node, sends | (immediately ? CRASH_IMMEDIATELY : 0), loss);
+}
+
+void world_crash_before_sync(world *w, uint32_t node, stable_loss loss)
+{
+    plan_crash(w, node, CRASH_BEFORE_SYNC, loss);
 }
 
 void world_cancel_crash(world *w, uint32_t node)

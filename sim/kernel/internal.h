@@ -86,7 +86,6 @@ unsigned char *disk_copy(const world *w, uint32_t node, uint32_t component);
 void disk_set_copy(world *w, uint32_t node, uint32_t component, const void *copy);
 /* If the component has synced before, its disk now has what its stable storage has. */
 void disk_renew_copy(world *w, uint32_t node, uint32_t component);
-bool disk_has_unsynced(const world *w, uint32_t node); /* writes that a crash can lose */
 /* Does the component store something on this node, although it has never synced there? */
 bool disk_lacks_data(const world *w, uint32_t node, uint32_t component);
 /* What the next crash of the node within a handler loses. */

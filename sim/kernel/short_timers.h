@@ -24,5 +24,7 @@ const short_timers *world_short_timers(const world *w);
 /* The shortest time in ns for which the component has armed a timer so far. 0 if it has armed none,
  * or has read its clock, with which it can measure any time. No part of the state, either. */
 int64_t world_shortest_timer(const world *w, uint32_t component);
+/* Also true if it has armed a timer for no time. */
+bool world_has_read_clock(const world *w, uint32_t component);
 
 #endif

@@ -196,6 +196,7 @@ typedef struct module_context {
                          * time or has lost it */
     /* The node crashes at this send of the handler, counted from 1; 0: at none. */
     uint32_t crashing_send;
+    bool crashes_at_sync; /* instead, it crashes before the first sync of the handler */
 } module_context;
 module_context module_context_of(const dasim_node *self);
 /* After on_boot has given first values to new stable storage. They stand for an empty disk, so a
@@ -412,6 +413,12 @@ bool world_disk_refuses(const world *w, uint32_t node);   /* it is, and a sync h
 int64_t world_sync_time(const world *w, uint32_t node);   /* ns; 0: the disk is not slow */
 /* The last node that crashed while its slow disk was busy; NOBODY: none. */
 uint32_t world_crashed_in_sync(const world *w);
+/* The last node whose unsynced writes were all in one sector at a crash with STABLE_TORN. NOBODY:
+ * there is none, or another such crash had several sectors. */
+uint32_t world_not_torn(const world *w);
+/* A bit for each component with writes that are not on the disk of the node. Not after
+ * world_keep_unsynced(). */
+uint32_t world_unsynced_components(const world *w, uint32_t node);
 bool world_has_drawn(const world *w);             /* has an algorithm called dasim_random()? */
 bool world_has_synced(const world *w);            /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);            /* number of events that have been handled */
@@ -606,6 +613,9 @@ typedef enum stable_loss {
 } stable_loss;
 extern const char *const stable_loss_names[]; /* as in scenarios; ends with NULL */
 void world_crash(world *w, uint32_t node, stable_loss loss);
+enum { SECTOR_MIN = 8, SECTOR_USUAL = 512, SECTOR_MAX = 65536 };
+/* A crash of the node with STABLE_TORN keeps or loses pieces of so many bytes. 0: SECTOR_USUAL. */
+void world_set_sector(world *w, uint32_t node, uint32_t bytes);
 /* How dasim_sync() fails on a node from now on. */
 typedef struct disk_config {
     int64_t slow;  /* ns that it takes */
@@ -625,7 +635,9 @@ void world_slow(world *w, uint32_t node,
  * the handlers have stored and indicated has happened. The rest of the handler has no effect. */
 void world_crash_in_broadcast(world *w, uint32_t node, uint32_t sends, bool immediately,
                               stable_loss loss);
-/* Takes that back. Both only concern later handlers, so on_record may call them. */
+/* The node crashes in the same way when it next calls dasim_sync(), before the disk is written. */
+void world_crash_before_sync(world *w, uint32_t node, stable_loss loss);
+/* Takes that back. All three only concern later handlers, so on_record may call them. */
 void world_cancel_crash(world *w, uint32_t node);
 void world_clock_step(world *w, uint32_t node, int64_t by);   /* ns */
 void world_clock_rate(world *w, uint32_t node, int64_t ppb);  /* new drift */

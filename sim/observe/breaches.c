@@ -56,7 +56,7 @@ struct breaches {
     const dasim_algorithm *algorithms[STACK_MAX];
     component_breaches components[STACK_MAX];
     uint32_t count, nodes;
-    GArray *storage_losses; /* record */
+    GArray *storage_losses; /* storage_loss */
     GArray *timing;         /* timing_fault */
     map lasting;            /* kind and node -> index in `timing` of the fault that has not ended */
     map joined;             /* node of `late` -> its first BOOT; INT64_MAX: none yet */
@@ -66,7 +66,7 @@ struct breaches {
     uint32_t election;  /* the component of breaches_led_at(); STACK_MAX: none */
     map led_at;         /* node -> time */
     clock_history *clocks;
-    bool has_first_drifts;
+    bool has_first_clocks;
     uint64_t *involved; /* for each node its first record of this kind; NULL: no clock drifts */
     bool sees_messages;
     disturbances others;
@@ -92,12 +92,19 @@ static void add_drift(breaches *b, const world *w, uint32_t node, int64_t at)
 }
 
 /* The world draws these when it starts, which is after breaches_new(). They have no record. */
-static void add_first_drifts(breaches *b, const world *w)
+static void add_first_clocks(breaches *b, const world *w)
 {
+    disturbances *d = &b->others;
     for (uint32_t node = 0; node < b->nodes; node++) {
         add_drift(b, w, node, 0);
+        const int64_t time = world_local_time(w, node);
+        d->first_clock = time > world_local_time(w, d->first_clock) ? node : d->first_clock;
+        d->last_clock = time < world_local_time(w, d->last_clock) ? node : d->last_clock;
     }
-    b->has_first_drifts = true;
+    const __int128 skew =
+        (__int128)world_local_time(w, d->first_clock) - world_local_time(w, d->last_clock);
+    d->skew = (int64_t)MIN(skew, INT64_MAX);
+    b->has_first_clocks = true;
 }
 
 static void involve(breaches *b, uint32_t node, const record *r)
@@ -118,7 +125,7 @@ breaches *breaches_new(const world *w)
         service_is(config->stack[b->election].algorithm->provides, DASIM_ELECTION)) {
         b->election = STACK_MAX;
     }
-    b->storage_losses = g_array_new(FALSE, FALSE, sizeof(record));
+    b->storage_losses = g_array_new(FALSE, FALSE, sizeof(storage_loss));
     b->timing = g_array_new(FALSE, FALSE, sizeof(timing_fault));
     map_init(&b->lasting, sizeof(int64_t));
     map_init(&b->led_at, sizeof(int64_t));
@@ -512,20 +519,21 @@ static void on_wrong_suspicion(breaches *b, const world *w, const record *r, uin
     }
 }
 
-static void add_storage_loss(breaches *b, const record *r)
+static void add_storage_loss(breaches *b, const world *w, const record *r)
 {
     enum { KEPT_MAX = 1 << 16 };
-    if (b->storage_losses->len < KEPT_MAX) {
-        record crash = {0};
-        keep(&crash, r);
-        g_array_append_val(b->storage_losses, crash);
+    storage_loss loss = {
+        .components = r->type == STABLE_LOST ? UINT32_MAX : world_unsynced_components(w, r->node)};
+    if (loss.components != 0 && b->storage_losses->len < KEPT_MAX) {
+        keep(&loss.crash, r);
+        g_array_append_val(b->storage_losses, loss);
     }
 }
 
-const record *breaches_storage_losses(const breaches *b, uint32_t *count)
+const storage_loss *breaches_storage_losses(const breaches *b, uint32_t *count)
 {
     *count = b->storage_losses->len;
-    return (const record *)(const void *)b->storage_losses->data;
+    return (const storage_loss *)(const void *)b->storage_losses->data;
 }
 
 static void find_disturbance(breaches *b, const world *w, const record *r)
@@ -541,8 +549,8 @@ static void find_disturbance(breaches *b, const world *w, const record *r)
         set_lasting(b, TIMING_SLOW_DISK, r, world_sync_time(w, r->node) > 0);
     } else if (r->kind == RECORD_CLOCK) {
         on_clock(b, w, r, value);
-    } else if (r->kind == RECORD_CRASH && r->type == STABLE_LOST) {
-        add_storage_loss(b, r);
+    } else if (r->kind == RECORD_CRASH && r->type != STABLE_KEPT) {
+        add_storage_loss(b, w, r);
     } else if (r->kind == RECORD_INDICATION && b->components[r->component].is_detector &&
                (r->type == DASIM_SUSPECT || r->type == DASIM_RESTORE) && r->size == sizeof node) {
         memcpy(&node, r->body, sizeof node);
@@ -618,8 +626,8 @@ static void follow_suspicions(breaches *b, const record *r)
 static void on_record(void *self, const world *w, const record *r)
 {
     breaches *b = self;
-    if (!b->has_first_drifts) {
-        add_first_drifts(b, w);
+    if (!b->has_first_clocks) {
+        add_first_clocks(b, w);
     }
     if (b->involved) {
         find_involved(b, r);

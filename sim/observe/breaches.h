@@ -77,8 +77,14 @@ const struct suspicion_log *breaches_suspicions(const breaches *b, uint32_t comp
 /* The suspicions that it lacks. */
 const struct suspicion_log *breaches_suspicions_of_paused(const breaches *b, uint32_t component);
 
-/* The CRASH records that lose the stable storage, without bodies; at most the first 65,536. */
-const record *breaches_storage_losses(const breaches *b, uint32_t *count);
+/* A crash that loses the stable storage, or at which unsynced writes can be lost. */
+typedef struct storage_loss {
+    record crash;        /* without its body; its type is a stable_loss */
+    uint32_t components; /* a bit for each one that it concerns */
+} storage_loss;
+
+/* At most the first 65,536. */
+const storage_loss *breaches_storage_losses(const breaches *b, uint32_t *count);
 
 /* Returns true if the component has received a request, from a client or from another component. */
 bool breaches_has_request(const breaches *b, uint32_t component);
@@ -119,10 +125,12 @@ bool breaches_was_involved(const breaches *b, const world *w, uint32_t node, uin
 
 /* Events that no flag of `assumes` describes. Records with the number 0: there is no such event. */
 typedef struct disturbances {
-    int64_t changed_at;       /* the last fault or repair of a node, a link or a disk */
-    moment_of_run step;       /* the first jump of a clock */
-    record suspicion;         /* the first SUSPECT of breaches_suspicions() */
-    uint32_t suspected;       /* this node */
+    int64_t changed_at;               /* the last fault or repair of a node, a link or a disk */
+    moment_of_run step;               /* the first jump of a clock */
+    int64_t skew;                     /* the largest difference between two clocks at the start */
+    uint32_t first_clock, last_clock; /* their nodes: the first clock is ahead */
+    record suspicion;                 /* the first SUSPECT of breaches_suspicions() */
+    uint32_t suspected;               /* this node */
     record first_mistake;     /* the first SUSPECT of a node that is up, even if it is paused */
     uint32_t first_mistaken;  /* this node */
     uint64_t mistakes;        /* all such SUSPECTs of the same component */

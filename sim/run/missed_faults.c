@@ -203,6 +203,10 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
                                   "the node crashed or the run ended");
             break;
         }
+        if (missed->action->before_sync) {
+            g_string_append(text, ": it waited for a sync of the stable storage");
+            break;
+        }
         sends = missed->action->sends;
         g_string_append_printf(text, ": it waited for a step that sends %s %" PRIu32 " message%s",
                                missed->action->immediately ? "at least" : "more than", sends,

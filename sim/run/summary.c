@@ -566,6 +566,13 @@ static void put_harmless_crashes(page *p, const run_result *r)
                                      ": it had no successful me:sync() or dasim_sync() yet",
                                      node));
     }
+    node = world_not_torn(r->world);
+    if (node != NOBODY) {
+        put_harmless(p, "stable storage", "no write was torn",
+                     g_strdup_printf(": the unsynced writes of node %" PRIu32
+                                     " were all in one sector; add sector = %d to the crash",
+                                     node, SECTOR_MIN));
+    }
     node = world_crashed_in_sync(r->world);
     if (node != NOBODY) {
         put_harmless(

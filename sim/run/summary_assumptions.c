@@ -1096,36 +1096,50 @@ static void put_unmonitored_node(page *p, const scenario *s, const run_result *r
     }
 }
 
+/* `is_whole`: the crashes that lose all stable storage; otherwise those with unsynced writes. */
+static void put_storage_losses(page *p, const run_result *r, uint32_t component, const char *name,
+                               moment_of_run until, bool is_whole)
+{
+    uint32_t all, count = 0;
+    const storage_loss *losses = breaches_storage_losses(r->breaches, &all);
+    const record *first = NULL, *last = NULL;
+    for (uint32_t i = 0; i < all && is_until(&losses[i].crash, until); i++) {
+        if ((losses[i].components >> component & 1) &&
+            (losses[i].crash.type == STABLE_LOST) == is_whole) {
+            last = &losses[i].crash;
+            first = count++ == 0 ? last : first;
+        }
+    }
+    if (count == 0) {
+        return;
+    }
+    GString *text = g_string_new(NULL);
+    g_string_printf(text, "node %" PRIu32 " %s at %s, and %s can need %s", last->node,
+                    is_whole ? "lost it" : "crashed with unsynced writes",
+                    duration_format(last->at).text, name, is_whole ? "it" : "them");
+    if (count > 1) {
+        g_string_append_printf(text,
+                               "; %" PRIu32 " earlier %s %s, too, first on node %" PRIu32 " at %s",
+                               count - 1, plural_of(count - 1, "crash", "crashes"),
+                               is_whole ? "lost it" : "had such writes", first->node,
+                               duration_format(first->at).text);
+    }
+    put_remark(p, is_whole ? "lost_storage" : "unsynced_writes", "stable storage",
+               g_string_free(text, FALSE));
+}
+
 /* Algorithms also rely on their stable storage. Each loss before the violation can be its cause. */
 static void put_lost_storage(page *p, const scenario *s, const run_result *r, uint32_t component)
 {
     moment_of_run until = last_violation(&s->world, component, r->verdicts, true, whole_run);
-    if (r->breaches == NULL || until.record == 0) {
-        return;
-    }
     const component_config *c = &s->world.stack[component];
     const dasim_algorithm *a = c->algorithm;
-    uint32_t count;
-    const record *losses = breaches_storage_losses(r->breaches, &count);
-    while (count > 0 && !is_until(&losses[count - 1], until)) {
-        count--;
-    }
     const bool has_storage = a->stable_size || (a->stable && a->stable->name);
     const bool allows_crash = !(component_assumes(c) & DASIM_NO_CRASH) || a->crashes_max > 0;
-    if (count == 0 || !has_storage || !allows_crash) {
-        return;
+    if (r->breaches && until.record > 0 && has_storage && allows_crash) {
+        put_storage_losses(p, r, component, a->name, until, false);
+        put_storage_losses(p, r, component, a->name, until, true);
     }
-    GString *text = g_string_new(NULL);
-    g_string_printf(text, "node %" PRIu32 " lost it at %s, and %s can need it",
-                    losses[count - 1].node, duration_format(losses[count - 1].at).text, a->name);
-    if (count > 1) {
-        g_string_append_printf(text,
-                               "; %" PRIu32 " earlier %s lost it, too, first on node %" PRIu32
-                               " at %s",
-                               count - 1, plural_of(count - 1, "crash", "crashes"), losses[0].node,
-                               duration_format(losses[0].at).text);
-    }
-    put_remark(p, "lost_storage", "stable storage", g_string_free(text, FALSE));
 }
 
 /* A declaration cannot express all conditions, such as parameters that need each other. */

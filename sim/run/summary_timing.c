@@ -154,9 +154,11 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
 typedef struct wrong_clock {
     uint32_t node;
     bool fits_suspicion;
-    bool is_unlikely; /* it is slow, but lengthens neither a lease nor an interval */
-    int64_t length;   /* of one timeout, in simulated time */
-    int64_t error;    /* by which the timeout was too short or too long */
+    bool is_unlikely;    /* it is slow, but lengthens neither a lease nor an interval */
+    bool holds_too_long; /* it is slow, and its node is the first of two holders */
+    bool is_estimate;    /* the rate has changed, and the start of the timeout is not known */
+    int64_t length;      /* of one timeout, in simulated time */
+    int64_t error;       /* by which the timeout was too short or too long */
 } wrong_clock;
 
 /* The time between two heartbeats of the node, in simulated time. */
@@ -182,6 +184,8 @@ static bool measure(const timing *t, const clock_history *h, int64_t at, wrong_c
     const int64_t gain = clock_history_gain(h, c->node, start, at);
     const __int128 passed = at - start, length = t->timeout * passed / MAX(passed + gain, 1);
     c->length = (int64_t)MIN(length, INT64_MAX);
+    c->is_estimate = gain < 0 && clock_history_change_before(h, c->node, at) >
+                                     clock_history_start(h, c->node, at, t->timeout);
     /* A slow clock needs longer to make up what it has lost. */
     c->error = (int64_t)MIN(ABS(gain) * MAX(length, t->timeout) / t->timeout, INT64_MAX);
     return t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / 1000000000;
@@ -291,6 +295,9 @@ static bool can_be_wrong(const timing *t, const clock_history *h, uint32_t node)
 static int compare_clocks(const void *left, const void *right)
 {
     const wrong_clock *a = left, *b = right;
+    if (a->holds_too_long != b->holds_too_long) {
+        return a->holds_too_long ? -1 : 1;
+    }
     if (a->is_unlikely != b->is_unlikely) {
         return a->is_unlikely ? 1 : -1;
     }
@@ -302,6 +309,18 @@ static int compare_clocks(const void *left, const void *right)
 static bool is_byzantine(const run_result *r, uint32_t node)
 {
     return node_set_has(world_config_of(r->world)->byzantine, node);
+}
+
+/* If a second node is granted a resource at this moment: the first one. Otherwise NOBODY. */
+static uint32_t first_holder(const run_result *r, moment_of_run moment)
+{
+    for (guint i = 0; i < r->verdicts->len; i++) {
+        const finding *f = &g_array_index(r->verdicts, run_verdict, i).finding;
+        if (f->holder > 0 && f->verdict == VERDICT_VIOLATED && f->record == moment.record) {
+            return f->holder - 1;
+        }
+    }
+    return NOBODY;
 }
 
 /* At most one wrong_clock for each node: the likely ones first, and then by the size of their
@@ -326,6 +345,8 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
             (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
              can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c))) {
             c.is_unlikely = c.length > t->timeout && t->drift < 0 && t->interval == 0;
+            c.holds_too_long =
+                c.length > t->timeout && t->drift >= 0 && c.node == first_holder(r, until);
             g_array_append_val(all, c);
         }
     }
@@ -344,17 +365,6 @@ static bool is_possible(const timing *t, const timing_fault *f)
     return t->sees_steps && !(f->was_idle && t->is_monotonic) && ABS(f->amount) >= t->clock_slack;
 }
 
-static bool is_second_holder(const run_result *r, moment_of_run moment)
-{
-    bool is = false;
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        is |= v->property == &mutual_exclusion && v->finding.verdict == VERDICT_VIOLATED &&
-              v->finding.record == moment.record;
-    }
-    return is;
-}
-
 /* A holder must notice the end of its lease in time, so even a short delay matters if it lasts
  * until the violation. */
 static bool can_delay_end_of_lease(const timing *t, const timing_fault *f, const run_result *r,
@@ -362,7 +372,7 @@ static bool can_delay_end_of_lease(const timing *t, const timing_fault *f, const
 {
     return (f->kind == TIMING_SLOW_NODE || (f->kind == TIMING_PAUSE && !f->was_idle)) &&
            duration_named(t->config, "lease") > 0 && f->amount >= until.at - f->since.at &&
-           is_second_holder(r, until);
+           first_holder(r, until) != NOBODY;
 }
 
 /* Any of several timeouts can have expired. Returns false, and appends nothing, unless one of them
@@ -416,9 +426,10 @@ static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
         g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
                                duration_format(t->slowest).text);
     }
-    g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s a timeout of %s to %s",
+    g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s a timeout of %s to %s%s",
                            is_fast ? "fast" : "slow", c->node, is_fast ? "shortens" : "lengthens",
                            duration_format_beside(t->timeout, c->length).text,
+                           c->is_estimate ? "about " : "",
                            duration_format_beside(c->length, t->timeout).text);
     return is_fast && !t->has_overdue;
 }
@@ -465,6 +476,31 @@ static void append_clocks(GString *text, const timing *t, const GArray *all, boo
         if (c->fits_suspicion == fit_suspicion && begin_cause(text, found)) {
             found->names_slowest |= append_clock(text, t, c);
         }
+    }
+}
+
+static bool sends_times(const dasim_algorithm *a)
+{
+    bool sends = false;
+    for (const dasim_message *m = a->messages; m && m->name; m++) {
+        for (const dasim_field *f = m->fields; f && f->name; f++) {
+            sends |= field_is_from_clock(f);
+        }
+    }
+    return sends;
+}
+
+/* Offsets matter only if a node compares its clock with that of another one. */
+static void append_offsets(GString *text, const timing *t, const run_result *r, causes *found)
+{
+    const disturbances *d = breaches_disturbances(r->breaches);
+    if (d->skew > 0 && d->skew >= t->clock_slack && sends_times(t->config->algorithm) &&
+        !t->is_monotonic && world_has_read_clock(r->world, t->component) &&
+        begin_cause(text, found)) {
+        g_string_append_printf(text,
+                               "at the start, the clock of node %" PRIu32
+                               " was %s behind that of node %" PRIu32,
+                               d->last_clock, duration_format(d->skew).text, d->first_clock);
     }
 }
 
@@ -519,6 +555,7 @@ static causes append_faults(GString *text, const timing *t, const run_result *r,
             append_timeout(text, t, 0);
         }
     }
+    append_offsets(text, t, r, &found);
     append_clocks(text, &of_clocks, clocks, false, &found);
     g_array_free(clocks, TRUE);
     g_string_append(text, found.count > FAULTS_NAMED_MAX ? "; " MORE_POSSIBLE : "");

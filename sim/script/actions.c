@@ -20,7 +20,8 @@ typedef struct form {
 } form;
 
 static const char *const lasting[] = {"lasts", NULL};
-static const char *const crashing[] = {"lasts", "stable", "after_sends", "immediately", NULL};
+static const char *const crashing[] = {"lasts",       "stable",      "sector", "after_sends",
+                                       "immediately", "before_sync", NULL};
 static const char *const cutting[] = {"lasts", "both", NULL};
 static const char *const mending[] = {"both", NULL};
 static const char *const disks[] = {"slow", "fails", "full", "lasts", NULL};
@@ -80,13 +81,42 @@ void lasts_read(const reader *r, action *a)
     }
 }
 
+/* The options of crash() that need `stable`. */
+static void disk_options_read(const reader *r, bool has_stable, action *a)
+{
+    int64_t sector = 0;
+    read_integer(r, "sector", SECTOR_MIN, SECTOR_MAX, &sector);
+    a->sector = (uint32_t)sector;
+    if (sector % SECTOR_MIN != 0) {
+        fail_at(r->L, r->line, "crash(): sector is %d, but must be a multiple of %d", (int)sector,
+                SECTOR_MIN);
+    }
+    if (sector > 0 && a->lose_stable != STABLE_TORN) {
+        fail_at(r->L, r->line, "crash(): sector needs stable = \"torn\"");
+    }
+    if (sector > 0 && script_is_untrusted()) {
+        fail_at(r->L, r->line, "with --untrusted, crash() cannot have a sector");
+    }
+    read_switch(r, "before_sync", &a->before_sync);
+    if (a->before_sync && a->in_broadcast) {
+        fail_at(r->L, r->line, "crash() can have after_sends or before_sync, but not both");
+    }
+    if (a->before_sync && !has_stable) {
+        fail_at(r->L, r->line,
+                "crash(): before_sync needs to know what happens to the writes; add stable = "
+                "\"unsynced lost\", \"torn\" or \"kept\"");
+    }
+    a->in_broadcast |= a->before_sync;
+}
+
 static void options_read(lua_State *L, int index, const form *f, action *a)
 {
     reader r = reader_of_argument(L, index, f->name, f->options, false);
     location p;
     lasts_read(&r, a);
     read_switch(&r, "both", &a->both);
-    if (reader_get(&r, "stable", &p)) {
+    const bool has_stable = reader_get(&r, "stable", &p);
+    if (has_stable) {
         a->lose_stable = (stable_loss)take_choice(L, -1, &p, stable_loss_names);
         lua_pop(L, 1);
     }
@@ -108,6 +138,7 @@ static void options_read(lua_State *L, int index, const form *f, action *a)
     if (a->immediately && !a->in_broadcast) {
         fail_at(L, r.line, "crash(): immediately needs after_sends, for example after_sends = 1");
     }
+    disk_options_read(&r, has_stable, a);
 }
 
 static void second_take(lua_State *L, const form *f, action_plan *plan)

@@ -46,6 +46,7 @@ typedef enum effect_kind {
     EFFECT_NOTE,
     EFFECT_AGREE,
     EFFECT_FAILED_SYNC,
+    EFFECT_CRASH_AT_SYNC,
     EFFECT_FAIL
 } effect_kind;
 
@@ -77,6 +78,7 @@ typedef struct lua_component {
     blocks current;
     int neighbours_line;    /* where it has first read me.neighbours; 0: nowhere */
     int64_t sends_to_crash; /* the node crashes at this send, counted from 1; 0 or less: at none */
+    bool crashes_at_sync;   /* instead, it crashes before its first sync */
     /* If the function is past this crash: the state at that moment, then the stable storage. */
     unsigned char *at_crash;
     GArray *effects; /* effect */

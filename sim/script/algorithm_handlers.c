@@ -134,6 +134,9 @@ static void carry_out_one(lua_component *c, dasim_node *self, const effect *e, b
     case EFFECT_FAILED_SYNC:
         module_note_failed_sync(self);
         break;
+    case EFFECT_CRASH_AT_SYNC:
+        module_sync(self);
+        break;
     case EFFECT_FAIL:
         fail_assertion(self, is_in_any, body, e->to);
         break;
@@ -222,6 +225,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     c->current.sender = sender;
     c->current.only_reads = what.accepts != NULL;
     c->sends_to_crash = context.crashing_send;
+    c->crashes_at_sync = context.crashes_at_sync;
     if (what.is_boot) {
         shape_fill(&c->state, self->state, 0);
     }

@@ -40,16 +40,21 @@ static lua_component *component_at(lua_State *L, int max, const char *example)
 /* ----------------------------------------------------------------------------------- effects */
 
 /* The function goes on after the crash of its node, but what it then writes must not count. */
+static void reach_crash(lua_component *c)
+{
+    c->at_crash = g_malloc(c->state_size + c->stable_size + 1);
+    if (c->state_size > 0) {
+        memcpy(c->at_crash, c->self->state, c->state_size);
+    }
+    if (c->stable_size > 0) {
+        memcpy(c->at_crash + c->state_size, c->self->stable, c->stable_size);
+    }
+}
+
 static void count_sends(lua_component *c, int64_t sends)
 {
     if (c->sends_to_crash > 0 && (c->sends_to_crash -= sends) <= 0) {
-        c->at_crash = g_malloc(c->state_size + c->stable_size + 1);
-        if (c->state_size > 0) {
-            memcpy(c->at_crash, c->self->state, c->state_size);
-        }
-        if (c->stable_size > 0) {
-            memcpy(c->at_crash + c->state_size, c->self->stable, c->stable_size);
-        }
+        reach_crash(c);
     }
 }
 
@@ -373,6 +378,10 @@ static int me_sync(lua_State *L)
     lua_component *c = component_at(L, 0, "me:sync()");
     /* For a copy of the storage, also if no fault needs it: faults must not move the limit. */
     sandbox_charge(L, c->stable_size / 256);
+    if (c->crashes_at_sync && c->at_crash == NULL) {
+        add(L, c, EFFECT_CRASH_AT_SYNC);
+        reach_crash(c);
+    }
     const bool good = c->at_crash || module_sync(c->self);
     if (!good) {
         add(L, c, EFFECT_FAILED_SYNC);

@@ -86,8 +86,10 @@ static void read_compared_type(const input *in, const body *b, size_t n, uint32_
         report_name(in, f, constant_in(from.in, from.at, origin_instruction(from).a + 2), other,
                     none);
     } else if (!text_is(flow_callee(from), "select") || flow_object_of_call(from, "select").in) {
+        const decoded load = origin_instruction(flow_function_called(from));
         f.kind = FACT_COMPARES_CALL;
-        report_name(in, f, flow_callee(from), none, none);
+        report_name(in, f, flow_callee(from), none,
+                    load.operation == OP_SELF ? local_in(from.in, load.b, from.at) : none);
     }
 }
 
@@ -131,6 +133,9 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
     }
     if (name == NULL &&
         (with == COMPARED_NUMBER || with == COMPARED_TEXT || with == COMPARED_BOOLEAN)) {
+        read_compared_type(in, b, n, value, f, from, other);
+    } else if (name == NULL && with == COMPARED_NIL &&
+               (flow_object_of_call(from, "sync").in || flow_object_of_call(from, "has").in)) {
         read_compared_type(in, b, n, value, f, from, other);
     } else if (name == NULL && with == COMPARED_NEGATIVE &&
                (flow_object_of_call(from, "write").in || flow_object_of_call(from, "send").in ||

@@ -182,14 +182,16 @@ origin flow_origin(const body *b, size_t n, uint32_t value)
     return without_copies(direct_origin(b, n, value));
 }
 
+origin flow_function_called(origin call)
+{
+    const decoded i = origin_instruction(call);
+    return i.operation == OP_CALL ? direct_origin(call.in, call.at, i.a) : (origin){NULL};
+}
+
 text flow_callee(origin call)
 {
     const text none = {.size = 0};
-    if (origin_instruction(call).operation != OP_CALL) {
-        return none;
-    }
-    origin load = direct_origin(call.in, call.at, origin_instruction(call).a);
-    decoded i = origin_instruction(load);
+    decoded i = origin_instruction(flow_function_called(call));
     bool has_name = i.operation == OP_GETTABUP || (i.operation == OP_SELF && i.k);
     return has_name ? call.in->constants[i.c] : none;
 }

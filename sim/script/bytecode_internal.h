@@ -94,6 +94,8 @@ bool flow_repeats(const body *b, size_t n, size_t first, size_t last);
 bool flow_can_be_new_table(const body *b, size_t n, uint32_t value);
 /* The only instruction that can have made the value. It is never a copy of a local variable. */
 origin flow_origin(const body *b, size_t n, uint32_t value);
+/* The instruction that has loaded the function of this call. */
+origin flow_function_called(origin call);
 /* The global function or method that the instruction calls; no text if there is none. */
 text flow_callee(origin call);
 /* The instruction that has loaded the function of this call, if it is a method or a field with this

@@ -50,9 +50,9 @@ static void sync_read(const reader *r, clock_config *clocks)
 static void check_drift(lua_State *L, const location *p, const distribution *drift)
 {
     const int64_t max = 500000000; /* ppb */
-    bool has_ends = drift->kind == DISTRIBUTION_FIXED || drift->kind == DISTRIBUTION_UNIFORM;
-    int64_t last = drift->kind == DISTRIBUTION_FIXED ? drift->a : drift->b;
-    if (has_ends && (drift->a < -max || drift->a > max || last < -max || last > max)) {
+    const int64_t last = drift->kind == DISTRIBUTION_UNIFORM ? drift->b : drift->a;
+    if (drift->kind != DISTRIBUTION_EMPIRICAL &&
+        (drift->a < -max || drift->a > max || last < -max || last > max)) {
         fail_value(L, -1, p, "", "between \"-50%%\" and \"50%%\"");
     }
 }

@@ -564,6 +564,14 @@ static int is_never_equal(lua_State *L)
     return 1;
 }
 
+/* ipairs(all()), #all(), leader().id */
+static int refuse_as_table(lua_State *L)
+{
+    fail_at(L, line_of_caller(L),
+            "a target such as all() or leader() is no table; in a handler, "
+            "visit all nodes with: for i = 0, me.nodes - 1 do");
+}
+
 /* "5ms", "a distribution": without addresses. */
 static int as_text(lua_State *L)
 {
@@ -601,6 +609,11 @@ void handles_open(lua_State *L)
         {"__div", divide},        {"__eq", is_equal},      {"__lt", is_less}, {"__le", is_at_most},
         {"__idiv", divide_whole}, {"__mod", remainder_of}, {NULL, NULL},
     };
+    static const luaL_Reg of_targets[] = {{"__eq", is_never_equal},
+                                          {"__index", refuse_as_table},
+                                          {"__len", refuse_as_table},
+                                          {"__pairs", refuse_as_table},
+                                          {NULL, NULL}};
     for (int kind = 0; kind < HANDLE_KINDS; kind++) {
         lua_newtable(L);
         lua_pushcfunction(L, as_text);
@@ -612,8 +625,7 @@ void handles_open(lua_State *L)
         if (kind == HANDLE_QUANTITY) {
             luaL_setfuncs(L, arithmetic, 0);
         } else if (kind == HANDLE_TARGET) {
-            lua_pushcfunction(L, is_never_equal);
-            lua_setfield(L, -2, "__eq");
+            luaL_setfuncs(L, of_targets, 0);
         }
         bool is_mistaken_for_number = kind == HANDLE_NOBODY || kind == HANDLE_DISTRIBUTION;
         for (const luaL_Reg *each = arithmetic; is_mistaken_for_number && each->name; each++) {

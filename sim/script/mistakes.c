@@ -181,6 +181,19 @@ static void check_atomic_result(lua_State *L, const fact *f)
     }
 }
 
+static void check_boolean_result(lua_State *L, const fact *f)
+{
+    const source *text = &script_of(L)->text;
+    const bool is_boolean = strcmp(f->name, "sync") == 0 || strcmp(f->name, "has") == 0;
+    if (is_boolean && f->with != COMPARED_BOOLEAN && !source_defines(text, f->name) &&
+        variable_is_me(L, f->object, f->line)) {
+        fail_at(L, f->line,
+                "me:%s() returns true or false, so this comparison always has the same result; "
+                "test it with `if` or `if not` alone",
+                f->name);
+    }
+}
+
 /* A table of the scenario's own can be called `p`, too. */
 static void check_node_of_process(lua_State *L, const fact *f)
 {
@@ -406,6 +419,7 @@ static void on_fact(void *context, const fact *f)
     }
     if (f->kind == FACT_COMPARES_CALL) {
         check_atomic_result(L, f);
+        check_boolean_result(L, f);
         check_test_as_in_c(L, f);
     }
     if (f->kind == FACT_COMPARES_STATE && !source_defines(&script_of(L)->text, "state")) {

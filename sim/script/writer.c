@@ -246,7 +246,7 @@ static bool write_options(GString *out, const action *a)
     if (a->both) {
         g_string_append(key(&o, "both"), "true");
     }
-    if (a->lose_stable) {
+    if (a->lose_stable || a->before_sync) {
         g_string_append_printf(key(&o, "stable"), "\"%s\"", stable_loss_names[a->lose_stable]);
     }
     if (a->disk.slow > 0) {
@@ -258,7 +258,12 @@ static bool write_options(GString *out, const action *a)
     if (a->disk.full) {
         g_string_append(key(&o, "full"), "true");
     }
-    if (a->in_broadcast) {
+    if (a->sector > 0) {
+        g_string_append_printf(key(&o, "sector"), "%u", a->sector);
+    }
+    if (a->before_sync) {
+        g_string_append(key(&o, "before_sync"), "true");
+    } else if (a->in_broadcast) {
         g_string_append_printf(key(&o, "after_sends"), "%u", a->sends);
     }
     if (a->immediately) {

@@ -108,3 +108,28 @@ Test (disk, a_slow_node_does_nothing_else_during_a_sync) {
         g_free(text);
     }
 }
+
+Test (disk, a_crash_before_a_sync_follows_the_earlier_effects_of_the_handler) {
+    static const struct {
+        const char *stable, *notes;
+    } cases[] = {{"unsynced lost", "before;0;sent;"}, {"kept", "before;1;sent;"}};
+    for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+        char *text = g_strdup_printf(
+            "local a = algorithm { name = 'a', requests = { GO = {}, IDLE = {} }, "
+            "stable = { n = 0 }, messages = { M = {} }, "
+            "on_message = { M = function(me) me:note('sent') end }, "
+            "on_boot = function(me, recovering) if recovering then me:note(me.n) end me:sync() end,"
+            "on_request = { IDLE = function() end, GO = function(me) me.n = 1 me:note('before') "
+            "me:send(1, 'M') me:sync() me.n = 2 me:note('after') me:send(1, 'M') me:sync() end } } "
+            "return scenario { nodes = 2, run = a {}, duration = '9ms', links = { latency = '3ms' "
+            "}, faults = { at('1ms', crash(0, { stable = '%s', lasts = '1ms', before_sync = true "
+            "}), request(0, 'IDLE')), at('2ms', request(0, 'GO')) } }",
+            cases[i].stable);
+        for (uint64_t restore_after = 0; restore_after < 5; restore_after += 4) {
+            char *printed = notes_of(text, restore_after, false);
+            cr_expect_str_eq(printed, cases[i].notes, "%s: %s", cases[i].stable, printed);
+            g_free(printed);
+        }
+        g_free(text);
+    }
+}

@@ -2194,3 +2194,84 @@ Test (explanations, faults_that_cannot_happen_say_why_and_others_find_their_targ
                                   "cut(random_node(), random_node()))"),
                  "found no node", false);
 }
+
+#define STORE(sync, faults)                                                                        \
+    "local a = algorithm { name = 'a', requests = { PUT = {} }, stable = { x = 0, y = 0 }, "       \
+    "on_boot = function(me) me:sync() end, "                                                       \
+    "on_request = { PUT = function(me) me.x, me.y = 1, 1 " sync " end } } "                        \
+    "property('stored', 'x and y stay', function(run) "                                            \
+    "if run.nodes[0].x + run.nodes[0].y < 2 then return 'lost' end end) "                          \
+    "return scenario { nodes = 2, run = a {}, duration = '9ms', "                                  \
+    "faults = { at('1ms', request(0, 'PUT')), " faults " } }"
+#define CRASH(node, more) "at('2ms', crash(" node ", { lasts = '1ms', stable = " more " }))"
+
+Test (explanations, only_a_crash_with_unsynced_writes_is_said_to_have_them) {
+    expect_words(STORE("", CRASH("0", "'unsynced lost'") "," CRASH("1", "'unsynced lost'")),
+                 "node 0 crashed with unsynced writes at 2.00 ms, and a can need them\"", true);
+    expect_words(STORE("me:sync()", CRASH("0", "'lost'") "," CRASH("1", "'torn'")), "unsynced",
+                 false);
+}
+
+Test (explanations, a_crash_that_could_tear_nothing_is_named) {
+    expect_words(STORE("", CRASH("0", "'torn'")), "no write was torn", true);
+    expect_words(STORE("", CRASH("0", "'torn', sector = 8")), "no write was torn", false);
+    expect_words(STORE("me:sync()", CRASH("0", "'torn'")), "no write was torn", false);
+}
+
+#define LEASE(faults)                                                                              \
+    "local function client(n) return process(n, function(p) p:sleep(n * 2 * ms) p:lock(0) "        \
+    "p:sleep(n == 1 and '3s' or '1ms') p:unlock(0) end) end "                                      \
+    "return scenario { nodes = 5, run = mutex.coordinator { request_timeout = '20ms', "            \
+    "lease = '1s' }, processes = { client(1), client(2), client(3), client(4) }, "                 \
+    "faults = { at('5ms', cut(1, 0, { both = true })), " faults " } }"
+
+Test (explanations, the_slow_clock_of_the_holder_comes_before_faster_clocks_of_others) {
+    expect_words(LEASE("at(0, set_drift(1, '-10%'), set_drift(2, '15%'), set_drift(3, '15%'), "
+                       "set_drift(4, '15%'))"),
+                 "possible cause: the slow clock of node 1 lengthens a timeout of 1.00 s to 1.11 s",
+                 true);
+    expect_words(LEASE("at(0, set_drift(1, '-50%')), at('120ms', set_drift(1, '0%'))"),
+                 "lengthens a timeout of 1.00 s to about 1.0", true);
+}
+
+#define DEADLINE(left, offset)                                                                     \
+    "local a = algorithm { name = 'a', assumes = { 'timely' }, messages = { M = { till = 0 * ms "  \
+    "} }, "                                                                                        \
+    "on_boot = function(me) me:broadcast('M', { till = me:clock() + 9 * ms }) me:arm('t', '1ms') " \
+    "end, "                                                                                        \
+    "on_timer = { t = function() end }, state = { late = false }, "                                \
+    "on_message = { M = function(me, m) me.late = " left " end } } "                               \
+    "property('in_time', 'no node is late', function(run) "                                        \
+    "if run.nodes[0].late or run.nodes[1].late then return 'late' end end) "                       \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', clocks = { offset = " offset " } }"
+
+Test (explanations, an_offset_is_a_possible_cause_if_nodes_exchange_times) {
+    expect_words(DEADLINE("me:clock() > m.till", "uniform('-9s', '9s')"),
+                 "possible cause: at the start, the clock of node", true);
+    expect_words(DEADLINE("true", "'9s'"), "at the start", false);
+}
+
+#define REGISTER(write, faults)                                                                    \
+    "local r = algorithm { name = 'r', promises = { 'every_request_answered' }, "                  \
+    "requests = { READ = {}, WRITE = {} }, indications = { READ_OK = {}, WRITE_OK = {} }, "        \
+    "answers = { READ = 'READ_OK', WRITE = 'WRITE_OK' }, on_request = { "                          \
+    "WRITE = function(me) " write " end, READ = function(me) me:indicate('READ_OK') end } } "      \
+    "return scenario { nodes = 1, run = r {}, duration = '1s', "                                   \
+    "faults = { at('1ms', request(0, 'WRITE')), " faults " } }"
+
+Test (explanations, the_right_answer_to_another_request_is_not_called_wrong) {
+    expect_words(REGISTER("me:indicate('READ_OK')", ""), "but received READ_OK", true);
+    expect_words(REGISTER("", "at('5ms', request(0, 'READ'))"), "but received", false);
+}
+
+Test (explanations, a_crash_is_only_a_possible_cause_of_a_missing_delivery) {
+    expect_words(
+        "local b = algorithm { name = 'b', promises = { 'reliable_delivery' }, "
+        "provides = 'broadcast', requests = { BROADCAST = { value = 0 } }, "
+        "indications = { DELIVER = { value = 0 } }, messages = { DATA = { value = 0 } }, "
+        "on_request = { BROADCAST = function(me, m) me:broadcast('DATA', m) end }, "
+        "on_message = { DATA = function(me, m) me:indicate('DELIVER', m) end } } "
+        "return scenario { nodes = 3, run = b {}, duration = '1s', faults = { at(0, crash(2)), "
+        "at('1ms', request(0, 'BROADCAST', { value = 7 })) } }",
+        "possible cause: node 2 crashed at 0; node 0 has never delivered 7", true);
+}

@@ -9,6 +9,8 @@ static const char *const texts[] = {
     "at(\"12.345678ms\", crash(1, { stable = \"lost\", lasts = \"5ms\" }))",
     "at(\"1s\", crash(random_node(), { after_sends = 2 }))",
     "at(\"1s\", crash(1, { after_sends = 1, immediately = true, lasts = \"5ms\" }))",
+    "at(\"1s\", crash(1, { stable = \"kept\", before_sync = true }))",
+    "at(\"1s\", crash(1, { stable = \"torn\", sector = 8, before_sync = true }))",
     "at(\"1s\", recover(last()))",
     "at(\"1s\", pause(coordinator(), { lasts = \"300ms\" }))",
     "at(\"1s\", pause(coordinator(2)))",
