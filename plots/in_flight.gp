@@ -1,12 +1,10 @@
 # The number of messages in flight over simulated time, from `first` to `last`.
 set xrange [first:last]
-# A short part of a long run needs labels with many digits, and has room for fewer of them. Ticks are
-# 1, 2 or 5 times a power of ten apart.
+# A short part of a long run needs labels with many digits, and has room for fewer of them.
 decimals(step) = step < 0.99 ? ceil(-log10(step) - 0.01) : 0
 label_width = text_width(strlen(sprintf('%.0f', last)) + decimals((last - first) / 10) + 3)
 least = (last - first) * (label_width > 0.08 ? label_width / 0.8 : 0.1)
-power = 10.0 ** floor(log10(least))
-step = power * (least < 1.01 * power ? 1 : least < 2.01 * power ? 2 : least < 5.01 * power ? 5 : 10)
+step = tick_step(least)
 set xtics step format sprintf('%%.%df', decimals(step))
 set rmargin at screen 1 - label_width / 2 # for the last label
 set style fill solid 0.18 noborder

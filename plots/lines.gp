@@ -4,6 +4,9 @@
 # if they would overlap. If they are too long, `legend` is the part of the figure with the names.
 # A series with a single row has no band, so its interval is a vertical line.
 set rmargin at screen 0.95 - text_width(longest)
+# A narrow axis has room for fewer labels than gnuplot would draw. `x_span` is 0 if dasim has chosen the ticks.
+share = text_width(x_digits + 1.5) / (0.95 - text_width(longest + 7))
+if (x_span > 0 && share > 0.1) { set xtics tick_step(x_span * share < x_least ? x_least : x_span * share) }
 do for [i = 1:series] {
     if (strlen(label[i]) > 0) {
         set arrow from graph 1.005, from[i] to graph 1.03, to[i] nohead linewidth thick(0.7) \

@@ -61,5 +61,8 @@ dot(size) = format eq 'svg' ? size * 1.2 : size * points / 8
 # The width of a text with so many characters, as a fraction of the figure. The terminals differ in what
 # they take for the width of a character.
 text_width(characters) = characters * 0.62 * points / (width / inch * 72)
+# Ticks are 1, 2 or 5 times a power of ten apart, and at least `least`.
+round_step(least, power) = power * (least < 1.01 * power ? 1 : least < 2.01 * power ? 2 : least < 5.01 * power ? 5 : 10)
+tick_step(least) = round_step(least, 10.0 ** floor(log10(least)))
 # The height of so many lines of text, as a fraction of the figure.
 text_height(lines) = lines * 1.35 * points / (height / inch * 72)

@@ -7,8 +7,9 @@
  */
 
 const lessons = {
-    all: [], /* [{question, seed, settings, files}] */
+    all: [], /* [{question, seed, settings, files, versions}]; `versions` are those at which it was left */
     now: 0,
+    own: 0, /* the lesson whose run the page contains; it is not the first one in a saved page */
     isNew: false, /* the run of the lesson has been requested, and starts at its beginning */
 };
 
@@ -27,7 +28,8 @@ async function startLessons() {
     byId('answer').addEventListener('toggle', () => byId('answer').open && setAsking(false));
     onRunChange.push(beginLesson);
     const indexOf = (name) => lessons.all.findIndex(({ files }) => files[0].name === name);
-    const wanted = indexOf(addressParts().get('lesson')), own = Math.max(0, indexOf(app.run.about.scenario)); /* a saved page begins with another lesson */
+    const wanted = indexOf(addressParts().get('lesson')), own = Math.max(0, indexOf(app.run.about.scenario));
+    lessons.now = lessons.own = own;
     if (wanted >= 0 && wanted !== own) {
         openLesson(wanted, { keepsVersion: true });
     } else {
@@ -51,11 +53,14 @@ function showLesson(index) {
 function openLesson(index, { keepsVersion = false } = {}) {
     const { files } = lessons.all[index];
     stopClock();
+    lessons.all[lessons.now].versions = { ...versions };
     showLesson(index);
     lessons.isNew = true;
     byId('answer').open = false;
-    writeAddress({ lesson: index > 0 ? files[0].name : '', e: '', ...(keepsVersion ? {} : { v: '' }) });
+    writeAddress({ lesson: index !== lessons.own ? files[0].name : '', e: '', ...(keepsVersion ? {} : { v: '' }) });
     startVersions(versionOf(lessons.all[index]));
+    Object.assign(versions, lessons.all[index].versions);
+    endEdit();
     renderFiles();
     showVersion(versions.now);
     scrollToCode();

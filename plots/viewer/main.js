@@ -146,9 +146,9 @@ function repaint() {
 
 /* The opening comment of a scenario is its question and, after an empty line, the answer: paragraphs. */
 function answerOf(about) {
-    const [comment] = /^(\s*--.*\n?)*/.exec(about.files?.[0]?.text ?? '');
-    const lines = visibleText(comment).split('\n').map((line) => line.replace(/^\s*-- ?/, '').trimEnd());
-    return lines.join('\n').split(/\n\n+/).slice(1).map((text) => text.replaceAll('\n', ' ').trim()).filter(Boolean);
+    const [comment, block] = /^\s*--\[\[([^]*?)\]\]|^(?:\s*--.*\n?)*/.exec(about.files?.[0]?.text ?? '');
+    const lines = visibleText(block ?? comment).split('\n').map((line) => line.replace(/^\s*-{2,}/, '').trim());
+    return lines.join('\n').trim().split(/\n\n+/).slice(1).map((text) => text.replaceAll('\n', ' ').trim()).filter(Boolean);
 }
 
 /* "raymond on bully" */

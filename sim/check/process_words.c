@@ -94,7 +94,7 @@ static void append_taker(const process_graph *g, GString *text, const process *p
         g_string_append(text, " has taken");
     } else {
         g_string_append(text,
-                        taker ? ", which it has taken itself"
+                        taker ? ", which has had no post since its own last wait"
                               : ", which has had no post since a wait of a process that has ended");
     }
     const process *ended = ended_holder(g, p);

@@ -18,7 +18,7 @@
 static const option options[] = {
     {"figure", "FIGURE", "draw only this figure (default: all)"},
     {"x", "NAME", "parameter on the x axis (default: the numeric one with most values)"},
-    {"where", "NAME=VALUE", "use only runs with this parameter value; may be repeated"},
+    {"where", "NAME=VALUE", "use only runs with this value, or one of a list; may be repeated"},
     {"scenario", "NAME",
      "of a database with several scenarios, or the digest of a version (default: the latest "
      "sweep)"},

@@ -137,6 +137,27 @@ static int write_and_open(const arguments *a, const window *seen)
     return status;
 }
 
+static const char *without_folder(const char *file)
+{
+    const char *slash = strrchr(file, '/');
+    return slash ? slash + 1 : file;
+}
+
+/* Complains if so: the menu and the address of a page know a lesson by the name of its file. */
+static bool has_equal_names(const GPtrArray *files)
+{
+    for (guint i = 0; i < files->len; i++) {
+        for (guint k = 0; k < i; k++) {
+            if (g_str_equal(without_folder(files->pdata[i]), without_folder(files->pdata[k]))) {
+                complain("the lessons %s and %s have the same name; rename one of them",
+                         (const char *)files->pdata[k], (const char *)files->pdata[i]);
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* What can be shown together. */
 static bool fits(const arguments *a)
 {
@@ -155,6 +176,9 @@ static bool fits(const arguments *a)
                      (const char *)a->words->pdata[i]);
             return false;
         }
+    }
+    if (lessons && has_equal_names(a->words)) {
+        return false;
     }
     if (!lessons && a->words->len > 2) {
         complain("view compares at most two runs; add --lessons for one page with all %u scenarios",

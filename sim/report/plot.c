@@ -250,7 +250,13 @@ static plot *new_plot(const plot_frame *f, const char *name, const char *script,
     p->settings = g_string_new(NULL);
     p->data = g_string_new(NULL);
     const char *title = f->choice->title;
-    plot_append_title(p->settings, f->paper, title ? title : f->analysis->question, details);
+    GString *below = g_string_new(NULL);
+    for (size_t i = 0; title == NULL && f->choice->where && f->choice->where[i]; i++) {
+        g_string_append_printf(below, "%s%s", i > 0 ? ", " : "only ", f->choice->where[i]);
+    }
+    g_string_append_printf(below, "%s%s", below->len > 0 && *details ? "; " : "", details);
+    plot_append_title(p->settings, f->paper, title ? title : f->analysis->question, below->str);
+    g_string_free(below, TRUE);
     g_free(details);
     return p;
 }

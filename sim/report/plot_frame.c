@@ -155,15 +155,31 @@ static char *unknown_name(const analysis *a, const char *const *where)
     return NULL;
 }
 
+/* `condition` is NAME=VALUE or NAME=VALUE,VALUE. A value can contain commas itself. */
+static bool meets(const analysis_cell *c, const char *condition)
+{
+    const char *wanted = strchr(condition, '=') + 1;
+    char *name = g_strndup(condition, (gsize)(wanted - 1 - condition));
+    const char *value = *wanted ? value_or_default(c, name) : parameter(c, name);
+    char **parts = g_strsplit(wanted, ",", -1);
+    bool does = value && is_same_value(value, wanted);
+    for (char **part = parts; value && *part; part++) {
+        does |= is_same_value(value, *part);
+    }
+    g_strfreev(parts);
+    g_free(name);
+    return does;
+}
+
 bool plot_is_chosen(const analysis_cell *c, const char *const *where)
 {
     bool fits = true;
-    for (size_t i = 0; where && where[i]; i++) {
-        const char *equals = strchr(where[i], '=');
-        char *name = g_strndup(where[i], (gsize)(equals - where[i]));
-        const char *value = equals[1] ? value_or_default(c, name) : parameter(c, name);
-        fits &= value && is_same_value(value, equals + 1);
-        g_free(name);
+    for (size_t i = 0; fits && where && where[i]; i++) {
+        fits = false;
+        for (size_t k = 0; !fits && where[k]; k++) { /* those with the same name are alternatives */
+            fits =
+                strncmp(where[i], where[k], strcspn(where[i], "=") + 1) == 0 && meets(c, where[k]);
+        }
     }
     return fits;
 }

@@ -257,6 +257,14 @@ static void set_x_axis(const plot_frame *f, plot *p)
     } else if (f->is_over_nodes && max - min < 10) { /* there are no 3.5 nodes */
         g_string_append(p->settings, "set xtics 1\n");
     }
+    const double span = max - min, largest = fmax(fabs(min), fabs(max));
+    const bool is_usual = !is_wide && span >= largest * 1e-3 && span > 0;
+    const int decimals =
+        is_usual && span < 10 && !f->is_over_nodes ? 2 - (int)floor(log10(span)) : 0;
+    g_string_append_printf(p->settings, "x_digits = %d\nx_least = %d\nx_span = ",
+                           MIN(1 + (int)log10(fmax(largest, 1)) + decimals, 8), f->is_over_nodes);
+    plot_append(p->settings, is_usual ? span : 0);
+    g_string_append_c(p->settings, '\n');
     g_free(title);
 }
 

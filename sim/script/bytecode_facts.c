@@ -194,6 +194,14 @@ static bool is_needless_guard(const body *b, size_t n, origin tested)
            (test.k || (again.in == tested.in && again.at == tested.at));
 }
 
+/* B of a call is 1 + the number of its arguments, with the object of a method. */
+static bool can_return_word(origin call)
+{
+    return flow_object_of_call(call, "test_and_set").in ||
+           flow_object_of_call(call, "fetch_and_add").in ||
+           (flow_object_of_call(call, "read").in && origin_instruction(call).b == 4);
+}
+
 /* Instruction n uses the register `value` as a condition. */
 static void read_test(const input *in, const body *b, size_t n, uint32_t value)
 {
@@ -204,6 +212,11 @@ static void read_test(const input *in, const body *b, size_t n, uint32_t value)
         flow_decides_alone(b, n)) {
         in->report(in->context,
                    &(fact){is_arithmetic ? FACT_TESTS_ARITHMETIC : FACT_TESTS_NUMBER, b->lines[n]});
+    }
+    if (can_return_word(from) && is_written_out(b, n, value, from) && flow_decides_alone(b, n)) {
+        read_compared_type(in, b, n, value,
+                           (fact){.line = b->lines[n], .with = COMPARED_AS_CONDITION}, from,
+                           (text){.size = 0});
     }
     if (text_is(flow_callee(from), "param") && !is_needless_guard(b, n, from)) {
         read_compared_result(in, (fact){.line = b->lines[n], .with = COMPARED_AS_CONDITION}, from,

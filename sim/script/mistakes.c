@@ -230,6 +230,18 @@ static bool can_have_words(const script *s)
            source_mentions(&s->text, "attach");
 }
 
+/* Otherwise p:read() can return a text, or fail in a way that a process expects. */
+static bool reads_only_words(const script *s)
+{
+    static const char *const others[] = {"pipe",   "open",       "socket", "socket_pair",
+                                         "detach", DASIM_MEMORY, NULL};
+    bool does = source_mentions(&s->text, "attach");
+    for (const char *const *name = others; does && *name; name++) {
+        does = !source_mentions(&s->text, *name);
+    }
+    return does;
+}
+
 /* Why the result of the call is never a number; NULL: it can be one. Only a lock service returns a
  * fencing token. */
 static const char *why_no_number(const script *s, const char *call)
@@ -265,9 +277,12 @@ static void check_test_as_in_c(lua_State *L, const fact *f)
         return;
     }
     if (f->with == COMPARED_BOOLEAN && strcmp(f->name, "read") == 0 &&
-        !source_mentions(&s->text, "false")) {
+        (!source_mentions(&s->text, "false") || reads_only_words(s))) {
         words = "never returns true or false; compare a word with a number, such as 0 or 1, and "
-                "test for an error with `not`";
+                "test for an error with == nil";
+    } else if (f->with == COMPARED_AS_CONDITION && reads_only_words(s)) {
+        words = "returns a word, and in Lua, 0 is true, too; compare it with a number, and test "
+                "for an error with == nil";
     } else if (f->with == COMPARED_NUMBER) {
         words = why_no_number(s, f->name);
     } else if (f->with == COMPARED_NEGATIVE) { /* only for calls that return a number of bytes */

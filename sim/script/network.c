@@ -145,6 +145,21 @@ static void quality_read(const reader *r, link_quality *q, uint32_t *mask)
     script_of(r->L)->link_keys_given |= *mask;
 }
 
+/* link(0, any(), { downlink = ... }) would limit all nodes but node 0. */
+static void check_side_of_rate(lua_State *L, const char *name, uint32_t mask,
+                               const target_plan *from, const target_plan *to)
+{
+    const bool has_uplink = mask & LINK_BIT(LINK_UPLINK), is_to = from->target.kind == TARGET_ANY;
+    if (has_uplink != !!(mask & LINK_BIT(LINK_DOWNLINK)) && has_uplink == is_to &&
+        is_to != (to->target.kind == TARGET_ANY)) {
+        fail_at(L, line_of_caller(L),
+                "%s(): %s is the rate of the %s, so this limits the other nodes; for the %s of "
+                "the node, name the links %s it",
+                name, is_to ? "uplink" : "downlink", is_to ? "sender" : "receiver",
+                is_to ? "uplink" : "downlink", is_to ? "from" : "to");
+    }
+}
+
 /* link(from, to, { ... }) */
 static int make_link(lua_State *L)
 {
@@ -157,6 +172,7 @@ static int make_link(lua_State *L)
     reader r = reader_of_argument(L, 3, "link", keys.names, false);
     quality_read(&r, &h->quality, &h->mask);
     read_switch(&r, "both", &h->both);
+    check_side_of_rate(L, "link", h->both ? 0 : h->mask, &h->from, &h->to);
     return 1;
 }
 
@@ -316,6 +332,7 @@ static int make_quality(lua_State *L)
             lua_pop(L, 1);
         }
         check_ends(L, plan->line, "set_links", &plan->who, &plan->whom);
+        check_side_of_rate(L, "set_links", plan->action.quality_mask, &plan->who, &plan->whom);
     }
     return 1;
 }

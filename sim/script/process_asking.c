@@ -107,8 +107,13 @@ static int finish(lua_State *L, int status, lua_KContext kind)
     (void)status;
     const script *s = script_of(L);
     uint32_t component = (uint32_t)lua_tointeger(L, 2), op = (uint32_t)s->answer.value;
-    if (s->answer.kind == ANSWER_TIMED_OUT || op == 0) {
-        lua_pushboolean(L, s->answer.kind != ANSWER_TIMED_OUT);
+    if (s->answer.kind == ANSWER_TIMED_OUT) {
+        lua_pushboolean(L, false);
+        lua_pushliteral(L, "ETIMEDOUT");
+        return 2;
+    }
+    if (op == 0) {
+        lua_pushboolean(L, true);
         return 1;
     }
     const dasim_algorithm *a = s->out->world.stack[component].algorithm;

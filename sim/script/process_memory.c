@@ -296,16 +296,23 @@ static int push_updated(lua_State *L, const call_asked *asked, const dasim_call 
     return 1 + compares;
 }
 
-/* Pushes true, or false after a timeout, or true and "EOWNERDEAD" for a robust mutex. */
+/* Pushes true, or false and the reason after a timeout or a try, or true and "EOWNERDEAD" for a robust mutex. */
 static int push_got(lua_State *L, const call_asked *asked, const dasim_call *reply,
                     const char *text)
 {
-    (void)asked, (void)text;
+    (void)text;
     bool is_late = reply->value == -DASIM_ETIMEDOUT || reply->value == -DASIM_EAGAIN;
     if (reply->value < 0 && !is_late && reply->value != -DASIM_EOWNERDEAD) {
         return call_push_error(L, reply->value);
     }
     lua_pushboolean(L, !is_late);
+    if (is_late) {
+        const bool tries = asked->form->flags & DASIM_WAIT_TRY;
+        lua_pushstring(L, !tries                              ? "ETIMEDOUT"
+                          : asked->form->first == FIRST_MUTEX ? "EBUSY"
+                                                              : "EAGAIN");
+        return 2;
+    }
     if (reply->value == -DASIM_EOWNERDEAD) {
         lua_pushstring(L, "EOWNERDEAD");
         return 2;

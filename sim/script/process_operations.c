@@ -132,7 +132,8 @@ static int push_answer(lua_State *L, script *s, operation_kind kind)
     }
     if (has_timed_out) {
         lua_pushboolean(L, false);
-        return 1;
+        lua_pushstring(L, kind == OPERATION_LOCK && (resource & TRIES) ? "EBUSY" : "ETIMEDOUT");
+        return 2;
     }
     switch (kind) {
     case OPERATION_LOCK:

@@ -259,6 +259,19 @@ size_t source_next_long_string(const source *s, size_t *at)
     return 0;
 }
 
+/* The text between the brackets if a comment such as --[[ ... ]] begins at `at`; otherwise NULL. */
+static char *block_comment(const source *s, size_t at)
+{
+    if (s->size - at < 4 || memcmp(s->text + at, "--[[", 4) != 0) {
+        return NULL;
+    }
+    size_t end = at + 4;
+    while (end + 1 < s->size && memcmp(s->text + end, "]]", 2) != 0) {
+        end++;
+    }
+    return g_strndup(s->text + at + 4, end - at - 4);
+}
+
 char *source_question(const source *s)
 {
     GString *words = g_string_new(NULL);
@@ -266,25 +279,22 @@ char *source_question(const source *s)
     while (at < s->size && g_ascii_isspace(s->text[at])) {
         at++;
     }
-    while (at + 1 < s->size && s->text[at] == '-' && s->text[at + 1] == '-') {
-        size_t begin = at + 2, end = begin;
-        while (end < s->size && s->text[end] != '\n') {
+    char *block = block_comment(s, at);
+    const source lines = block ? (source){block, strlen(block)} : *s;
+    for (at = block ? 0 : at; at < lines.size;) {
+        size_t end = at;
+        while (end < lines.size && lines.text[end] != '\n') {
             end++;
         }
-        char *line = g_strndup(s->text + begin, end - begin);
-        g_strstrip(line + strspn(line, "-"));
-        bool empty = line[strspn(line, "- ")] == '\0';
-        if (!empty) {
-            g_string_append_printf(words, "%s%s", words->len ? " " : "", line + strspn(line, "- "));
+        char *line = g_strstrip(g_strndup(lines.text + at, end - at));
+        const char *text = line + strspn(line, "- \t");
+        const bool ends = (!block && !g_str_has_prefix(line, "--")) || (!text[0] && words->len > 0);
+        if (!ends && text[0]) {
+            g_string_append_printf(words, "%s%s", words->len ? " " : "", text);
         }
         g_free(line);
-        if (empty && words->len > 0) {
-            break;
-        }
-        at = MIN(end + 1, s->size);
-        while (at < s->size && (s->text[at] == ' ' || s->text[at] == '\t')) {
-            at++;
-        }
+        at = ends ? lines.size : end + 1;
     }
+    g_free(block);
     return g_string_free(words, FALSE);
 }

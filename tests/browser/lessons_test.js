@@ -48,7 +48,7 @@ async function lessonsAskFirst(browser, name, file) {
 
 async function lessonsKeepSeeds(browser, name) {
     const [first, second, file] = ['first.lua', 'second.lua', 'html'].map((end) => path.join(work, `${browser.name}_seeds.${end}`));
-    [first, second].forEach((lesson) => fs.writeFileSync(lesson, 'return scenario { nodes = param("nodes", 2), seed = 7, run = mutex.coordinator {}, duration = "1s" }'));
+    [first, second].forEach((lesson) => fs.writeFileSync(lesson, '--[[\nWhy?\n\nBecause.\n--]]\nreturn scenario { nodes = param("nodes", 2), seed = 7, run = mutex.coordinator {}, duration = "1s" }'));
     execFileSync(process.env.DASIM, ['view', '--lessons', first, second, '--set', 'nodes=3', '--out', file]);
     const page = await open(browser, file, { hash: `#lesson=${path.basename(second)}` });
     await showsLesson(page, path.basename(second, '.lua'));
@@ -57,6 +57,12 @@ async function lessonsKeepSeeds(browser, name) {
     await page.of('#text', '(element.value = element.value.replace("seed = 7", "seed = 8").replace("1s", "2s"), element.dispatchEvent(new InputEvent("input")))');
     await until(() => page.evaluate('viewer.app.run.about.files[0].text.includes("2s")'));
     equal(await page.evaluate('viewer.app.run.about.seed'), '8', `${name}: an edit changes the seed of a lesson`);
+    for (const [button, lesson] of [['lesson-back', first], ['lesson-on', second]]) {
+        await page.evaluate(`document.getElementById("${button}").click()`);
+        await showsLesson(page, path.basename(lesson, '.lua'));
+    }
+    equal(await page.evaluate('viewer.app.run.about.seed'), '8', `${name}: a lesson keeps its edits while another one is open`);
+    equal(await page.evaluate('document.getElementById("answer-text").textContent'), 'Because.', `${name}: a block comment can contain the answer`);
     await page.close();
 }
 

@@ -119,6 +119,8 @@ static const struct {
     {"---- Why? ----\n", "Why? ----"},
     {"--\n-- Why?", "Why?"},
     {"\n\n  -- Why?", "Why?"},
+    {"--[[ Why? ]] return 1", "Why?"},
+    {"--[[\n  Why,\n  and how?\n\n  Because.\n--]]", "Why, and how?"},
     {"return 1 -- Why?", ""},
     {"", ""},
     {"--", ""},
