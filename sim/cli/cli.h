@@ -145,8 +145,8 @@ char *cli_writes(const char *file);
  * `file` is a link to a new file, because SQLite keeps its other files beside the target. */
 const char *cli_writes_database(const char *file);
 /* Returns false, and prints an error, if the extension of a new output promises a table or a page,
- * although the command writes `format`. */
-bool cli_extension_fits(const char *file, const char *format);
+ * although the command writes `format`, whose extension is `own`. */
+bool cli_extension_fits(const char *file, const char *own, const char *format);
 /* A scenario replaces only a scenario, and a report only a report. No other kind replaces a
  * scenario or a .dtrace file. A file that ends with .md, .gp or .tex is replaced only by its own
  * kind. */

@@ -172,12 +172,12 @@ bool cli_protect_name(const char *file)
     return true;
 }
 
-bool cli_extension_fits(const char *file, const char *format)
+bool cli_extension_fits(const char *file, const char *own, const char *format)
 {
     static const char *const others[] = {".csv",  ".tsv", ".json", ".jsonl", ".xlsx",
-                                         ".html", ".pdf", ".tex",  NULL};
+                                         ".html", ".pdf", ".tex",  ".md",    NULL};
     const char *extension = file ? strrchr(file, '.') : NULL;
-    if (extension == NULL || !g_strv_contains(others, extension) ||
+    if (extension == NULL || !g_strv_contains(others, extension) || g_str_equal(extension, own) ||
         g_file_test(file, G_FILE_TEST_EXISTS)) {
         return true;
     }

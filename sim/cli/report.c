@@ -106,7 +106,7 @@ static int report_all(const arguments *a, const char *const *names)
     }
     if (status == EXIT_AS_EXPECTED) { /* only now, because a pager can take long */
         const char *out = arguments_value(a, "out");
-        status = cli_extension_fits(out, "Markdown") ? write_report(text, out) : EXIT_USAGE;
+        status = cli_extension_fits(out, ".md", "Markdown") ? write_report(text, out) : EXIT_USAGE;
     }
     g_string_free(text, TRUE);
     return status;

@@ -188,7 +188,7 @@ static bool take_options(const arguments *a, grid *g, sweep_options *o)
     o->grid = g;
     o->database = arguments_value(a, "out");
     g->is_stored = o->database != NULL;
-    if (!cli_extension_fits(o->database, "an SQLite database, such as results.db")) {
+    if (!cli_extension_fits(o->database, ".db", "an SQLite database, such as results.db")) {
         return false;
     }
     if (g->is_stored) { /* the summary must not go into the database */

@@ -3,6 +3,7 @@
  * (https://mermaid.js.org/syntax/sequenceDiagram.html). There is an arrow for each message that
  * arrives or is lost, and a note for each indication to a client, crash, pause, recovery, change of
  * links and note. An arrow stands at the end of its message, and says so if that could mislead. A
+ * first note names each fault that has begun before the selected time, and a
  * last note counts the messages that are still in flight. They suit short parts
  * of a run: after 200 lines, the rest is only counted. If a run has more than 26 nodes, the first
  * 26 that occur in the selected part have a lane.
@@ -35,6 +36,8 @@ typedef struct sequence {
     lane_history drawn[NODES_MAX];
     bool is_out_of_order;   /* an arrow stands below a later event of its sender */
     uint64_t before_window; /* the last record before the selected time */
+    /* What lasts at the start of the selected time, until a note says so; NULL: nothing. */
+    const char *absences[NODES_MAX], *outage;
     uint64_t written, others;
     arrivals arrived;
     GString *body;
@@ -228,11 +231,51 @@ static bool selects_message(sequence *s, const world *w, const record *end)
     return is_selected;
 }
 
+static void count_cut(void *count, uint32_t from, uint32_t to)
+{
+    (void)from, (void)to;
+    ++*(uint64_t *)count;
+}
+
+/* The record comes before the selected time. */
+static void remember_fault(sequence *s, const world *w, const record *r)
+{
+    if (r->kind == RECORD_LINKS && window_concerns(s->window, w, r)) {
+        uint64_t cuts = 0;
+        world_each_cut(w, count_cut, &cuts);
+        s->outage = world_is_split(w) ? "the network is still split"
+                    : cuts > 0        ? "links are still cut"
+                                      : NULL;
+    } else if (r->node < NODES_MAX && (r->kind == RECORD_BOOT || r->kind == RECORD_RESUME)) {
+        s->absences[r->node] = NULL;
+    } else if (r->node < NODES_MAX && (r->kind == RECORD_CRASH || r->kind == RECORD_PAUSE) &&
+               window_concerns(s->window, w, r)) {
+        s->absences[r->node] = r->kind == RECORD_CRASH ? "is still down" : "is still paused";
+    }
+}
+
+static void note_lasting_faults(sequence *s)
+{
+    for (uint32_t node = 0; node < NODES_MAX; node++) {
+        if (s->absences[node] && has_lane(s, node)) {
+            begin_note(s, node);
+            g_string_append_printf(s->out.text, "%s\n", g_steal_pointer(&s->absences[node]));
+        }
+    }
+    if (s->outage) {
+        begin_note(s, NOBODY);
+        g_string_append_printf(s->out.text, "%s\n", g_steal_pointer(&s->outage));
+    }
+}
+
 static void on_record(void *self, const world *w, const record *r, bool selected)
 {
     sequence *s = self;
     if (r->at < s->window->from) {
         s->before_window = r->number;
+        remember_fault(s, w, r);
+    } else if (r->number == s->before_window + 1) {
+        note_lasting_faults(s);
     }
     if (r->kind == RECORD_SEND && r->at <= s->window->until) {
         map_put(&s->sent, r->number,

@@ -47,6 +47,7 @@ static void take_sweep(void *into, guint cell, sqlite3_stmt *row)
     a->version = text_of(row, 2);
     a->digest = text_of(row, 3);
     a->versions = (guint)sqlite3_column_int(row, 4);
+    a->is_latest = sqlite3_column_int(row, 5) != 0;
 }
 
 static void take_cell(void *into, guint cell, sqlite3_stmt *row)
@@ -324,6 +325,7 @@ static void make_metrics(analysis *a)
 #define VERSIONS "(SELECT count(*) FROM sweeps WHERE scenario = s.scenario)"
 static const char select_sweep[] =
     "SELECT scenario, question, version, lower(hex(digest)), " VERSIONS
+    ", id = (SELECT max(id) FROM sweeps WHERE scenario = s.scenario)"
     " FROM sweeps s WHERE id = ?1";
 _Static_assert(RUN_LIMIT == 1, "select_cells counts the runs with this status");
 static const char select_cells[] =

@@ -92,6 +92,7 @@ typedef struct analysis_metric {
 typedef struct analysis {
     char *scenario, *question, *version, *digest;
     guint versions;     /* as in analysis_scenario */
+    bool is_latest;     /* of these */
     GPtrArray *cells;   /* analysis_cell * */
     GPtrArray *metrics; /* analysis_metric *, in the order of metric_all() */
     GPtrArray *varied;  /* char *, borrowed: names of parameters that differ between the cells; the

@@ -56,11 +56,12 @@ static void append_heading(const analysis *a, GString *out)
     append_markdown(out, a->version);
     g_string_append_printf(out, ", scenario %s.\n\n", a->digest);
     if (a->versions > 1) {
-        g_string_append_printf(out,
-                               "This is one of %u versions of the scenario in the database. The "
-                               "commands below repeat its runs\nonly if the file, its data files "
-                               "and dasim are as they were then.\n\n",
-                               a->versions);
+        g_string_append_printf(
+            out,
+            "This is one of %u versions of the scenario in the database: **%s**.\nThe "
+            "commands below repeat its runs only if the file, its data files "
+            "and dasim are as they were then.\n\n",
+            a->versions, a->is_latest ? "the latest one" : "an earlier one");
     }
 }
 

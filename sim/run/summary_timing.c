@@ -154,11 +154,11 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
 typedef struct wrong_clock {
     uint32_t node;
     bool fits_suspicion;
-    bool is_unlikely;    /* it is slow, but lengthens neither a lease nor an interval */
-    bool holds_too_long; /* it is slow, and its node is the first of two holders */
-    bool is_estimate;    /* the rate has changed, and the start of the timeout is not known */
-    int64_t length;      /* of one timeout, in simulated time */
-    int64_t error;       /* by which the timeout was too short or too long */
+    bool is_unlikely; /* it is slow, but lengthens neither a lease nor an interval */
+    bool fits_lease;  /* it is slow at the first of two holders, or fast at their coordinator */
+    bool is_estimate; /* the rate has changed, and the start of the timeout is not known */
+    int64_t length;   /* of one timeout, in simulated time */
+    int64_t error;    /* by which the timeout was too short or too long */
 } wrong_clock;
 
 /* The time between two heartbeats of the node, in simulated time. */
@@ -184,8 +184,10 @@ static bool measure(const timing *t, const clock_history *h, int64_t at, wrong_c
     const int64_t gain = clock_history_gain(h, c->node, start, at);
     const __int128 passed = at - start, length = t->timeout * passed / MAX(passed + gain, 1);
     c->length = (int64_t)MIN(length, INT64_MAX);
-    c->is_estimate = gain < 0 && clock_history_change_before(h, c->node, at) >
-                                     clock_history_start(h, c->node, at, t->timeout);
+    const int64_t earliest = clock_history_start(h, c->node, at, t->timeout);
+    const __int128 longer = at - earliest,
+                   shown = longer + clock_history_gain(h, c->node, earliest, at);
+    c->is_estimate = ABS(t->timeout * longer / MAX(shown, 1) - length) > length / 500;
     /* A slow clock needs longer to make up what it has lost. */
     c->error = (int64_t)MIN(ABS(gain) * MAX(length, t->timeout) / t->timeout, INT64_MAX);
     return t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / 1000000000;
@@ -295,8 +297,8 @@ static bool can_be_wrong(const timing *t, const clock_history *h, uint32_t node)
 static int compare_clocks(const void *left, const void *right)
 {
     const wrong_clock *a = left, *b = right;
-    if (a->holds_too_long != b->holds_too_long) {
-        return a->holds_too_long ? -1 : 1;
+    if (a->fits_lease != b->fits_lease) {
+        return a->fits_lease ? -1 : 1;
     }
     if (a->is_unlikely != b->is_unlikely) {
         return a->is_unlikely ? 1 : -1;
@@ -323,6 +325,16 @@ static uint32_t first_holder(const run_result *r, moment_of_run moment)
     return NOBODY;
 }
 
+static bool fits_lease(const timing *t, const run_result *r, moment_of_run until,
+                       const wrong_clock *c)
+{
+    const uint32_t holder = t->drift >= 0 ? first_holder(r, until) : NOBODY;
+    return holder != NOBODY &&
+           (c->length > t->timeout
+                ? c->node == holder
+                : world_plays_role(r->world, c->node, t->component, "coordinator", 0));
+}
+
 /* At most one wrong_clock for each node: the likely ones first, and then by the size of their
  * errors. To be freed. */
 static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run until)
@@ -345,8 +357,7 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
             (breaches_was_involved(r->breaches, r->world, c.node, until.record) &&
              can_be_wrong(t, h, c.node) && find_wrong_timeout(t, r->breaches, until, &c))) {
             c.is_unlikely = c.length > t->timeout && t->drift < 0 && t->interval == 0;
-            c.holds_too_long =
-                c.length > t->timeout && t->drift >= 0 && c.node == first_holder(r, until);
+            c.fits_lease = fits_lease(t, r, until, &c);
             g_array_append_val(all, c);
         }
     }

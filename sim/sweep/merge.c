@@ -165,6 +165,8 @@ static bool copy(store *s, const char *from, merge_counts *counts, GError **erro
     counts->known += theirs - added;
     counts->failures += count(s, failures) - kept;
     counts->replaced += before - kept;
+    counts->changed = count(s, "SELECT count(*) FROM (SELECT 1 FROM main.sweeps GROUP BY scenario "
+                               "HAVING count(*) > 1)");
     return store_take_versions(s, error);
 }
 

@@ -8,6 +8,7 @@ typedef struct merge_counts {
     uint64_t runs, failures; /* added */
     uint64_t known;          /* runs that both databases have */
     uint64_t replaced;       /* failures that an added run has replaced */
+    uint64_t changed;        /* scenarios that now have several versions */
 } merge_counts;
 
 /* Adds the content of the database `from`. If one database has a result and the other a failure,

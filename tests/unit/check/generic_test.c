@@ -320,11 +320,11 @@ Test (generic, all_nodes_deliver_a_repeated_value_equally_often) {
 /* That a message of another broadcast is lost or arrives does not matter. */
 Test (generic, a_lost_message_of_the_broadcast_explains_why_a_node_does_not_deliver) {
     judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0l2 0m3 3r1 0b2 0m2",
-          "the ANSWER from node 0 to node 2 was lost at 5 ns; " MISSING);
+          "possible cause: the ANSWER from node 0 to node 2 was lost at 5 ns; " MISSING);
     judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0m3 3r1 0b2 0l2",
           "possible cause: the ANSWER from node 0 to node 2 was lost at 8 ns; " MISSING);
     judge(&reliable_delivery, "0b1 0r1 0m1 1r1 0l3 3r1",
-          "the ANSWER from node 0 to node 3 was lost at 5 ns; " MISSING);
+          "possible cause: the ANSWER from node 0 to node 3 was lost at 5 ns; " MISSING);
 }
 
 Test (generic, equal_values_before_and_after_a_crash_can_hide_another_order) {

@@ -83,7 +83,7 @@ Test (asking, no_indication_is_missed) {
                  "process(1, function(p) for i = 1, 3 do p:note(p:await(\"TOLD\").value) "
                  "p:sleep(\"3ms\") end\n"
                  "p:note(p:await(\"TOLD\", { timeout = \"1ms\" })) p:note(p:now()) end)",
-                 "n1 p2: 1;n1 p2: 2;n1 p2: 3;n1 p2: false;n1 p2: 11ms;");
+                 "n1 p2: 1;n1 p2: 2;n1 p2: 3;n1 p2: false ETIMEDOUT;n1 p2: 11ms;");
 }
 
 Test (asking, a_process_does_not_await_its_own_answer) {
@@ -91,7 +91,7 @@ Test (asking, a_process_does_not_await_its_own_answer) {
                  "process(1, { name = \"a\" }, function(p) p:ask(\"TIMES\", { a = 2 })\n"
                  "p:note(p:await(\"PRODUCT\", { timeout = \"1s\" })) end),\n"
                  "process(1, { name = \"b\" }, function(p) p:note(p:await(\"PRODUCT\").value) end)",
-                 "n1 b: 2;n1 a: false;");
+                 "n1 b: 2;n1 a: false ETIMEDOUT;");
 }
 
 static void expect_verdict(const char *keys, const char *bodies, verdict expected,

@@ -2235,7 +2235,8 @@ Test (explanations, the_slow_clock_of_the_holder_comes_before_faster_clocks_of_o
 }
 
 #define DEADLINE(left, offset)                                                                     \
-    "local a = algorithm { name = 'a', assumes = { 'timely' }, messages = { M = { till = 0 * ms "  \
+    "local a = algorithm { name = 'a', promises = { 'in_time' }, assumes = { 'timely' }, "         \
+    "messages = { M = { till = 0 * ms "                                                            \
     "} }, "                                                                                        \
     "on_boot = function(me) me:broadcast('M', { till = me:clock() + 9 * ms }) me:arm('t', '1ms') " \
     "end, "                                                                                        \

@@ -17,7 +17,7 @@ static const struct {
     {"its mutex stays locked", MEMORY,
      VICTIM("p:lock(p:mutex('m')) p:sleep('1s')")
          OTHER("p:note(p:lock(p:mutex('m'), { timeout = '9ms' }))"),
-     "w: killed by SIGKILL;o: false;"},
+     "w: killed by SIGKILL;o: false ETIMEDOUT;"},
     {"a robust mutex passes on", MEMORY,
      VICTIM("p:lock(p:mutex('m', { robust = true })) p:sleep('1s')")
          OTHER("p:note((select(2, p:lock(p:mutex('m')))))"),
@@ -39,7 +39,7 @@ static const struct {
      "w: killed by SIGKILL;w.1: continues;"},
     {"its resource stays locked", LOCK,
      VICTIM("p:lock(0) p:sleep('1s')") OTHER("p:note(p:lock(0, { timeout = '9ms' }))"),
-     "w: killed by SIGKILL;o: false;"},
+     "w: killed by SIGKILL;o: false ETIMEDOUT;"},
     {"its request for a resource ends", LOCK,
      VICTIM("p:sleep('4ms') p:lock(0)")
          OTHER("p:lock(0) p:sleep('9ms') p:unlock(0) p:note(p:lock(0))"),

@@ -42,7 +42,7 @@ Test (process_run, locks_and_unlocks) {
         "process(1, function(p) p:note(p:lock(1)) p:sleep(\"5ms\") p:note(p:unlock(1)) "
         "end),\nprocess(2, function(p) p:sleep(\"1ms\") p:note(p:lock(1, { timeout = \"3ms\" })) "
         "p:note(p:lock(1, {})) p:unlock(1) p:note(p:lock(1, { timeout = \"1s\" })) end)",
-        "n1 p1: true;n2 p2: false;n1 p1: true;n2 p2: true;n2 p2: true;");
+        "n1 p1: true;n2 p2: false ETIMEDOUT;n1 p1: true;n2 p2: true;n2 p2: true;");
 }
 
 /* Both alarms are overdue at the end of the pause, and the lease ends after the sleep. */
@@ -101,7 +101,7 @@ Test (process_run, a_writer_does_not_take_the_grant_of_a_reader) {
                  "p:sleep(\"9ms\") p:unlock(0) end),\n"
                  "process(2, function(p) p:sleep(\"2ms\") p:lock(0, { shared = true }) "
                  "p:note(p:now()) end)",
-                 "n1 p2: false;n2 p4: 6ms;");
+                 "n1 p2: false ETIMEDOUT;n2 p4: 6ms;");
 }
 
 Test (process_run, a_reader_does_not_take_the_grant_of_a_writer) {
@@ -155,7 +155,7 @@ Test (process_run, tries_without_waiting) {
                  "process(0, function(p) p:note(p:try_lock(1)) p:sleep(\"5ms\") p:unlock(1) "
                  "end),\nprocess(0, function(p) p:sleep(\"1ms\") p:note(p:try_lock(1)) "
                  "p:note(p:try_lock(2)) end),\nprocess(1, function(p) p:note(p:try_lock(0)) end)",
-                 "n0 p1: true;n1 p3: false;n0 p2: false;n0 p2: true;");
+                 "n0 p1: true;n1 p3: false EBUSY;n0 p2: false EBUSY;n0 p2: true;");
 }
 
 Test (process_run, lock_returns_the_fencing_token) {
@@ -182,7 +182,7 @@ Test (process_run, elects_a_leader_and_knows_it) {
         "run = election.bully {}, settle = \"1s\"",
         "process(1, function(p) p:note(p:elect()) p:note(p:leader()) end),\nprocess(0, function(p) "
         "p:note(p:elect({ timeout = \"1us\" })) p:sleep(\"9s\") p:note(p:leader()) end)",
-        "n0 p2: false;n1 p1: 3;n1 p1: 3;n0 p2: 3;");
+        "n0 p2: false ETIMEDOUT;n1 p1: 3;n1 p1: 3;n0 p2: 3;");
 }
 
 Test (process_run, can_use_a_lock_and_a_memory) {

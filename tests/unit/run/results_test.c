@@ -86,18 +86,18 @@ static const struct {
     {"p:fetch_and_add(v.atomic, 0, 1)", 1},
     {"p:semaphore('s', 1)", 1, "s"},
     {"p:wait(v.s)", 1},
-    {"p:try_wait(v.s)", 1},
+    {"p:try_wait(v.s)", 2}, /* EAGAIN */
     {"p:post(v.s)", 1},
     {"p:mutex('m', { robust = true })", 1, "m"},
     {"p:lock(v.m)", 1},
-    {"p:try_lock(v.m)", 1},
+    {"p:try_lock(v.m)", 2}, /* EBUSY */
     {"p:unlock(v.m)", 1},
     {"p:wait(p:fork(function(c) c:lock(v.m) end))", 2},
     {"p:lock(v.m)", 2}, /* EOWNERDEAD */
     {"p:consistent(v.m)", 1},
     {"p:monitor('b')", 1, "b"},
     {"p:enter(v.b)", 1},
-    {"p:wait(v.b, 'full', { timeout = '1us' })", 1},
+    {"p:wait(v.b, 'full', { timeout = '1us' })", 2},
     {"p:signal(v.b, 'full')", 1},
     {"p:broadcast(v.b, 'full')", 1},
     {"p:leave(v.b)", 1},
@@ -106,7 +106,8 @@ static const struct {
 };
 
 /* For an algorithm of the scenario. */
-static const char *const own_calls = "one(p:ask('GET')) one(p:await('GOT', { timeout = '1us' }))";
+static const char *const own_calls = "one(p:ask('GET')) "
+                                     "one(select(2, p:await('GOT', { timeout = '1us' })))";
 
 Test (results, every_function_of_a_process_returns_the_documented_number) {
     GString *text = g_string_new(
