@@ -284,6 +284,7 @@ void explore_append_bounds(const exploration *x, GString *text)
     }
     append_crashes(x, text);
     append_broken(x, text);
+    g_string_append(text, x->options.pauses > 0 && x->pause <= 0 ? "; each pause ends" : "");
     if (x->options.pauses > 0 && x->options.times.tick > 0) {
         g_string_append(text, "; after a pause, the events that have waited happen in any order");
     }

@@ -221,7 +221,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     c->current.of[BLOCK_STATE] = self->state;
     c->current.of[BLOCK_STABLE] = self->stable;
     c->current.of[BLOCK_INPUT] = (unsigned char *)(uintptr_t)input;
-    time_watch_forget(&c->script->time_watch, input);
+    time_watch_begin(&c->script->time_watch, input);
     c->current.sender = sender;
     c->current.only_reads = what.accepts != NULL;
     c->sends_to_crash = context.crashing_send;

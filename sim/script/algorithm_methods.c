@@ -80,6 +80,7 @@ static uint32_t body_of(lua_State *L, lua_component *c, int index, const shape *
         shape_fill(s, c->bytes->data + first, 0);
     } else {
         value_store(L, index, s->name, s, c->bytes->data + first, 0, c->self->nodes);
+        time_watch_send(&c->script->time_watch, c->bytes->data + first);
     }
     return first;
 }

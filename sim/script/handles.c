@@ -74,8 +74,9 @@ static void push_watched(lua_State *L, int64_t value, time_terms terms)
 void time_push(lua_State *L, int64_t value, const time_field *field)
 {
     time_watch *w = &script_of(L)->time_watch;
-    if (w->is_on && steps_is_time(value)) {
-        push_watched(L, value, time_watch_read(w, value, field));
+    const time_terms terms = w->is_on ? time_watch_read(w, value, field) : (time_terms){0};
+    if (terms.weight > 0) {
+        push_watched(L, value, terms);
     } else {
         quantity_push(L, (quantity){DIMENSION_DURATION, value});
     }
@@ -125,9 +126,7 @@ static int64_t stored_value(const time_field *field)
 
 static time_terms stored_terms(time_watch *w, const time_field *field)
 {
-    const int64_t value = stored_value(field);
-    return steps_is_time(value) ? time_watch_read(w, value, field)
-                                : (time_terms){.constant = (double)value};
+    return time_watch_read(w, stored_value(field), field);
 }
 
 bool time_compare_stored(lua_State *L, time_relation relation, const time_field *a,
@@ -156,16 +155,16 @@ bool time_equals_stored(lua_State *L, int index, int64_t value, const time_field
 void time_note_write(lua_State *L, int index, time_field to)
 {
     time_watch *w = &script_of(L)->time_watch;
-    if (w->is_on && steps_is_time(stored_value(&to))) {
-        time_watch_write(w, to, terms_of(L, index, (quantity){0}).tag);
+    if (w->is_on) {
+        time_watch_write(w, to, stored_value(&to), terms_of(L, index, (quantity){0}));
     }
 }
 
 void time_note_copy(lua_State *L, time_field from, time_field to)
 {
     time_watch *w = &script_of(L)->time_watch;
-    if (w->is_on && steps_is_time(stored_value(&from))) {
-        time_watch_write(w, to, stored_terms(w, &from).tag);
+    if (w->is_on) {
+        time_watch_write(w, to, stored_value(&to), stored_terms(w, &from));
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/rng.h"
 #include "kernel/steps.h"
+#include "script/shape.h"
 
 #include <glib.h>
 #include <math.h>
@@ -19,7 +20,7 @@ static double tag_at(uint32_t index)
     return (double)(rng_draw(rng_key_of(0, 0, 0), index) >> 24);
 }
 
-/* Returns `w->fields` if the field has no tag. */
+/* Returns `w->fields` if the field is not known. */
 static uint32_t index_of(const time_watch *w, time_field field)
 {
     for (uint32_t i = 0; i < w->fields; i++) {
@@ -31,44 +32,109 @@ static uint32_t index_of(const time_watch *w, time_field field)
     return w->fields;
 }
 
-void time_watch_write(time_watch *w, time_field field, double tag)
+/* Only then does its value show all that its terms say, apart from the tag. */
+static bool is_plain_time(time_terms terms)
+{
+    return terms.weight == 1 && terms.all == 1 && terms.constant == 0;
+}
+
+static void forget_at(time_watch *w, uint32_t index)
+{
+    w->tables->fields[index] = w->tables->fields[--w->fields];
+}
+
+void time_watch_write(time_watch *w, time_field field, int64_t value, time_terms terms)
 {
     const uint32_t index = index_of(w, field);
-    if (index < G_N_ELEMENTS(w->tables->fields)) {
-        w->tables->fields[index] = (struct tagged_field){field, tag};
+    if (terms.weight == 0) {
+        if (index < w->fields) {
+            forget_at(w, index);
+        }
+    } else if (index < G_N_ELEMENTS(w->tables->fields)) {
+        w->tables->fields[index] = (known_field){field, value, terms};
         w->fields += index == w->fields;
+    } else {
+        w->is_lost |= !is_plain_time(terms);
     }
 }
 
-void time_watch_forget(time_watch *w, const void *block)
+/* Two components declare an operation with two shapes. */
+static bool can_be_copy(const known_field *sent, const shape *leaf, int64_t value)
+{
+    return sent->field.block == NULL && sent->value == value &&
+           g_strcmp0(sent->field.leaf->name, leaf->name) == 0;
+}
+
+void time_watch_send(time_watch *w, const void *block)
 {
     for (uint32_t i = w->fields; i-- > 0;) {
-        if (w->tables->fields[i].field.block == block) {
-            w->tables->fields[i] = w->tables->fields[--w->fields];
+        known_field *sent = &w->tables->fields[i];
+        bool is_known = false;
+        for (uint32_t k = 0; sent->field.block == block && k < w->fields; k++) {
+            const known_field *other = &w->tables->fields[k];
+            is_known |= can_be_copy(other, sent->field.leaf, sent->value) &&
+                        other->terms.tag == sent->terms.tag;
+        }
+        if (is_known) {
+            forget_at(w, i);
+        } else if (sent->field.block == block) {
+            sent->field.block = NULL;
         }
     }
 }
 
-static double tag_of(time_watch *w, time_field field)
+void time_watch_begin(time_watch *w, const void *input)
 {
-    const uint32_t index = index_of(w, field);
-    if (index < w->fields) {
-        return w->tables->fields[index].tag;
+    w->input = input;
+    for (uint32_t i = w->fields; i-- > 0;) {
+        known_field *known = &w->tables->fields[i];
+        known->can_arrive = known->field.block == NULL;
+        if (input && known->field.block == input) { /* it now contains other values */
+            forget_at(w, i);
+        }
     }
-    const double tag = tag_at(++w->tags);
-    time_watch_write(w, field, tag);
-    return tag;
 }
 
-time_terms time_watch_read(time_watch *w, int64_t time, const time_field *field)
+/* What an earlier handler of the step has sent in this field of the input. NULL: nothing, or it is
+ * not known which of several durations. */
+static const known_field *find_sent(time_watch *w, const time_field *field, int64_t value)
 {
-    const double age = (double)(STEPS_NOW - time);
-    return (time_terms){.all = 1,
-                        .added = field && time <= w->oldest,
-                        .aged = age,
-                        .max_age = MAX(age, 0),
-                        .weight = 1,
-                        .tag = field ? tag_of(w, *field) : tag_at(0)};
+    const known_field *found = NULL;
+    uint32_t count = 0;
+    bool are_plain = true;
+    for (uint32_t i = 0; field->block == w->input && i < w->fields; i++) {
+        const known_field *sent = &w->tables->fields[i];
+        if (sent->can_arrive && can_be_copy(sent, field->leaf, value)) {
+            found = sent;
+            count++;
+            are_plain &= is_plain_time(sent->terms);
+        }
+    }
+    w->is_lost |= count > 1 && !are_plain;
+    return count == 1 && !are_plain ? found : NULL;
+}
+
+time_terms time_watch_read(time_watch *w, int64_t value, const time_field *field)
+{
+    const uint32_t index = field ? index_of(w, *field) : w->fields;
+    if (index < w->fields && w->tables->fields[index].value == value) {
+        return w->tables->fields[index].terms;
+    }
+    const known_field *sent = field ? find_sent(w, field, value) : NULL;
+    if (sent || !steps_is_time(value)) {
+        return sent ? sent->terms : (time_terms){.constant = (double)value};
+    }
+    const double age = (double)(STEPS_NOW - value);
+    const time_terms terms = {.all = 1,
+                              .added = field && value <= w->oldest,
+                              .aged = age,
+                              .max_age = MAX(age, 0),
+                              .weight = 1,
+                              .tag = tag_at(field ? ++w->tags : 0)};
+    if (field) {
+        time_watch_write(w, *field, value, terms);
+    }
+    return terms;
 }
 
 time_terms time_terms_add(time_terms a, double factor, time_terms b)

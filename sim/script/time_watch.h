@@ -4,7 +4,7 @@
  *
  * Sums, differences and multiples of times are linear. So each duration that a handler calculates
  * from times carries its terms, and a comparison shows whether its result is the same for all
- * starts and ages. The result of a division is not linear, or is a plain number without terms.
+ * starts and ages. Until the step ends, the terms also follow it into fields and operations. The result of a division is not linear, or is a plain number without terms.
  *
  * Two times that are equal in a search can differ in a run. So within a step, the clock and each
  * stored time have a tag: a random number that follows the time through sums and into fields. Two
@@ -35,12 +35,16 @@ typedef struct time_field {
     uint32_t at;
 } time_field;
 
+typedef struct known_field {
+    time_field field; /* its block is NULL if it is in a message or an operation that has left */
+    int64_t value;
+    time_terms terms;
+    bool can_arrive; /* it has left in an earlier handler */
+} known_field;
+
 /* What a step has done so far. Without room, a time or a difference counts as a new one. */
 typedef struct time_tables {
-    struct tagged_field {
-        time_field field;
-        double tag;
-    } fields[256];
+    known_field fields[256];
     struct tied_difference {
         double tag; /* not negative */
         int64_t value;
@@ -79,17 +83,21 @@ typedef struct time_watch {
     bool needs_age;    /* a comparison has another result if an old time is older */
     uint32_t orders;   /* comparisons of one old time with another one */
     uint32_t ties;     /* in reversible lines */
-    bool is_lost;      /* an age of old times was divided, or their distance was compared */
+    bool is_lost;      /* an age of old times was divided, their distance compared, or terms lost */
     uint32_t tags;     /* that stored times have received */
     uint32_t fields, differences; /* the used entries of `tables` */
+    const void *input;            /* the message or operation of the present handler */
 } time_watch;
 
-/* The terms of a time that a handler reads. `field`: NULL for its clock. */
-time_terms time_watch_read(time_watch *w, int64_t time, const time_field *field);
-/* A handler has written a time with this tag to the field. */
-void time_watch_write(time_watch *w, time_field field, double tag);
-/* The block now contains other times. */
-void time_watch_forget(time_watch *w, const void *block);
+/* The terms of a duration that a handler reads. `field`: NULL for its clock. Their `weight` is 0
+ * if it depends on no time. */
+time_terms time_watch_read(time_watch *w, int64_t value, const time_field *field);
+/* A handler has written a duration to the field. */
+void time_watch_write(time_watch *w, time_field field, int64_t value, time_terms terms);
+/* The block is a complete message or operation. A later handler of the step can receive a copy. */
+void time_watch_send(time_watch *w, const void *block);
+/* A handler begins, with this message or operation; NULL: none. */
+void time_watch_begin(time_watch *w, const void *input);
 /* a + factor * b */
 time_terms time_terms_add(time_terms a, double factor, time_terms b);
 
