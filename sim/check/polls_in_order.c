@@ -701,6 +701,7 @@ const property polls_in_order = {
         "A client must have sent each message to this stream before. Each offset has one message,\n"
         "and each SEND has at most one offset, in all SEND_OK and POLL_OK. A poll may lack the\n"
         "newest messages, even for ever: polls_catch_up checks that they come in the end.\n"
+        "Two SENDs of the same value can have the same offset: one can repeat the other.\n"
         "No offset in a COMMITTED_OK is higher than the highest one of that stream in any COMMIT\n"
         "so far; without a COMMIT, even 0 is too high. A lower offset is allowed, so a lost "
         "commit\n"

@@ -14,6 +14,9 @@ const property sequentially_consistent = {
     .name = "sequentially_consistent",
     .subject = "completed read, or no write",
     .statement = "a single order that keeps each client's order explains all reads",
+    .detail =
+        "Each process is a client of its own: p:fork() and p:wait() do not order the accesses\n"
+        "of a parent and its child. linearizable does.",
     .reference = "L. Lamport, \"How to Make a Multiprocessor Computer That Correctly Executes "
                  "Multiprocess Programs\", IEEE Trans. Computers C-28(9), 1979",
     .allows_later_writes = true,

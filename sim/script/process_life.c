@@ -42,11 +42,16 @@ static int forked(lua_State *L, int status, lua_KContext unused)
     const script *s = script_of(L);
     uint64_t value = s->answer.value;
     if (value == NOBODY) {
+        const bool can_stay =
+            scenario_offers(s->out, DASIM_MUTEX) || scenario_offers(s->out, DASIM_MEMORY);
         fail_at(L, line_of_caller(L),
                 "p:fork(): there %s already %u %s; call p:wait() for those that have ended, or "
-                "set children = %u in scenario { ... }",
+                "set children = %u in scenario { ... }%s",
                 s->out->child_count == 1 ? "is" : "are", s->out->child_count,
-                s->out->child_count == 1 ? "child" : "children", s->out->child_count + 1);
+                s->out->child_count == 1 ? "child" : "children", s->out->child_count + 1,
+                can_stay ? "; a child that has ended still counts while it holds a resource, or "
+                           "while its access to a memory has no answer"
+                         : "");
     }
     if ((int64_t)value < 0) {
         return fail_to_fork(L, (int64_t)value);
