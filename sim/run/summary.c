@@ -37,7 +37,7 @@ void summary_append_byzantine(const world_config *config, GString *text)
     }
     if (count > 0) {
         g_string_append(text, ": left out by the properties of decisions and broadcasts, and "
-                              "nodes_agree");
+                              "nodes_agree,\n  but not by the metrics");
     }
 }
 

@@ -1124,8 +1124,7 @@ static void put_storage_losses(page *p, const run_result *r, uint32_t component,
                                is_whole ? "lost it" : "had such writes", first->node,
                                duration_format(first->at).text);
     }
-    put_remark(p, is_whole ? "lost_storage" : "unsynced_writes", "stable storage",
-               g_string_free(text, FALSE));
+    put_remark(p, "lost_storage", "stable storage", g_string_free(text, FALSE));
 }
 
 /* Algorithms also rely on their stable storage. Each loss before the violation can be its cause. */

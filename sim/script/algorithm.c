@@ -83,6 +83,13 @@ static void read_exceptions(const reader *r, dasim_algorithm *a)
         read_integer(&list, "crashes", 1, INT32_MAX, &crashes);
     }
     lua_pop(r->L, 1);
+    const bool has_both_crashes = crashes > 0 && (a->assumes & DASIM_NO_CRASH);
+    if (has_both_crashes || (losses > 0 && (a->assumes & DASIM_RELIABLE))) {
+        fail_at(r->L, reader_line(r, "assumes"),
+                "assumes has \"%s\", but also allows %s; remove one of them",
+                has_both_crashes ? "no_crash" : "reliable",
+                has_both_crashes ? "crashes" : "losses");
+    }
     a->losses_max = (uint32_t)losses;
     a->crashes_max = (uint32_t)crashes;
     a->assumes |= (losses > 0 ? DASIM_RELIABLE : 0) | (crashes > 0 ? DASIM_NO_CRASH : 0);

@@ -7,7 +7,8 @@
 -- explore --set form=half --set most=5ms | 1 | ticks of 1.00 ms
 -- explore --set form=half --set most=3ms | 0 | ticks of 1.00 ms
 -- explore --set form=third --set most=5ms | 0 | ticks of 1.00 ms
--- explore --set form=stored --set most=3ms | 2 | compares durations .* fraction of a measured time
+-- explore --set form=stored --set most=3ms | 0 | holds in all runs
+-- explore --set form=sent --set most=3ms | 2 | compares durations .* fraction of a measured time
 local form, forth, most = param("form", "half"), param("forth", 1 * ms), param("most", 0 * ms)
 
 local function is_wrong(me, m)
@@ -19,18 +20,22 @@ local function is_wrong(me, m)
   elseif form == "stored" then
     me.half = trip / 2
     return me.half > 2 * ms
+  elseif form == "sent" then
+    me:send(1, "HALF", { t = trip / 2 })
+    return false
   end
   return trip / (form == "half" and 2 or 3) > 2 * ms
 end
 
 local cristian = algorithm {
   name = "cristian", provides = "time", requests = { SYNC = {} },
-  messages = { ASK = {}, TIME = { t = 0 * ms } },
+  messages = { ASK = {}, TIME = { t = 0 * ms }, HALF = { t = 0 * ms } },
   state = { sent = 0 * ms, half = 0 * ms, wrong = false },
   on_request = { SYNC = function(me) me.sent = me:clock() me:send(1, "ASK") end },
   on_message = {
     ASK = function(me, m) me:send(m.from, "TIME", { t = me:clock() }) end,
     TIME = function(me, m) me.wrong = is_wrong(me, m) end,
+    HALF = function(me, m) me.wrong = m.t > 2 * ms end,
   },
 }
 property("right", "the round trip is as expected", function(run)

@@ -6,7 +6,8 @@
 -- explore --set use=ages | 2 | time since the start of the run \(line 22\)
 -- explore --set use=row | 2 | compares its clock with 1.50 ms after the start
 -- explore --set use=days | 2 | compares its clock with .* after the start
--- explore --set use=backdated | 3 | negative early in a run
+-- explore --set use=backdated | 2 | compares its clock with 5.00 ms after the start
+-- explore --set use=backdated_before | 3 | negative early in a run
 -- explore --set use=tested | 0 | no time that is compared with 0 is the very start
 -- explore --set use=over | 0 | none fails in any run
 local use = param("use", "deadline")
@@ -29,6 +30,10 @@ local function on_hello(me, m)
     me.last = now - 5 * ms
     me.is_early = me.last < 0 * ms
   end
+  if use == "backdated_before" then
+    me.last = now - 5 * ms
+    me:arm("wake", "1ms")
+  end
   if use == "tested" then
     me.last = now
     if me.last ~= 0 * ms then me:arm("wake", me.last + 10 * ms - now) end
@@ -40,7 +45,7 @@ local waiter = algorithm {
   state = { last = 0 * ms, is_early = false, heard = per_node(0 * ms), limit = per_node(0 * ms) },
   on_boot = function(me) if me.id == 0 then me:send(1, "HELLO", { sent = me:clock() }) end end,
   on_message = { HELLO = on_hello },
-  on_timer = { wake = function() end },
+  on_timer = { wake = function(me) me.is_early = use ~= "over" and me.last < 0 * ms end },
 }
 
 return scenario {
