@@ -7,7 +7,7 @@
  */
 
 const lessons = {
-    all: [], /* [{question, seed, settings, files, versions}]; `versions` are those at which it was left */
+    all: [], /* [{question, seed, settings, files}], and the `versions` and the edited `run` with which it was left */
     now: 0,
     own: 0, /* the lesson whose run the page contains; it is not the first one in a saved page */
     isNew: false, /* the run of the lesson has been requested, and starts at its beginning */
@@ -49,11 +49,20 @@ function showLesson(index) {
     byId('lesson-on').disabled = index === lessons.all.length - 1;
 }
 
+function keepEdits(lesson) {
+    lesson.versions = { ...versions };
+    if (!lessons.isNew) {
+        lesson.run = isFirstVersion() ? null : app.run;
+    }
+}
+
+const hasOtherEditedLessons = () => lessons.all.some(({ run }, index) => run && index !== lessons.now);
+
 /* keepsVersion: the address contains a changed version of this lesson. */
 function openLesson(index, { keepsVersion = false } = {}) {
     const { files } = lessons.all[index];
     stopClock();
-    lessons.all[lessons.now].versions = { ...versions };
+    keepEdits(lessons.all[lessons.now]);
     showLesson(index);
     lessons.isNew = true;
     byId('answer').open = false;
@@ -62,6 +71,9 @@ function openLesson(index, { keepsVersion = false } = {}) {
     Object.assign(versions, lessons.all[index].versions);
     endEdit();
     renderFiles();
+    if (lessons.all[index].run) { /* its present text can have an error */
+        showRun(lessons.all[index].run);
+    }
     showVersion(versions.now);
     scrollToCode();
     if (keepsVersion) {

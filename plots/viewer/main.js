@@ -146,8 +146,9 @@ function repaint() {
 
 /* The opening comment of a scenario is its question and, after an empty line, the answer: paragraphs. */
 function answerOf(about) {
-    const [comment, block] = /^\s*--\[\[([^]*?)\]\]|^(?:\s*--.*\n?)*/.exec(about.files?.[0]?.text ?? '');
-    const lines = visibleText(block ?? comment).split('\n').map((line) => line.replace(/^\s*-{2,}/, '').trim());
+    const [comment] = /^(\s*--(\[(=*)\[[^]*?\]\3\]|.*))*/.exec(about.files?.[0]?.text ?? '');
+    const paragraphs = comment.replace(/^[ \t]*--\[(=*)\[([^]*?)\]\1\]/gm, '\n\n$2\n\n');
+    const lines = visibleText(paragraphs).split('\n').map((line) => line.replace(/^\s*-{2,}/, '').trim());
     return lines.join('\n').trim().split(/\n\n+/).slice(1).map((text) => text.replaceAll('\n', ' ').trim()).filter(Boolean);
 }
 

@@ -168,4 +168,7 @@ async function pageWith(version) {
 
 async function savePage() {
     saveFile(new Blob([await pageWith(versions.now)], { type: 'text/html' }), 'html');
+    if (hasOtherEditedLessons()) {
+        showNote('The saved page contains your changes to this lesson, but not those to other lessons.');
+    }
 }

@@ -516,8 +516,8 @@ bool node_steps_accepts(node_steps *s, uint32_t node, uint32_t message)
             *answer = 1; /* its step could not reverse them */
         }
         if (*answer == 1) { /* there is no step that could be checked */
-            if (node_steps_check_start(s, &seen) && seen.divides_time) {
-                node_steps_refuse(s, STEP_DIVIDES_TIME);
+            if (node_steps_check_start(s, &seen) && s->problem == STEP_FINE) {
+                node_steps_check_ticks(s, &seen);
             }
             node_steps_omit(s, seen.needs_age || seen.orders > 0 || seen.is_lost ? OMITS_AGES : 0);
         }

@@ -439,9 +439,8 @@ bool node_steps_check_start(node_steps *s, const time_watch *seen)
     return problem == STEP_FINE;
 }
 
-/* Can a comparison or a division change its result only at a whole tick? A difference as large as
- * the clock is one with a duration that stands for "never". */
-static bool has_short_ticks(node_steps *s, const time_watch *seen)
+/* A difference as large as the clock is one with a duration that stands for "never". */
+bool node_steps_check_ticks(node_steps *s, const time_watch *seen)
 {
     if (seen->divides_time) { /* no tick is right */
         node_steps_refuse(s, STEP_DIVIDES_TIME);
@@ -465,7 +464,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
     }
     if (s->reversed != 0) { /* no trial can repeat this step */
         s->omissions |= seen.orders > 0 || seen.is_lost ? OMITS_TIES : 0;
-        return has_short_ticks(s, &seen) && knows_ages(s, &seen);
+        return node_steps_check_ticks(s, &seen) && knows_ages(s, &seen);
     }
     if (s->problem == STEP_NEEDS_TICK) { /* a better reason is that no tick is right */
         const bool is_drawn = s->choices.has_large;
@@ -488,7 +487,7 @@ bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const 
         }
         return has_declared_times(s, node, input, r, has_read_clock) &&
                is_same_in_orders(s, node, input, r, &seen) && node_steps_check_start(s, &seen) &&
-               has_short_ticks(s, &seen) && knows_ages(s, &seen) &&
+               node_steps_check_ticks(s, &seen) && knows_ages(s, &seen) &&
                has_long_memory(s, node, input, r, has_read_clock) &&
                (!can_see_start || ignores_start(s, node, input, r));
     }

@@ -798,9 +798,10 @@ static void api_agree(dasim_node *self, uint64_t value, const char *format, ...)
     emit_note(h, text, size, REASON_AGREE);
 }
 
+/* Also true for the components above that still handle indications after the crash. */
 static bool crashes_at_sync(const handler *h)
 {
-    return h->sends_left == CRASH_BEFORE_SYNC && h->info->stable_size > 0;
+    return h->core->crash_after == CRASH_BEFORE_SYNC + 1 && h->info->stable_size > 0;
 }
 
 bool module_sync(dasim_node *self)

@@ -358,7 +358,7 @@ void disk_crash(world *w, uint32_t node, stable_loss loss)
         }
     }
     if (sectors > 0 && w->not_torn != NOBODY) {
-        w->not_torn = sectors == 1 && d->sector != SECTOR_MIN ? node + 1 : NOBODY;
+        w->not_torn = sectors == 1 ? node + 1 : NOBODY;
     }
     if (w->stable_stride > 0) {
         memcpy(all, stable_of(w, node), w->stable_stride); /* this is what the disk has now */

@@ -569,9 +569,9 @@ static void put_harmless_crashes(page *p, const run_result *r)
     node = world_not_torn(r->world);
     if (node != NOBODY) {
         put_harmless(p, "stable storage", "no write was torn",
-                     g_strdup_printf(": the unsynced writes of node %" PRIu32
-                                     " were all in one sector; add sector = %d to the crash",
-                                     node, SECTOR_MIN));
+                     g_strdup_printf(": the unsynced writes of node %" PRIu32 " were all in one "
+                                     "sector, which has %d bytes unless the crash has a `sector`",
+                                     node, SECTOR_USUAL));
     }
     node = world_crashed_in_sync(r->world);
     if (node != NOBODY) {

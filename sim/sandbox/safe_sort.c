@@ -82,6 +82,11 @@ static void push_elements(lua_State *lua, lua_Integer n)
     }
 }
 
+void sandbox_allow_any_order(sandbox *s, bool allows)
+{
+    s->allows_any_order = allows;
+}
+
 int safe_sort(lua_State *lua)
 {
     safe_check_list(lua, "table.sort");
@@ -100,7 +105,7 @@ int safe_sort(lua_State *lua)
     push_elements(lua, n);
     lua_createtable(lua, (int)n, 0);
     int sorted = merge_all(lua, n);
-    for (lua_Integer i = 2; i <= n; i++)
+    for (lua_Integer i = 2; i <= n && !sandbox_of(lua)->allows_any_order; i++)
         if (element_is_less(lua, sorted, i, i - 1))
             return luaL_error(lua, "invalid order function for sorting: it says that of two "
                                    "neighbours the second is less, whichever comes first");

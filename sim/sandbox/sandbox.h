@@ -77,6 +77,8 @@ void sandbox_on_catch(sandbox *s, void (*notify)(void *host));
  * it must not use the state. */
 typedef void (*sandbox_order_check)(lua_State *lua, const char *a, const char *b);
 void sandbox_check_string_order(sandbox *s, sandbox_order_check check);
+/* While this is true, table.sort accepts comparisons that contradict each other. */
+void sandbox_allow_any_order(sandbox *s, bool allows);
 /* For Lua, a userdata is never equal to a number, a string or a table, whatever its __eq says.
  * Before such a comparison of a userdata that has __eq, `check` is called with the userdata and the
  * other value; also before a light userdata is compared with a number, and a function in C or a

@@ -36,6 +36,7 @@ struct sandbox {
     lua_CFunction equal_of_no_key;   /* see sandbox_refuse_keys(); NULL: none */
     struct lua_string *equal_name;   /* "__eq", which Lua never frees */
     lua_CFunction assertion;         /* assert(), whatever name the script gives to it */
+    bool allows_any_order;           /* see sandbox_allow_any_order() */
     bool has_asserted;               /* it has raised the error of the last sandbox_call() */
 
     lua_State *running; /* the thread that runs now or ran last; at first `lua` */

@@ -222,6 +222,8 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     c->current.of[BLOCK_STABLE] = self->stable;
     c->current.of[BLOCK_INPUT] = (unsigned char *)(uintptr_t)input;
     time_watch_begin(&c->script->time_watch, input);
+    /* A search can give a tie another result each time. */
+    sandbox_allow_any_order(c->script->box, c->script->time_watch.reversed != 0);
     c->current.sender = sender;
     c->current.only_reads = what.accepts != NULL;
     c->sends_to_crash = context.crashing_send;
@@ -244,6 +246,7 @@ static void handle_event(dasim_node *self, call what, const void *input, uint32_
     c->self = NULL;
     c->script->is_in_handler = false;
     memset(c->current.of, 0, sizeof c->current.of);
+    sandbox_allow_any_order(c->script->box, false);
     /* Ask now: the records of the effects can call other functions in the sandbox. */
     uint32_t line = 0;
     const char *assertion = fine ? NULL : sandbox_failed_assertion(box, error, &line);

@@ -53,7 +53,7 @@ static void reach_crash(lua_component *c)
 
 static void count_sends(lua_component *c, int64_t sends)
 {
-    if (c->sends_to_crash > 0 && (c->sends_to_crash -= sends) <= 0) {
+    if (c->sends_to_crash > 0 && (c->sends_to_crash -= sends) <= 0 && c->at_crash == NULL) {
         reach_crash(c);
     }
 }

@@ -682,8 +682,7 @@ void comparison_check_in_handler(const data_search *s, const lua_component *c, c
     if (is_field_of_me(f->path, "neighbours")) {
         check_neighbours(s->L, c, f);
     }
-    if (f->purpose != PURPOSE_ASSERTION && is_field_of_me(f->path, f->name) &&
-        me_has_method(f->name) && !field_of_node(c, f->name) &&
+    if (is_field_of_me(f->path, f->name) && me_has_method(f->name) && !field_of_node(c, f->name) &&
         variable_is_me(s->L, f->path->root, f->line)) {
         fail_at(s->L, f->line, "me.%s is a method, so this test does not call it; write me:%s()",
                 f->name, f->name);

@@ -372,12 +372,16 @@ static dimension division_operands(lua_State *L, quantity *a, quantity *b)
     if (b->value == 0) {
         fail_at(L, line_of_caller(L), "division by 0");
     }
+    time_watch *w = &script_of(L)->time_watch;
+    const bool can_be_age = w->is_on && w->lines.has_stored_age && d == DIMENSION_DURATION;
     for (int i = 1; i <= 2; i++) {
-        if (is_watched(L, i) && sandbox_result_becomes_text(L)) {
-            script_of(L)->time_watch.makes_text = true;
-        } else if (is_watched(L, i)) {
-            time_watch_divide(&script_of(L)->time_watch, terms_of(L, i, i == 1 ? *a : *b),
-                              b->value);
+        if (!is_watched(L, i) && !(i == 1 && can_be_age)) {
+            continue;
+        }
+        if (sandbox_result_becomes_text(L)) {
+            w->makes_text |= is_watched(L, i);
+        } else {
+            time_watch_divide(w, terms_of(L, i, i == 1 ? *a : *b), b->value);
         }
     }
     return d;

@@ -177,7 +177,7 @@ static void check_atomic_result(lua_State *L, const fact *f)
         fail_at(L, f->line, "%s() returns %s, so this test always has the same result; %s", f->name,
                 swaps ? "true or false" : "the old value of the word",
                 swaps ? "the old value of the word is its second result"
-                      : "compare it with a number, such as 0 or 1");
+                      : "compare it with a number, such as 0 or 1, or with nil for an error");
     }
 }
 

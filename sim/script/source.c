@@ -259,42 +259,44 @@ size_t source_next_long_string(const source *s, size_t *at)
     return 0;
 }
 
-/* The text between the brackets if a comment such as --[[ ... ]] begins at `at`; otherwise NULL. */
-static char *block_comment(const source *s, size_t at)
+/* The size of [[, [==[, ]] or the like at the start of the text; 0: there is none. */
+static size_t long_bracket(const char *text, char sign)
 {
-    if (s->size - at < 4 || memcmp(s->text + at, "--[[", 4) != 0) {
-        return NULL;
-    }
-    size_t end = at + 4;
-    while (end + 1 < s->size && memcmp(s->text + end, "]]", 2) != 0) {
-        end++;
-    }
-    return g_strndup(s->text + at + 4, end - at - 4);
+    const size_t level = text[0] == sign ? strspn(text + 1, "=") : 0;
+    return text[0] == sign && text[1 + level] == sign ? level + 2 : 0;
 }
 
+/* An empty line ends a paragraph, and so do the brackets of a block comment. */
 char *source_question(const source *s)
 {
     GString *words = g_string_new(NULL);
-    size_t at = source_start(s);
-    while (at < s->size && g_ascii_isspace(s->text[at])) {
-        at++;
-    }
-    char *block = block_comment(s, at);
-    const source lines = block ? (source){block, strlen(block)} : *s;
-    for (at = block ? 0 : at; at < lines.size;) {
-        size_t end = at;
-        while (end < lines.size && lines.text[end] != '\n') {
+    const size_t start = source_start(s);
+    char *comments = g_strndup(s->text + start, source_skip_blank(s, start) - start);
+    bool is_block = false, has_ended = false;
+    for (char *next = comments; *next && !has_ended;) {
+        char *line = next;
+        next += strcspn(next, "\n");
+        if (*next) {
+            *next++ = '\0';
+        }
+        line += strspn(line, " \t");
+        const size_t opening = g_str_has_prefix(line, "--") ? long_bracket(line + 2, '[') : 0;
+        is_block |= opening > 0;
+        line += opening > 0 ? 2 + opening : 0;
+        char *end = line;
+        while (*end && !(is_block && long_bracket(end, ']') > 0)) {
             end++;
         }
-        char *line = g_strstrip(g_strndup(lines.text + at, end - at));
-        const char *text = line + strspn(line, "- \t");
-        const bool ends = (!block && !g_str_has_prefix(line, "--")) || (!text[0] && words->len > 0);
-        if (!ends && text[0]) {
-            g_string_append_printf(words, "%s%s", words->len ? " " : "", text);
+        const bool closes = *end != '\0';
+        *end = '\0';
+        line = g_strstrip(line + strspn(line, "- \t"));
+        has_ended = words->len > 0 && (*line == '\0' || opening > 0);
+        if (!has_ended && *line) {
+            g_string_append_printf(words, "%s%s", words->len ? " " : "", line);
         }
-        g_free(line);
-        at = ends ? lines.size : end + 1;
+        has_ended |= closes && words->len > 0;
+        is_block &= !closes;
     }
-    g_free(block);
+    g_free(comments);
     return g_string_free(words, FALSE);
 }

@@ -199,6 +199,7 @@ bool time_watch_store(time_watch *w, int64_t value, time_terms terms)
     const bool is_time = is_zero(terms.all - 1);
     w->backdates |= is_time && (double)(STEPS_NOW - value) >= terms.max_age + 1;
     w->lines.has_untagged |= !is_time;
+    w->lines.has_stored_age |= !is_time;
     w->lines.has_mixed |= is_time && !is_one_time(w, terms.tag);
     return is_time || is_zero(terms.all);
 }

@@ -58,6 +58,7 @@ typedef struct close_lines {
     uint64_t with_result[2]; /* false, true */
     uint64_t reversible;     /* the search tries both results of their ties */
     bool has_untagged;       /* a duration has lost its terms: it was divided or stored */
+    bool has_stored_age;     /* so a duration without terms can be a measured one */
     bool has_mixed;          /* a timer or a field has a time that is calculated from several */
 } close_lines;
 

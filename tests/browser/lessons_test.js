@@ -63,6 +63,12 @@ async function lessonsKeepSeeds(browser, name) {
     }
     equal(await page.evaluate('viewer.app.run.about.seed'), '8', `${name}: a lesson keeps its edits while another one is open`);
     equal(await page.evaluate('document.getElementById("answer-text").textContent'), 'Because.', `${name}: a block comment can contain the answer`);
+    await page.of('#text', '(element.value += " (", element.dispatchEvent(new InputEvent("input")))');
+    for (const [button, lesson] of [['lesson-back', first], ['lesson-on', second]]) {
+        await page.evaluate(`document.getElementById("${button}").click()`);
+        await showsLesson(page, path.basename(lesson, '.lua'));
+    }
+    equal(await scenarioOf(page), path.basename(second), `${name}: a lesson with an error in its text shows its own last run`);
     await page.close();
 }
 

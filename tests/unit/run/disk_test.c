@@ -133,3 +133,21 @@ Test (disk, a_crash_before_a_sync_follows_the_earlier_effects_of_the_handler) {
         g_free(text);
     }
 }
+
+Test (disk, after_a_crash_before_a_sync_no_component_above_syncs) {
+    char *printed = notes_of(
+        "local function boot(me, recovering) if recovering then me:note(me.n) end me:sync() end "
+        "local low = algorithm { name = 'low', provides = 'wal', requests = { ADD = {} }, "
+        "indications = { DONE = {} }, stable = { n = 0 }, on_boot = boot, "
+        "on_request = { ADD = function(me) me.n = 1 me:indicate('DONE') me:sync() end } } "
+        "local up = algorithm { name = 'up', uses = { 'wal' }, requests = { PUT = {} }, "
+        "stable = { n = 0 }, on_boot = boot, "
+        "on_request = { PUT = function(me) me:request('wal', 'ADD') end }, on_indication = { "
+        "DONE = function(me) me:note('done') me.n = 1 me:sync() me:note('synced') end } } "
+        "return scenario { nodes = 1, run = up { wal = low {} }, duration = '9ms', faults = { "
+        "at('1ms', crash(0, { stable = 'unsynced lost', lasts = '1ms', before_sync = true }), "
+        "request(0, 'PUT')) } }",
+        0, false);
+    cr_expect_str_eq(printed, "done;0;0;");
+    g_free(printed);
+}

@@ -2215,6 +2215,8 @@ Test (explanations, only_a_crash_with_unsynced_writes_is_said_to_have_them) {
 Test (explanations, a_crash_that_could_tear_nothing_is_named) {
     expect_words(STORE("", CRASH("0", "'torn'")), "no write was torn", true);
     expect_words(STORE("", CRASH("0", "'torn', sector = 8")), "no write was torn", false);
+    expect_words(STORE("me:sync() me.x = 2", CRASH("0", "'torn', sector = 8")), "no write was torn",
+                 true);
     expect_words(STORE("me:sync()", CRASH("0", "'torn'")), "no write was torn", false);
 }
 

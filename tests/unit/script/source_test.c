@@ -121,6 +121,8 @@ static const struct {
     {"\n\n  -- Why?", "Why?"},
     {"--[[ Why? ]] return 1", "Why?"},
     {"--[[\n  Why,\n  and how?\n\n  Because.\n--]]", "Why, and how?"},
+    {"--[==[ Why? ]==]\n-- Because.", "Why?"},
+    {"-- Why t[a[1]]?\n--[[ Because. ]]", "Why t[a[1]]?"},
     {"return 1 -- Why?", ""},
     {"", ""},
     {"--", ""},
