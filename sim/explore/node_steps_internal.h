@@ -175,7 +175,8 @@ time_watch node_steps_watch_times(node_steps *s, bool is_on);
 /* The clocks of a search are not those of a run. Returns false, and sets the problem, if that
  * matters for what a handler in Lua has done. */
 bool node_steps_check_start(node_steps *s, const time_watch *seen);
-/* Can a comparison or a division change its result only at a whole tick? Otherwise it sets the problem. */
+/* Can a comparison or a division change its result only at a whole tick? Otherwise it sets the
+ * problem. */
 bool node_steps_check_ticks(node_steps *s, const time_watch *seen);
 /* Is the result `r` of a step right at any other time, too? If not, says why. */
 bool node_steps_check_times(node_steps *s, uint32_t node, uint32_t input, const node_result *r,

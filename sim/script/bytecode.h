@@ -21,12 +21,13 @@ typedef enum fact_kind {
  * table, or uses it as a condition */
     FACT_COMPARES_RESULT, /* the same for the result of `name`, a global function or a method that
                            * is called without arguments */
-    FACT_COMPARES_CALL, /* the same with any arguments, if the other side is a constant, or if a word of a memory is a condition */
-    FACT_COMPARES_COUNT, /* compares the result of # or count() with a text, true or false */
-    FACT_COMPARES_PARAM, /* as FACT_COMPARES, for a variable whose only value is param(`name`) */
-    FACT_COMPARES_STATE, /* compares state(node, `name`) with a constant */
-    FACT_DRAWS_ZERO,     /* tests whether the result of random(6) is 0 */
-    FACT_COMPARES_NOT,   /* compares the result of `not` with a text or a number */
+    FACT_COMPARES_CALL,   /* the same with any arguments, if the other side is a constant, or if
+                           * a word of a memory is a condition */
+    FACT_COMPARES_COUNT,  /* compares the result of # or count() with a text, true or false */
+    FACT_COMPARES_PARAM,  /* as FACT_COMPARES, for a variable whose only value is param(`name`) */
+    FACT_COMPARES_STATE,  /* compares state(node, `name`) with a constant */
+    FACT_DRAWS_ZERO,      /* tests whether the result of random(6) is 0 */
+    FACT_COMPARES_NOT,    /* compares the result of `not` with a text or a number */
     /* Compares the global variable `name` itself, or uses it as a condition. `upvalue` is _ENV. */
     FACT_COMPARES_GLOBAL,
     FACT_ASSERTS_CONSTANT, /* the condition of assert() is a text or a number, as it is written */

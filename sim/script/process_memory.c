@@ -296,7 +296,8 @@ static int push_updated(lua_State *L, const call_asked *asked, const dasim_call 
     return 1 + compares;
 }
 
-/* Pushes true, or false and the reason after a timeout or a try, or true and "EOWNERDEAD" for a robust mutex. */
+/* Pushes true; or false and the name of the error, after a timeout or a try; or true and
+ * "EOWNERDEAD" for a robust mutex. */
 static int push_got(lua_State *L, const call_asked *asked, const dasim_call *reply,
                     const char *text)
 {

@@ -4,7 +4,8 @@
  *
  * Sums, differences and multiples of times are linear. So each duration that a handler calculates
  * from times carries its terms, and a comparison shows whether its result is the same for all
- * starts and ages. Until the step ends, the terms also follow it into fields and operations. The result of a division is not linear, or is a plain number without terms.
+ * starts and ages. Until the step ends, the terms also follow it into fields and operations. The
+ * result of a division is not linear, or is a plain number without terms.
  *
  * Two times that are equal in a search can differ in a run. So within a step, the clock and each
  * stored time have a tag: a random number that follows the time through sums and into fields. Two

@@ -1,7 +1,7 @@
 -- A round trip of 200 to 800 ms is measured in one step, and used in a later one. Ticks of 100 ms
--- miss 650 ms, so `accepts` and a division must make them shorter. Ties do not disturb a sort.
--- explore --set use=accepts | 1 | ticks of 10.0 ms
--- explore --set use=divides | 1 | ticks of 50.0 ms
+-- miss 772 ms, so `accepts` and a division must make them shorter. Ties do not disturb a sort.
+-- explore --set use=accepts | 1 | ticks of 1.00 ms
+-- explore --set use=divides | 1 | ticks of 1.00 ms
 -- explore --set use=sorts | 0 | none fails in any run
 local use = param("use", "accepts")
 
@@ -11,7 +11,7 @@ local pinger = algorithm {
   on_boot = function(me) if me.id == 0 then me:arm("ping", "100ms") end end,
   on_timer = { ping = function(me) me.sent = me:clock() me:send(1, "PING") end },
   accepts = use == "accepts" and {
-    REPORT = function(_, m) return m.trip > 640 * ms and m.trip < 660 * ms end,
+    REPORT = function(_, m) return m.trip > 771 * ms and m.trip < 773 * ms end,
   } or nil,
   on_message = {
     PING = function(me) me:send(0, "PONG") end,
@@ -21,7 +21,7 @@ local pinger = algorithm {
       table.sort(me.trips)
       if #me.trips < 3 then me:arm("ping", "100ms") end
     end,
-    REPORT = function(me, m) me:check(use == "divides" and m.trip // (50 * ms) ~= 13, "650 ms") end,
+    REPORT = function(me, m) me:check(use == "divides" and m.trip // ms ~= 772, "772 ms") end,
   },
 }
 

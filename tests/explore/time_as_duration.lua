@@ -1,9 +1,9 @@
 -- A field that is still 0 means the start of the run, so `idle` is the time since then.
--- explore --set use=deadline | 2 | time since the start of the run \(line 18\)
--- explore --set use=timer | 2 | time since the start of the run \(line 19\)
--- explore --set use=random | 2 | time since the start of the run \(line 20\)
--- explore --set use=multiple | 2 | time since the start of the run \(line 21\)
--- explore --set use=ages | 2 | time since the start of the run \(line 22\)
+-- explore --set use=deadline | 2 | time since the start of the run \(line 19\)
+-- explore --set use=timer | 2 | time since the start of the run \(line 20\)
+-- explore --set use=random | 2 | time since the start of the run \(line 21\)
+-- explore --set use=multiple | 2 | time since the start of the run \(line 22\)
+-- explore --set use=ages | 2 | time since the start of the run \(line 23\)
 -- explore --set use=row | 2 | compares its clock with 1.50 ms after the start
 -- explore --set use=days | 2 | compares its clock with .* after the start
 -- explore --set use=backdated | 2 | compares its clock with 5.00 ms after the start
