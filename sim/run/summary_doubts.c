@@ -24,6 +24,13 @@ static void put_unused_variable(page *p, const scenario *s)
     }
 }
 
+static void put_missing_key(page *p, const scenario *s)
+{
+    if (s->missing_key) {
+        put_remark(p, "missing_key", "missing key", g_strdup(s->missing_key));
+    }
+}
+
 static void put_counted_set(page *p, const scenario *s)
 {
     if (s->counted_set) {
@@ -288,6 +295,7 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_replaced_properties(p, r);
     put_doubtful_functions(p, s, r);
     put_unused_variable(p, s);
+    put_missing_key(p, s);
     put_counted_set(p, s);
     put_lost_write(p, s);
     put_unseen_count(p, s);
@@ -307,6 +315,7 @@ void summary_append_doubts(const scenario *s, GString *text)
     }
     put_useless_cases(&p, s);
     put_unused_variable(&p, s);
+    put_missing_key(&p, s);
     put_counted_set(&p, s);
     put_lost_write(&p, s);
     put_unseen_count(&p, s);

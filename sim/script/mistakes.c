@@ -366,6 +366,25 @@ static void find_unused_variable(const script *s)
     }
 }
 
+/* Only a remark: a key can be optional. */
+static void find_missing_key(const script *s)
+{
+    size_t budget = SOURCE_BUDGET;
+    const source text = {s->text.text, s->text.size, &budget};
+    source_variable v;
+    missing_key key;
+    for (size_t at = 0; s->out->missing_key == NULL && source_next_variable(&text, &at, &v);) {
+        if (source_missing_key(&text, &v, &key)) {
+            char words[320];
+            g_snprintf(words, sizeof words,
+                       "`%s.%s` in line %d is always nil, because the table has no such key; did "
+                       "you mean '%s'?",
+                       v.name, key.name, source_line(&text, key.at), key.meant);
+            s->out->missing_key = script_keep(s->L, words);
+        }
+    }
+}
+
 static void find_unseen_count(const script *s)
 {
     size_t budget = SOURCE_BUDGET;
@@ -577,6 +596,7 @@ int find_mistakes(lua_State *L)
     bytecode_read(L, on_fact, &variables);
     refuse_key_outside(&variables);
     find_unused_variable(script_of(L));
+    find_missing_key(script_of(L));
     find_unseen_count(script_of(L));
     globals_find_changed(L);
     return 0;

@@ -84,6 +84,7 @@ typedef struct scenario {
     const char *unused_name; /* a variable that should be read, but is not; NULL: none */
     const char *unused_hint; /* if it is probably misspelt: "; did you mean ...?"; else NULL */
     int unused_line;         /* of this variable */
+    const char *missing_key; /* a sentence about the first source_missing_key(); NULL: none */
     const char *counted_set; /* a set or a table by node that is used as a list; NULL: none */
     int counted_line;        /* of its first # or ipairs() */
     int lost_write_line;     /* changes a table that `me` has only as a copy; 0: none does */

@@ -115,6 +115,14 @@ typedef struct source_variable {
 
 /* Finds the next `local name` or statement `name = ...` from `*at` on. Moves `*at` after it. */
 bool source_next_variable(const source *s, size_t *at, source_variable *found);
+typedef struct missing_key {
+    char name[64], meant[64];
+    size_t at;
+} missing_key;
+
+/* The variable is a table { key = ... } that the source uses only as `variable.key`. Finds the first
+ * key that it reads, that the table never gets, and that resembles one of its keys. */
+bool source_missing_key(const source *s, const source_variable *v, missing_key *found);
 /* Finds the next one_of() from `*at` on that can have this name, and moves `*at` after it. `key` is
  * that of the table entry whose value it is; "": not known. */
 bool source_next_choice(const source *s, size_t *at, const char *name, char key[64]);

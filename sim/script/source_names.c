@@ -1,6 +1,8 @@
 /* The variables, parameters and functions that a source declares, and where they are visible. */
 #include "script/source.h"
 
+#include "text/nearest.h"
+
 #include <glib.h>
 #include <string.h>
 
@@ -45,6 +47,66 @@ bool source_next_variable(const source *s, size_t *at, source_variable *found)
         }
     }
     return false;
+}
+
+/* The names before `=` in the table that is the value of the variable. NULL: the value is no table,
+ * or it has keys in brackets. To be freed. */
+static GPtrArray *keys_of(const source *s, const source_variable *v)
+{
+    source_token t;
+    size_t at = SOURCE_NOWHERE, begin, end;
+    if (next_token(s, v->at + strlen(v->name), &t) && token_is(s, &t, "=")) {
+        at = source_inside(s, source_skip_blank(s, t.at + t.size));
+    }
+    GPtrArray *keys = at != SOURCE_NOWHERE ? g_ptr_array_new_with_free_func(g_free) : NULL;
+    while (keys && source_next_entry(s, &at, &begin, &end) && next_token(s, begin, &t)) {
+        if (token_is(s, &t, "[")) {
+            g_ptr_array_free(keys, TRUE);
+            keys = NULL;
+        } else if (token_is_assigned(s, &t)) {
+            g_ptr_array_add(keys, g_strndup(s->text + t.at, t.size));
+        }
+    }
+    return keys;
+}
+
+static bool is_missing(const source *s, const char *table, const GPtrArray *keys, missing_key *key)
+{
+    for (guint i = 0; i < keys->len; i++) {
+        if (g_str_equal(keys->pdata[i], key->name)) {
+            return false;
+        }
+    }
+    const char *meant = nearest_name(key->name, (const char *const *)keys->pdata, keys->len);
+    g_strlcpy(key->meant, meant ? meant : "", sizeof key->meant);
+    return meant && !source_assigns_field(s, table, key->name);
+}
+
+bool source_missing_key(const source *s, const source_variable *v, missing_key *found)
+{
+    enum { KEYS_MAX = 100 };
+    GPtrArray *keys = v->is_local && v->name[0] ? keys_of(s, v) : NULL;
+    if (keys == NULL) {
+        return false;
+    }
+    bool is_closed = keys->len <= KEYS_MAX, has_found = false;
+    source_token t, dot, key, last = {0};
+    for (size_t at = v->at + strlen(v->name); is_closed && next_token(s, at, &t); last = t) {
+        at = t.at + t.size;
+        if (!token_is(s, &t, v->name) || token_selects(s, &last)) {
+            continue;
+        }
+        is_closed = !source_is_spent(s) && !token_is(s, &last, "function") &&
+                    next_token(s, at, &dot) && token_is(s, &dot, ".") &&
+                    next_token(s, dot.at + dot.size, &key) && key.is_name;
+        if (is_closed && !has_found) {
+            copy_name(s, &key, found->name);
+            found->at = key.at;
+            has_found = is_missing(s, v->name, keys, found);
+        }
+    }
+    g_ptr_array_free(keys, TRUE);
+    return is_closed && has_found;
 }
 
 /* `at` is after the word one_of. Names that the source computes can be any name. */

@@ -2278,3 +2278,18 @@ Test (explanations, a_crash_is_only_a_possible_cause_of_a_missing_delivery) {
         "at('1ms', request(0, 'BROADCAST', { value = 7 })) } }",
         "possible cause: node 2 crashed at 0; node 0 has never delivered 7", true);
 }
+
+#define CONFIGURED(more, key)                                                                      \
+    "local config = { loss = '1%', nodes = 2 } " more " return scenario { nodes = config.nodes, "  \
+    "run = mutex.coordinator {}, duration = '1ms', links = { loss = config." key " } }"
+
+Test (explanations, a_misspelt_key_of_a_local_table_is_named) {
+    expect_words(CONFIGURED("", "los"),
+                 "`config.los` in line 1 is always nil, because the table has no such key; did you "
+                 "mean 'loss'?",
+                 true);
+    expect_words(CONFIGURED("", "loss"), "always nil", false);
+    expect_words(CONFIGURED("", "optional"), "always nil", false);
+    expect_words(CONFIGURED("config.los = '2%'", "los"), "always nil", false);
+    expect_words(CONFIGURED("rawset(config, 'los', '2%')", "los"), "always nil", false);
+}
