@@ -178,6 +178,12 @@ static void put_verdicts(page *p, const scenario *s, const run_result *r)
     g_free(cause);
 }
 
+static void note_message(void *has_message, const record *send)
+{
+    (void)send;
+    *(bool *)has_message = true;
+}
+
 /* Cases of `reach`: none of them is a mistake. */
 static void put_cases(page *p, const run_result *r)
 {
@@ -206,8 +212,11 @@ static void put_cases(page *p, const run_result *r)
             }
             g_string_append_c(p->text, '\n');
         } else {
+            bool is_pending = false;
+            world_each_undelivered(r->world, note_message, &is_pending);
             put(p, YELLOW, "not reached");
-            g_string_append_c(p->text, '\n');
+            g_string_append(p->text,
+                            is_pending ? "   but the run ended with messages in flight\n" : "\n");
         }
     }
     g_string_append_c(p->text, '\n');

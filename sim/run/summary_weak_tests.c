@@ -5,6 +5,7 @@
 #include "base/exit_status.h"
 #include "base/plural.h"
 #include "base/service.h"
+#include "drive/memory_clients.h"
 #include "drive/request_clients.h"
 #include "observe/breaches.h"
 #include "plugin/plugin.h"
@@ -252,6 +253,17 @@ static void put_missing_reads(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* Accesses that need no answer take no time, and `think` is 0 by default. */
+static void put_instant_accesses(page *p, const scenario *s, const run_result *r)
+{
+    if (s->workload.make == memory_clients_make && r->metrics && r->metrics->sent > 0 &&
+        r->metrics->received + r->metrics->lost == 0 && s->warm_up == 0) {
+        put_remark(p, "instant_accesses", "weak test",
+                   g_strdup("the clients ended before any message arrived, so no read could see a "
+                            "write of another node; set `think` of memory_clients"));
+    }
+}
+
 /* Nodes that send in batches can begin after the workload, when links no longer lose anything. */
 static void put_unused_loss(page *p, const scenario *s, const run_result *r)
 {
@@ -345,6 +357,7 @@ void put_weak_tests(page *p, const scenario *s, const run_result *r)
     put_paused_client(p, s, r);
     put_failed_reads(p, s, r);
     put_missing_reads(p, s, r);
+    put_instant_accesses(p, s, r);
     put_unused_loss(p, s, r);
     put_late_clients(p, s, r);
     put_unstarted_node(p, s, r);

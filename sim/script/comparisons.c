@@ -20,6 +20,7 @@ typedef struct judgement {
     bool is_with_table; /* it is certain to be compared with a table outside of the function */
     const shape *wrong; /* a declaration for which the comparison is a mistake */
     bool can_be_right;
+    bool is_in_c; /* `wrong` is a field of a module in C */
 } judgement;
 
 const shape *field_of_node(const lua_component *c, const char *name)
@@ -256,6 +257,11 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
                 f->text, did_you_mean(f->text, value->values, hint));
     }
     const char *name = push_path(L, f->path);
+    if (j->is_in_c && value->kind == SHAPE_ROW) {
+        fail_at(L, f->line,
+                "%s has a value for each resource or node, %s; write %s[0], for example", name,
+                results[f->with], name);
+    }
     if (f->with == COMPARED_NOT) {
         fail_at(L, f->line, "%s is %s, but " NOT_COMES_FIRST, name, kinds[value->kind]);
     }
@@ -1000,6 +1006,23 @@ static void check_value_name(lua_State *L, const fact *f, const char *name)
             name_set_words(&known, words));
 }
 
+/* The same for modules in C. One function can serve several of them; see check_value_name(). */
+static void judge_modules(judgement *j)
+{
+    const script *of = script_of(j->L);
+    const fact *f = j->fact;
+    if (j->wrong || f->kind != FACT_COMPARES || f->with == COMPARED_TEXT ||
+        has_param_without_number(of->out) || source_assigns_field(&of->text, NULL, f->name)) {
+        return;
+    }
+    for (uint32_t i = 0; i < 2 * of->out->world.stack_size; i++) {
+        if (!(scenario_components_in_lua(of->out) >> i / 2 & 1)) {
+            judge(j, state_shape(j->L, i / 2, i % 2), 2);
+        }
+    }
+    j->is_in_c = j->wrong != NULL;
+}
+
 /* run.nodes[i].term */
 static void judge_nodes(judgement *j)
 {
@@ -1013,6 +1036,7 @@ static void judge_nodes(judgement *j)
         judge(j, &c->state, 2);
         judge(j, &c->stable, 2);
     }
+    judge_modules(j);
 }
 
 /* e.node == run.nodes[i] */

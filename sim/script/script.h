@@ -314,7 +314,8 @@ struct script {
     time_tables time_tables;
     struct searched *searched; /* NULL: this is no search through all runs */
     const struct shape
-        *shapes[STACK_MAX][2][OPERATIONS_MAX]; /* of arguments; see argument_shape() */
+        *shapes[STACK_MAX][2][OPERATIONS_MAX];      /* of arguments; see argument_shape() */
+    const struct shape *state_shapes[STACK_MAX][2]; /* see state_shape() */
     /* While a function or a process of the scenario runs: */
     const world *world;
     GArray *actions; /* NULL: the function can only read */

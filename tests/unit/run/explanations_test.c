@@ -2293,3 +2293,14 @@ Test (explanations, a_misspelt_key_of_a_local_table_is_named) {
     expect_words(CONFIGURED("config.los = '2%'", "los"), "always nil", false);
     expect_words(CONFIGURED("rawset(config, 'los', '2%')", "los"), "always nil", false);
 }
+
+#define UPDATES(think)                                                                             \
+    "return scenario { nodes = 2, run = memory.write_update {}, workload = memory_clients { "      \
+    "accesses = 9, writes = '100%', think = '" think "' }, "                                       \
+    "reach = { never = function() return false end } }"
+
+Test (explanations, a_run_that_ends_before_its_messages_says_so) {
+    expect_words(UPDATES("0ms"), "the clients ended before any message arrived", true);
+    expect_words(UPDATES("5ms"), "the clients ended before any message arrived", false);
+    expect_words(UPDATES("0ms"), "not reached but the run ended with messages in flight", true);
+}
