@@ -415,12 +415,26 @@ const separates = (fault, nodes) => fault.what === 'partition' && new Set(nodes.
 const heldBetween = (run, { node, from, to }) => run.spans.from.some((start, i) => ['holds', 'leads'].includes(run.about.spanKinds[run.spans.kind[i]]) &&
     run.spans.node[i] === node && start <= to && (run.spans.lasts[i] || run.spans.to[i] >= from));
 
+/* 2: the crash has changed the stable storage of its node. 1: it can have, but the page has no states. */
+function lossOfStorage(run, { node, from, isLate }) {
+    if (isLate || !run.what[run.whatOf[from]].label) {
+        return 0;
+    }
+    const { start, index, slot } = run.changes, isStable = (i) => run.fields.some((f) => f.isStable && f.slot <= slot[i] && slot[i] < f.slot + f.count);
+    for (let i = firstAtLeast(index, from, start[node], start[node + 1]); i < start[node + 1] && index[i] === from; i++) {
+        if (isStable(i)) {
+            return 2;
+        }
+    }
+    return index.length === 0 ? 1 : 0;
+}
+
 function weightOf(run, scene, fault) {
     const isParty = scene.nodes.includes(fault.node), isOver = !fault.lasts && fault.to <= scene.index;
     const endsInViolation = fault.what === 'down' && !fault.lasts && fault.to === scene.named;
     const named = endsInViolation || isNamedBy(run, scene.named, fault) ? WEIGHTS.named : 0;
     switch (fault.what) {
-    case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0);
+    case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0) + (isOver ? lossOfStorage(run, fault) : 0);
     case 'paused': return named + WEIGHTS.pause + (heldBetween(run, fault) ? 2 : isParty ? -10 : -20);
     default: return named + WEIGHTS[fault.what] - (isOver ? 15 : 0) + (separates(fault, scene.nodes) ? (isOver ? 8 : 30) : 0);
     }

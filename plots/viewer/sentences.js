@@ -171,6 +171,8 @@ function oddArrivalInWords(run, index) {
     return `${again}${['changed', 'corrupt'].includes(reason) ? `, ${reason}` : ''}${content ? `: ${content}` : ''}`;
 }
 
+const STORAGE_AT_CRASH = { STABLE_LOST: '; the stable storage is lost', UNSYNCED_LOST: '; unsynced writes, if any, are lost', STABLE_TORN: '; unsynced writes, if any, can tear' };
+
 /* The record is a LOST. Does another copy of its message arrive, before it or later? */
 const isLostCopy = (run, index) => run.firstMessage[index] >= 0 && arrivalsOf(run, run.cause[index], run.count - 1).length > 0;
 
@@ -194,7 +196,7 @@ function tellRecords(run, all) {
         const { text, tone } = operationInWords(run, index);
         return { who, text: agree(text, isMany), tone };
     }
-    case 'CRASH': return { who, text: agree('crashes', isMany), tone: 'lost' };
+    case 'CRASH': return { who, text: `${agree('crashes', isMany)}${STORAGE_AT_CRASH[what.label] ?? ''}`, tone: 'lost' };
     case 'BOOT': return { who, text: agree(what.label === 'RECOVERING' ? 'recovers' : 'starts', isMany), tone: 'good' };
     case 'PAUSE': return { who, text: agree('is paused', isMany), tone: 'lost' };
     case 'RESUME': return { who, text: agree('continues', isMany), tone: 'good' };

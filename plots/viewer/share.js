@@ -117,12 +117,15 @@ async function copyLink() {
 
 /* ------------------------------------------------------------------------------- clipboard */
 
+const shellWord = (word) => (/^[\w%+,./:=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
 /* { text, message }: the copy of a scenario makes the run of this version, or the message says that it does not. */
 function copyOfScenario(version) {
     const { files: [{ text }], seed, textSeed } = version, seeded = seed === textSeed ? text : withSeed(text, seed);
-    const isComplete = seeded !== null && Object.keys(settingsOf(version)).length === 0;
+    const options = [...seeded === null ? [`--seed ${seed}`] : [],
+        ...Object.entries(settingsOf(version)).map(([name, value]) => (name.startsWith('--') ? `${name} ${value}` : `--set ${shellWord(`${name}=${value}`)}`))];
     return { text: seeded ?? text, message: `Copied${(seeded ?? text) === text ? '' : `, with seed = ${seed}`}.${
-        isComplete ? '' : ' To repeat this run, use the command in the tab Summary: it has further options.'}` };
+        options.length === 0 ? '' : ` To repeat this run, add ${options.join(' ')}`}` };
 }
 
 function copyText() {

@@ -64,7 +64,9 @@ static void print_verdict(border_run *r, const exploration *x, int64_t value)
 {
     char buffer[32], words[64];
     const char *violated = verdict_of(x) == BORDER_VIOLATED ? explore_violated(x) : NULL;
-    const char *safe = x->result.is_sampled ? "safe with the numbers tried" : "safe in all runs";
+    const char *safe = x->result.is_sampled   ? "safe with the numbers tried"
+                       : x->result.is_bounded ? "safe within the bound"
+                                              : "safe in all runs";
     GString *text = g_string_new(NULL);
     if (!r->has_begun) {
         append_visible(text, x->scenario->file);

@@ -119,6 +119,8 @@ static void append_verdict(const exploration *x, const char *name, bool is_final
                       ? "inconclusive: holds in all runs that end, the others were not checked"
                   : x->result.is_sampled ? "holds with the random numbers that were tried"
                                          : "holds in all runs");
+        const bool is_plain = !(e->may_repeat && is_final) && !x->result.is_sampled;
+        g_string_append(text, is_plain && x->result.is_bounded ? " within the bound" : "");
         if (is_final && x->result.is_bounded) {
             g_string_append(text, "\n      it can stay false in runs that exceed the bound");
         }
@@ -145,7 +147,8 @@ static void append_assertions(const exploration *x, GString *text)
     } else if (x->result.end == SEARCH_COMPLETE) {
         g_string_append(text, x->result.is_sampled
                                   ? "none fails with the random numbers that were tried"
-                                  : "none fails in any run");
+                              : x->result.is_bounded ? "none fails in any run within the bound"
+                                                     : "none fails in any run");
     } else if (violates_assertion(x)) {
         g_string_append(text, "violated");
     } else {

@@ -558,12 +558,15 @@ static void on_glib_message(const char *domain, GLogLevelFlags level, const char
     if (strstr(message, "failed to allocate")) {
         confine_end_without_memory();
     }
-    g_log_default_handler(domain, level, message, data);
+    if (message[0] != '\0') {
+        g_log_default_handler(domain, level, message, data);
+    }
 }
 
 void cli_limit(const run_limits *limits)
 {
     g_log_set_default_handler(on_glib_message, NULL);
+    g_log(NULL, G_LOG_LEVEL_DEBUG, "%s", ""); /* GLib needs memory for its first message */
     confine_memory(limits->memory, on_no_memory);
     signal(SIGPROF, on_no_time);
     confine_time(limits->cpu_ms);

@@ -10,6 +10,7 @@
 #include "sandbox/sandbox.h"
 
 #include <lauxlib.h>
+#include <math.h>
 #include <string.h>
 
 static const char keys[HANDLE_KINDS]; /* addresses only */
@@ -286,13 +287,20 @@ static int push_sum(lua_State *L, int sign)
     return push_checked(L, sum, &terms);
 }
 
+/* A fraction is rounded to nanoseconds. So age / 1000 * 1000 is a division by a microsecond. */
+enum { ROUNDING_FACTOR = 1000 };
+
 /* `value` is `factor` times `q`, the operand at `index`. */
 static int push_multiple(lua_State *L, int index, quantity q, double factor, int64_t value)
 {
     if (!is_watched(L, index)) {
         return push_checked(L, (quantity){q.dimension, value}, NULL);
     }
-    const time_terms terms = time_terms_add((time_terms){0}, factor, terms_of(L, index, q));
+    const time_terms given = terms_of(L, index, q);
+    const time_terms terms = time_terms_add((time_terms){0}, factor, given);
+    if (given.fraction > 0 && fabs(factor) >= ROUNDING_FACTOR && fabs(factor) < 1e18) {
+        time_watch_divide(&script_of(L)->time_watch, given, (int64_t)fabs(factor));
+    }
     return push_checked(L, (quantity){q.dimension, value}, &terms);
 }
 

@@ -313,7 +313,8 @@ bool time_watch_decide(time_watch *w, time_relation relation, int64_t difference
     const uint64_t bit = UINT64_C(1) << ((unsigned)line % 64);
     const bool holds = time_relation_holds(relation, difference, 0);
     w->lines.with_result[holds] |= bit;
-    if (relation == TIME_EQUAL && terms.weight > 2) { /* each way to round can make them differ */
+    /* Each way to round can make them differ, and a fraction can be equal between two ticks. */
+    if (relation == TIME_EQUAL && (terms.weight > 2 || terms.fraction > 0)) {
         w->lines.with_result[true] |= bit;
     }
     if (fabs((double)difference) + 0.5 >= rounding_error(w, terms)) {

@@ -83,6 +83,7 @@ const CAUSES = {
     change_and_loss: /Another possible cause: ANSWER .*from node 1 to node 0 was lost/,
     own_detector: /^Node 1 suspects node 0\. Before that, PING .* was lost at 20\.0 ms/,
     unsynced_writes: /recovered at 16\.0 ms \(this crash can lose unsynced writes\)\.$/,
+    loss_before_crash: /Before that, node 0 crashed at 10\.0 ms/,
     old_crash_and_cut: /the link from node 1 to node 0 was cut at 1\.0/,
     old_copy_and_pause: /node 1 was paused from 1\.0/,
     own_reason: /^Node 2 is granted resource 0 first, but node 1 still waits/,

@@ -8,6 +8,7 @@
 -- explore --set form=half --set most=3ms | 0 | ticks of 1.00 ms
 -- explore --set form=third --set most=5ms | 0 | ticks of 1.00 ms
 -- explore --set form=stored --set most=3ms | 0 | holds in all runs
+-- explore --set form=equal --set forth=10ms --set back=10ms --set most=20ms | 1 | right +violated
 -- explore --set form=sent --set most=3ms | 2 | compares durations .* fraction of a measured time
 local form, forth, most = param("form", "half"), param("forth", 1 * ms), param("most", 0 * ms)
 
@@ -20,6 +21,8 @@ local function is_wrong(me, m)
   elseif form == "stored" then
     me.half = trip / 2
     return me.half > 2 * ms
+  elseif form == "equal" then
+    return trip * 0.8 == 20 * ms
   elseif form == "sent" then
     me:send(1, "HALF", { t = trip / 2 })
     return false

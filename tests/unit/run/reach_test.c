@@ -117,8 +117,10 @@ Test (reach, is_shown_in_the_summary) {
         lock_with("reach = { " HOLDER("node 1 holds it", 1) HOLDER("never", 7) " }", "", NULL);
     GString *text = g_string_new(NULL);
     summary_append(o.scenario, o.result, false, text);
-    cr_expect_not_null(strstr(text->str, "\n  never                   not reached\n"
-                                         "  node 1 holds it         reached       record "),
+    cr_expect_not_null(strstr(text->str,
+                              "\n  never                   not reached   but the run ended "
+                              "with messages in flight\n"
+                              "  node 1 holds it         reached       record "),
                        "%s", text->str);
     g_string_free(text, TRUE);
     outcome_clear(&o);
