@@ -219,7 +219,7 @@ function copiesKeepTheSeed() {
         equal(digestOf(copyOf(text).text), digestOf(text, '--seed', '5'), `the copy of a text with '${seed}' has the seed of the slider`);
     }
     equal(copyOf('scenario {}', { seed: '1' }), { text: 'scenario {}', message: 'Copied.' }, 'a text with the right seed is copied as it is');
-    equal([copyOf('scenario(base)'), copyOf('scenario {}', { settings: { '--chaos': 'allowed' } })].map(({ message }) => message.includes('Summary')), [true, true],
+    equal([copyOf('scenario(base)'), copyOf('scenario {}', { settings: { '--chaos': 'allowed' } })].map(({ message }) => message.split('add ')[1]), ['--seed 5', '--chaos allowed'],
         'the page says if the copy alone does not repeat the run');
 }
 
