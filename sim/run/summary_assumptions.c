@@ -1056,7 +1056,9 @@ static void put_suspicions(page *p, const scenario *s, const run_result *r, uint
 /* The first node that is up and has no link to this one; NOBODY: there is none. */
 static uint32_t first_without_link(const world *w, uint32_t to)
 {
-    for (uint32_t node = 0; node < world_nodes(w); node++) {
+    uint32_t links;
+    world_neighbours(w, to, &links);
+    for (uint32_t node = 0; links + 1 < world_nodes(w) && node < world_nodes(w); node++) {
         if (node != to && world_is_up(w, node) && !world_has_link(w, to, node)) {
             return node;
         }

@@ -120,8 +120,8 @@ typedef struct missing_key {
     size_t at;
 } missing_key;
 
-/* The variable is a table { key = ... } that the source uses only as `variable.key`. Finds the first
- * key that it reads, that the table never gets, and that resembles one of its keys. */
+/* The variable is a table { key = ... } that the source uses only as `variable.key`. Finds the
+ * first key that it reads, that the table never gets, and that resembles one of its keys. */
 bool source_missing_key(const source *s, const source_variable *v, missing_key *found);
 /* Finds the next one_of() from `*at` on that can have this name, and moves `*at` after it. `key` is
  * that of the table entry whose value it is; "": not known. */
