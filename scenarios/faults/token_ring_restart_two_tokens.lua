@@ -2,7 +2,8 @@
 --
 -- Yes, if one of them has restarted. The first TOKEN is lost. Node 0 would create a new one at
 -- 40 ms, long before node 1. But it crashes, and when it returns, it begins to wait again. At 79 ms
--- it creates a token and enters. At 80 ms node 1 does the same. `dasim explore` finds this run.
+-- it creates a token and enters. At 80 ms node 1 does the same. `dasim explore` finds such a run
+-- with --faults "loss 1, restart 1".
 
 return scenario {
   nodes = 3,

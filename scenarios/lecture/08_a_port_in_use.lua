@@ -1,6 +1,6 @@
 -- Can two servers on a node use the same port, and what do their clients see?
 --
--- No, only one process can use a port. When the second server binds port 80, it gets the error
+-- No, not if both use streams. When the second server binds port 80, it gets the error
 -- EADDRINUSE. The first server has bound the port, but does not listen yet, so a client gets
 -- ECONNREFUSED. A client of port 81, which no process uses, gets the same error. After the first
 -- server has closed its socket, the second server gets the port.

@@ -1,7 +1,7 @@
 -- Is it cheaper to update copies or to invalidate them?
 --
--- To invalidate them, if nodes write more often than they read. Node 0 writes six times before any
--- other node reads. Write-update sends each value to three nodes: 6 * 3 = 18 messages. With
+-- To invalidate them, if one node writes many times before another one uses the page. Here node 0
+-- writes six times. Write-update sends each value to three nodes: 6 * 3 = 18 messages. With
 -- write-invalidate (--set algorithm=write_invalidate) node 0 owns the page and writes without
 -- messages. Only the three reads need 3 messages each, 9 in total.
 

@@ -17,14 +17,17 @@
 
 #include "base/plural.h"
 #include "observe/leadership.h"
+#include "observe/names.h"
 #include "observe/paused_requests.h"
 
 enum { NODES_NAMED_MAX = 5, RELAPSES_MIN = 3 };
 
 typedef struct node_changes {
-    moment_of_run last; /* it changed its leader, started or crashed */
-    moment_of_run life; /* it started or crashed */
-    uint32_t right;     /* the last right leader that it has named: ID + 1; 0: none */
+    moment_of_run last;    /* it changed its leader, started or crashed */
+    moment_of_run life;    /* it started or crashed */
+    uint32_t right;        /* the last right leader that it has named: ID + 1; 0: none */
+    uint32_t sender, type; /* of the message that has caused `last` */
+    uint64_t sent;         /* its SEND; 0: the change had another cause */
 } node_changes;
 
 typedef struct leader_agreement {
@@ -36,6 +39,7 @@ typedef struct leader_agreement {
     node_changes *changed;     /* by node */
     uint64_t active;  /* the last record of a call, a message or a result of the election */
     record unnoticed; /* the last start; number 0: an activity or its crash has followed */
+    record received;  /* the last message of the election */
     uint32_t highest; /* leadership_highest(), which is too slow for each record */
     agreement_spans spans;
     int64_t disturbed_at; /* the last of the DISTURBANCES, or call of an election */
@@ -67,6 +71,9 @@ static void note_change(leader_agreement *self, const record *r, const dasim_lea
 {
     node_changes *node = &self->changed[r->node];
     node->last = (moment_of_run){r->number, r->at};
+    node->sender = self->received.peer;
+    node->type = self->received.type;
+    node->sent = named && r->cause == self->received.number ? self->received.cause : 0;
     if (named == NULL) {
         node->life = node->last;
     } else if (named->leader == self->highest && named->leader + 1 != node->right) {
@@ -84,6 +91,9 @@ static void on_record(void *state, const world *w, const record *r)
     }
     setbacks_record(self->setbacks, r);
     waiting_requests_record(&self->deferred, r);
+    if (r->kind == RECORD_RECEIVE && r->component == self->component) {
+        self->received = *r;
+    }
     uint32_t before = r->node < world_nodes(w) ? leadership_of(self->history, r->node) : NOBODY;
     uint32_t agreed = leadership_agreed(self->history);
     leader_step step = leadership_record(self->history, r, &named);
@@ -173,6 +183,25 @@ static GString *sentence(const leadership *l, const world *w, uint32_t highest, 
                            world_is_paused(w, highest) ? ", which is paused" : "");
     lasting_faults_note(notes, LASTING_PAUSE, highest);
     return text;
+}
+
+/* A late message or a copy can bring back an old leader. No fault of setbacks.h shows that. */
+static void append_old_message(GString *text, const leader_agreement *self, const world *w,
+                               uint32_t wrong, uint32_t highest)
+{
+    const node_changes *node = &self->changed[wrong];
+    const moment_of_run start = self->changed[highest].life;
+    if (start.at > 0 && node->sent > 0 && node->sent < start.record &&
+        start.record < node->last.record) {
+        const record message = {.kind = RECORD_SEND,
+                                .type = node->type,
+                                .component = (uint8_t)self->component};
+        g_string_append_printf(text,
+                               "; node %" PRIu32 " has followed an old %s, which node %" PRIu32
+                               " sent before node %" PRIu32 " started at %s",
+                               wrong, record_type_name(w, &message), node->sender, highest,
+                               duration_format(start.at).text);
+    }
 }
 
 /* Faults stop when the workload ends. If it has never ended, the second half of the run counts. */
@@ -431,6 +460,7 @@ static void judge(void *state, const world *w, run_end end, finding *result)
                                duration_format(since.at).text);
         append_missing_call(reason, self, w, wrong, since.record);
     }
+    append_old_message(reason, self, w, wrong, highest);
     if (end.settled && !end.is_short && still_spreads(self, w, end)) {
         g_string_append(reason, "; more and more nodes find the leader, so set a longer `settle`");
         end.is_short = true;
