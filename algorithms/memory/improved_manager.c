@@ -14,7 +14,8 @@
  *
  * Messages can overtake each other in two cases. If INVALIDATE arrives before the copy that it
  * concerns, the node waits for the copy first. If a request for a copy arrives after the page has
- * been transferred, the old owner forwards it to the new one.
+ * been transferred, the old owner forwards it to the new one. It can then follow the page for as
+ * long as other nodes write in turns, so a read can starve. With links in order, it is never late.
  *
  * Cost:     read fault 3 messages; write fault 3+2c if c other nodes have copies. One less if the
  *           manager is the requester or the owner. 2c if the requester is already the owner.
@@ -280,7 +281,9 @@ DASIM_ALGORITHM(
             "owner. The owner sends a copy, or transfers the page with the set of its copies, "
             "which\n"
             "the new owner invalidates. There is no confirmation: while a node has a fault in\n"
-            "progress, requests of other nodes for the page wait there.",
+            "progress, requests of other nodes for the page wait there.\n"
+            "Without `fifo`, a late request for a copy follows the page from owner to owner. So a\n"
+            "read can wait for as long as other nodes write in turns.",
         .provides = DASIM_MEMORY, .assumes = DASIM_RELIABLE | DASIM_NO_DUPLICATES | DASIM_NO_CRASH,
         .nodes_max = NODES_MAX,
         .promises = (const char *const[]){"coherent", "every_access_completed", "linearizable",

@@ -2,7 +2,8 @@
 --
 -- The node forwards the request. The manager asks node 1 to send a copy to node 2 and then to send
 -- the page to node 3, but the first message is late. Node 1 no longer has the page, so it forwards
--- the request to node 3, the new owner.
+-- the request to node 3, the new owner. If the page went on from writer to writer, the request
+-- could follow it for ever.
 
 return scenario {
   nodes = 4, objects = 1,

@@ -171,6 +171,39 @@ static bool meets(const analysis_cell *c, const char *condition)
     return does;
 }
 
+static bool any_meets(const analysis *a, const char *condition)
+{
+    bool does = false;
+    for (guint i = 0; i < a->cells->len && !does; i++) {
+        does = meets(a->cells->pdata[i], condition);
+    }
+    return does;
+}
+
+/* The first NAME=VALUE in the lists of --where that no cell has, for g_free(); NULL: none. */
+static char *unknown_value(const analysis *a, const char *const *where)
+{
+    char *unknown = NULL;
+    for (size_t i = 0; where && where[i] && unknown == NULL; i++) {
+        const int size = (int)strcspn(where[i], "=") + 1;
+        char **parts = g_strsplit(where[i] + size, ",", -1);
+        uint32_t known = 0;
+        for (char **part = parts; *part; part++) {
+            char *condition = g_strdup_printf("%.*s%s", size, where[i], *part);
+            known += any_meets(a, condition);
+            if (unknown == NULL && !any_meets(a, condition)) {
+                unknown = g_steal_pointer(&condition);
+            }
+            g_free(condition);
+        }
+        if (known == 0 && any_meets(a, where[i])) { /* it is one value with commas */
+            g_clear_pointer(&unknown, g_free);
+        }
+        g_strfreev(parts);
+    }
+    return unknown;
+}
+
 bool plot_is_chosen(const analysis_cell *c, const char *const *where)
 {
     bool fits = true;
@@ -346,6 +379,13 @@ bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice
     if (f->cells->len == 0) {
         g_set_error_literal(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
                             "no run of the sweep has the parameter values of --where");
+        return false;
+    }
+    unknown = unknown_value(a, choice->where);
+    if (unknown) {
+        g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE, "--where: no run of the sweep has %s",
+                    unknown);
+        g_free(unknown);
         return false;
     }
     for (guint i = 0; i < a->varied->len; i++) {

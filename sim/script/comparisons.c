@@ -259,8 +259,8 @@ G_GNUC_NORETURN static void refuse(const judgement *j, const shape *value)
     const char *name = push_path(L, f->path);
     if (j->is_in_c && value->kind == SHAPE_ROW) {
         fail_at(L, f->line,
-                "%s has a value for each resource or node, %s; write %s[0], for example", name,
-                results[f->with], name);
+                "%s has a value for each resource or node; test one of them, such as %s[0]", name,
+                name);
     }
     if (f->with == COMPARED_NOT) {
         fail_at(L, f->line, "%s is %s, but " NOT_COMES_FIRST, name, kinds[value->kind]);
@@ -1006,13 +1006,20 @@ static void check_value_name(lua_State *L, const fact *f, const char *name)
             name_set_words(&known, words));
 }
 
-/* The same for modules in C. One function can serve several of them; see check_value_name(). */
+/* One function can serve several modules, whose fields have the same names. */
+static bool can_choose_module(const script *of)
+{
+    return of->out->params->len > 0 &&
+           (of->out->world.stack_size > 1 || !source_runs_one_module(&of->text));
+}
+
+/* The same for modules in C; check_value_name() judges texts. */
 static void judge_modules(judgement *j)
 {
     const script *of = script_of(j->L);
     const fact *f = j->fact;
-    if (j->wrong || f->kind != FACT_COMPARES || f->with == COMPARED_TEXT ||
-        has_param_without_number(of->out) || source_assigns_field(&of->text, NULL, f->name)) {
+    if (j->wrong || f->kind != FACT_COMPARES || f->with == COMPARED_TEXT || can_choose_module(of) ||
+        source_assigns_field(&of->text, NULL, f->name)) {
         return;
     }
     for (uint32_t i = 0; i < 2 * of->out->world.stack_size; i++) {

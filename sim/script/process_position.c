@@ -226,7 +226,7 @@ static uint64_t sum_entries(tour *t)
  * second mix() ties the value to its key: otherwise { 0, 1 } and { 1, 0 } had the same sum. */
 static uint64_t sum_table(tour *t, int table)
 {
-    uint64_t sum = 0;
+    uint64_t sum = lua_rawlen(t->L, table); /* if a list has holes, its entries do not show it */
     for (lua_pushnil(t->L); has_room(t) && lua_next(t->L, table);) {
         entry e = {.table = table, .key = lua_gettop(t->L) - 1, .value = lua_gettop(t->L)};
         if (is_object(t->L, e.key)) {

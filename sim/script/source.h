@@ -71,7 +71,9 @@ size_t source_number_with_comma(const source *s);
 bool source_next_counting_loop(const source *s, size_t *at, char field[64]);
 /* Returns true if the source contains `name =`: as a key, a field or a variable. */
 bool source_assigns(const source *s, const char *name);
-/* The same if the value is a string that begins with a digit: name = "5ms". */
+/* Returns true if it contains `run =` only once, and a module follows: run = mutex.raymond {. */
+bool source_runs_one_module(const source *s);
+/* The same as source_assigns() if the value is a string that begins with a digit: name = "5ms". */
 bool source_assigns_quantity(const source *s, const char *name);
 /* Returns true if it assigns this name at more than one place, also in a list. */
 bool source_assigns_again(const source *s, const char *name);

@@ -88,6 +88,27 @@ bool source_assigns(const source *s, const char *name)
     return source_is_spent(s);
 }
 
+bool source_runs_one_module(const source *s)
+{
+    static const char *const form[] = {"=", NULL, ".", NULL, "{"}; /* NULL: a name */
+    unsigned count = 0;
+    bool fits = true;
+    source_token t;
+    for (size_t at = 0; !source_is_spent(s) && next_token(s, at, &t); at = t.at + t.size) {
+        if (token_is(s, &t, "run") && token_is_assigned(s, &t)) {
+            count++;
+            for (size_t i = 0; fits && i < G_N_ELEMENTS(form); i++) {
+                fits = next_token(s, t.at + t.size, &t) &&
+                       (form[i] ? token_is(s, &t, form[i]) : t.is_name);
+            }
+        }
+        if (!fits) {
+            return false;
+        }
+    }
+    return count == 1 && !source_is_spent(s);
+}
+
 /* Do only further variables of a list, such as `, a.b, c`, stand between this name and a `=`? */
 static bool is_assigned_in_list(const source *s, source_token name)
 {

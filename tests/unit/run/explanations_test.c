@@ -2304,3 +2304,11 @@ Test (explanations, a_run_that_ends_before_its_messages_says_so) {
     expect_words(UPDATES("5ms"), "the clients ended before any message arrived", false);
     expect_words(UPDATES("0ms"), "not reached but the run ended with messages in flight", true);
 }
+
+Test (explanations, a_property_can_serve_two_modules_with_fields_of_the_same_name) {
+    expect_words("local k = param('k', 1) property('p', 'x', function(run) "
+                 "if k == 2 and run.nodes[0].voted == nobody then return 'so' end end) "
+                 "return scenario { nodes = 3, duration = '1ms', "
+                 "run = k == 1 and mutex.maekawa {} or log.raft {} }",
+                 "mutex.maekawa, 3 nodes", true);
+}
