@@ -71,7 +71,7 @@ static GPtrArray *take_where(const arguments *a)
     for (guint i = 0; i < a->names->len; i++) {
         char *value = a->values->pdata[i];
         if (strcmp(a->names->pdata[i], "where") == 0) {
-            if (strchr(value, '=') == NULL) {
+            if (strchr(value, '=') == NULL || value[0] == '=') {
                 complain("--where is '%s', but must be NAME=VALUE", value);
                 g_ptr_array_free(where, TRUE);
                 return NULL;

@@ -415,6 +415,7 @@ static void act_on_targets(faults *f, world *w, action *a, const occasion *event
     bool links = action_is_on_links(a);
     uint32_t first, second = NOBODY;
     if (!fault_find_target(f, w, a, &a->who, event, NOBODY, p, who, &first)) {
+        p->requests += a->kind == ACTION_REQUEST;
         fault_had_effect(p, EFFECT_NO_TARGET);
         return;
     }

@@ -816,7 +816,7 @@ static const char *gap_of(const exploration *x, GString *text)
     const search_result *r = &x->result;
     return r->starts == 0 ? "the state in which the nodes start is beyond the bound"
            : r->is_idle   ? "nothing happens within the bound: each first step of a node exceeds it"
-           : r->transitions == 0
+           : r->transitions == 0 && !x->leaves_out_requests
                ? "nothing happens after the start: no client requests anything, and no node acts"
            : x->leaves_out_requests ? requests_left_out
            : x->config.network.shape.kind == TOPOLOGY_RANDOM

@@ -21,7 +21,7 @@ struct responses {
     bool last_was_delayed;
     uint32_t nodes;
     uint32_t answering; /* see world_config */
-    uint64_t open_count, stray_answers;
+    uint64_t open_count, stray_answers, given_up;
     uint64_t last_ended;
     const char *last_name; /* of the last answer */
     int64_t work_ends_at;
@@ -128,6 +128,7 @@ bool responses_on_record(responses *x, const record *r, int64_t *since)
         end_request(x, r->node, pairing_request(x->pairing, r));
         x->open_counts[r->node] += x->last_ended == 0;
         x->open_count += x->last_ended == 0;
+        x->given_up += x->last_ended != 0;
     } else if (r->kind == RECORD_INDICATION && a && r->type >= DASIM_OWN) {
         const dasim_message *o = operation_of(a, false, r->type);
         x->last_name = o ? o->name : NULL;
@@ -171,6 +172,11 @@ uint64_t responses_open(const responses *x)
 uint64_t responses_stray_answers(const responses *x)
 {
     return x->stray_answers;
+}
+
+uint64_t responses_given_up(const responses *x)
+{
+    return x->given_up;
 }
 
 bool responses_are_guessed(const responses *x, int64_t from)

@@ -168,8 +168,13 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
         append_grouped(text, missed->requests - missed->made);
         g_string_append(text, " of its ");
         append_grouped(text, missed->requests);
-        g_string_append(
-            text, " requests, the node was down, or stayed paused or busy, or the run ended first");
+        g_string_append(text, " requests, ");
+        g_string_append(text, missed->action->who.kind == TARGET_NODE ||
+                                      missed->action->who.kind == TARGET_ANY
+                                  ? ""
+                                  : "no node was the target, or ");
+        g_string_append(text,
+                        "the node was down, or stayed paused or busy, or the run ended first");
         break;
     case EFFECT_NO_SYNC:
         g_string_append(text, missed->action->kind == ACTION_DISK

@@ -74,20 +74,27 @@ static void put_entries(page *p, const metrics *m)
     g_string_append_c(p->text, '\n');
 }
 
-static void put_stray_answers_of(page *p, uint64_t count, const char *source)
+static void put_stray_answers_of(page *p, uint64_t count, const char *source, const char *more)
 {
     if (count > 0) {
         GString *words = g_string_new(NULL);
         append_count(words, count, "answer", "answers");
-        g_string_append_printf(words, " of the %s for which no request was pending", source);
+        g_string_append_printf(words, " of the %s for which no request was pending%s", source,
+                               more);
         put_remark(p, IGNORED_REMARK, "ignored", g_string_free(words, FALSE));
     }
 }
 
 void put_stray_answers(page *p, const metrics *m)
 {
-    put_stray_answers_of(p, m->accesses ? accesses_stray_answers(m->accesses) : 0, "memory");
-    put_stray_answers_of(p, m->responses ? responses_stray_answers(m->responses) : 0, "service");
+    put_stray_answers_of(p, m->accesses ? accesses_stray_answers(m->accesses) : 0, "memory", "");
+    if (m->responses) {
+        put_stray_answers_of(p, responses_stray_answers(m->responses), "service",
+                             responses_given_up(m->responses) > 0
+                                 ? "; after a timeout, a client can have taken a late answer for "
+                                   "its next request, which makes response times too short"
+                                 : "");
+    }
 }
 
 /* "396 of 2,029 requests, which the response time leaves out". After a guess, only their number is

@@ -272,7 +272,8 @@ char *source_question(const source *s)
     GString *words = g_string_new(NULL);
     const size_t start = source_start(s);
     char *comments = g_strndup(s->text + start, source_skip_blank(s, start) - start);
-    bool is_block = false, has_ended = false;
+    size_t bracket = 0; /* the size of that which has opened the present block */
+    bool has_ended = false;
     for (char *next = comments; *next && !has_ended;) {
         char *line = next;
         next += strcspn(next, "\n");
@@ -280,11 +281,12 @@ char *source_question(const source *s)
             *next++ = '\0';
         }
         line += strspn(line, " \t");
-        const size_t opening = g_str_has_prefix(line, "--") ? long_bracket(line + 2, '[') : 0;
-        is_block |= opening > 0;
+        const size_t opening =
+            bracket == 0 && g_str_has_prefix(line, "--") ? long_bracket(line + 2, '[') : 0;
+        bracket += opening;
         line += opening > 0 ? 2 + opening : 0;
         char *end = line;
-        while (*end && !(is_block && long_bracket(end, ']') > 0)) {
+        while (*end && !(bracket > 0 && long_bracket(end, ']') == bracket)) {
             end++;
         }
         const bool closes = *end != '\0';
@@ -295,7 +297,7 @@ char *source_question(const source *s)
             g_string_append_printf(words, "%s%s", words->len ? " " : "", line);
         }
         has_ended |= closes && words->len > 0;
-        is_block &= !closes;
+        bracket = closes ? 0 : bracket;
     }
     g_free(comments);
     return g_string_free(words, FALSE);

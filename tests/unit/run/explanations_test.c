@@ -2294,15 +2294,16 @@ Test (explanations, a_misspelt_key_of_a_local_table_is_named) {
     expect_words(CONFIGURED("rawset(config, 'los', '2%')", "los"), "always nil", false);
 }
 
-#define UPDATES(think)                                                                             \
+#define QUICK_WRITES(think)                                                                        \
     "return scenario { nodes = 2, run = memory.write_update {}, workload = memory_clients { "      \
     "accesses = 9, writes = '100%', think = '" think "' }, "                                       \
     "reach = { never = function() return false end } }"
 
 Test (explanations, a_run_that_ends_before_its_messages_says_so) {
-    expect_words(UPDATES("0ms"), "the clients ended before any message arrived", true);
-    expect_words(UPDATES("5ms"), "the clients ended before any message arrived", false);
-    expect_words(UPDATES("0ms"), "not reached but the run ended with messages in flight", true);
+    expect_words(QUICK_WRITES("0ms"), "the clients ended before any message arrived", true);
+    expect_words(QUICK_WRITES("5ms"), "the clients ended before any message arrived", false);
+    expect_words(QUICK_WRITES("0ms"), "not reached but the run ended with messages in flight",
+                 true);
 }
 
 Test (explanations, a_property_can_serve_two_modules_with_fields_of_the_same_name) {
@@ -2311,4 +2312,25 @@ Test (explanations, a_property_can_serve_two_modules_with_fields_of_the_same_nam
                  "return scenario { nodes = 3, duration = '1ms', "
                  "run = k == 1 and mutex.maekawa {} or log.raft {} }",
                  "mutex.maekawa, 3 nodes", true);
+}
+
+#define SLOW_ECHO(more)                                                                            \
+    "local a = algorithm { name = 'a', requests = { CALL = {} }, indications = { DONE = {} }, "    \
+    "answers = { CALL = 'DONE' }, messages = { M = {} }, "                                         \
+    "on_request = { CALL = function(me) me:send((me.id + 1) % 3, 'M') end }, "                     \
+    "on_message = { M = function(me, m) "                                                          \
+    "if me.id == 1 then me:indicate('DONE') else me:send(m.from, 'M') end end } } "                \
+    "return scenario { nodes = 3, run = a {}, duration = '100ms', " more " }"
+
+Test (explanations, requests_without_a_live_target_are_counted) {
+    expect_words(SLOW_ECHO("faults = { every('10ms', request(random_node { 1 }, 'CALL')), "
+                           "at('15ms', crash(1, { lasts = '80ms' })) }"),
+                 "for 8 of its 10 requests, no node was the target", true);
+}
+
+Test (explanations, a_late_answer_that_shortens_a_response_time_is_named) {
+    expect_words(SLOW_ECHO("processes = { process(1, function(p) "
+                           "p:ask('CALL', {}, { timeout = '1500us' }) p:ask('CALL') "
+                           "p:sleep('9ms') end) }"),
+                 "which makes response times too short", true);
 }

@@ -194,11 +194,11 @@ Test (value_shapes, an_origin_alone_is_no_value) {
                      "origin = m.from", VERDICT_VIOLATED);
 }
 
-#define RECORDS(member)                                                                            \
+#define LIST_OF_RECORDS(member)                                                                    \
     "requests = { BROADCAST = { value = { client = 0, seq = 0 } } }, "                             \
     "indications = { DELIVER = { value = { " member " = 0, seq = 0 } } }"
 
 Test (value_shapes, values_with_other_members_are_not_compared) {
-    expect_broadcast("no_creation", RECORDS("client"), "", VERDICT_HOLDS);
-    expect_broadcast("no_creation", RECORDS("source"), "", VERDICT_INCONCLUSIVE);
+    expect_broadcast("no_creation", LIST_OF_RECORDS("client"), "", VERDICT_HOLDS);
+    expect_broadcast("no_creation", LIST_OF_RECORDS("source"), "", VERDICT_INCONCLUSIVE);
 }

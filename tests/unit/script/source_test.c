@@ -123,6 +123,7 @@ static const struct {
     {"--[[\n  Why,\n  and how?\n\n  Because.\n--]]", "Why, and how?"},
     {"--[==[ Why? ]==]\n-- Because.", "Why?"},
     {"-- Why t[a[1]]?\n--[[ Because. ]]", "Why t[a[1]]?"},
+    {"--[==[ Why t[a[1]]? ]==]", "Why t[a[1]]?"},
     {"return 1 -- Why?", ""},
     {"", ""},
     {"--", ""},
