@@ -623,7 +623,8 @@ DASIM_ALGORITHM(
             "nodes need `timeout` and `spread` above 0. After faults, requests also need `blank`,\n"
             "`repeat_every` above 0, and a `heartbeat` between 0 and `timeout`.\n"
             "No node may lose its stable storage: such a node can wait for ever, vote twice in a\n"
-            "term, or help to replace committed entries.",
+            "term, or help to replace committed entries. While its disk fails, it serves no "
+            "client.",
         .provides = "log", .also_provides = (const char *const[]){DASIM_ELECTION, NULL},
         .assumes = DASIM_EVENTUALLY_TIMELY | DASIM_MONOTONIC_CLOCK,
         .promises = (const char *const[]){"one_leader_per_term", "prefix_order",

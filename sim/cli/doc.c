@@ -280,6 +280,10 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
             g_free(words);
         }
     }
+    if (a->stable_size || (a->stable && a->stable->name)) {
+        g_string_append(text, "  no crash loses what a node has in its stable storage\n");
+        assumes_nothing = false;
+    }
     if (assumes_nothing) {
         g_string_append(text, needs_component(a) ? "  only what the components below it assume\n"
                                                  : "  nothing\n");

@@ -296,14 +296,15 @@ static bool run_file(script *s, GError **error)
         lua_pushcfunction(s->L, callbacks_find_acting);
         ran = sandbox_call(s->box, 0, 0, SANDBOX_LOAD_INSTRUCTIONS, &cause);
     }
-    if (has_ended && g_error_matches(cause, SANDBOX_ERROR, SANDBOX_ERROR_INSTRUCTIONS)) {
-        g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
-                    "%s: dasim cannot check so much code or data before the run; shorten the "
-                    "longest function, or use fewer tables",
-                    s->out->file);
-        g_error_free(cause);
-    } else if (!ran) {
-        explain_error(s, cause->message, error);
+    if (!ran) {
+        if (has_ended && g_error_matches(cause, SANDBOX_ERROR, SANDBOX_ERROR_INSTRUCTIONS)) {
+            g_set_error(error, SCENARIO_ERROR, SCENARIO_ERROR_BAD,
+                        "%s: dasim cannot check so much code or data before the run; shorten the "
+                        "longest function, or use fewer tables",
+                        s->out->file);
+        } else {
+            explain_error(s, cause->message, error);
+        }
         g_error_free(cause);
         return false;
     }

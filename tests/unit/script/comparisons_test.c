@@ -213,7 +213,7 @@ Test (comparisons, the_search_for_their_origins_is_counted) {
     for (int i = 0; i < 12000; i++) {
         g_string_append(body, "m=x.a==-1 ");
     }
-    check(body->str, "", "instructions");
+    check(body->str, "", "cannot check so much code");
     g_string_free(body, TRUE);
 }
 
