@@ -41,6 +41,8 @@ bool operation_completes(const dasim_algorithm *a, uint32_t indication, uint32_t
 bool operation_is_answer(const dasim_algorithm *a, uint32_t indication);
 /* Has the algorithm such an indication? */
 bool algorithm_has_answers(const dasim_algorithm *a);
+/* Does it declare stable storage? */
+bool algorithm_has_storage(const dasim_algorithm *a);
 /* The number of indications that complete such a request. */
 uint32_t operation_answers(const dasim_algorithm *a, uint32_t request);
 

@@ -280,7 +280,7 @@ static void append_assumptions(GString *text, const dasim_algorithm *a)
             g_free(words);
         }
     }
-    if (a->stable_size || (a->stable && a->stable->name)) {
+    if (algorithm_has_storage(a)) {
         g_string_append(text, "  no crash loses what a node has in its stable storage\n");
         assumes_nothing = false;
     }

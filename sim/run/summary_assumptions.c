@@ -1136,9 +1136,8 @@ static void put_lost_storage(page *p, const scenario *s, const run_result *r, ui
     const component_config *c = &s->world.stack[component];
     const dasim_algorithm *a = c->algorithm;
     until = world_failure(r->world) ? whole_run : until;
-    const bool has_storage = a->stable_size || (a->stable && a->stable->name);
     const bool allows_crash = !(component_assumes(c) & DASIM_NO_CRASH) || a->crashes_max > 0;
-    if (r->breaches && until.record > 0 && has_storage && allows_crash) {
+    if (r->breaches && until.record > 0 && algorithm_has_storage(a) && allows_crash) {
         put_storage_losses(p, r, component, a->name, until, false);
         put_storage_losses(p, r, component, a->name, until, true);
     }

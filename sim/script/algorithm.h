@@ -107,7 +107,7 @@ const lua_component *component_in_lua(const script *s, const dasim_algorithm *a)
 
 /* The shape of the argument of an operation of a component in the stack. The module can be in C. */
 const shape *argument_shape(lua_State *L, uint32_t component, bool is_request, uint32_t op);
-/* The same for its state or its stable storage. */
+/* The same for the state or the stable storage of a module in C. */
 const shape *state_shape(lua_State *L, uint32_t component, bool is_stable);
 /* The same for a message. */
 const shape *message_shape(lua_State *L, uint32_t component, uint32_t type);

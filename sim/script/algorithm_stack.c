@@ -497,10 +497,6 @@ const shape *state_shape(lua_State *L, uint32_t component, bool is_stable)
 {
     script *s = script_of(L);
     const dasim_algorithm *a = s->out->world.stack[component].algorithm;
-    const lua_component *c = component_in_lua(s, a);
-    if (c) {
-        return is_stable ? &c->stable : &c->state;
-    }
     const dasim_message all = {.size = UINT32_MAX, .fields = is_stable ? a->stable : a->state};
     const shape **known = &s->state_shapes[component][is_stable];
     *known = *known ? *known : shape_in_c(L, &all);
