@@ -96,6 +96,7 @@ typedef struct peer {
     uint64_t measured;      /* number + 1 of the frame whose round trip is measured; 0: none */
     uint64_t expected;      /* number of the next frame from this node */
     int64_t due, sent;      /* when to repeat a frame; when the measured one was sent */
+    int64_t newest;         /* when the newest frame was sent */
     int64_t mean, deviation;
     uint32_t first, last; /* list of the frames to this node, in order */
     uint32_t early;       /* list of the frames that arrived too early, in order */
@@ -135,6 +136,7 @@ static const dasim_field state_fields[] = {
     {"tries", DASIM_U32, PEER_FIELD(tries), .help = "repetitions of the oldest frame"},
     {"due", DASIM_TIME, PEER_FIELD(due), .help = "when the node repeats the oldest frame"},
     {"sent", DASIM_TIME, PEER_FIELD(sent), .help = "when it sent the frame that it measures"},
+    {"newest", DASIM_TIME, PEER_FIELD(newest), .help = "when it sent the newest frame"},
     {"alarm", DASIM_TIME, offsetof(state, alarm), .help = "when the timer expires"},
     {0},
 };
@@ -252,9 +254,10 @@ static void send_window(dasim_node *self, uint32_t node)
     }
     for (; which && p->fresh < p->oldest + window; which = slot_of(self, which)->next) {
         send(self, node, slot_of(self, which));
+        p->newest = dasim_clock(self);
         if (p->measured == 0) {
             p->measured = p->fresh + 1;
-            p->sent = dasim_clock(self);
+            p->sent = p->newest;
         }
         if (p->fresh++ == p->oldest) {
             await(self, p);
@@ -465,11 +468,23 @@ static void measure(dasim_node *self, peer *p)
     p->measured = p->backoff = 0;
 }
 
+/* On a link that is too slow even for the longest timeout, acknowledgements show that frames before
+ * the oldest one still arrive, and a repetition would only fill the link. They do not show this if a
+ * frame was sent after the timeout began: it can be that one that has arrived. */
+static bool waits_behind_others(const dasim_node *self, const peer *p)
+{
+    int64_t longest = self->params[LONGEST];
+    return timeout_of(self, p) == longest && p->newest <= p->due - longest;
+}
+
 static void on_ack(dasim_node *self, uint32_t node, const segment *m)
 {
     peer *p = peer_of(self, node);
     if (m->to != p->mine || !is_current(self, node, m->from) || m->number > p->fresh) {
         return;
+    }
+    if (m->number >= p->oldest) {
+        p->tries = 0;
     }
     if (m->number > p->oldest) {
         if (p->measured && m->number >= p->measured) {
@@ -478,7 +493,7 @@ static void on_ack(dasim_node *self, uint32_t node, const segment *m)
         for (; p->oldest < m->number; p->oldest++) {
             free_first(self, &((state *)self->state)->to, &p->first);
         }
-        p->tries = p->same_acks = 0;
+        p->same_acks = 0;
         p->due = NEVER;
         if (p->oldest < p->fresh && p->oldest < p->recover) {
             repeat(self, node);
@@ -489,8 +504,8 @@ static void on_ack(dasim_node *self, uint32_t node, const segment *m)
                p->oldest >= p->recover) {
         p->recover = p->fresh;
         repeat(self, node);
-    } else if (p->oldest < p->fresh && timeout_of(self, p) == self->params[LONGEST]) {
-        await(self, p); /* earlier frames still arrive: a repetition would fill the slow link */
+    } else if (p->oldest < p->fresh && waits_behind_others(self, p)) {
+        await(self, p);
     }
     send_window(self, node);
     update_room(self, node);

@@ -13,6 +13,17 @@ const lessons = {
     isNew: false, /* the run of the lesson has been requested, and starts at its beginning */
 };
 
+/* Before the simulator starts, which takes some time. A link to a version or an event is for a reader who knows
+ * the answer. */
+function askFirstQuestion() {
+    if (!byId('lesson-texts')) {
+        return;
+    }
+    setAsking(!byId('answer').hidden && !addressParts().has('v') && !addressParts().has('e'));
+    goTo(0);
+    byId('answer').addEventListener('toggle', () => byId('answer').open && setAsking(false));
+}
+
 async function startLessons() {
     const data = byId('lesson-texts');
     if (!data || !rerun.isLive) {
@@ -25,7 +36,6 @@ async function startLessons() {
     byId('lesson').addEventListener('change', () => openLesson(Number(byId('lesson').value)));
     byId('lesson-back').addEventListener('click', () => stepLesson(-1));
     byId('lesson-on').addEventListener('click', () => stepLesson(1));
-    byId('answer').addEventListener('toggle', () => byId('answer').open && setAsking(false));
     onRunChange.push(beginLesson);
     const indexOf = (name) => lessons.all.findIndex(({ files }) => files[0].name === name);
     const wanted = indexOf(addressParts().get('lesson')), own = Math.max(0, indexOf(app.run.about.scenario));
@@ -34,8 +44,6 @@ async function startLessons() {
         openLesson(wanted, { keepsVersion: true });
     } else {
         showLesson(own);
-        setAsking(!byId('answer').hidden && !addressParts().has('v') && !addressParts().has('e'));
-        goTo(0);
     }
 }
 

@@ -377,6 +377,7 @@ async function start() {
     if (followLink() < 0 && app.run.count > 0) {
         openRun();
     }
+    askFirstQuestion();
     await startEditor();
     await startLessons();
     startHints();

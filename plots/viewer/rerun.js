@@ -232,6 +232,7 @@ async function startEditor() {
     renderFiles();
     listenToEditor();
     showText();
+    scrollToCode();
     const tooLarge = about.files.find(({ text }) => text === null);
     const reason = tooLarge ? `${tooLarge.name} is too large for it`
         : await whyNotRun(requestOf(versions.now)) || await whyOtherRun(about);

@@ -211,3 +211,35 @@ GArray *dependencies_cycle(const dependencies *d, unsigned kinds, unsigned avoid
     }
     return better ? better : cycle;
 }
+
+/* Each thing i becomes two: its beginning 2i and its end 2i + 1. A dependency of the kind `single`
+ * leads from a beginning to an end, all others from an end to a beginning. */
+GArray *dependencies_cycle_without_pairs(const dependencies *d, unsigned kinds, unsigned single)
+{
+    const unsigned within = 1u << 31; /* from the beginning of a thing to its end */
+    dependencies halves;
+    dependencies_init(&halves, 2 * d->count);
+    g_array_set_size(halves.first, d->first->len + d->count);
+    for (guint i = 0; i < d->count; i++) {
+        dependencies_add(&halves, 2 * i, 2 * i + 1, within, 0);
+    }
+    for (guint i = 0; i < d->all->len; i++) {
+        const dependency *e = &g_array_index(d->all, dependency, i);
+        const bool is_single = e->kind == single;
+        dependencies_add(&halves,
+                         e->from < d->count ? 2 * e->from + !is_single : e->from + d->count,
+                         e->to < d->count ? 2 * e->to + is_single : e->to + d->count, e->kind,
+                         e->key);
+    }
+    GArray *cycle = dependencies_cycle(&halves, kinds | within, single);
+    for (guint i = cycle ? cycle->len : 0; i-- > 0;) {
+        dependency *step = &g_array_index(cycle, dependency, i);
+        step->from /= 2;
+        step->to /= 2;
+        if (step->kind == within) {
+            g_array_remove_index(cycle, i);
+        }
+    }
+    dependencies_clear(&halves);
+    return cycle;
+}

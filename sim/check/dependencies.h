@@ -39,4 +39,9 @@ guint dependencies_group(dependencies *d, guint group, guint thing, unsigned kin
  * order from the lowest thing. The caller frees it. NULL: there is none. */
 GArray *dependencies_cycle(const dependencies *d, unsigned kinds, unsigned avoided);
 
+/* The same for a cycle in which no dependency of the kind `single` directly follows another one.
+ * It has few of this kind, and can pass a thing twice. Groups must be of this kind, or not of
+ * `kinds`. */
+GArray *dependencies_cycle_without_pairs(const dependencies *d, unsigned kinds, unsigned single);
+
 #endif

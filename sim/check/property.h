@@ -181,6 +181,7 @@ char *property_never_tested(const property *p, const world_config *config);
     X(serializable)                                                                                \
     X(single_token)                                                                                \
     X(single_writer_or_readers)                                                                    \
+    X(snapshot_isolation)                                                                          \
     X(strictly_serializable)                                                                       \
     X(termination)                                                                                 \
     X(total_order)                                                                                 \

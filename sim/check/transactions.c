@@ -14,6 +14,8 @@
  *   rt   the first one has ended before the second one begins
  *
  * There is an order if these dependencies have no cycle. The kinds in a cycle give it its name.
+ * Snapshot isolation allows the cycles in which two rw follow each other (A. Cerone, A. Gotsman,
+ * "Analysing snapshot isolation", JACM 65(2), 2018).
  * An aborted transaction is in no order, so no read may show what it has appended (G1a).
  *
  * An answer can show that much earlier transactions have no order. So a violation has the record of
@@ -35,6 +37,7 @@ static const operation_names of_transactions = {requests, answers, .without_valu
                                                 .uses = uses};
 
 typedef enum dependency_kind { WW = 1, WR = 2, RW = 4, RT = 8 } dependency_kind;
+enum { ALLOWS_RW_PAIRS = 16 }; /* a further bit in sets of kinds */
 
 typedef struct transactions {
     transaction_history history;
@@ -457,7 +460,8 @@ static void depend_on_time(transactions *self)
 
 /* -------------------------------------------------------------------------------------- words */
 
-static const char *anomaly_of(const GArray *cycle)
+/* `of_several`: the name of a cycle with several rw. */
+static const char *anomaly_of(const GArray *cycle, const char *of_several)
 {
     unsigned kinds = 0;
     guint missed = 0;
@@ -466,7 +470,7 @@ static const char *anomaly_of(const GArray *cycle)
         kinds |= kind;
         missed += kind == RW;
     }
-    return missed > 1 ? "G2-item" : missed == 1 ? "G-single" : kinds & WR ? "G1c" : "G0";
+    return missed > 1 ? of_several : missed == 1 ? "G-single" : kinds & WR ? "G1c" : "G0";
 }
 
 /* "T1 reads list 3 before T2 appends to it": T1 is the transaction with the first dependency. */
@@ -485,10 +489,12 @@ static void append_dependency(GString *text, const dependency *d, guint number, 
     }
 }
 
-static void report_cycle(transactions *self, const GArray *cycle, bool in_time)
+static void report_cycle(transactions *self, const GArray *cycle, unsigned kinds)
 {
     GString *text = g_string_new(NULL);
-    g_string_printf(text, "%s%s: ", anomaly_of(cycle), in_time ? "-realtime" : "");
+    g_string_printf(text, "%s%s: ",
+                    anomaly_of(cycle, kinds & ALLOWS_RW_PAIRS ? "G-nonadjacent" : "G2-item"),
+                    kinds & RT ? "-realtime" : "");
     const transaction *last = TRANSACTION(self, g_array_index(cycle, dependency, 0).from);
     for (guint i = 0; i < cycle->len; i++) {
         append_dependency(text, &g_array_index(cycle, dependency, i), i + 1,
@@ -504,6 +510,116 @@ static void report_cycle(transactions *self, const GArray *cycle, bool in_time)
     self->wrong =
         (finding){VERDICT_VIOLATED, MAX(last->begin, last->end), MAX(last->begin_at, last->end_at),
                   g_string_free(g_string_append_c(text, ')'), FALSE)};
+}
+
+static GArray *find_cycle(const transactions *self, unsigned kinds)
+{
+    return kinds & ALLOWS_RW_PAIRS
+               ? dependencies_cycle_without_pairs(&self->dependencies, kinds, RW)
+               : dependencies_cycle(&self->dependencies, kinds, RW);
+}
+
+static void check_cycles(transactions *self, unsigned kinds)
+{
+    GArray *cycle = find_cycle(self, kinds);
+    if (cycle) {
+        report_cycle(self, cycle, kinds);
+        g_array_free(cycle, TRUE);
+    }
+}
+
+/* ------------------------------------------------------------------------- snapshot isolation
+ * Two transactions that append to one list must not overlap. So the order of unread values matters,
+ * although no read shows it. */
+
+/* A transaction with an unread value. */
+typedef struct unread_append {
+    guint transaction;
+    uint64_t end;       /* the record of its answer; UINT64_MAX: it has none */
+    bool has_read_list; /* and found no value after those that are known */
+} unread_append;
+
+static int by_probable_order(const void *first, const void *second)
+{
+    const unread_append *a = first, *b = second;
+    return a->has_read_list != b->has_read_list ? b->has_read_list - a->has_read_list
+                                                : (a->end > b->end) - (a->end < b->end);
+}
+
+/* Returns a GArray of unread_append, in the order in which they have probably happened. */
+static GArray *find_unread(const transactions *self, const list *l)
+{
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(unread_append));
+    guint reader = UINT32_MAX, writer = UINT32_MAX;
+    for (guint i = 0; i < l->parts->len; i++) {
+        const part *p = PART(self, g_array_index(l->parts, guint, i));
+        const transaction *t = TRANSACTION(self, p->transaction);
+        const bool is_new = l->longest ? is_unread(self, l, p) : p->value != 0 && t->is_committed;
+        reader = p->has_result ? p->transaction : reader;
+        if (is_new && p->transaction != writer) {
+            writer = p->transaction;
+            const unread_append new = {writer, t->end ? t->end : UINT64_MAX, reader == writer};
+            g_array_append_val(all, new);
+        }
+    }
+    g_array_sort(all, by_probable_order);
+    return all;
+}
+
+static void report_lost_update(transactions *self, int64_t key, guint first, guint second)
+{
+    const transaction *a = TRANSACTION(self, first), *b = TRANSACTION(self, second);
+    self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = b->end, .at = b->end_at};
+    self->wrong.reason =
+        g_strdup_printf("lost-update: T1 and T2 append to list %" PRId64
+                        ", and each reads it without the value of "
+                        "the other (T1: node %" PRIu32 " at %s, T2: node %" PRIu32 " at %s)",
+                        key, a->node, duration_format(a->begin_at).text, b->node,
+                        duration_format(b->begin_at).text);
+}
+
+/* Adds ww for the unread values of a list. It is certain only that a transaction which has read the
+ * list comes first; with `guesses`, the others follow in the order of their answers. */
+static void order_unread(transactions *self, const list *l, int64_t key, bool guesses)
+{
+    GArray *all = find_unread(self, l);
+    const unread_append *unread = (const void *)all->data;
+    for (guint i = 1; i < all->len && goes_on(self); i++) {
+        if (unread[i].has_read_list) {
+            report_lost_update(self, key, unread[0].transaction, unread[i].transaction);
+        } else if (guesses || unread[0].has_read_list) {
+            dependencies_add(&self->dependencies, unread[guesses ? i - 1 : 0].transaction,
+                             unread[i].transaction, WW, key);
+        }
+    }
+    g_array_free(all, TRUE);
+}
+
+static void order_all_unread(transactions *self, GHashTable *lists, bool guesses)
+{
+    for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
+        const list *l = g_hash_table_lookup(lists, &PART(self, i)->key);
+        if (g_array_index(l->parts, guint, 0) == i) {
+            order_unread(self, l, PART(self, i)->key, guesses);
+        }
+    }
+}
+
+/* To try all orders of the unread values would take exponential time. */
+static void check_unread(transactions *self, GHashTable *lists, unsigned kinds)
+{
+    order_all_unread(self, lists, false);
+    if (goes_on(self)) {
+        check_cycles(self, kinds);
+    }
+    order_all_unread(self, lists, true);
+    GArray *cycle = goes_on(self) ? find_cycle(self, kinds) : NULL;
+    if (cycle) {
+        self->wrong.verdict = VERDICT_INCONCLUSIVE;
+        self->wrong.reason = g_strdup("no read shows the order of the last appends, and that of "
+                                      "their answers is impossible; read all lists at the end");
+        g_array_free(cycle, TRUE);
+    }
 }
 
 /* ----------------------------------------------------------------------------------- judging */
@@ -534,7 +650,7 @@ static bool has_committed_append(const transactions *self)
 /* `kinds`: which dependencies must have no cycle. */
 static finding find_anomaly(transactions *self, unsigned kinds)
 {
-    static const unsigned worst_first[] = {WW, WW | WR, WW | WR | RW};
+    static const unsigned worst_first[] = {WW, WW | WR, WW | WR | RW | ALLOWS_RW_PAIRS};
     bool has_read = false;
     GHashTable *writers = find_writers(self), *lists = find_lists(self);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
@@ -563,12 +679,11 @@ static finding find_anomaly(transactions *self, unsigned kinds)
     }
     for (unsigned k = 0; k < 2 * G_N_ELEMENTS(worst_first) && goes_on(self); k++) {
         bool in_time = k >= G_N_ELEMENTS(worst_first);
-        unsigned some = (worst_first[k % G_N_ELEMENTS(worst_first)] | (in_time ? RT : 0)) & kinds;
-        GArray *cycle = dependencies_cycle(&self->dependencies, some, RW);
-        if (cycle) {
-            report_cycle(self, cycle, in_time);
-            g_array_free(cycle, TRUE);
-        }
+        check_cycles(self,
+                     (worst_first[k % G_N_ELEMENTS(worst_first)] | (in_time ? RT : 0)) & kinds);
+    }
+    if (kinds & ALLOWS_RW_PAIRS) {
+        check_unread(self, lists, kinds);
     }
     dependencies_clear(&self->dependencies);
     g_hash_table_destroy(writers);
@@ -672,6 +787,12 @@ static void judge_committed(void *state, const world *w, run_end end, finding *r
     judge(state, w, WW | WR, result);
 }
 
+static void judge_snapshots(void *state, const world *w, run_end end, finding *result)
+{
+    (void)end;
+    judge(state, w, WW | WR | RW | ALLOWS_RW_PAIRS, result);
+}
+
 static void judge_serializable(void *state, const world *w, run_end end, finding *result)
 {
     (void)end;
@@ -705,6 +826,14 @@ const property read_committed = TRANSACTIONS(
     "beginning of the other. This includes a read of a transaction's own appends: no other\n"
     "value may come before them later. Elle calls this anomaly incompatible-order.\n" NO_REAL_TIME,
     judge_committed, false);
+const property snapshot_isolation = TRANSACTIONS(
+    "snapshot_isolation",
+    "each transaction reads one snapshot, and no two that overlap append to the same list",
+    "In one order of all commits, a snapshot has the transactions up to some point. This\n"
+    "excludes a lost update, read skew (G-single) and a long fork (G-nonadjacent). Unlike\n"
+    "serializable, it allows write skew: two transactions each read a list that the other\n"
+    "one changes. The order need not be that of real time, not even for one client.",
+    judge_snapshots, false);
 const property serializable =
     TRANSACTIONS("serializable", "one order of all transactions explains what they read",
                  NO_REAL_TIME, judge_serializable, false);

@@ -20,6 +20,20 @@ static const option options[] = {
     "perhaps a module reads a variable that has no first value, sends an address, or keeps a "     \
     "pointer in its state\n"
 
+static void append_after_failure(const verify_result *v, GString *text)
+{
+    if (v->same) {
+        g_string_append(text, "all digests are equal\n");
+    } else if (v->has_function_error) {
+        g_string_append(text, "the digests differ\n");
+    } else if (v->failed_way == v->ways[VERIFY_CHECKED].name) {
+        g_string_append(
+            text, "only this run has all checks, so the others go on and their digests differ\n");
+    } else {
+        g_string_append(text, "the digests differ\n" REASON);
+    }
+}
+
 static void append_ways(const verify_result *v, GString *text)
 {
     if (v->has_wrong_write) {
@@ -47,7 +61,7 @@ static void append_ways(const verify_result *v, GString *text)
         g_string_append_c(text, '\n');
     }
     if (v->failure && v->first == NULL) {
-        g_string_append(text, v->same ? "all digests are equal\n" : "the digests differ\n");
+        append_after_failure(v, text);
         return;
     }
     if (v->same) {

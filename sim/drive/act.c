@@ -4,8 +4,9 @@
  *
  *   63..60 kind (not 0) | 59..30 node or source | 29..0 number or destination
  *
- * Crashes, pauses and cuts that overlap last until the last of them ends. A new slowness, disk or
- * partition replaces the one before it. An alarm is stale unless its fault still ends at its time.
+ * Crashes, pauses and cuts that overlap last until the last of them ends. A new slowness, disk,
+ * drift or partition replaces the one before it. An alarm is stale unless its fault still ends at
+ * its time.
  *
  * A request of a client is no end, but uses the same data; its number is the index in `requests`.
  * It is an alarm of its node, so it waits while the node is paused.
@@ -112,6 +113,8 @@ static void end_now(faults *f, world *w, unsigned kind, uint32_t node)
         world_slow(w, node, 0);
     } else if (kind == END_DISK) {
         world_disk(w, node, &(disk_config){0});
+    } else if (kind == END_DRIFT) {
+        world_clock_rate(w, node, fault_mark_of(f, w, node)->drift_after);
     } else {
         world_join(w);
     }
@@ -179,7 +182,7 @@ bool action_has_end(const action *a)
 {
     bool ends = a->kind == ACTION_CRASH || a->kind == ACTION_PAUSE || a->kind == ACTION_SLOW ||
                 a->kind == ACTION_CUT || a->kind == ACTION_PARTITION || a->kind == ACTION_DISK ||
-                a->kind == ACTION_QUALITY;
+                a->kind == ACTION_QUALITY || a->kind == ACTION_DRIFT;
     return ends && a->lasts > 0;
 }
 
@@ -280,6 +283,20 @@ static void slow(faults *f, world *w, const action *a, uint32_t node)
     plan_end(f, w, END_SLOW, node, a->lasts);
 }
 
+static void change_drift(faults *f, world *w, const action *a, uint32_t node)
+{
+    node_mark *mark = fault_mark_of(f, w, node);
+    const int64_t before = world_clock_own_drift(w, node);
+    if (a->keeps_larger && ABS(a->amount) <= ABS(before)) {
+        return;
+    }
+    if (mark->until[END_DRIFT] == 0) {
+        mark->drift_after = before;
+    }
+    world_clock_rate(w, node, a->amount);
+    plan_end(f, w, END_DRIFT, node, a->lasts);
+}
+
 static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fault_progress *p)
 {
     switch (a->kind) {
@@ -312,9 +329,7 @@ static void act_on_node(faults *f, world *w, const action *a, uint32_t node, fau
         fault_request(f, w, node, &a->request, p);
         break;
     default:
-        if (!a->keeps_larger || ABS(a->amount) > ABS(world_clock_own_drift(w, node))) {
-            world_clock_rate(w, node, a->amount);
-        }
+        change_drift(f, w, a, node);
     }
 }
 

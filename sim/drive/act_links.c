@@ -100,16 +100,26 @@ static void mend(faults *f, world *w, link_set mended)
     g_array_free(cuts, TRUE);
 }
 
+static void change_quality(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
+{
+    if (a->lasts == 0) {
+        world_set_quality(w, from, to, a->quality_mask, &a->quality);
+        return;
+    }
+    uint32_t id = (uint32_t)(fault_state_of(f, w)->qualities++ % ID_MASK) + 1;
+    world_begin_quality(w, id, from, to, a->quality_mask, &a->quality);
+    fault_end_after(f, w, a->lasts, END_QUALITY, 0, id);
+}
+
 void fault_act_on_links(faults *f, world *w, const action *a, uint32_t from, uint32_t to)
 {
     bool back = a->both && from != to;
     f->link_action = a;
-    if (a->kind == ACTION_QUALITY && a->lasts > 0) {
-        uint32_t id = (uint32_t)(fault_state_of(f, w)->qualities++ % ID_MASK) + 1;
-        world_begin_quality(w, id, from, to, a->quality_mask, &a->quality);
-        fault_end_after(f, w, a->lasts, END_QUALITY, 0, id);
-    } else if (a->kind == ACTION_QUALITY) {
-        world_set_quality(w, from, to, a->quality_mask, &a->quality);
+    if (a->kind == ACTION_QUALITY) {
+        change_quality(f, w, a, from, to);
+        if (back) {
+            change_quality(f, w, a, to, from);
+        }
     } else if (a->kind == ACTION_CUT) {
         int64_t until = a->lasts > 0 ? duration_after(world_now(w), a->lasts) : INT64_MAX;
         if (cut(f, w, from, to, until)) {

@@ -73,6 +73,15 @@ static uint32_t node_with_role(const faults *f, world *w, const target *t)
     return NOBODY;
 }
 
+bool fault_node_has_role(const faults *f, const target *t, uint32_t node)
+{
+    bool has = false;
+    for (uint32_t i = 0; node != NOBODY && i < world_config_of(f->world)->stack_size && !has; i++) {
+        has = (!t->owner || i == t->component) && has_role(f, f->world, t, i, node);
+    }
+    return has;
+}
+
 bool target_can_be(target t, uint32_t node)
 {
     bool can = node == NOBODY || (t.kind == TARGET_NODE ? t.number == node : t.among == NULL);

@@ -160,7 +160,7 @@ static bool is_triggered(faults *f, const world *w, uint32_t i, const record *r)
     fault_state *s = fault_state_of(f, w);
     fault_progress *p = &s->progress[i];
     uint64_t count = p->count;
-    bool happens = matcher_counts(&f->matchers[i], &f->config, w, r, &count, &p->matched_at);
+    bool happens = matcher_counts(&f->matchers[i], f, w, r, &count, &p->matched_at);
     const bool is_rule = i >= f->config.fault_count;
     bool is_permanent = is_rule && rule_is_permanent(&f->config.rules[i - f->config.fault_count]);
     if ((is_rule ? s->stopping : s->stopped) && !is_permanent) {
@@ -274,8 +274,7 @@ static void on_send(void *self, world *w, const record *send, interception *what
             continue;
         }
         if (send->size < change->size_min) {
-            s->progress[index].has_seen_short |=
-                matcher_matches(&f->matchers[index], &f->config, w, send);
+            s->progress[index].has_seen_short |= matcher_matches(&f->matchers[index], f, w, send);
         } else if (is_triggered(f, w, index, send)) {
             apply_rule(f, w, i, send, what);
         }
@@ -296,7 +295,7 @@ static void on_wasted(void *self, world *w, const record *send)
         const uint64_t first_hit = rule->spares > 0 ? p->last_hit : p->first_hit;
         p->wasted += !rule->what.drop && first_hit <= send->number && send->number <= p->last_hit &&
                      change && send->size >= change->size_min &&
-                     matcher_matches(&f->matchers[index], &f->config, w, send);
+                     matcher_matches(&f->matchers[index], f, w, send);
     }
 }
 
@@ -411,7 +410,10 @@ static bool can_name_role(const faults_config *config)
     for (uint32_t i = 0; i < config->fault_count; i++) {
         const action *a = &config->faults[i].action;
         can |= a->who.kind == TARGET_ROLE || a->whom.kind == TARGET_ROLE || a->chosen_count > 0 ||
-               a->kind == ACTION_CALL;
+               a->kind == ACTION_CALL || pattern_has_role(&config->faults[i].event);
+    }
+    for (uint32_t i = 0; i < config->rule_count; i++) {
+        can |= pattern_has_role(&config->rules[i].event);
     }
     return can;
 }

@@ -123,7 +123,7 @@ typedef struct body_values {
 typedef struct event_pattern {
     record_kind kind;        /* RECORD_RECEIVE, RECORD_SEND, RECORD_INDICATION, ... */
     const char *type;        /* name of the message, operation or timer; NULL: any */
-    target from, to;         /* TARGET_NODE or TARGET_ANY: sender (or node) and receiver */
+    target from, to;         /* sender (or node) and receiver: TARGET_NODE, _ANY or _ROLE */
     uint64_t nth;            /* the first matching record that counts; 1: the first of all */
     uint64_t times;          /* how many records count from there; UINT64_MAX: all */
     const char *line_type;   /* of a message of a program: `type` in its JSON body; NULL: any */
@@ -134,6 +134,7 @@ typedef struct event_pattern {
 
 enum { LINE_TYPE_SIZE = 128 }; /* bytes of a line_type, with its zero byte */
 
+bool pattern_has_role(const event_pattern *event);
 /* Has the record the line_type and the body of the pattern? It must have its `type`. */
 bool pattern_fits_content(const event_pattern *event, const record *r);
 

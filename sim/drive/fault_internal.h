@@ -39,12 +39,12 @@ typedef struct matcher {
 
 void matcher_init(matcher *m, const event_pattern *event);
 /* The kind of the record must be that of the pattern. */
-bool matcher_matches(matcher *m, const faults_config *config, const world *w, const record *r);
+bool matcher_matches(matcher *m, const faults *f, const world *w, const record *r);
 /* Returns true if the record matches and is one of those that count. Its kind must be that of the
  * pattern. *count is the number of matching records so far. *matched_at also gets the time of a
  * record that only lacks the `body`: as long as such records come, the awaited one can follow. */
-bool matcher_counts(matcher *m, const faults_config *config, const world *w, const record *r,
-                    uint64_t *count, int64_t *matched_at);
+bool matcher_counts(matcher *m, const faults *f, const world *w, const record *r, uint64_t *count,
+                    int64_t *matched_at);
 
 /* ----------------------------------------------------------------------------------- the state
  * It contains no pointers, so that it is saved and restored with the world. */
@@ -90,15 +90,17 @@ enum {
     END_PARTITION,
     CLIENT_REQUEST,
     END_DISK,
+    END_DRIFT,
     END_QUALITY,
     DELAYED_ACTION
 };
 
 /* If faults of the same kind overlap, the node recovers or resumes when the last one ends. */
 typedef struct node_mark {
-    int64_t until[END_DISK + 1]; /* planned ends; 0: none. Node 0 has that of the partition */
-    int64_t down_for;            /* duration of a planned crash in a broadcast; 0: no end */
-    int64_t started_at;          /* its last boot; only for fault_watch_handlers() */
+    int64_t until[END_DRIFT + 1]; /* planned ends; 0: none. Node 0 has that of the partition */
+    int64_t drift_after;          /* ppb of its clock after END_DRIFT */
+    int64_t down_for;             /* duration of a planned crash in a broadcast; 0: no end */
+    int64_t started_at;           /* its last boot; only for fault_watch_handlers() */
     uint32_t in_broadcast; /* a crash in its next broadcast is planned: fault_index_of() + 1 */
     uint32_t requests;     /* of ACTION_REQUEST, whose alarms are pending */
     access_tags tags;      /* of such requests to a memory */
@@ -253,6 +255,8 @@ void fault_act_at_alarm(faults *f, world *w, uint64_t data);
 bool fault_find_target(const faults *f, world *w, const action *a, const target *t,
                        const occasion *event, uint32_t except, fault_progress *p, uint64_t who,
                        uint32_t *node);
+/* For TARGET_ROLE in a pattern, where each node with the role counts. NOBODY has no role. */
+bool fault_node_has_role(const faults *f, const target *t, uint32_t node);
 /* Can the target ever stand for this node? NOBODY is any node. */
 bool target_can_be(target t, uint32_t node);
 /* The record is an indication of one of the `elections`. */

@@ -90,29 +90,34 @@ bool pattern_fits_content(const event_pattern *event, const record *r)
     return fits_line(event, r) && fits_body(event, r);
 }
 
-static bool is_target(const target *t, uint32_t node)
+bool pattern_has_role(const event_pattern *event)
 {
-    return t->kind == TARGET_ANY || t->number == node;
+    return event->from.kind == TARGET_ROLE || event->to.kind == TARGET_ROLE;
 }
 
-static bool matches_without_body(matcher *m, const faults_config *config, const world *w,
-                                 const record *r)
+static bool is_target(const faults *f, const target *t, uint32_t node)
+{
+    return t->kind == TARGET_ROLE ? fault_node_has_role(f, t, node)
+                                  : t->kind == TARGET_ANY || t->number == node;
+}
+
+static bool matches_without_body(matcher *m, const faults *f, const world *w, const record *r)
 {
     bool arrives = r->kind == RECORD_RECEIVE;
-    return is_target(&m->event.from, arrives ? r->peer : r->node) &&
-           is_target(&m->event.to, arrives ? r->node : r->peer) && has_type(m, config, w, r) &&
-           fits_line(&m->event, r);
+    return is_target(f, &m->event.from, arrives ? r->peer : r->node) &&
+           is_target(f, &m->event.to, arrives ? r->node : r->peer) &&
+           has_type(m, &f->config, w, r) && fits_line(&m->event, r);
 }
 
-bool matcher_matches(matcher *m, const faults_config *config, const world *w, const record *r)
+bool matcher_matches(matcher *m, const faults *f, const world *w, const record *r)
 {
-    return matches_without_body(m, config, w, r) && fits_body(&m->event, r);
+    return matches_without_body(m, f, w, r) && fits_body(&m->event, r);
 }
 
-bool matcher_counts(matcher *m, const faults_config *config, const world *w, const record *r,
-                    uint64_t *count, int64_t *matched_at)
+bool matcher_counts(matcher *m, const faults *f, const world *w, const record *r, uint64_t *count,
+                    int64_t *matched_at)
 {
-    if (!matches_without_body(m, config, w, r)) {
+    if (!matches_without_body(m, f, w, r)) {
         return false;
     }
     *matched_at = r->at;

@@ -201,15 +201,16 @@ char *process_unknown_name(const char *name, const char *const *names, uint32_t 
 {
     for (uint32_t i = 0; i < count; i++) {
         if (strcmp(names[i], name) == 0) {
-            return g_strdup_printf("kill(\"%s\"): this process is on another node, but p:kill "
+            return g_strdup_printf(NO_VICTIM_NOTE
+                                   "%s\"): this process is on another node, but p:kill "
                                    "works only within a node",
                                    name);
         }
     }
     const char *near = nearest_name(name, names, count);
-    return g_strdup_printf("kill(\"%.*s\"): no process has this name%s%s%s", PROCESS_NAME_SIZE,
-                           name, near ? "; did you mean '" : "", near ? near : "",
-                           near ? "'?" : "");
+    return g_strdup_printf(NO_VICTIM_NOTE "%.*s\"): no process has this name%s%s%s",
+                           PROCESS_NAME_SIZE, name, near ? "; did you mean '" : "",
+                           near ? near : "", near ? "'?" : "");
 }
 
 /* The name can be misspelt, or that of a child that comes later, or of a process of another

@@ -33,8 +33,10 @@ static bool can_act(const faults *f, const action *a)
 
 static bool can_end(const faults *f, const action *a, const outage *o)
 {
-    bool is_node = target_can_be(a->who, o->node),
-         is_link = is_node && target_can_be(a->whom, o->peer);
+    const bool is_node = target_can_be(a->who, o->node);
+    const bool is_link =
+        (is_node && target_can_be(a->whom, o->peer)) ||
+        (a->both && target_can_be(a->who, o->peer) && target_can_be(a->whom, o->node));
     switch (a->kind) {
     case ACTION_RECOVER:
         return o->kind == OUTAGE_DOWN && is_node;
@@ -45,8 +47,7 @@ static bool can_end(const faults *f, const action *a, const outage *o)
     case ACTION_DISK:
         return o->kind == OUTAGE_DISK && is_node && (a->lasts > 0 || !disk_always_fails(&a->disk));
     case ACTION_MEND:
-        return o->kind == OUTAGE_CUT && (is_link || (a->both && target_can_be(a->who, o->peer) &&
-                                                     target_can_be(a->whom, o->node)));
+        return o->kind == OUTAGE_CUT && is_link;
     case ACTION_HEAL:
         return o->kind == OUTAGE_CUT || o->kind == OUTAGE_SPLIT;
     case ACTION_PARTITION:

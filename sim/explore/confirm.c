@@ -1197,6 +1197,17 @@ static char *confirm_other_violation(exploration *x, catalogue *modules)
     return NULL;
 }
 
+/* After each handler, a search checks only the bytes that are near a state. */
+static void look_for_far_writes(exploration *x)
+{
+    const bool has_failed = world_failure(x->world) != NULL;
+    world_check_gaps(x->world);
+    if (!has_failed && world_failure(x->world)) {
+        doubt(x, "in some run, a module writes far before the start of its state or stable "
+                 "storage; check its indices, or let dasim sweep find such a run");
+    }
+}
+
 char *explore_confirm(exploration *x, catalogue *modules)
 {
     if (x->result.steps) {
@@ -1205,6 +1216,7 @@ char *explore_confirm(exploration *x, catalogue *modules)
         return !text && is_open && may_try_more(x) ? confirm_other_violation(x, modules) : text;
     }
     if (x->result.end == SEARCH_COMPLETE) {
+        look_for_far_writes(x);
         look_for_gaps(x, modules);
     }
     return NULL;

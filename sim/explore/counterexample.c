@@ -292,6 +292,7 @@ static void append_crash(const exploration *x, const schedule *t, guint i, GStri
                           .lose_stable =
                               step_at(x, i)->loses_unsynced ? STABLE_UNSYNCED_LOST : STABLE_KEPT,
                           .in_broadcast = !crash->is_between,
+                          .before_sync = crash->is_before_sync && !crash->is_between,
                           .sends = crash->sends,
                           .immediately = crash->is_immediate && !crash->is_between}};
     if (crash->is_between || crash->own > 0 || (i > 0 && schedule_joins_next(x, t, i - 1)) ||

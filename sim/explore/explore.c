@@ -400,6 +400,10 @@ static bool adapt_times(exploration *x, GError **error)
         break;
     case STEP_NEEDS_START:
         return refuse(x->scenario, error, "run", depends_on_start);
+    case STEP_NEVER_EXPIRES:
+        return refuse(x->scenario, error, "run",
+                      "a timer lasts for more than a century; if it is meant never to expire, "
+                      "disarm it instead");
     case STEP_NEEDS_FIXED:
         g_snprintf(text, sizeof text,
                    "a node compares its clock with %s after the start of the run; if a stored time "

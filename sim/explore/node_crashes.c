@@ -49,7 +49,9 @@ void node_steps_begin_event(node_steps *s)
         return;
     }
     add_trigger(s, TRIGGERS_CRASH);
-    if (index == crash_event(moment)) {
+    if (index == crash_event(moment) && crash_is_before_sync(moment)) {
+        world_crash_before_sync(s->world, id, STABLE_KEPT);
+    } else if (index == crash_event(moment)) {
         world_crash_in_broadcast(s->world, id, crash_sends(moment), crash_is_immediate(moment),
                                  STABLE_KEPT);
     } else {
@@ -127,12 +129,26 @@ static void add_crash(node_steps *s, uint32_t moment, uint32_t result)
     g_array_append_val(s->crashes, c);
 }
 
+/* An indication can come before the sync that it relies on. */
+static void add_crash_before_sync(node_steps *s, uint32_t node, uint32_t input, uint32_t event)
+{
+    const uint32_t moment = event * EVENT_MOMENTS + SYNC_MOMENT;
+    bool syncs = false;
+    for (uint32_t i = node_steps_take(s, node, input); i != 0; i = node_steps_result(s, i)->next) {
+        syncs |= node_steps_result(s, i)->has_synced;
+    }
+    const uint32_t result = syncs ? result_at(s, node, input, moment) : 0;
+    if (crashes(s, result, false)) {
+        add_crash(s, moment, result);
+    }
+}
+
 /* Adds the crashes within this event of the step, and after it. Returns false if it is the last. */
 static bool add_crashes_of(node_steps *s, uint32_t node, uint32_t input, uint32_t event)
 {
     uint32_t moment = event * EVENT_MOMENTS, now = result_at(s, node, input, moment);
     for (; crashes(s, now, false); moment++) {
-        if (crash_event(moment + 1) != event) {
+        if (crash_is_before_sync(moment + 1)) {
             node_steps_omit(s, OMITS_STEP_CRASH);
             return false;
         }
@@ -142,6 +158,7 @@ static bool add_crashes_of(node_steps *s, uint32_t node, uint32_t input, uint32_
         }
         now = next;
     }
+    add_crash_before_sync(s, node, input, event);
     if (!crashes(s, now, true)) {
         return false;
     }

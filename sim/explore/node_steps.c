@@ -128,6 +128,7 @@ static void on_record(void *self, world *w, const record *r)
     node_steps_note_trigger(s, r);
     s->used |= (uint32_t)(r->kind != RECORD_BOOT && r->kind != RECORD_CRASH) << r->component;
     s->lowest = MIN(s->lowest, r->component);
+    s->has_lost |= r->kind == RECORD_LOST;
     if (r->kind == RECORD_LOST && r->reason == REASON_NO_LINK && s->without_link.number == 0) {
         s->without_link = *r;
         s->without_link.body = NULL;
@@ -450,7 +451,7 @@ bool node_steps_run(node_steps *s, uint32_t input)
     const bool waits = s->client.lets_wait, boots = input == INPUT_BOOT || input == INPUT_RESTART;
     s->clock_readers = 0;
     s->received = (node_rights){0};
-    s->crashes_between = s->loses_unsynced = false;
+    s->crashes_between = s->loses_unsynced = s->has_lost = false;
     g_byte_array_set_size(s->triggers, 0);
     if (input == INPUT_LET_WAIT) {
         s->client.lets_wait = 1;
@@ -568,6 +569,7 @@ static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *
         s->with_times = steps_with_times(s->world, s->client.id);
         s->lowest = STACK_MAX;
         node_steps_watch_times(s, true);
+        const uint32_t syncs = world_syncs(s->world);
         bool fine = node_steps_run(s, input);
         *ties = MAX(*ties, s->times.watch ? s->times.watch->ties : 0);
         const uint32_t readers = steps_clock_readers(s->world) | s->clock_readers;
@@ -580,6 +582,8 @@ static bool add_results(node_steps *s, uint32_t node, uint32_t input, uint32_t *
             return false;
         }
         r.has_own = s->has_own;
+        r.has_lost = s->has_lost;
+        r.has_synced = world_syncs(s->world) != syncs;
         r.durations = s->times.is_free ? save_durations(s) : 0;
         r.crashes_between = s->crashes_between;
         r.loses_unsynced = s->loses_unsynced;

@@ -126,24 +126,27 @@ typedef struct node_result {
     uint32_t first_answer, answers; /* to processes of the node */
     uint32_t brief;                 /* see node_steps_brief_rights(); 0: none */
     bool has_own : 1;               /* it has sent itself messages */
-    bool crashes_between : 1;       /* two events, and not within a handler */
-    bool loses_unsynced : 1;        /* writes, in a crash */
-    bool has_drawn : 1;             /* random numbers */
-    bool is_sampled : 1;            /* not all values of these numbers were tried */
-    uint32_t triggers;              /* see node_steps_triggers() */
-    uint32_t durations;             /* see node_steps_duration() */
-    uint32_t next;                  /* index of the next possible result; 0: this is the last */
+    bool has_lost : 1;        /* messages, on links that lose all, or where there is no link */
+    bool has_synced : 1;      /* its stable storage */
+    bool crashes_between : 1; /* two events, and not within a handler */
+    bool loses_unsynced : 1;  /* writes, in a crash */
+    bool has_drawn : 1;       /* random numbers */
+    bool is_sampled : 1;      /* not all values of these numbers were tried */
+    uint32_t triggers;        /* see node_steps_triggers() */
+    uint32_t durations;       /* see node_steps_duration() */
+    uint32_t next;            /* index of the next possible result; 0: this is the last */
 } node_result;
 
 /* The events of a step are its input, and then the messages of the node to itself. Each event has
  * EVENT_MOMENTS moments for a crash: before the first message of a handler, directly after it,
- * before the second one, and so on. If the event ends earlier, the node crashes before the next. */
+ * before the second one, and so on. If the event ends earlier, the node crashes before the next.
+ * SYNC_MOMENT is before the first sync of the event. */
 typedef struct node_crash {
     uint32_t moment;
     uint32_t result; /* index of the first one; in some of them, the node can still be up */
     uint32_t next;   /* index of the next crash; 0: this is the last */
 } node_crash;
-enum { EVENT_MOMENTS = 200, STEP_CRASHES_MAX = 250 };
+enum { SYNC_MOMENT = 200, EVENT_MOMENTS = 202, STEP_CRASHES_MAX = 250 };
 
 static inline uint32_t crash_event(uint32_t moment)
 {
@@ -153,6 +156,11 @@ static inline uint32_t crash_event(uint32_t moment)
 static inline uint32_t crash_sends(uint32_t moment)
 {
     return (moment % EVENT_MOMENTS + 1) / 2;
+}
+
+static inline bool crash_is_before_sync(uint32_t moment)
+{
+    return moment % EVENT_MOMENTS == SYNC_MOMENT;
 }
 
 static inline bool crash_is_immediate(uint32_t moment)
@@ -305,23 +313,24 @@ uint32_t node_steps_own_until_failure(const node_steps *s);
 
 typedef enum step_problem {
     STEP_FINE,
-    STEP_FAILED,       /* a module has failed, see world_failure() */
-    STEP_NEEDS_TIME,   /* `tick` is 0, but it matters how much time has passed */
-    STEP_NEEDS_TICK,   /* a timer expires between two ticks: `need` is its time, ns */
-    STEP_NEEDS_DRAWN,  /* the same in a step that has drawn a number with too many values */
-    STEP_COMPARES,     /* a handler compares durations that differ by `need` ns: no whole ticks */
-    STEP_DIVIDES_AGE,  /* a handler divides an age by `need` ns: no whole ticks */
-    STEP_NEEDS_MEMORY, /* it matters how long ago a time is that is older than `memory` */
-    STEP_NEEDS_START,  /* it matters when the run has begun: the clock modulo a period */
-    STEP_NEEDS_FIXED,  /* a handler compares its clock with `need`, a time since the start */
-    STEP_USES_START,   /* a handler uses a time as a duration; `text` names the line */
-    STEP_NEEDS_EARLY,  /* a handler does something else if its clock shows `need` ns */
-    STEP_FAILS_LATE,   /* a handler fails with the clock of the search, but not at the start */
-    STEP_DIVIDES_TIME, /* a handler divides a time since the start */
-    STEP_ENDLESS,      /* the node sends messages to itself without end */
-    STEP_LOSES,        /* a process loses a resource, and would react to that */
-    STEP_READS_TOKEN,  /* a process receives a fencing token, and would use it */
-    STEP_HIDES_TIME,   /* a time is stored in another unit than ns, or not as a DASIM_TIME */
+    STEP_FAILED,        /* a module has failed, see world_failure() */
+    STEP_NEEDS_TIME,    /* `tick` is 0, but it matters how much time has passed */
+    STEP_NEEDS_TICK,    /* a timer expires between two ticks: `need` is its time, ns */
+    STEP_NEEDS_DRAWN,   /* the same in a step that has drawn a number with too many values */
+    STEP_COMPARES,      /* a handler compares durations that differ by `need` ns: no whole ticks */
+    STEP_DIVIDES_AGE,   /* a handler divides an age by `need` ns: no whole ticks */
+    STEP_NEEDS_MEMORY,  /* it matters how long ago a time is that is older than `memory` */
+    STEP_NEEDS_START,   /* it matters when the run has begun: the clock modulo a period */
+    STEP_NEVER_EXPIRES, /* a handler arms a timer for the end of time */
+    STEP_NEEDS_FIXED,   /* a handler compares its clock with `need`, a time since the start */
+    STEP_USES_START,    /* a handler uses a time as a duration; `text` names the line */
+    STEP_NEEDS_EARLY,   /* a handler does something else if its clock shows `need` ns */
+    STEP_FAILS_LATE,    /* a handler fails with the clock of the search, but not at the start */
+    STEP_DIVIDES_TIME,  /* a handler divides a time since the start */
+    STEP_ENDLESS,       /* the node sends messages to itself without end */
+    STEP_LOSES,         /* a process loses a resource, and would react to that */
+    STEP_READS_TOKEN,   /* a process receives a fencing token, and would use it */
+    STEP_HIDES_TIME,    /* a time is stored in another unit than ns, or not as a DASIM_TIME */
 } step_problem;
 
 /* Why a step is not possible. `need`: see STEP_NEEDS_TICK; `text`: where the time is stored. */

@@ -71,17 +71,17 @@ struct node_steps {
     uint32_t reversed; /* the ties of the present step that get the other result, a bit for each */
     uint32_t used;     /* see node_steps_used() */
     bool fails_at_random;
-    uint32_t own_handled;         /* messages of the node to itself, in the present step */
-    uint32_t own_until_failure;   /* see node_steps_own_until_failure() */
-    bool has_extra_grants;        /* in any step so far */
-    uint32_t omissions;           /* the same: OMITS_... */
-    const char *uncertain_answer; /* see node_steps_uncertain_answer() */
-    record without_link;          /* see node_steps_without_link() */
-    uint32_t doom;                /* of the present step, see `client` */
-    uint32_t events;              /* of the present step that have begun */
-    bool loses_unsynced;          /* see node_result */
-    bool crashes_between;         /* see node_result */
-    GByteArray *triggers;         /* of the present step, see node_steps_triggers() */
+    uint32_t own_handled;           /* messages of the node to itself, in the present step */
+    uint32_t own_until_failure;     /* see node_steps_own_until_failure() */
+    bool has_extra_grants;          /* in any step so far */
+    uint32_t omissions;             /* the same: OMITS_... */
+    const char *uncertain_answer;   /* see node_steps_uncertain_answer() */
+    record without_link;            /* see node_steps_without_link() */
+    uint32_t doom;                  /* of the present step, see `client` */
+    uint32_t events;                /* of the present step that have begun */
+    bool loses_unsynced;            /* see node_result */
+    bool crashes_between, has_lost; /* see node_result */
+    GByteArray *triggers;           /* of the present step, see node_steps_triggers() */
     numbers *trigger_lists, *duration_lists;
     node_rights received;      /* in the present step */
     map known;                 /* node and input -> index of the first result */

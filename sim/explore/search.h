@@ -123,12 +123,13 @@ typedef struct search_timer {
 
 /* Where within a step its node crashes. */
 typedef struct search_crash {
-    uint32_t own;      /* so many messages to itself have arrived */
-    bool is_between;   /* it crashes before the next one; otherwise within a handler, */
-    uint32_t sends;    /* after so many messages, */
-    bool is_immediate; /* directly after the last of them */
-    record_kind after; /* the last complete event of the node has a record of this kind, */
-    uint32_t nth;      /* which is its first, second, ... one */
+    uint32_t own;        /* so many messages to itself have arrived */
+    bool is_between;     /* it crashes before the next one; otherwise within a handler, */
+    uint32_t sends;      /* after so many messages, */
+    bool is_immediate;   /* directly after the last of them */
+    bool is_before_sync; /* or else before its first sync */
+    record_kind after;   /* the last complete event of the node has a record of this kind, */
+    uint32_t nth;        /* which is its first, second, ... one */
 } search_crash;
 
 /* One step of a run. The first ones start the nodes. That time passes is no step. */

@@ -110,6 +110,8 @@ static void append_crash(uint32_t node, const search_crash *crash, GString *text
     if (crash->is_between) {
         g_string_append(text, crash->own > 0 ? "before the next one"
                                              : "before its message to itself arrives");
+    } else if (crash->is_before_sync) {
+        g_string_append(text, "before it syncs");
     } else if (crash->sends == 0) {
         g_string_append_printf(text, "before it sends anything%s", crash->own > 0 ? " more" : "");
     } else {

@@ -358,7 +358,8 @@ static void tell_step(story *s, const origin *o)
         uint32_t moment = node_steps_crash(s->steps, first + o->fate - FATE_CRASH)->moment;
         step.crash = (search_crash){.own = crash_event(moment),
                                     .sends = crash_sends(moment),
-                                    .is_immediate = crash_is_immediate(moment)};
+                                    .is_immediate = crash_is_immediate(moment),
+                                    .is_before_sync = crash_is_before_sync(moment)};
         s->nodes[o->node] = node_steps_doomed(s->steps, s->nodes[o->node], moment);
     }
     if (o->fate == FATE_FIRST) {

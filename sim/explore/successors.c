@@ -366,7 +366,7 @@ static void take_patiently(successors *s, uint32_t input, uint32_t place, uint32
  * `rest`. If it is a fault, `rest` contains the faults that are left. */
 static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t rest)
 {
-    bool sends = false;
+    bool has_moments = false; /* for a crash */
     bool has_own = false, waits = node_steps_view(s->nodes, s->row.numbers[s->node])->has_own;
     if (s->is_patient) {
         take_patiently(s, input, place, rest);
@@ -395,13 +395,13 @@ static void take_input(successors *s, uint32_t input, uint32_t place, uint32_t r
         if (place != 0) {
             row_set(&s->row, place, rest);
         }
-        sends |= r->count > 0 || r->has_own;
+        has_moments |= r->count > 0 || r->has_own || r->has_lost || r->has_synced;
         has_own |= r->has_own;
         apply(s, r);
         finish_step(s, input, FATE_ARRIVES, choice);
     }
     s->has_own |= has_own;
-    if ((sends || waits) && s->tried == 0 && can_crash_in(s, input)) {
+    if ((has_moments || waits) && s->tried == 0 && can_crash_in(s, input)) {
         crash_within(s, input, place, rest);
     }
 }

@@ -255,6 +255,16 @@ static bool differs_in_timer(node_steps *s, const node_result *r, uint32_t other
     return differs;
 }
 
+static bool has_endless_timer(node_steps *s, const node_result *r)
+{
+    bool has = false;
+    node_steps_load(s, r->node);
+    for (uint32_t i = 0; i < steps_timers(s->world); i++) {
+        has |= steps_timer_left(s->world, s->client.id, i) > INT64_MAX / 2;
+    }
+    return has;
+}
+
 /* All declared times and the clock are later by `by`: is the result the same, but later? */
 static bool moves_along(node_steps *s, uint32_t node, uint32_t input, const node_result *r,
                         int64_t by, uint32_t *then)
@@ -277,8 +287,9 @@ static bool has_declared_times(node_steps *s, uint32_t node, uint32_t input, con
             bool is_periodic =
                 world_failure(s->world) || moves_along(s, node, input, r, an_hour, &then);
             describe_difference(s, r, then);
-            s->problem =
-                is_periodic || differs_in_timer(s, r, then) ? STEP_NEEDS_START : STEP_HIDES_TIME;
+            s->problem = has_endless_timer(s, r)                       ? STEP_NEVER_EXPIRES
+                         : is_periodic || differs_in_timer(s, r, then) ? STEP_NEEDS_START
+                                                                       : STEP_HIDES_TIME;
             return false;
         }
     }

@@ -431,6 +431,7 @@ struct world {
     uint32_t kept_unsynced;        /* 1 + world_kept_unsynced(); 0: none */
     uint32_t not_torn;             /* 1 + world_not_torn(); 0: none; NOBODY: a crash could tear */
     uint32_t crashed_in_sync;      /* 1 + world_crashed_in_sync(); 0: none */
+    uint32_t syncs;                /* see world_syncs() */
     uint32_t synced;               /* a bit for each component that has called dasim_sync() */
     uint32_t spared[STACK_MAX];    /* 1 + the last node of world_note_spared(); 0: none */
 

@@ -144,6 +144,7 @@ bool disk_sync(world *w, uint32_t node, uint32_t component)
     disks_need(w);
     node_disk *d = disk_of(w, node);
     w->synced |= 1u << component;
+    w->syncs++;
     if (d->config.slow > 0) {
         take_time(w, node, d);
     }
@@ -168,6 +169,11 @@ void disk_renew_copy(world *w, uint32_t node, uint32_t component)
 bool world_has_synced(const world *w)
 {
     return w->synced != 0;
+}
+
+uint32_t world_syncs(const world *w)
+{
+    return w->syncs;
 }
 
 bool world_has_disk(const world *w, uint32_t node)

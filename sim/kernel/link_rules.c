@@ -293,6 +293,7 @@ void world_begin_quality(world *w, uint32_t id, uint32_t from, uint32_t to, uint
     const quality_change c = {from, to, mask, id, *changes};
     bad_links bad = find_bad_links(w, &c, false);
     apply_and_keep(w, &c);
+    w->g.luck.keys |= mask & link_random_faults(&c.quality);
     leave_bursts(&bad);
     if (mask & LINK_BIT(LINK_FIFO)) {
         wait_forget_refused(w);
@@ -400,6 +401,20 @@ uint32_t link_certain_faults(const link_quality *q)
     return (q->loss == UINT64_MAX ? LINK_BIT(LINK_LOSS) : 0) |
            (bursts_lose_all && q->burst.leave == 0 ? LINK_BIT(LINK_BURST) : 0) |
            (q->corrupt == UINT64_MAX ? LINK_BIT(LINK_CORRUPT) : 0);
+}
+
+uint32_t link_random_faults(const link_quality *q)
+{
+    const uint64_t chances[LINK_KEYS] = {[LINK_LOSS] = q->loss,
+                                         [LINK_BURST] = q->burst.enter,
+                                         [LINK_DUPLICATE] = q->duplicate,
+                                         [LINK_REORDER] = q->reorder.probability,
+                                         [LINK_CORRUPT] = q->corrupt};
+    uint32_t keys = 0;
+    for (uint32_t i = 0; i < LINK_KEYS; i++) {
+        keys |= chances[i] > 0 && chances[i] < UINT64_MAX ? LINK_BIT(i) : 0;
+    }
+    return keys;
 }
 
 static bool is_worse(const link_key *key, const void *before, const void *after)

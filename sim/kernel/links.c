@@ -98,6 +98,7 @@ static bool happens(const transmission *t, purpose_kind purpose, uint64_t probab
     if (probability == 0 || probability == UINT64_MAX) { /* never, always: no random draw */
         return probability != 0;
     }
+    t->w->g.luck.draws++;
     return choose(t->w, purpose, pair_key(t->from, t->to), t->n, 0) < probability;
 }
 

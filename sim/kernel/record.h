@@ -197,6 +197,8 @@ typedef struct record {
 
 /* The text of the RECORD_NOTE about a fault of a disk begins with this. Its `component` is 0. */
 #define DISK_NOTE "the disk "
+/* The same for the note about a kill that has found no process with this name. */
+#define NO_VICTIM_NOTE "kill(\""
 #define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
 #define KILL_NOTE ": killed by SIGKILL" /* the same, after the name of the process */
 

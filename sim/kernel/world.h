@@ -382,6 +382,8 @@ uint32_t world_route_links(const world *w);
  * by chance counts as a message to the disk. */
 typedef struct message_luck {
     uint64_t sent, lost;
+    uint64_t draws; /* random decisions of links, also about duplicates and reordering */
+    uint64_t keys;  /* link_random_faults() of all changes of links so far */
 } message_luck;
 message_luck world_luck(const world *w);
 /* The last time at which the handler of a timer drew one of several random values; 0: never. */
@@ -420,6 +422,7 @@ uint32_t world_not_torn(const world *w);
  * world_keep_unsynced(). */
 uint32_t world_unsynced_components(const world *w, uint32_t node);
 bool world_has_drawn(const world *w);             /* has an algorithm called dasim_random()? */
+uint32_t world_syncs(const world *w);             /* calls of dasim_sync(), modulo 2^32 */
 bool world_has_synced(const world *w);            /* has an algorithm called dasim_sync()? */
 uint64_t world_events(const world *w);            /* number of events that have been handled */
 uint64_t world_events_at_instant(const world *w); /* the last ones, all at the same time */
@@ -689,6 +692,8 @@ int64_t world_route_latency(const world *w, uint32_t from, uint32_t to, uint64_t
 /* The keys (LINK_BIT) that let no message pass intact, which is no matter of chance: a loss or a
  * corruption of 100%, or a burst without an end that loses everything. */
 uint32_t link_certain_faults(const link_quality *quality);
+/* The keys of the faults that happen by chance. */
+uint32_t link_random_faults(const link_quality *quality);
 /* The keys (LINK_BIT) by which `after` is slower than `before`, keeps no order, or lets no message
  * pass. Faults by chance do not count. */
 uint32_t link_worse_keys(const link_quality *before, const link_quality *after);

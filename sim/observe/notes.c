@@ -31,6 +31,12 @@ bool notes_is_warning(const world *w, const record *r)
     return algorithm_provides(a, DASIM_CHANNEL) || algorithm_provides(a, DASIM_TRANSPORT);
 }
 
+static bool is_about_kill(const record *r)
+{
+    return r->type != NOBODY && r->size >= strlen(NO_VICTIM_NOTE) &&
+           memcmp(r->body, NO_VICTIM_NOTE, strlen(NO_VICTIM_NOTE)) == 0;
+}
+
 static void add_warning(notes *n, const record *r)
 {
     char *text = record_text(r), *wording = without_numbers(text);
@@ -55,7 +61,7 @@ static void on_record(void *self, const world *w, const record *r)
     if (r->reason != REASON_NONE) {
         return;
     }
-    if (notes_is_warning(w, r)) {
+    if (notes_is_warning(w, r) || is_about_kill(r)) {
         add_warning(n, r);
     }
     if (++n->total <= NOTES_KEPT) {

@@ -64,6 +64,7 @@ static void take_cell(void *into, guint cell, sqlite3_stmt *row)
     c->algorithm = text_of(row, 6);
     c->builds = text_of(row, 10);
     c->limited = (uint64_t)sqlite3_column_int64(row, 7);
+    c->asserted = (uint64_t)sqlite3_column_int64(row, 11);
     c->together = (uint32_t)sqlite3_column_int64(row, 8);
     c->has_defaults = sqlite3_column_int(row, 9) != 0;
     c->parameters = g_ptr_array_new_with_free_func(g_free);
@@ -327,13 +328,14 @@ static const char select_sweep[] =
     "SELECT scenario, question, version, lower(hex(digest)), " VERSIONS
     ", id = (SELECT max(id) FROM sweeps WHERE scenario = s.scenario)"
     " FROM sweeps s WHERE id = ?1";
-_Static_assert(RUN_LIMIT == 1, "select_cells counts the runs with this status");
+_Static_assert(RUN_LIMIT == 1 && RUN_CHECK == 2, "select_cells counts such runs");
 static const char select_cells[] =
     "SELECT c.id, c.settings, c.nodes, s.unexpected, s.inconclusive, s.failed, (SELECT algorithm "
     "FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "
     "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 1), c.together, "
     "(SELECT has_defaults FROM modules WHERE cell = c.id ORDER BY layer DESC LIMIT 1), "
-    "(SELECT ifnull(group_concat(lower(hex(digest))), '') FROM modules WHERE cell = c.id) "
+    "(SELECT ifnull(group_concat(lower(hex(digest))), '') FROM modules WHERE cell = c.id), "
+    "(SELECT count(*) FROM runs WHERE cell = c.id AND status = 2) "
     "FROM cells c JOIN summary s ON s.cell = c.id WHERE c.sweep = ?1 ORDER BY c.id";
 /* For all cells of the sweep of one cell. A build is as new as the last cell that has it. */
 static const char select_newer_builds[] =

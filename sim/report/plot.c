@@ -197,6 +197,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
         sum.unexpected += c->unexpected;
         sum.failed += c->failed;
         sum.limited += c->limited;
+        sum.asserted += c->asserted;
         sum.not_agreed += c->not_agreed;
         sum.not_recovered += c->not_recovered;
         runs += c->seeds->len + c->failed;
@@ -222,6 +223,7 @@ static char *faults_in_words(const plot_frame *f, const analysis_metric *m, bool
     append_share(text, censored, runs,
                  "had a censored time: it ended only after losses and faults had stopped");
     append_share(text, sum.limited, runs, "ended early, at a limit");
+    append_share(text, sum.asserted, runs, "ended early, at a failed assertion");
     append_share(text, sum.missed, runs, "missed a fault of the scenario");
     if (sum.missed == 0 && mixes_faults(f, m)) {
         g_string_append(text, text->len > 0 ? "; " : "");

@@ -181,7 +181,8 @@ static void append_commands(const analysis *a, GString *out)
 {
     bool has_old_modules = false;
     g_string_append(out, "\n## Repeat it\n\n```\n");
-    if (report_append_command(a, out)) {
+    const bool has_one_command = report_append_command(a, out);
+    if (has_one_command) {
         g_string_append_c(out, '\n');
     } else {
         for (guint i = 0; i < a->cells->len; i++) {
@@ -197,6 +198,11 @@ static void append_commands(const analysis *a, GString *out)
         has_old_modules |= analysis_parameter(c, ANALYSIS_MODULES) != NULL;
     }
     g_string_append(out, "```\n");
+    if (!has_one_command && a->cells->len > 1) {
+        g_string_append(
+            out, "\nIf these cells read different data files, each command makes another "
+                 "version of the scenario.\nTo compare them, use one sweep with `--grid`.\n");
+    }
     if (has_old_modules) {
         g_string_append(
             out,

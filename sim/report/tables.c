@@ -275,6 +275,20 @@ static void explain_stalled(const analysis *a, GString *out)
     }
 }
 
+static void explain_asserted(const analysis *a, GString *out)
+{
+    uint64_t runs = 0;
+    for (guint i = 0; i < a->cells->len; i++) {
+        runs += ((const analysis_cell *)a->cells->pdata[i])->asserted;
+    }
+    if (runs > 0) {
+        g_string_append_printf(out,
+                               "\nA failed assertion has ended %" PRIu64 " run%s early. The means "
+                               "include such runs, so totals can look too small.\n",
+                               runs, plural_s(runs));
+    }
+}
+
 static void explain_other_measures(const analysis *a, GString *out)
 {
     guint count = 0;
@@ -456,6 +470,7 @@ void report_append_cells(const analysis *a, const char *const *names, text_table
     }
     report_explain_censored(a, chosen, out);
     explain_stalled(a, out);
+    explain_asserted(a, out);
     analysis_explain_equal_cells(a, out);
     explain_unmeasured(a, out);
     explain_estimates(a, out);

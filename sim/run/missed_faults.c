@@ -4,6 +4,7 @@
 
 #include "base/plural.h"
 #include "observe/names.h"
+#include "script/writer.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
@@ -51,6 +52,9 @@ static void append_end(GString *text, const char *word, const target *end)
 {
     if (end->kind == TARGET_NODE) {
         g_string_append_printf(text, " %s node %" PRIu32, word, end->number);
+    } else if (end->kind == TARGET_ROLE) {
+        g_string_append_printf(text, " %s ", word);
+        write_target(text, end);
     }
 }
 
@@ -111,7 +115,7 @@ static void append_missed_trigger(GString *text, const missed_fault *missed, con
         if (until > 0 && until <= (stopped_at >= 0 ? stopped_at : r->ended_at)) {
             g_string_append(text, " until ");
             append_duration(text, until);
-        } else if (stopped_at >= 0) {
+        } else if (stopped_at >= 0 && !(missed->rule && rule_is_permanent(missed->rule))) {
             g_string_append(text, " before faults stopped at ");
             append_duration(text, stopped_at);
         }

@@ -1137,7 +1137,8 @@ static void put_lost_storage(page *p, const scenario *s, const run_result *r, ui
     const dasim_algorithm *a = c->algorithm;
     until = world_failure(r->world) ? whole_run : until;
     const bool allows_crash = !(component_assumes(c) & DASIM_NO_CRASH) || a->crashes_max > 0;
-    if (r->breaches && until.record > 0 && algorithm_has_storage(a) && allows_crash) {
+    if (r->breaches && until.record > 0 && algorithm_has_storage(a) && !external_is_algorithm(a) &&
+        allows_crash) {
         put_storage_losses(p, r, component, a->name, until, false);
         put_storage_losses(p, r, component, a->name, until, true);
     }
@@ -1178,9 +1179,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_wrong_request(p, s, r);
     put_guessed_pairs(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
-        const dasim_algorithm *a = s->world.stack[i].algorithm;
         bool is_explained = false;
-        put_overlaps(p, s, a);
         put_failed_elections(p, s, r, i);
         put_refusing_disks(p, s, r, i);
         put_too_few_links(p, s, r, i);

@@ -214,14 +214,17 @@ static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, co
     }
 }
 
-void put_overlaps(page *p, const scenario *s, const dasim_algorithm *a)
+static void put_overlaps(page *p, const scenario *s)
 {
-    const dasim_message *const lists[] = {a->messages, a->requests, a->indications};
-    put_overlap(p, s, a, ".state", a->state);
-    put_overlap(p, s, a, ".stable", a->stable);
-    for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
-        for (const dasim_message *m = lists[i]; m && m->name; m++) {
-            put_overlap(p, s, a, m->name, m->fields);
+    for (uint32_t component = 0; component < s->world.stack_size; component++) {
+        const dasim_algorithm *a = s->world.stack[component].algorithm;
+        const dasim_message *const lists[] = {a->messages, a->requests, a->indications};
+        put_overlap(p, s, a, ".state", a->state);
+        put_overlap(p, s, a, ".stable", a->stable);
+        for (size_t i = 0; i < G_N_ELEMENTS(lists); i++) {
+            for (const dasim_message *m = lists[i]; m && m->name; m++) {
+                put_overlap(p, s, a, m->name, m->fields);
+            }
         }
     }
 }
@@ -300,6 +303,7 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_lost_write(p, s);
     put_unseen_count(p, s);
     put_replaced_link(p, s);
+    put_overlaps(p, s);
     put_no_bytes(p, r);
     put_timer_without_unit(p, s, r);
     put_growing_queue(p, r);
@@ -320,4 +324,5 @@ void summary_append_doubts(const scenario *s, GString *text)
     put_lost_write(&p, s);
     put_unseen_count(&p, s);
     put_replaced_link(&p, s);
+    put_overlaps(&p, s);
 }

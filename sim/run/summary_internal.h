@@ -56,8 +56,6 @@ uint32_t count_refusing_disks(const world *w, uint32_t *first);
 
 /* Remarks about parts of the scenario that are allowed, but probably not meant. */
 void put_doubts(page *p, const scenario *s, const run_result *r);
-/* The same about fields of the algorithm that share bytes. */
-void put_overlaps(page *p, const scenario *s, const dasim_algorithm *a);
 
 /* Remarks that the run has hardly tested a property that holds. */
 void put_weak_tests(page *p, const scenario *s, const run_result *r);

@@ -177,8 +177,9 @@ static bool holds_by_final_reads(const scenario *s, const run_result *r)
 /* Only nodes with a client get requests, also the final reads. */
 static void put_one_client(page *p, const scenario *s, const run_result *r)
 {
-    static const property *const of_all_nodes[] = {&atomic_register, &serializable,
-                                                   &strictly_serializable, &unique_ids};
+    static const property *const of_all_nodes[] = {&atomic_register, &snapshot_isolation,
+                                                   &serializable, &strictly_serializable,
+                                                   &unique_ids};
     const requests_config *clients = only_request_clients(s);
     bool holds = holds_by_final_reads(s, r);
     for (size_t i = 0; i < G_N_ELEMENTS(of_all_nodes); i++) {
@@ -220,6 +221,7 @@ static void put_failed_reads(page *p, const scenario *s, const run_result *r)
 {
     bool holds = holds_for_user(s, r, &atomic_register) || holds_for_user(s, r, &serializable) ||
                  holds_for_user(s, r, &strictly_serializable) ||
+                 holds_for_user(s, r, &snapshot_isolation) ||
                  holds_for_user(s, r, &read_committed) || holds_by_final_reads(s, r);
     uint64_t count = holds && s->workload.make == request_clients_make
                          ? request_clients_failed_reads(r->session->load, r->world)
@@ -267,12 +269,19 @@ static void put_instant_accesses(page *p, const scenario *s, const run_result *r
 /* Nodes that send in batches can begin after the workload, when links no longer lose anything. */
 static void put_unused_loss(page *p, const scenario *s, const run_result *r)
 {
-    const uint64_t loss = s->world.network.usual.loss;
-    if (loss > 0 && loss < UINT64_MAX && world_luck(r->world).sent == 0 && r->metrics &&
-        r->metrics->sent_later > 0 && holds_by_final_reads(s, r)) {
-        put_remark(p, "unused_loss", "weak test",
-                   g_strdup("`loss` has applied to no message, because it ends with the workload; "
-                            "let the clients work until the nodes have sent messages"));
+    const network_config *network = &s->world.network;
+    const message_luck luck = world_luck(r->world);
+    uint64_t keys = luck.keys | link_random_faults(&network->usual);
+    for (uint32_t i = 0; i < network->rule_count; i++) {
+        keys |= link_random_faults(&network->rules[i].quality);
+    }
+    if (keys != 0 && luck.draws == 0 && r->metrics && r->metrics->sent_later > 0 &&
+        holds_by_final_reads(s, r)) {
+        put_remark(
+            p, "unused_loss", "weak test",
+            g_strdup_printf("`%s` has applied to no message, because it ends with the workload; "
+                            "let the clients work until the nodes have sent messages",
+                            link_keys[__builtin_ctzll(keys)].name));
     }
 }
 

@@ -12,12 +12,10 @@
 static const char *const names[VERIFY_WAYS] = {"plain", "repeated", "without observers",
                                                "saved and restored"};
 
-enum { PLAIN, CHECKED }; /* the first two ways */
-
 static run_options options_of(int way, uint64_t events, const volatile sig_atomic_t *interrupted)
 {
     return (run_options){
-        .check_all_writes = way == CHECKED,
+        .check_all_writes = way == VERIFY_CHECKED,
         .without_results = way == 2,
         .restore_after = way == 3 ? MAX(events / 2, 1) : 0,
         .interrupted = interrupted,
@@ -76,9 +74,10 @@ static void take_failure(verification *v, int way, const run_result *r)
 {
     const module_failure *f = world_failure(r->world);
     bool is_write = f && f->address != 0;
-    bool is_as_early = way == PLAIN && world_records(r->world) <= v->result->ways[CHECKED].records;
+    bool is_as_early =
+        way == VERIFY_PLAIN && world_records(r->world) <= v->result->ways[VERIFY_CHECKED].records;
     v->result->has_function_error |= r->status == RUN_CALLBACK;
-    v->result->has_wrong_write |= way == CHECKED && f && f->error == MODULE_WRITE;
+    v->result->has_wrong_write |= way == VERIFY_CHECKED && f && f->error == MODULE_WRITE;
     if (v->result->failure == NULL || is_write || is_as_early) {
         g_free(v->result->failure);
         v->result->failure = without_advice(r->explanation);
@@ -147,7 +146,7 @@ static bool run_here(verification *v, int way, FILE *trace, GError **error)
         text_trace_close(lines, NULL);
     }
     bool ran = r != NULL;
-    const int first_way = trace ? PLAIN : CHECKED;
+    const int first_way = trace ? VERIFY_PLAIN : VERIFY_CHECKED;
     finished_run run = {s, r};
     finished_run_clear(&v->kept);
     if (ran && way == first_way &&
@@ -241,7 +240,7 @@ bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t s
 {
     verification v = {{0}, load, context, seed, chaos, interrupted, result, {0}};
     *result = (verify_result){.differing = -1};
-    static const int order[VERIFY_WAYS] = {CHECKED, PLAIN, 2, 3};
+    static const int order[VERIFY_WAYS] = {VERIFY_CHECKED, VERIFY_PLAIN, 2, 3};
     for (int i = 0; i < VERIFY_WAYS; i++) {
         const int way = order[i];
         if (!run_way(&v, way, NULL, error)) {
@@ -262,7 +261,7 @@ bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t s
     }
     for (int way = VERIFY_WAYS; way-- > 1;) {
         const digest_value *found = &result->ways[way].digest;
-        if (memcmp(found, &result->ways[PLAIN].digest, sizeof *found) != 0) {
+        if (memcmp(found, &result->ways[VERIFY_PLAIN].digest, sizeof *found) != 0) {
             result->differing = way;
         }
     }

@@ -10,7 +10,7 @@ typedef struct verify_way {
     uint64_t events, records;
 } verify_way;
 
-enum { VERIFY_WAYS = 4 };
+enum { VERIFY_PLAIN, VERIFY_CHECKED, VERIFY_WAYS = 4 };
 
 typedef struct verify_result {
     verify_way ways[VERIFY_WAYS]; /* the others are compared with the first */

@@ -39,7 +39,7 @@ static const form forms[] = {
     {"heal", ACTION_HEAL, SECOND_NONE, NULL, "heal()"},
     {"step_clock", ACTION_STEP, SECOND_TIME, NULL, "step_clock(3, \"-1s\")"},
     {"elect", ACTION_REQUEST, SECOND_NONE, NULL, "elect(3) or elect(any())"},
-    {"set_drift", ACTION_DRIFT, SECOND_DRIFT, NULL, "set_drift(3, \"200ppm\")"},
+    {"set_drift", ACTION_DRIFT, SECOND_DRIFT, lasting, "set_drift(3, \"200ppm\")"},
 };
 
 static action_handle *new_action(lua_State *L, const char *name, action_kind kind, size_t members)

@@ -68,7 +68,7 @@ void callbacks_resolve(lua_State *L)
     script *s = script_of(L);
     for (guint i = 0; i < s->record_callbacks->len; i++) {
         record_callback *callback = &g_array_index(s->record_callbacks, record_callback, i);
-        pattern_resolve(L, &callback->plan, &callback->plan.event);
+        pattern_resolve_without_roles(L, &callback->plan);
         callback->random.id = stream_of(s, i);
         s->kinds |= callback->plan.any_kind ? UINT64_MAX : UINT64_C(1) << callback->plan.event.kind;
     }

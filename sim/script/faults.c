@@ -137,6 +137,7 @@ static int make_when(lua_State *L)
     location p = argument_of(L, "when", 1);
     int first = 2, last = lua_gettop(L);
     pattern_take(L, 1, &p, RECORD_RECEIVE, &plan.pattern);
+    plan.pattern.function = "when";
     if (handle_at(L, first, HANDLE_NTH)) {
         need_nth(L, "when", &plan.pattern);
         first++;
@@ -190,6 +191,7 @@ static rule_plan *make_rule(lua_State *L, const char *name, int min)
     fault_handle *h = new_fault(L, 0, 1);
     location p = argument_of(L, name, 1);
     pattern_take(L, 1, &p, RECORD_SEND, &h->rules->pattern);
+    h->rules->pattern.function = name;
     if (h->rules->pattern.event.kind != RECORD_SEND) {
         fail_value(L, 1, &p, "", "a message such as \"GRANT\" or { sent = \"GRANT\" }");
     }

@@ -70,6 +70,11 @@ static void reorder_take(lua_State *L, const location *p, link_reorder *reorder)
 static void link_value_take(lua_State *L, const location *p, const link_key *key, link_quality *q)
 {
     void *field = (char *)q + key->offset;
+    const bool is_limit = key->value == LINK_VALUE_LIMIT || key->value == LINK_VALUE_RATE;
+    if (is_limit && lua_isboolean(L, -1) && !lua_toboolean(L, -1)) {
+        *(uint64_t *)field = 0;
+        return;
+    }
     switch (key->value) {
     case LINK_VALUE_TIME:
         take_distribution(L, -1, p, DIMENSION_DURATION, false, field);
@@ -307,7 +312,7 @@ static void refuse_lasts(lua_State *L)
 /* set_links({ loss = "5%" }, { from = 0, to = 1 }) */
 static int make_quality(lua_State *L)
 {
-    static const char *const option_keys[] = {"from", "to", "lasts", NULL};
+    static const char *const option_keys[] = {"from", "to", "both", "lasts", NULL};
     int given = lua_gettop(L);
     refuse_lasts(L);
     action_plan *plan = action_new(L, "set_links", ACTION_QUALITY);
@@ -332,7 +337,9 @@ static int make_quality(lua_State *L)
             lua_pop(L, 1);
         }
         check_ends(L, plan->line, "set_links", &plan->who, &plan->whom);
-        check_side_of_rate(L, "set_links", plan->action.quality_mask, &plan->who, &plan->whom);
+        read_switch(&options, "both", &plan->action.both);
+        check_side_of_rate(L, "set_links", plan->action.both ? 0 : plan->action.quality_mask,
+                           &plan->who, &plan->whom);
     }
     return 1;
 }

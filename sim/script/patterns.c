@@ -45,13 +45,23 @@ static void set_type(lua_State *L, const location *p, pattern_plan *plan, const 
 static void take_end(lua_State *L, const location *p, target *end)
 {
     target_plan plan;
-    target_take_fixed(L, -1, p, &plan);
+    const target_handle *h = handle_at(L, -1, HANDLE_TARGET);
+    const target_kind kind = h ? h->plan.target.kind : TARGET_NODE;
+    if (h ? kind != TARGET_NODE && kind != TARGET_ANY && kind != TARGET_ROLE
+          : lua_type(L, -1) != LUA_TNUMBER) {
+        fail_value(L, -1, p, "", "a node, any(), or a role such as leader()");
+    }
+    target_take(L, -1, p, &plan);
+    if (end->kind == TARGET_ROLE) {
+        fail_value(L, -1, p, "", "left out, because the pattern already names a role there");
+    }
     if (end->kind == TARGET_NODE &&
         (plan.target.kind != TARGET_NODE || plan.target.number != end->number)) {
         fail_value(L, -1, p, "", "left out, because the pattern already names node %u there",
                    end->number);
     }
     *end = plan.target;
+    end->role = kind == TARGET_ROLE ? script_keep(L, plan.role) : NULL; /* not yet resolved */
 }
 
 static void body_read(const reader *r, pattern_plan *plan)

@@ -137,6 +137,7 @@ static const struct {
     const char *what;
 } firsts[] = {
     [FIRST_DESCRIPTOR] = {UINT32_MAX, "a descriptor, for example from p:pipe()"},
+    [FIRST_SOCKET] = {UINT32_MAX, "a descriptor from p:socket() or p:accept()"},
     [FIRST_MEMORY] = {~KIND(BYTES), "a descriptor from p:attach(), p:mutex(), ..."},
     [FIRST_WORDS] = {KIND(SEGMENT) | KIND(FILE), "a segment or file from p:attach()"},
     [FIRST_FILE] = {KIND(FILE), "a file from p:attach(\"name\", \"rw\", { file = true })"},

@@ -44,6 +44,7 @@ void process_lease_expired(process_handle *h, uint32_t resource);
 typedef enum first_argument {
     FIRST_OTHER, /* the method has no descriptor */
     FIRST_DESCRIPTOR,
+    FIRST_SOCKET, /* the same, but the error names p:socket() */
     FIRST_MEMORY, /* from p:attach(), p:mutex(), ... */
     FIRST_WORDS,  /* a segment or a file */
     FIRST_FILE,

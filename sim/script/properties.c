@@ -624,7 +624,7 @@ void properties_resolve(lua_State *L)
         if (p->operation[0]) {
             operation_resolve(L, p->line, p->operation);
         } else {
-            pattern_resolve(L, &p->at, &p->at.event);
+            pattern_resolve_without_roles(L, &p->at);
         }
     }
 }

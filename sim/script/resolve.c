@@ -442,6 +442,22 @@ static void need_no_client(lua_State *L, const action_plan *plan, const action *
     }
 }
 
+/* The stable storage of `external` only numbers the requests, which must not begin again. */
+static void need_storage(lua_State *L, const action_plan *plan)
+{
+    const scenario *s = script_of(L)->out;
+    bool has = !external_is_used(s);
+    for (uint32_t i = 0; i < s->world.stack_size; i++) {
+        const dasim_algorithm *a = s->world.stack[i].algorithm;
+        has |= algorithm_has_storage(a) && !external_is_algorithm(a);
+    }
+    if (!has) {
+        fail_at(L, plan->line,
+                "crash(): a program has no stable storage, and loses everything in each crash; "
+                "leave out `stable`");
+    }
+}
+
 void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, action *out)
 {
     *out = plan->action;
@@ -457,6 +473,9 @@ void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, ac
         request_resolve(L, plan, lua_gettop(L), &out->request);
         script_of(L)->line = 0;
         lua_pop(L, 1);
+    }
+    if (out->lose_stable == STABLE_LOST) {
+        need_storage(L, plan);
     }
     if (out->kind == ACTION_QUALITY) {
         quality_resolve(L, plan);
@@ -504,10 +523,14 @@ static void collect_names(const scenario *out, named what, name_set *all)
     }
 }
 
-static void resolve_end(lua_State *L, const pattern_plan *plan, const target *end)
+static void resolve_end(lua_State *L, const pattern_plan *plan, target *end)
 {
     if (end->kind == TARGET_NODE) {
         check_node(L, plan->line, "pattern", end->number);
+    } else if (end->kind == TARGET_ROLE) {
+        target_plan who = {*end};
+        g_strlcpy(who.role, end->role, sizeof who.role);
+        resolve_role(L, &(action_plan){.line = plan->line, .name = plan->function}, &who, end);
     }
 }
 
@@ -544,8 +567,8 @@ static void refuse_other_kind(lua_State *L, const pattern_plan *plan, const name
 void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
 {
     *out = plan->event;
-    resolve_end(L, plan, &plan->event.from);
-    resolve_end(L, plan, &plan->event.to);
+    resolve_end(L, plan, &out->from);
+    resolve_end(L, plan, &out->to);
     if (out->line_type && (plan->named != NAMED_MESSAGE || !external_is_used(script_of(L)->out) ||
                            strcmp(plan->type, PROGRAMS_LINE_MESSAGE) != 0)) {
         fail_at(L, plan->line,
@@ -573,6 +596,16 @@ void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out)
     if (plan->body) {
         body_resolve(L, plan, out);
     }
+}
+
+void pattern_resolve_without_roles(lua_State *L, pattern_plan *plan)
+{
+    if (pattern_has_role(&plan->event)) {
+        fail_at(L, plan->line,
+                "only the pattern of a fault can name a role; here, select all nodes, and read "
+                "the state of the node in the function");
+    }
+    pattern_resolve(L, plan, &plan->event);
 }
 
 const char *operation_resolve(lua_State *L, int line, const char *wanted)

@@ -95,6 +95,7 @@ typedef enum named {
 
 typedef struct pattern_plan {
     int line;
+    const char *function; /* of a fault: "when", "drop", ... */
     event_pattern event;
     named named;
     char type[NAME_SIZE];
@@ -538,6 +539,8 @@ int property_function(const struct property *p);
 /* Check against the whole scenario. */
 void action_resolve(lua_State *L, const action_plan *plan, event_scope scope, action *out);
 void pattern_resolve(lua_State *L, const pattern_plan *plan, event_pattern *out);
+/* The same for on() and property(). The result replaces plan->event. */
+void pattern_resolve_without_roles(lua_State *L, pattern_plan *plan);
 /* The table of a change(), for the messages that the pattern names. */
 body_values change_resolve(lua_State *L, const pattern_plan *plan, int changes);
 /* Sets `body` and `body_text`. The name in the pattern must exist. */

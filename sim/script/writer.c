@@ -73,6 +73,10 @@ static bool write_link_value(GString *out, const link_key *k, const link_quality
 {
     const void *field = (const char *)quality + k->offset;
     const uint64_t *number = field;
+    if ((k->value == LINK_VALUE_LIMIT || k->value == LINK_VALUE_RATE) && *number == 0) {
+        g_string_append(out, "false");
+        return true;
+    }
     switch (k->value) {
     case LINK_VALUE_TIME:
         return write_distribution(out, DIMENSION_DURATION, field);
@@ -133,6 +137,9 @@ static bool write_set_links(GString *out, const action *a)
     }
     g_string_append(out, " }");
     write_ends(&o, &a->who, &a->whom);
+    if (a->both) {
+        g_string_append(key(&o, "both"), "true");
+    }
     return end_with_lasts(&o, a);
 }
 

@@ -1,5 +1,6 @@
 /* Only the seeds of this sweep count. If other runs in the database counted, too, the number of
- * runs would depend on the history of the file. */
+ * runs would depend on the history of the file. But if an earlier sweep has already run more of these
+ * seeds, they are in the result, and so must be precise enough, too. */
 #include "sweep/precision.h"
 
 #include "statistics/statistics.h"
@@ -29,9 +30,8 @@ static void read_values(const precision *p, uint32_t cell, uint64_t count, const
     sqlite3_finalize(rows);
 }
 
-bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
+static bool is_reached(const precision *p, uint32_t cell, uint64_t count)
 {
-    const precision *p = context;
     GArray *values = g_array_new(FALSE, FALSE, sizeof(observation));
     bool enough = true, has_values = false;
     for (const char *const *name = p->metrics; enough && *name; name++) {
@@ -43,6 +43,11 @@ bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
     }
     g_array_free(values, TRUE);
     return enough && has_values;
+}
+
+bool precision_is_enough(void *context, uint32_t cell, uint64_t count)
+{
+    return is_reached(context, cell, count) && is_reached(context, cell, UINT64_MAX);
 }
 
 bool precision_has_values(const precision *p, uint32_t cells)

@@ -25,6 +25,7 @@ async function lessonsAskFirst(browser, name, file) {
     await until(() => page.isVisible('#lesson-tools'));
     equal(await scenarioOf(page), `${LESSONS[0]}.lua`, `${name}: the page begins with the first lesson`);
     equal(await page.of('#story', 'element.scrollTop'), 0, `${name}: the story is at its beginning, where it says how it appears`);
+    claim(!await verdictIsVisible(page), `${name}: the first question hides the verdicts`);
     await page.press('PageDown');
     await showsLesson(page, LESSONS[1]);
     equal(await scenarioOf(page), `${LESSONS[1]}.lua`, `${name}: PageDown opens the next lesson`);

@@ -268,7 +268,8 @@ local streams = algorithm {
 local algorithms = {
   echo_repeats = echo, unique_ids = ids, every_value_read = set, exact_sum = counter,
   atomic_register = register, read_committed = transactions, serializable = transactions,
-  strictly_serializable = transactions, polls_in_order = streams, polls_catch_up = streams,
+  snapshot_isolation = transactions, strictly_serializable = transactions,
+  polls_in_order = streams, polls_catch_up = streams,
   every_request_answered = echo,
 }
 

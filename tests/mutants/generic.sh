@@ -57,6 +57,7 @@ generic atomic_register stale blind
 generic polls_in_order forgets repeats
 generic polls_catch_up truncates selfish
 generic read_committed splits
+generic snapshot_isolation splits misses
 generic serializable splits misses
 generic strictly_serializable splits misses
 generic every_value_read loses forgets forges repeats

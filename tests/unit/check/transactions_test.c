@@ -286,3 +286,126 @@ Test (transactions, an_interrupt_ends_the_check_of_a_long_history) {
     finding_clear(&f);
     g_string_free(text, TRUE);
 }
+
+Test (transactions, snapshot_isolation_allows_only_write_skew) {
+    judge(&snapshot_isolation, "0:r1a21 1:r2a12 0=. 1=.", NULL);
+    judge(&snapshot_isolation, "0:a15a26 0= 1:r1r2 1=5..",
+          "G-single: T1 appends to list 1 what T2 reads; T2 reads list 2 before T1 appends to it "
+          "(T1: node 0 at 1 ns, T2: node 1 at 3 ns)");
+    judge(&snapshot_isolation, "0:r1a15 1:r1a16 0=. 1=.",
+          "lost-update: T1 and T2 append to list 1, and each reads it without the value of the "
+          "other (T1: node 0 at 1 ns, T2: node 1 at 2 ns)");
+    judge(&snapshot_isolation, "0:a15 1:a26 2:r1r2 3:r1r2 0= 1= 2=5.. 3=.6.",
+          "G-nonadjacent: T1 appends to list 1 what T2 reads; T2 reads list 2 before T3 appends to "
+          "it; T3 appends to list 2 what T4 reads; T4 reads list 1 before T1 appends to it (T1: "
+          "node 0 at 1 ns, T2: node 2 at 3 ns, T3: node 1 at 2 ns, T4: node 3 at 4 ns)");
+}
+
+/* Four transactions that overlap. Number i reads lists, and then appends i + 1 to lists. */
+enum { CLIENTS = 4, LISTS = 2 };
+typedef struct small_history {
+    bool reads[CLIENTS][LISTS], appends[CLIENTS][LISTS];
+    char results[CLIENTS][LISTS][CLIENTS + 1];
+} small_history;
+
+/* The list after the first `count` commits. */
+static void list_after(const small_history *h, const int *order, int count, int list, char *out)
+{
+    for (int i = 0; i < count; i++) {
+        if (h->appends[order[i]][list]) {
+            *out++ = (char)('1' + order[i]);
+        }
+    }
+    *out = '\0';
+}
+
+/* The definition: the commit at `position` has read the snapshot after `count` commits, and no
+ * commit since then has changed one of the lists to which it appends. */
+static bool fits_snapshot(const small_history *h, const int *order, int position, int count)
+{
+    const int t = order[position];
+    bool fits = true;
+    for (int list = 0; list < LISTS; list++) {
+        char seen[CLIENTS + 1], newest[CLIENTS + 1];
+        list_after(h, order, count, list, seen);
+        list_after(h, order, position, list, newest);
+        fits &= !h->reads[t][list] || strcmp(seen, h->results[t][list]) == 0;
+        fits &= !h->appends[t][list] || strcmp(seen, newest) == 0;
+    }
+    return fits;
+}
+
+static bool has_order(const small_history *h, int *order, int position, bool is_serial)
+{
+    bool has = position == CLIENTS;
+    for (int t = 0; t < CLIENTS && !has; t++) {
+        bool is_free = true, fits = false;
+        for (int i = 0; i < position; i++) {
+            is_free &= order[i] != t;
+        }
+        order[position] = t;
+        for (int count = is_serial ? position : 0; is_free && count <= position; count++) {
+            fits |= fits_snapshot(h, order, position, count);
+        }
+        has = fits && has_order(h, order, position + 1, is_serial);
+    }
+    return has;
+}
+
+/* Each read sees a random number of commits. Returns the history as text, too. */
+static char *draw_history(GRand *random, small_history *h)
+{
+    int order[CLIENTS];
+    GString *text = g_string_new(NULL);
+    for (int t = 0; t < CLIENTS; t++) {
+        const int place = g_rand_int_range(random, 0, t + 1);
+        order[t] = place < t ? order[place] : t;
+        order[place] = t;
+        g_string_append_printf(text, "%d:", t);
+        for (int list = 0; list < LISTS; list++) {
+            h->reads[t][list] = g_rand_boolean(random);
+            g_string_append_printf(text, h->reads[t][list] ? "r%d" : "", list);
+        }
+        for (int list = 0; list < LISTS; list++) {
+            h->appends[t][list] = g_rand_boolean(random);
+            g_string_append_printf(text, h->appends[t][list] ? "a%d%d" : "", list, t + 1);
+        }
+        g_string_append_c(text, ' ');
+    }
+    for (int position = 0; position < CLIENTS; position++) {
+        const int t = order[position];
+        g_string_append_printf(text, "%d=", t);
+        for (int list = 0; list < LISTS; list++) {
+            list_after(h, order, g_rand_int_range(random, 0, position + 1), list,
+                       h->results[t][list]);
+            g_string_append_printf(text, h->reads[t][list] ? "%s." : "", h->results[t][list]);
+        }
+        g_string_append_c(text, ' ');
+    }
+    return g_string_free(text, FALSE);
+}
+
+Test (transactions, verdicts_agree_with_a_search_through_all_orders) {
+    GRand *random = g_rand_new_with_seed(1);
+    guint counts[2][VERDICT_INCONCLUSIVE + 1] = {{0}};
+    for (int i = 0; i < 4000; i++) {
+        small_history h;
+        char *text = draw_history(random, &h);
+        for (int is_serial = 0; is_serial < 2; is_serial++) {
+            int order[CLIENTS];
+            finding f = finding_of(is_serial ? &serializable : &snapshot_isolation, text);
+            const verdict wrong =
+                has_order(&h, order, 0, is_serial) ? VERDICT_VIOLATED : VERDICT_HOLDS;
+            cr_assert_neq(f.verdict, wrong, "%d: %s: %s", is_serial, text, f.reason);
+            counts[is_serial][f.verdict]++;
+            finding_clear(&f);
+        }
+        g_free(text);
+    }
+    g_rand_free(random);
+    cr_expect_eq(counts[true][VERDICT_INCONCLUSIVE], 0);
+    cr_expect_lt(counts[false][VERDICT_INCONCLUSIVE], 200, "%u",
+                 counts[false][VERDICT_INCONCLUSIVE]);
+    cr_expect_gt(counts[false][VERDICT_HOLDS], counts[true][VERDICT_HOLDS]);
+    cr_expect_gt(counts[false][VERDICT_VIOLATED], 1000);
+}

@@ -124,3 +124,51 @@ Test (limited_rules, a_rule_is_cut_short_only_if_it_could_have_hit_more_messages
         "= "
         "'1ms' }, duration = '1s', faults = { drop('GRANT', each(), { until_ = '300ms' }) } }"));
 }
+
+/* Two nodes send M to each other, in each ms of their clocks from 1 to 100. A node has the role
+ * "boss" if its ID is the parity of the tens of its count. */
+#define EXCHANGE(keys)                                                                             \
+    "local a = algorithm { name = 'a', messages = { M = { x = 0 } }, "                             \
+    "state = { sent = 0, role = one_of('worker', 'boss') }, "                                      \
+    "on_boot = function(me) me:arm('tick', '1ms') end, on_timer = { tick = function(me) "          \
+    "me.role = me.sent < 30 and me.sent // 10 % 2 == me.id and 'boss' or 'worker' "                \
+    "me:send(1 - me.id, 'M') me.sent = me.sent + 1 "                                               \
+    "if me.sent < 100 then me:arm('tick', '1ms') end end }, on_message = { M = function() end } "  \
+    "} "                                                                                           \
+    "return scenario { nodes = 2, run = a {}, duration = '1s', " keys " }"
+
+Test (limited_rules, a_pattern_follows_a_role_from_node_to_node) {
+    cr_expect_eq(lost(EXCHANGE("faults = { drop('M', each(), { from = role('boss') }) }"),
+                      REASON_DROPPED),
+                 30);
+    cr_expect_eq(lost(EXCHANGE("faults = { drop('M', each(), { from = role('boss'), to = 0 }) }"),
+                      REASON_DROPPED),
+                 10);
+    cr_expect_eq(lost(EXCHANGE("faults = { when({ sent = 'M', from = role('boss'), to = 0 }, "
+                               "set_links({ loss = '100%' }, { from = self() })) }"),
+                      REASON_LOSS),
+                 89);
+}
+
+Test (limited_rules, set_links_changes_both_directions_and_lifts_a_limit) {
+    cr_expect_eq(lost(EXCHANGE("faults = { at('500us', set_links({ loss = '100%' }, "
+                               "{ from = 0, to = 1, both = true, lasts = '10ms' })) }"),
+                      REASON_LOSS),
+                 20);
+    cr_expect_eq(lost(EXCHANGE("links = { bandwidth = '8B/s', queue = '0B' }, "
+                               "faults = { at('10500us', set_links({ queue = false })) }"),
+                      REASON_QUEUE),
+                 18);
+}
+
+Test (limited_rules, a_drift_ends_with_the_drift_from_before_all_overlapping_ones) {
+    char *gained = notes_of(
+        "return scenario { nodes = 1, run = channel.pipe {}, preempt = false, clocks = { drift = "
+        "'1%' }, "
+        "faults = { at('1s', set_drift(0, '10%', { lasts = '5s' })), "
+        "at('2s', set_drift(0, '20%', { lasts = '1s' })) }, processes = { process(0, function(p) "
+        "p:sleep('10s') p:note((p:clock() - p:now()) // ms) end) } }",
+        0, false);
+    cr_expect_str_eq(gained, "p1: 380;");
+    g_free(gained);
+}

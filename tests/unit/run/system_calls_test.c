@@ -538,3 +538,12 @@ Test (system_calls, a_reset_by_another_node_frees_room_for_a_write_that_waits) {
     cr_expect_eq(o.result->exit_status, 0, "%s", o.result->explanation);
     outcome_clear(&o);
 }
+
+Test (system_calls, later_frames_do_not_postpone_the_repetition_of_a_lost_one) {
+    expect_success(
+        "nodes = 2, faults = { at('500ms', partition({ 0 }, { lasts = '4s' })) }",
+        "process(1, function(p) local l = p:socket('internet', 'stream') p:bind(l, 80) "
+        "p:listen(l) p:read(p:accept(l)) assert(p:now() < 6600 * ms) p:sleep('30s') end), "
+        "process(0, function(p) p:sleep('1ms') local s = connect(p, 1) "
+        "for i = 1, 30 do p:sleep('1s') p:write(s, 'x') end end)");
+}

@@ -318,7 +318,7 @@ static const struct {
     {"when({ received = \"GRANT\", node = 5 }, nth(1), heal())",
      "pattern: there is no node 5; the nodes are 0 to 4"},
     {"when({ received = \"GRANT\", from = random_node() }, nth(1), heal())",
-     "when.from is a target, but must be a node or any()"},
+     "when.from is a target, but must be a node, any(), or a role such as leader()"},
     {"when({ node = 1 }, nth(1), heal())",
      "a pattern must name one kind of record, for example { received = \"GRANT\" }"},
     {"when({ sent = true, lost = true }, nth(1), heal())",

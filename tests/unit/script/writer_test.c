@@ -29,6 +29,9 @@ static const char *const texts[] = {
     "at(\"1s\", partition({ 1, random_node() }, { last() }, { lasts = \"1s\" }))",
     "at(\"1s\", set_links({ loss = \"5%\" }, { from = 1, lasts = \"1s\" }))",
     "at(\"1s\", set_drift(2, \"-200ppm\"))",
+    "at(\"1s\", set_drift(2, \"-200ppm\", { lasts = \"1s\" }))",
+    "at(\"1s\", set_links({ bandwidth = false, queue = false }, { from = 1, both = true }))",
+    "drop(\"GRANT\", each(), { from = coordinator() })",
     "at(\"1s\", set_links({ latency = exponential(\"3ms\"), loss = \"5%\" }, { from = 0, to = 1 "
     "}))",
     "at(\"1s\", set_links({ duplicate = 0, fifo = true, bandwidth = \"10kB/s\", queue = \"1KiB\", "
