@@ -228,6 +228,11 @@ void writing_begin(writing *x, const world *w, export_about about)
                  x->out.name);
         x->without_state = true;
     }
+    if (x->as == export_find("csv-states") && x->without_state) {
+        complain("%s gets no rows, because the states of the nodes were left out; repeat the run "
+                 "without --no-state",
+                 x->out.name);
+    }
     about.without_state = x->without_state;
     x->self = x->as->begin(x->out.file, w, &about);
     g_free(files);

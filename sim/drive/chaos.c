@@ -488,7 +488,10 @@ char *chaos_words(uint32_t kinds, uint64_t seed, int64_t duration)
     if (text->len == 0) {
         g_string_append(text, "nothing");
     } else {
-        g_string_append_printf(text, "; until %s", duration_format(scale * draw_end(seed)).text);
+        const int64_t end = scale * draw_end(seed);
+        g_string_append_printf(text, "; until %s",
+                               duration_format(duration >= 0 ? MIN(end, duration) : end).text);
+        g_string_append(text, duration < 0 ? ", or the end of the workload" : "");
     }
     if (left_out->len > 0) {
         g_string_append_printf(text, "; not: %s", left_out->str);

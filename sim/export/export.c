@@ -11,6 +11,7 @@
     FORMAT(csv_intervals)                                                                          \
     FORMAT(csv_messages)                                                                           \
     FORMAT(csv_metrics)                                                                            \
+    FORMAT(csv_states)                                                                             \
     FORMAT(dtrace)                                                                                 \
     FORMAT(html)                                                                                   \
     FORMAT(jsonl)                                                                                  \

@@ -114,10 +114,9 @@ static void *begin(FILE *file, const world *w, const export_about *about, bool i
     for (uint32_t node = 0; world_nodes(w) <= NODES_MAX && node < world_nodes(w); node++) {
         add_lane(s, node);
     }
-    const world_config *config = world_config_of(w);
-    for (uint32_t i = 0; s->window->from > 0 && i < config->late_count; i++) {
-        if (config->late[i] < NODES_MAX && window_has_node(s->window, config->late[i])) {
-            s->absences[config->late[i]] = "has still not started";
+    for (uint32_t node = 0; s->window->from > 0 && node < MIN(world_nodes(w), NODES_MAX); node++) {
+        if (window_has_node(s->window, node)) {
+            s->absences[node] = "has still not started";
         }
     }
     return s;

@@ -84,6 +84,7 @@ static void compare_value(changes *c, const world *w, const changed_words *words
                    .new = new,
                    .node = words->node,
                    .index = index,
+                   .component = l->block->component,
                    .stable = l->block->stable,
                    .slot = l->slot + index};
     if (next.old != next.new) {

@@ -16,6 +16,7 @@ typedef struct change {
     const dasim_field *field; /* of the component's `state` or `stable` */
     int64_t old, new;         /* as field_value() returns them */
     uint32_t node, index;     /* index: within the field */
+    uint8_t component;
     bool stable;
     /* Index among all values of the node: components from the bottom up, state before stable
      * storage, fields in their order. */

@@ -294,9 +294,11 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "messages sent for completed writes, per write; no value if dasim cannot assign each message "
      "to an access",
      RATIO, LESS, .line = LINE_ALWAYS, .read = messages_per_write},
-    {"read_ns", "time of a read", "from the request of a read to its end", DURATION, LESS,
+    {"read_ns", "time of a read",
+     "from the request of a read to its end, with its wait at a paused node", DURATION, LESS,
      .read = read_time},
-    {"write_ns", "time of a write", "from the request of a write to its end", DURATION, LESS,
+    {"write_ns", "time of a write",
+     "from the request of a write to its end, with its wait at a paused node", DURATION, LESS,
      .read = write_time},
     {"time_to_recover_ns", "time to recover",
      "from a fault, or from the first request after it, until the service works again, or a "

@@ -298,8 +298,15 @@ char *draft_remove_from_link(const char *text, const char *key)
     return NULL;
 }
 
-/* "1.5s" as "1500 * ms", with the largest unit that needs no decimals. NULL: it has no unit. */
-static char *lua_product(const char *setting)
+/* The name of the table of global variables at this offset. */
+static const char *globals_at(const source *file, size_t offset)
+{
+    return source_has_local(file, offset, "_G") ? "_ENV" : "_G";
+}
+
+/* "1.5s" as "1500 * ms", with the largest unit that needs no decimals, for this offset of the file.
+ * NULL: it has no unit. */
+static char *lua_product(const char *setting, const source *file, size_t offset)
 {
     const char *name, *best = NULL;
     quantity value, unit;
@@ -314,18 +321,22 @@ static char *lua_product(const char *setting)
             factor = value.value / unit.value;
         }
     }
-    if (best == NULL && value.dimension == DIMENSION_BYTES) { /* one byte has no name in Lua */
-        best = "(KiB / 1024)";
-        factor = value.value;
+    const bool is_bytes = best == NULL && value.dimension == DIMENSION_BYTES;
+    if (best == NULL && !is_bytes) {
+        return NULL;
     }
-    return best ? g_strdup_printf("%" PRIi64 " * %s", factor, best) : NULL;
+    best = is_bytes ? "KiB" : best; /* one byte has no name in Lua */
+    const bool is_hidden = source_has_local(file, offset, best);
+    return g_strdup_printf(is_bytes ? "%" PRIi64 " * (%s%s%s / 1024)" : "%" PRIi64 " * %s%s%s",
+                           is_bytes ? value.value : factor,
+                           is_hidden ? globals_at(file, offset) : "", is_hidden ? "." : "", best);
 }
 
 /* The value of --set in Lua. It is a string if the default is one. A value with a unit is a product
  * if the default is not a string, because the scenario can compute with it. */
-static char *lua_value(const char *setting, bool is_string)
+static char *lua_value(const char *setting, bool is_string, const source *file, size_t offset)
 {
-    char *end, *product = is_string ? NULL : lua_product(setting);
+    char *end, *product = is_string ? NULL : lua_product(setting, file, offset);
     if (product) {
         return product;
     }
@@ -340,16 +351,21 @@ static char *lua_value(const char *setting, bool is_string)
     return g_string_free(text, FALSE);
 }
 
-/* `is_string`: NULL if only the text can show it. */
-static char *set_param(const char *text, const char *name, const char *value, const bool *is_string)
+/* Returns the changed text of `file` from this offset on. `is_string`: NULL if only the text can
+ * show it. */
+static char *set_param(const char *file, size_t offset, const char *name, const char *value,
+                       const bool *is_string)
 {
-    source s = source_of(text);
+    const char *text = file + offset;
+    source whole = source_of(file), s = source_of(text);
     size_t at = source_param(&s, name), begin, end;
     if (at == SOURCE_NOWHERE || !source_next_entry(&s, &at, &begin, &end)) {
         return NULL;
     }
-    char *in_lua = lua_value(value, is_string ? *is_string : strchr("\"'[", text[begin]) != NULL);
-    char *rest = set_param(text + end, name, value, is_string); /* the file can call it again */
+    char *in_lua = lua_value(value, is_string ? *is_string : strchr("\"'[", text[begin]) != NULL,
+                             &whole, offset + begin);
+    char *rest =
+        set_param(file, offset + end, name, value, is_string); /* the file can call it again */
     char *all = g_strdup_printf("%.*s%s%s", (int)begin, text, in_lua, rest ? rest : text + end);
     g_free(rest);
     g_free(in_lua);
@@ -358,13 +374,14 @@ static char *set_param(const char *text, const char *name, const char *value, co
 
 char *draft_set_param(const char *text, const char *name, const char *value)
 {
-    return set_param(text, name, value, NULL);
+    return set_param(text, 0, name, value, NULL);
 }
 
 /* For a file that computes the name of the parameter. */
 static char *with_own_param(const char *text, const scenario_param *p)
 {
-    char *value = lua_value(p->value, p->is_string);
+    const source file = source_of(text);
+    char *value = lua_value(p->value, p->is_string, &file, 0);
     char *lines = g_strdup_printf("local param = function(name, default, ...)\n"
                                   "  if name == \"%s\" then default = %s end\n"
                                   "  return param(name, default, ...)\n"
@@ -428,7 +445,7 @@ char *draft_with_settings(const char *text, const GArray *params)
         if (!p->is_set) {
             continue;
         }
-        char *next = set_param(now, p->name, p->value, &p->is_string);
+        char *next = set_param(now, 0, p->name, p->value, &p->is_string);
         next = next || !g_str_equal(p->name, "preempt") ? next : with_preempt(now, p->value);
         next = next ? next : with_own_param(now, p);
         g_free(now);
@@ -648,7 +665,7 @@ char *draft_calls(const char *text, const char *code)
     source file = source_of(text), s = source_of(code);
     size_t table = scenario_table(&file), copied = 0, size;
     GString *out = g_string_new(NULL);
-    const char *globals = source_has_local(&file, table, "_G") ? "_ENV" : "_G";
+    const char *globals = globals_at(&file, table);
     /* name -> whether a variable hides it; a long list of faults calls few functions */
     GHashTable *known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     for (size_t at = 0; (size = source_next_call(&s, &at)) > 0; at += size) {

@@ -633,36 +633,59 @@ static void replace_idle_faults(search *s)
 
 /* -------------------------------------------------------------------------------- the last step */
 
-/* The new scenario expects that the property holds, otherwise its run would not fail. Frees `text`
- * if it returns another one. */
-static char *with_expectation(const trial *t, char *text)
+/* The small scenario keeps only one violation, so it cannot expect others. And it must not accept
+ * any verdict for this property, otherwise its run would not fail. */
+static expected_verdict new_expectation(const search *s, const expectation *old)
 {
-    char *path = g_strconcat("expect.", t->property, NULL);
-    char *whole = g_strdup_printf("{ %s = \"holds\" }", t->property);
-    char *changed = draft_can_set(text, path) ? draft_set(text, path, "\"holds\"")
-                                              : draft_set(text, "expect", whole);
-    g_free(whole);
-    g_free(path);
-    if (changed) {
-        g_free(text);
+    if (g_strcmp0(old->property, s->trial.property) == 0) {
+        return s->expected == EXPECT_ANY ? EXPECT_HOLDS : old->verdict;
     }
-    return changed ? changed : text;
+    return old->verdict == EXPECT_VIOLATED ? EXPECT_ANY : old->verdict;
 }
 
-/* The small scenario keeps only one violation, so it cannot expect others. Frees `text`. */
-static char *without_other_violations(const trial *t, char *text)
+/* Returns false if the text has no such table. */
+static bool replace_value(char **text, const char *path, const char *value)
 {
-    for (const property *const *p = property_all(); *p; p++) {
-        char *path = g_strconcat("expect.", (*p)->name, NULL);
-        char *expected = draft_value(text, path);
-        if (expected && strstr(expected, "violated") && g_strcmp0((*p)->name, t->property) != 0) {
-            char *changed = draft_set(text, path, "\"any\"");
-            g_free(text);
-            text = changed;
-        }
-        g_free(expected);
+    char *changed = draft_can_set(*text, path) ? draft_set(*text, path, value) : NULL;
+    if (changed) {
+        g_free(*text);
+        *text = changed;
+    }
+    return changed != NULL;
+}
+
+/* Changes single entries of `expect`. If the file computes the table, it gets a new one. Frees
+ * `text`. */
+static char *with_expectations(search *s, char *text)
+{
+    scenario *loaded = trial_load(&s->trial, text, NULL);
+    if (loaded == NULL) {
+        return text;
+    }
+    GArray *all = g_array_new(FALSE, FALSE, sizeof(expectation));
+    g_array_append_vals(all, loaded->expectations->data, loaded->expectations->len);
+    if (s->expected == EXPECT_ANY &&
+        !expectation_find((const void *)all->data, all->len, s->trial.property)) {
+        g_array_append_vals(all, &(expectation){s->trial.property, EXPECT_ANY}, 1);
+    }
+    GString *table = g_string_new("{");
+    bool needs_table = false;
+    for (guint i = 0; i < all->len; i++) {
+        const expectation *old = &g_array_index(all, expectation, i);
+        const expected_verdict new = new_expectation(s, old);
+        char *path = g_strconcat("expect.", old->property, NULL);
+        char *value = g_strdup_printf("\"%s\"", expected_verdict_name(new));
+        g_string_append_printf(table, "%s %s = %s", i > 0 ? "," : "", old->property, value);
+        needs_table |= new != old->verdict && !replace_value(&text, path, value);
+        g_free(value);
         g_free(path);
     }
+    if (needs_table) {
+        replace_value(&text, "expect", g_string_append(table, " }")->str);
+    }
+    g_string_free(table, TRUE);
+    g_array_free(all, TRUE);
+    scenario_free(loaded);
     return text;
 }
 
@@ -726,8 +749,7 @@ static char *finished_text(search *s, const shrink_result *result)
 {
     trial *t = &s->trial;
     const uint64_t needed = t->events;
-    char *text = without_other_violations(t, candidate_text(&s->best));
-    text = s->expected == EXPECT_ANY ? with_expectation(t, text) : text;
+    char *text = with_expectations(s, candidate_text(&s->best));
     t->runs_max += FINAL_RUNS;
     t->seed = s->best.seed;
     t->events = MAX(needed, TRIAL_EVENTS_LONG);

@@ -237,10 +237,11 @@ Test (chaos, a_long_duration_stretches_the_times_of_faults_but_not_their_amounts
             cr_expect_eq(reorder.quality.reorder.by.a,
                          first_fault(CHAOS_REORDER, seed, -1).action.quality.reorder.by.a);
             char *words = chaos_words(1u << CHAOS_SLOW, seed, duration);
-            char *times =
-                g_strdup_printf("every %s for %s; until %s;", duration_format(slow.every.a).text,
-                                duration_format(slow.action.lasts).text,
-                                duration_format(slow.until).text);
+            char *times = g_strdup_printf(
+                "every %s for %s; until %s%s;", duration_format(slow.every.a).text,
+                duration_format(slow.action.lasts).text,
+                duration_format(duration < 0 ? slow.until : MIN(slow.until, duration)).text,
+                duration < 0 ? ", or the end of the workload" : "");
             cr_expect_not_null(strstr(words, times), "%s", words);
             g_free(times);
             g_free(words);
