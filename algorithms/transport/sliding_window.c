@@ -469,8 +469,8 @@ static void measure(dasim_node *self, peer *p)
 }
 
 /* On a link that is too slow even for the longest timeout, acknowledgements show that frames before
- * the oldest one still arrive, and a repetition would only fill the link. They do not show this if a
- * frame was sent after the timeout began: it can be that one that has arrived. */
+ * the oldest one still arrive, and a repetition would only fill the link. But if a frame was sent
+ * after the timeout began, the acknowledgement can be for that one. */
 static bool waits_behind_others(const dasim_node *self, const peer *p)
 {
     int64_t longest = self->params[LONGEST];

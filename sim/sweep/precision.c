@@ -1,6 +1,6 @@
 /* Only the seeds of this sweep count. If other runs in the database counted, too, the number of
- * runs would depend on the history of the file. But if an earlier sweep has already run more of these
- * seeds, they are in the result, and so must be precise enough, too. */
+ * runs would depend on the history of the file. But if an earlier sweep has already run more of
+ * these seeds, they are in the result, and so must be precise enough, too. */
 #include "sweep/precision.h"
 
 #include "statistics/statistics.h"
