@@ -248,6 +248,8 @@ soak: all $(MPI_TESTED) $(SOAK) $(UNIT_SOAKED) ## long random tests: 100,000 run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' CC='$(CC)' SEEDS=1..10000 tests/chaos/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
+	    SRC='$(CURDIR)' CC='$(CC)' PROTOCOLS='$(or $(PROTOCOLS),1000)' tests/explore/run
+	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SRC='$(CURDIR)' SEEDS=1..3000 tests/more_time/run
 	$(Q)BUILD_DIR='$(abspath $(BUILD_DIR))' DASIM='$(abspath $(BUILD_DIR))/dasim' \
 	    SEEDS=50 tests/wild/run

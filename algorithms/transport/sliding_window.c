@@ -11,9 +11,11 @@
  * time. The receiver passes the next expected frame up, stores frames that have arrived too early,
  * and acknowledges with the number of the frame that it expects next. The sender repeats its oldest
  * frame when the estimated round-trip time has passed, or after three acknowledgements that expect
- * this frame. Only frames that were sent once are used for the estimate. So a timeout that expires
- * is doubled until the next such frame is acknowledged: otherwise a round trip that is longer than
- * the timeout could never be measured.
+ * this frame. A needless copy causes such an acknowledgement, too, so they count only after a frame
+ * has arrived that was sent after all copies (as in RFC 6582). After a repetition, each
+ * acknowledgement repeats the next frame that was in flight then. Only frames that were sent once
+ * are used for the estimate. So a timeout that expires is doubled until the next such frame is
+ * acknowledged: otherwise a round trip that is longer than the timeout could never be measured.
  *
  * Two nodes share a session. It is identified by two numbers, one from each node; each number is
  * larger than all that its node has used before, even before a crash. Every frame carries both
@@ -68,7 +70,8 @@ static const dasim_param params[] = {
               "frames that a node can store: sent and not acknowledged, or received too early; the "
               "nodes to which it sends have equal shares"},
     [TRIES] = {"tries", DASIM_COUNT, 15, 1, 1000000,
-               "repetitions of a frame without an acknowledgement before the session ends"},
+               "repetitions of a frame without an acknowledgement or a new frame from the other "
+               "node before the session ends"},
     [FIRST] = {"timeout", DASIM_DURATION, 200 * DASIM_MS, 1000, MINUTE,
                "timeout of a frame until a round-trip time was measured"},
     [SHORTEST] = {"shortest", DASIM_DURATION, 2 * DASIM_MS, 1000, MINUTE,
@@ -93,6 +96,7 @@ typedef struct peer {
     uint64_t oldest, fresh; /* numbers of the first frame that is not acknowledged, and not sent */
     uint64_t end;           /* number of the next frame from the component above */
     uint64_t recover;       /* frames before this number are repeated one after the other */
+    uint64_t copied;        /* the first frame that was sent after the last repetition */
     uint64_t measured;      /* number + 1 of the frame whose round trip is measured; 0: none */
     uint64_t expected;      /* number of the next frame from this node */
     int64_t due, sent;      /* when to repeat a frame; when the measured one was sent */
@@ -239,6 +243,7 @@ static void repeat(dasim_node *self, uint32_t node)
     peer *p = peer_of(self, node);
     p->measured = 0;
     p->same_acks = 0;
+    p->copied = p->fresh;
     send(self, node, slot_of(self, p->first));
     await(self, p);
 }
@@ -444,6 +449,7 @@ static void on_segment(dasim_node *self, uint32_t node, const segment *m, uint32
     if (m->number == p->expected) {
         pass_up(self, node, m->frame, size);
         p->expected++;
+        p->tries = 0; /* the acknowledgement can wait behind the frames of the other node */
     } else if (m->number > p->expected) {
         keep(self, p, m, size);
     }
@@ -501,7 +507,7 @@ static void on_ack(dasim_node *self, uint32_t node, const segment *m)
             await(self, p);
         }
     } else if (m->number == p->oldest && p->oldest < p->fresh && ++p->same_acks == 3 &&
-               p->oldest >= p->recover) {
+               p->oldest > p->copied) {
         p->recover = p->fresh;
         repeat(self, node);
     } else if (p->oldest < p->fresh && waits_behind_others(self, p)) {

@@ -26,6 +26,15 @@ void dependencies_add(dependencies *d, guint from, guint to, unsigned kind, int6
     }
 }
 
+void dependencies_keep(dependencies *d, guint count)
+{
+    for (guint i = d->all->len; i-- > count;) {
+        const dependency *last = &g_array_index(d->all, dependency, i);
+        FIRST(d, last->from) = last->next;
+    }
+    g_array_set_size(d->all, count);
+}
+
 guint dependencies_group(dependencies *d, guint group, guint thing, unsigned kind, int64_t key)
 {
     guint new = d->first->len;

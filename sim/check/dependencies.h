@@ -27,6 +27,9 @@ void dependencies_clear(dependencies *d);
 /* Adds one; nothing depends on itself. */
 void dependencies_add(dependencies *d, guint from, guint to, unsigned kind, int64_t key);
 
+/* Removes all but the first `count` of those that were added. */
+void dependencies_keep(dependencies *d, guint count);
+
 /* A group stands for many things: as `from` of dependencies_add(), it puts them all before `to`,
  * which must not be one of them. So n things before m others need n + m dependencies, not n * m. */
 #define EMPTY_GROUP UINT32_MAX

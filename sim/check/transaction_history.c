@@ -35,6 +35,7 @@ static void begin(transaction_history *h, const world *w, const record *r)
     operations_list(w, r, numbers);
     const transaction t = {.first = h->parts->len,
                            .count = numbers->len / 2,
+                           .has_half_part = numbers->len % 2 == 1,
                            .node = r->node,
                            .begin = r->number,
                            .begin_at = r->at,
@@ -68,6 +69,14 @@ static void commit(transaction_history *h, const world *w, const record *r)
     guint at = h->values->len;
     transaction *t = end(h, r);
     t->is_committed = true;
+    if (t->has_half_part && h->unjudged.record == 0) {
+        h->unjudged =
+            (finding){VERDICT_INCONCLUSIVE, t->begin, t->begin_at,
+                      g_strdup_printf("the TXN of node %" PRIu32
+                                      " has an odd number of values, but each operation needs two: "
+                                      "a list, and what to append, or 0 to read",
+                                      r->node)};
+    }
     operations_list(w, r, h->values);
     for (guint i = t->first; i < t->first + t->count; i++) {
         part *p = part_at(h, i);

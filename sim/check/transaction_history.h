@@ -16,8 +16,9 @@ typedef struct transaction {
     bool is_given_up;    /* it has an answer that leaves its effect open */
     uint64_t begin, end; /* records; end 0: neither TXN_OK nor TXN_ABORTED */
     int64_t begin_at, end_at;
-    instant_view call; /* of its client; earlier than `begin` if the request has waited */
-    guint surplus;     /* numbers in the answer after the result of the last read */
+    instant_view call;  /* of its client; earlier than `begin` if the request has waited */
+    guint surplus;      /* numbers in the answer after the result of the last read */
+    bool has_half_part; /* its request ends with a key alone */
 } transaction;
 
 /* An operation of a transaction. */

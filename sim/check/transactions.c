@@ -535,6 +535,7 @@ static void check_cycles(transactions *self, unsigned kinds)
 /* A transaction with an unread value. */
 typedef struct unread_append {
     guint transaction;
+    int64_t key;        /* of the list */
     uint64_t end;       /* the record of its answer; UINT64_MAX: it has none */
     bool has_read_list; /* and found no value after those that are known */
 } unread_append;
@@ -558,7 +559,8 @@ static GArray *find_unread(const transactions *self, const list *l)
         reader = p->has_result ? p->transaction : reader;
         if (is_new && p->transaction != writer) {
             writer = p->transaction;
-            const unread_append new = {writer, t->end ? t->end : UINT64_MAX, reader == writer};
+            const unread_append new = {writer, p->key, t->end ? t->end : UINT64_MAX,
+                                       reader == writer};
             g_array_append_val(all, new);
         }
     }
@@ -566,60 +568,130 @@ static GArray *find_unread(const transactions *self, const list *l)
     return all;
 }
 
-static void report_lost_update(transactions *self, int64_t key, guint first, guint second)
+static void report_lost_update(transactions *self, const unread_append *first,
+                               const unread_append *second)
 {
-    const transaction *a = TRANSACTION(self, first), *b = TRANSACTION(self, second);
+    const transaction *a = TRANSACTION(self, first->transaction),
+                      *b = TRANSACTION(self, second->transaction);
     self->wrong = (finding){.verdict = VERDICT_VIOLATED, .record = b->end, .at = b->end_at};
     self->wrong.reason =
         g_strdup_printf("lost-update: T1 and T2 append to list %" PRId64
                         ", and each reads it without the value of "
                         "the other (T1: node %" PRIu32 " at %s, T2: node %" PRIu32 " at %s)",
-                        key, a->node, duration_format(a->begin_at).text, b->node,
+                        first->key, a->node, duration_format(a->begin_at).text, b->node,
                         duration_format(b->begin_at).text);
 }
 
-/* Adds ww for the unread values of a list. It is certain only that a transaction which has read the
- * list comes first; with `guesses`, the others follow in the order of their answers. */
-static void order_unread(transactions *self, const list *l, int64_t key, bool guesses)
+/* A transaction that has read the list comes before all others with an unread value. */
+static void order_after_reader(transactions *self, const GArray *all)
 {
-    GArray *all = find_unread(self, l);
     const unread_append *unread = (const void *)all->data;
-    for (guint i = 1; i < all->len && goes_on(self); i++) {
+    for (guint i = 1; i < all->len && unread[0].has_read_list && goes_on(self); i++) {
         if (unread[i].has_read_list) {
-            report_lost_update(self, key, unread[0].transaction, unread[i].transaction);
-        } else if (guesses || unread[0].has_read_list) {
-            dependencies_add(&self->dependencies, unread[guesses ? i - 1 : 0].transaction,
-                             unread[i].transaction, WW, key);
+            report_lost_update(self, &unread[0], &unread[i]);
         }
+        dependencies_add(&self->dependencies, unread[0].transaction, unread[i].transaction, WW,
+                         unread[i].key);
     }
-    g_array_free(all, TRUE);
 }
 
-static void order_all_unread(transactions *self, GHashTable *lists, bool guesses)
+static bool has_cycle(const transactions *self, unsigned kinds)
 {
+    GArray *cycle = find_cycle(self, kinds);
+    if (cycle) {
+        g_array_free(cycle, TRUE);
+    }
+    return cycle != NULL;
+}
+
+/* `lists`: the results of find_unread(). */
+static bool fits_probable_order(transactions *self, const GPtrArray *lists, unsigned kinds)
+{
+    const guint known = self->dependencies.all->len;
+    for (guint i = 0; i < lists->len; i++) {
+        const GArray *all = lists->pdata[i];
+        const unread_append *unread = (const void *)all->data;
+        for (guint k = 1; k < all->len; k++) {
+            dependencies_add(&self->dependencies, unread[k - 1].transaction, unread[k].transaction,
+                             WW, unread[k].key);
+        }
+    }
+    const bool fits = !has_cycle(self, kinds);
+    dependencies_keep(&self->dependencies, known);
+    return fits;
+}
+
+/* Two transactions in one of the results of find_unread(); first < second. */
+typedef struct unread_pair {
+    guint list, first, second;
+} unread_pair;
+
+/* Tries both orders of this pair and of all later ones. That can take exponential time, so it gives
+ * up if *tries is 0. */
+static bool find_order(transactions *self, const GPtrArray *lists, unread_pair p, unsigned kinds,
+                       guint *tries)
+{
+    if (p.list == lists->len) {
+        return true;
+    }
+    const GArray *all = lists->pdata[p.list];
+    const unread_append *unread = (const void *)all->data;
+    const unread_pair next = p.first + 1 < p.second ? (unread_pair){p.list, p.first + 1, p.second}
+                             : p.second + 1 < all->len ? (unread_pair){p.list, 0, p.second + 1}
+                                                       : (unread_pair){p.list + 1, 0, 1};
+    const guint known = self->dependencies.all->len;
+    const guint pair[] = {unread[p.first].transaction, unread[p.second].transaction};
+    bool is_found = false;
+    for (int i = 0; i < 2 && !is_found && *tries > 0; i++) {
+        --*tries;
+        dependencies_add(&self->dependencies, pair[i], pair[1 - i], WW, unread->key);
+        is_found = !has_cycle(self, kinds) && find_order(self, lists, next, kinds, tries);
+        dependencies_keep(&self->dependencies, known);
+    }
+    return is_found;
+}
+
+static void search_orders(transactions *self, const GPtrArray *lists, unsigned kinds)
+{
+    enum { EFFORT_MAX = 4000000, TRIES_MAX = 2000 };
+    const dependencies *d = &self->dependencies;
+    guint tries = MIN(EFFORT_MAX / (d->all->len + d->first->len), (guint)TRIES_MAX);
+    if (find_order(self, lists, (unread_pair){0, 0, 1}, kinds, &tries)) {
+        return;
+    }
+    const transaction *last = nth_ended(self, self->history.ended->len - 1);
+    self->wrong =
+        tries > 0
+            ? (finding){VERDICT_VIOLATED, last->end, last->end_at,
+                        g_strdup("transactions that append to the same list must overlap, in every "
+                                 "order of the appends that no read shows")}
+            : (finding){.verdict = VERDICT_INCONCLUSIVE,
+                        .reason = g_strdup("no read shows the order of some appends, and they have "
+                                           "too many possible orders")};
+}
+
+static void check_unread(transactions *self, GHashTable *by_key, unsigned kinds)
+{
+    GPtrArray *lists = g_ptr_array_new_with_free_func((GDestroyNotify)g_array_unref);
     for (guint i = 0; i < self->history.parts->len && goes_on(self); i++) {
-        const list *l = g_hash_table_lookup(lists, &PART(self, i)->key);
-        if (g_array_index(l->parts, guint, 0) == i) {
-            order_unread(self, l, PART(self, i)->key, guesses);
+        const list *l = g_hash_table_lookup(by_key, &PART(self, i)->key);
+        GArray *all = g_array_index(l->parts, guint, 0) == i ? find_unread(self, l) : NULL;
+        if (all && all->len > 1) {
+            order_after_reader(self, all);
+            g_ptr_array_add(lists, all);
+        } else if (all) {
+            g_array_unref(all);
         }
     }
-}
-
-/* To try all orders of the unread values would take exponential time. */
-static void check_unread(transactions *self, GHashTable *lists, unsigned kinds)
-{
-    order_all_unread(self, lists, false);
     if (goes_on(self)) {
         check_cycles(self, kinds);
     }
-    order_all_unread(self, lists, true);
-    GArray *cycle = goes_on(self) ? find_cycle(self, kinds) : NULL;
-    if (cycle) {
-        self->wrong.verdict = VERDICT_INCONCLUSIVE;
-        self->wrong.reason = g_strdup("no read shows the order of the last appends, and that of "
-                                      "their answers is impossible; read all lists at the end");
-        g_array_free(cycle, TRUE);
+    /* A serializable history has snapshot isolation, too. */
+    if (goes_on(self) && has_cycle(self, WW | WR | RW) &&
+        !fits_probable_order(self, lists, kinds)) {
+        search_orders(self, lists, kinds);
     }
+    g_ptr_array_free(lists, TRUE);
 }
 
 /* ----------------------------------------------------------------------------------- judging */
@@ -832,7 +904,8 @@ const property snapshot_isolation = TRANSACTIONS(
     "In one order of all commits, a snapshot has the transactions up to some point. This\n"
     "excludes a lost update, read skew (G-single) and a long fork (G-nonadjacent). Unlike\n"
     "serializable, it allows write skew: two transactions each read a list that the other\n"
-    "one changes. The order need not be that of real time, not even for one client.",
+    "one changes. The order need not be that of real time, not even for one client.\n"
+    "If many appends are never read, their orders can be too many for a verdict.",
     judge_snapshots, false);
 const property serializable =
     TRANSACTIONS("serializable", "one order of all transactions explains what they read",

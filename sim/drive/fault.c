@@ -190,6 +190,12 @@ static void on_record(void *self, world *w, const record *r)
             post(self, w, i, r);
         }
     }
+    if (f->has_role_patterns) {
+        world_allows_effort(w, f->config.fault_count + f->config.rule_count);
+        for (uint32_t i = 0; i < f->config.fault_count + f->config.rule_count; i++) {
+            matcher_follow_role(&f->matchers[i], f, r);
+        }
+    }
 }
 
 static void on_post(void *self, world *w, uint64_t data)
@@ -403,17 +409,26 @@ static void make_matchers(faults *f)
     }
 }
 
+static bool has_role_patterns(const faults_config *config)
+{
+    bool has = false;
+    for (uint32_t i = 0; i < config->fault_count; i++) {
+        has |= pattern_has_role(&config->faults[i].event);
+    }
+    for (uint32_t i = 0; i < config->rule_count; i++) {
+        has |= pattern_has_role(&config->rules[i].event);
+    }
+    return has;
+}
+
 /* To follow an election costs time for each record, and only roles need it. */
 static bool can_name_role(const faults_config *config)
 {
-    bool can = config->has_functions;
+    bool can = config->has_functions || has_role_patterns(config);
     for (uint32_t i = 0; i < config->fault_count; i++) {
         const action *a = &config->faults[i].action;
         can |= a->who.kind == TARGET_ROLE || a->whom.kind == TARGET_ROLE || a->chosen_count > 0 ||
-               a->kind == ACTION_CALL || pattern_has_role(&config->faults[i].event);
-    }
-    for (uint32_t i = 0; i < config->rule_count; i++) {
-        can |= pattern_has_role(&config->rules[i].event);
+               a->kind == ACTION_CALL;
     }
     return can;
 }
@@ -439,7 +454,9 @@ faults *faults_new(world *w, const faults_config *config)
     for (uint32_t i = 0; i < config->fault_count; i++) {
         f->in_handlers = config->faults[i].in_handlers > 0 ? i + 1 : f->in_handlers;
     }
-    bool watches = sort_by_kind(f) || f->elections != 0 || f->in_handlers > 0;
+    f->has_role_patterns = has_role_patterns(config);
+    bool watches =
+        sort_by_kind(f) || f->has_role_patterns || f->elections != 0 || f->in_handlers > 0;
     driver d = {.self = f,
                 .state_bytes = sizeof(fault_state) +
                                (config->fault_count + (size_t)config->rule_count + 1) *

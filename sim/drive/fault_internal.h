@@ -35,9 +35,14 @@ occasion occasion_of(const record *r);
 typedef struct matcher {
     event_pattern event;
     uint64_t known[STACK_MAX], matching[STACK_MAX];
+    uint32_t
+        had_role; /* the node whose handler runs, if it had the role `from` before; or NOBODY */
 } matcher;
 
 void matcher_init(matcher *m, const event_pattern *event);
+/* Receives each record, after matcher_counts(), if the pattern has a role. A handler can give its
+ * role up, as when it passes a token on; its messages are still from this role. */
+void matcher_follow_role(matcher *m, const faults *f, const record *r);
 /* The kind of the record must be that of the pattern. */
 bool matcher_matches(matcher *m, const faults *f, const world *w, const record *r);
 /* Returns true if the record matches and is one of those that count. Its kind must be that of the
@@ -148,7 +153,8 @@ typedef struct action_line {
 struct faults {
     faults_config config;
     world *world;
-    uint32_t driver;      /* ID in the world */
+    uint32_t driver; /* ID in the world */
+    bool has_role_patterns;
     uint32_t elections;   /* a bit for each component that is one; 0 if no action needs them */
     uint32_t election;    /* the one of world_component(); STACK_MAX: none */
     uint32_t in_handlers; /* 1 + the index of the fault that has `in_handlers`; 0: none */

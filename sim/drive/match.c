@@ -27,7 +27,7 @@ occasion occasion_of(const record *r)
 
 void matcher_init(matcher *m, const event_pattern *event)
 {
-    *m = (matcher){.event = *event};
+    *m = (matcher){.event = *event, .had_role = NOBODY};
 }
 
 static bool has_name(const matcher *m, const faults_config *config, const world *w, const record *r)
@@ -101,10 +101,22 @@ static bool is_target(const faults *f, const target *t, uint32_t node)
                                   : t->kind == TARGET_ANY || t->number == node;
 }
 
+void matcher_follow_role(matcher *m, const faults *f, const record *r)
+{
+    const uint32_t begin_handlers = RECORDS(RECORD_RECEIVE) | RECORDS(RECORD_TIMER) |
+                                    RECORDS(RECORD_REQUEST) | RECORDS(RECORD_INDICATION) |
+                                    RECORDS(RECORD_BOOT);
+    if (m->event.kind == RECORD_SEND && m->event.from.kind == TARGET_ROLE &&
+        (RECORDS(r->kind) & begin_handlers)) {
+        m->had_role = fault_node_has_role(f, &m->event.from, r->node) ? r->node : NOBODY;
+    }
+}
+
 static bool matches_without_body(matcher *m, const faults *f, const world *w, const record *r)
 {
     bool arrives = r->kind == RECORD_RECEIVE;
-    return is_target(f, &m->event.from, arrives ? r->peer : r->node) &&
+    const bool had_role = m->had_role != NOBODY && m->had_role == r->node;
+    return (had_role || is_target(f, &m->event.from, arrives ? r->peer : r->node)) &&
            is_target(f, &m->event.to, arrives ? r->node : r->peer) &&
            has_type(m, &f->config, w, r) && fits_line(&m->event, r);
 }

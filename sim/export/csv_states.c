@@ -15,7 +15,7 @@ typedef struct states {
     int64_t at;      /* of the record whose changes are found next */
     GArray *earlier; /* change: the last one of each value before the selected time */
     map *places;     /* node and slot -> index in `earlier` + 1 */
-    component_name names[STACK_MAX];
+    component_name names[STACK_MAX + 1]; /* the last one is empty, for `up` */
 } states;
 
 static void *begin(FILE *file, const world *w, const export_about *about)
@@ -100,6 +100,16 @@ static void on_record(void *self, const world *w, const record *r, bool selected
         const change *found = changes_record(s->changes, w, r, &count);
         take_changes(s, found, count);
         s->at = r->at;
+    }
+    if (s->changes && (r->kind == RECORD_BOOT || r->kind == RECORD_CRASH)) {
+        static const dasim_field up = {"up", DASIM_BOOL};
+        const change c = {.record = r->number,
+                          .field = &up,
+                          .new = r->kind == RECORD_BOOT,
+                          .node = r->node,
+                          .component = STACK_MAX,
+                          .slot = UINT32_MAX};
+        take_changes(s, &c, 1);
     }
 }
 

@@ -156,6 +156,22 @@ int64_t clock_history_start(const clock_history *h, uint32_t node, int64_t end, 
     return (int64_t)CLAMP(start, 0, end);
 }
 
+int64_t clock_history_drift(const clock_history *h, uint32_t node, int64_t at)
+{
+    return period_at(periods_of(h, node), MAX(at - 1, 0))->ppb;
+}
+
+int64_t clock_history_length(const clock_history *h, uint32_t node, int64_t start, int64_t timeout,
+                             int64_t known)
+{
+    const __int128 passed = known - start,
+                   rest = timeout - passed - clock_history_gain(h, node, start, known);
+    const __int128 length =
+        rest < 0 ? time_after(periods_of(h, node), start, timeout) - start
+                 : passed + rest * billion / (billion + clock_history_drift(h, node, known));
+    return (int64_t)MIN(length, INT64_MAX);
+}
+
 int64_t clock_history_change_before(const clock_history *h, uint32_t node, int64_t at)
 {
     return at > 0 ? period_at(periods_of(h, node), at - 1)->at : -1;

@@ -28,6 +28,11 @@ int64_t clock_history_largest(const clock_history *h, uint32_t node);
 int64_t clock_history_gain(const clock_history *h, uint32_t node, int64_t from, int64_t to);
 /* The start of a timeout that expires at `end`; 0 if that would be before the run. */
 int64_t clock_history_start(const clock_history *h, uint32_t node, int64_t end, int64_t timeout);
+/* The drift in ppb just before the time `at`, or at the start of the run. */
+int64_t clock_history_drift(const clock_history *h, uint32_t node, int64_t at);
+/* The length of a timeout that starts at `start`, if the rate does not change from `known` on. */
+int64_t clock_history_length(const clock_history *h, uint32_t node, int64_t start, int64_t timeout,
+                             int64_t known);
 /* The last change of the rate before the time `at`; -1: there is none. */
 int64_t clock_history_change_before(const clock_history *h, uint32_t node, int64_t at);
 

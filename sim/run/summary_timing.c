@@ -29,6 +29,7 @@ enum { UNKNOWN_MARGIN = 10 };
 typedef struct timing {
     uint32_t component;
     const component_config *config;
+    int64_t until;       /* the time of the violation */
     int64_t timeout;     /* 0: the declaration of the component shows none */
     int64_t interval;    /* between two heartbeats of a failure detector; 0: there is none */
     int64_t slowest;     /* delay of a message */
@@ -122,6 +123,7 @@ static timing timing_of(uint32_t component, const run_result *r, int64_t until)
     const component_config *c = &world_config_of(r->world)->stack[component];
     const slow_message slowest = metrics_slowest_until(r->metrics, until);
     timing t = {.component = component,
+                .until = until,
                 .config = c,
                 .timeout = component_timeout(c),
                 .interval = timing_interval(c),
@@ -176,21 +178,24 @@ static bool beats_in_time(const timing *t, const wrong_clock *c)
            interval_of(t, c) < t->timeout / 2 - t->slowest;
 }
 
-/* Measures a timeout that ends at the time `at`, or should end then. Only the mean rate of the
- * clock from its start until `at` counts. Returns true if `drift` allows for this rate. */
+/* Measures a timeout that ends at the time `at`, or should end then. A change of the rate after the
+ * violation does not count. Returns true if `drift` allows for its mean rate. */
 static bool measure(const timing *t, const clock_history *h, int64_t at, wrong_clock *c)
 {
     const int64_t start = MAX(clock_history_start(h, c->node, at, t->timeout), at - t->timeout);
     const int64_t gain = clock_history_gain(h, c->node, start, at);
-    const __int128 passed = at - start, length = t->timeout * passed / MAX(passed + gain, 1);
-    c->length = (int64_t)MIN(length, INT64_MAX);
+    const __int128 billion = 1000000000, rate = billion + clock_history_drift(h, c->node, at);
+    const __int128 passed = at - start,
+                   length = clock_history_length(h, c->node, start, t->timeout, MAX(at, t->until));
+    c->length = (int64_t)length;
     const int64_t earliest = clock_history_start(h, c->node, at, t->timeout);
     const __int128 longer = at - earliest,
                    shown = longer + clock_history_gain(h, c->node, earliest, at);
     c->is_estimate = ABS(t->timeout * longer / MAX(shown, 1) - length) > length / 500;
     /* A slow clock needs longer to make up what it has lost. */
-    c->error = (int64_t)MIN(ABS(gain) * MAX(length, t->timeout) / t->timeout, INT64_MAX);
-    return t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / 1000000000;
+    c->error =
+        (int64_t)MIN(ABS(gain) * billion / (gain < 0 ? MIN(rate, billion) : billion), INT64_MAX);
+    return t->drift > 0 && ABS(gain) - 1 <= passed * t->drift / billion;
 }
 
 /* Has the clock made this timeout wrong? */
@@ -255,15 +260,23 @@ static bool clock_matters(const timing *t, const breaches *b, uint32_t node, uin
     return matters;
 }
 
-/* Finds the last time at which the clock of c->node was wrong and that mattered: at the violation,
- * or when a timeout of any node expired. */
+/* Replaces *worst if the clock has made the timeout that ends at this time more wrong. */
+static void keep_worst(const timing *t, const clock_history *h, int64_t at, wrong_clock *worst)
+{
+    wrong_clock c = *worst;
+    if (was_wrong(t, h, at, &c) && c.error > worst->error + worst->error / 100) {
+        *worst = c;
+    }
+}
+
+/* Finds the timeout that the clock of c->node has changed most, at the times that matter: at the
+ * violation, or when a timeout of any node expired. Of similar ones, the latest counts. */
 static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run until,
                                wrong_clock *c)
 {
     const clock_history *h = breaches_clocks(b);
-    if (was_wrong(t, h, until.at, c)) {
-        return true;
-    }
+    c->error = 0;
+    keep_worst(t, h, until.at, c);
     const GArray *all = breaches_timeouts(b, t->component);
     int64_t known_until = all ? INT64_MAX : 0;
     guint count = all ? all->len : 0;
@@ -274,17 +287,16 @@ static bool find_wrong_timeout(const timing *t, const breaches *b, moment_of_run
     /* After that, a timeout can have expired at any time. */
     for (int64_t at = until.at; at > known_until;
          at = clock_history_change_before(h, c->node, at)) {
-        if (was_wrong(t, h, at, c)) {
-            return true;
-        }
+        keep_worst(t, h, at, c);
     }
-    while (count-- > 0) {
+    const bool is_steady = clock_history_change_before(h, c->node, until.at) <= 0;
+    while (count-- > 0 && !(is_steady && c->error > 0)) {
         const moment_of_run end = g_array_index(all, expired_timeout, count).end;
-        if (end.record <= until.record && end.at <= until.at && was_wrong(t, h, end.at, c)) {
-            return true;
+        if (end.record <= until.record && end.at <= until.at) {
+            keep_worst(t, h, end.at, c);
         }
     }
-    return false;
+    return c->error > 0;
 }
 
 /* Is the clock wrong enough at any time? This saves the search for most clocks of a large run. */

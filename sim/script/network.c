@@ -66,12 +66,26 @@ static void reorder_take(lua_State *L, const location *p, link_reorder *reorder)
     read_distribution(&r, "by", DIMENSION_DURATION, false, &reorder->by);
 }
 
+static bool is_limit(const link_key *key)
+{
+    return key->value == LINK_VALUE_LIMIT || key->value == LINK_VALUE_RATE;
+}
+
+/* The keys in `mask`, but not the limits that are `false`. */
+static uint32_t keys_in_effect(const link_quality *q, uint32_t mask)
+{
+    for (uint32_t i = 0; i < LINK_KEYS; i++) {
+        const uint64_t *limit = (const void *)((const char *)q + link_keys[i].offset);
+        mask &= is_limit(&link_keys[i]) && *limit == 0 ? ~LINK_BIT(i) : UINT32_MAX;
+    }
+    return mask;
+}
+
 /* Stores the value on top of the stack in the field of `key`. */
 static void link_value_take(lua_State *L, const location *p, const link_key *key, link_quality *q)
 {
     void *field = (char *)q + key->offset;
-    const bool is_limit = key->value == LINK_VALUE_LIMIT || key->value == LINK_VALUE_RATE;
-    if (is_limit && lua_isboolean(L, -1) && !lua_toboolean(L, -1)) {
+    if (is_limit(key) && lua_isboolean(L, -1) && !lua_toboolean(L, -1)) {
         *(uint64_t *)field = 0;
         return;
     }
@@ -147,7 +161,7 @@ static void quality_read(const reader *r, link_quality *q, uint32_t *mask)
             *mask |= LINK_BIT(i);
         }
     }
-    script_of(r->L)->link_keys_given |= *mask;
+    script_of(r->L)->link_keys_given |= keys_in_effect(q, *mask);
 }
 
 /* link(0, any(), { downlink = ... }) would limit all nodes but node 0. */
@@ -252,7 +266,7 @@ static void rules_read(const reader *r, uint32_t usual, scenario *out)
         }
         uint32_t from = end_of_link(r->L, h, &h->from);
         uint32_t to = end_of_link(r->L, h, &h->to);
-        check_needs(r->L, h->head.line, "link", h->mask, usual);
+        check_needs(r->L, h->head.line, "link", keys_in_effect(&h->quality, h->mask), usual);
         link_quality q = network->usual;
         link_quality_merge(&q, h->mask, &h->quality);
         origins[network->rule_count] = origins[network->rule_count + 1] =
@@ -282,7 +296,8 @@ void links_read(const reader *r, scenario *out)
     reader links = reader_of_value(r->L, -1, &p, keys.names, true);
     uint32_t mask = 0;
     quality_read(&links, usual, &mask);
-    check_needs(r->L, links.line, links.name, mask, script_of(r->L)->link_keys_given);
+    check_needs(r->L, links.line, links.name, keys_in_effect(usual, mask),
+                script_of(r->L)->link_keys_given);
     if (reader_get(&links, "matrix", &p)) {
         matrix_take(r->L, -1, &p, out);
         usual->use_matrix = true;
@@ -291,7 +306,7 @@ void links_read(const reader *r, scenario *out)
     if (!(mask & (LINK_BIT(LINK_LATENCY) | LINK_BIT(LINK_BASE))) && !usual->use_matrix) {
         usual->delay = one_ms;
     }
-    rules_read(&links, mask, out);
+    rules_read(&links, keys_in_effect(usual, mask), out);
     lua_pop(r->L, 1);
 }
 
@@ -346,7 +361,8 @@ static int make_quality(lua_State *L)
 
 void quality_resolve(lua_State *L, const action_plan *plan)
 {
-    check_needs(L, plan->line, plan->name, plan->action.quality_mask,
+    check_needs(L, plan->line, plan->name,
+                keys_in_effect(&plan->action.quality, plan->action.quality_mask),
                 script_of(L)->link_keys_given);
 }
 

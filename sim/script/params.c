@@ -272,6 +272,12 @@ static int make_param(lua_State *L)
     } else if (is_out_of_range(setting, wanted)) {
         fail_at(L, line_of_caller(L), "--set %s=%s: the value is too large", name,
                 quote(setting, strlen(setting), found));
+    } else if (wanted == KIND_QUANTITY &&
+               quantity_parse(setting, &(quantity){0}, NULL) == UNITS_TOO_FINE) {
+        fail_at(L, line_of_caller(L),
+                "--set %s=%s: the value is not a multiple of the smallest step: 1 ns, 1 ppb, 1 B "
+                "or 1 B/s",
+                name, quote(setting, strlen(setting), found));
     } else if (!g_utf8_validate(setting, -1, NULL) || !push_setting(L, setting, wanted, d)) {
         fail_at(L, line_of_caller(L), "--set %s=%s: the value must be %s%s", name,
                 quote(setting, strlen(setting), found), expected_words(wanted, d),

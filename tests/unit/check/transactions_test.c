@@ -404,8 +404,7 @@ Test (transactions, verdicts_agree_with_a_search_through_all_orders) {
     }
     g_rand_free(random);
     cr_expect_eq(counts[true][VERDICT_INCONCLUSIVE], 0);
-    cr_expect_lt(counts[false][VERDICT_INCONCLUSIVE], 200, "%u",
-                 counts[false][VERDICT_INCONCLUSIVE]);
+    cr_expect_eq(counts[false][VERDICT_INCONCLUSIVE], 0);
     cr_expect_gt(counts[false][VERDICT_HOLDS], counts[true][VERDICT_HOLDS]);
     cr_expect_gt(counts[false][VERDICT_VIOLATED], 1000);
 }

@@ -2334,3 +2334,23 @@ Test (explanations, a_late_answer_that_shortens_a_response_time_is_named) {
                            "p:sleep('9ms') end) }"),
                  "which makes response times too short", true);
 }
+
+Test (explanations, a_drift_that_has_ended_lengthens_a_timeout_by_what_the_clock_has_lost) {
+    expect_words("return scenario { nodes = 3, duration = '3s', "
+                 "run = mutex.coordinator { request_timeout = '20ms', lease = '1s' }, "
+                 "workload = lock_clients { clients = { 1, 2 }, hold = '5s' }, faults = { "
+                 "at(0, set_drift(1, '-50%', { lasts = '900ms' })), at('5ms', cut(1, 0)) } }",
+                 "lengthens a timeout of 1.00 s to about 1.45 s", true);
+}
+
+Test (explanations, half_an_operation_of_a_transaction_is_not_ignored) {
+    expect_words(
+        "local a = algorithm { name = 'a', provides = 'store', promises = { 'serializable' }, "
+        "requests = { TXN = { values = list(8, 0) } }, indications = { TXN_OK = { values = list(8, "
+        "0) } }, "
+        "answers = { TXN = 'TXN_OK' }, on_request = { TXN = function(me) me:indicate('TXN_OK') end "
+        "} } "
+        "return scenario { nodes = 1, run = a {}, duration = '1s', "
+        "faults = { at(0, request(0, 'TXN', { values = { 1, 5, 1 } })) } }",
+        "has an odd number of values", true);
+}

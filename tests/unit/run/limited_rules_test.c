@@ -140,10 +140,10 @@ Test (limited_rules, a_rule_is_cut_short_only_if_it_could_have_hit_more_messages
 Test (limited_rules, a_pattern_follows_a_role_from_node_to_node) {
     cr_expect_eq(lost(EXCHANGE("faults = { drop('M', each(), { from = role('boss') }) }"),
                       REASON_DROPPED),
-                 30);
+                 33); /* also the three with which a node gives the role up */
     cr_expect_eq(lost(EXCHANGE("faults = { drop('M', each(), { from = role('boss'), to = 0 }) }"),
                       REASON_DROPPED),
-                 10);
+                 11);
     cr_expect_eq(lost(EXCHANGE("faults = { when({ sent = 'M', from = role('boss'), to = 0 }, "
                                "set_links({ loss = '100%' }, { from = self() })) }"),
                       REASON_LOSS),

@@ -547,3 +547,14 @@ Test (system_calls, later_frames_do_not_postpone_the_repetition_of_a_lost_one) {
         "process(0, function(p) p:sleep('1ms') local s = connect(p, 1) "
         "for i = 1, 30 do p:sleep('1s') p:write(s, 'x') end end)");
 }
+
+/* The link needs 1.7 s for these bytes. The first large frame expires the short timeout. */
+Test (system_calls, an_early_timeout_does_not_make_the_transport_repeat_all_later_frames) {
+    expect_success("nodes = 2, links = { bandwidth = '1Mbit/s' }",
+                   "process(1, function(p) local l = p:socket('internet', 'stream') p:bind(l, 80) "
+                   "p:listen(l) local c = p:accept(l) while p:read(c, 100000) ~= '' do end "
+                   "assert(p:now() < 2100 * ms) end), "
+                   "process(0, function(p) p:sleep('1ms') local s = connect(p, 1) "
+                   "for i = 1, 10 do p:write(s, 'x') p:sleep('10ms') end "
+                   "for i = 1, 200 do p:write(s, ('x'):rep(1000)) end p:close(s) end)");
+}
