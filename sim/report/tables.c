@@ -164,6 +164,12 @@ GPtrArray *report_choose_metrics(const analysis *a, const char *const *names)
             g_ptr_array_add(chosen, (void *)(uintptr_t)m);
         }
     }
+    /* The column of the response time shows the share of such requests. */
+    const analysis_metric *unanswered = find_metric(a, "unanswered");
+    if (names == NULL && unanswered && unanswered->is_notable &&
+        !g_ptr_array_find(chosen, find_metric(a, "response_ns"), NULL)) {
+        g_ptr_array_add(chosen, (void *)(uintptr_t)unanswered);
+    }
     return chosen;
 }
 

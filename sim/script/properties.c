@@ -57,6 +57,7 @@ typedef struct own_check {
     finding violation;     /* found during the run */
     bool lacks_states;     /* the function needs states that the trace does not contain */
     bool has_changed_data; /* a call has changed data outside of the function */
+    bool has_selected;     /* its `at` has matched a record */
     sandbox_stream random;
     /* Of an invariant: */
     script_case question;
@@ -252,6 +253,7 @@ static void own_record(void *self, const world *w, const record *r)
     history_add(s->history, r);
     s->hides_states = world_is_replay(w) && !follows_handler(r->kind);
     if (!searched_is_replaying(s) && is_selected(c->of, w, r)) {
+        c->has_selected = true;
         check_moment(c, w, r->number, r->at);
     }
     s->hides_states = false;
@@ -270,7 +272,15 @@ static finding find_at_end(own_check *c, const world *w, run_end end)
                          .reason = g_strconcat(why, error ? ": " : NULL, error, NULL)};
     }
     if (a.reason == NULL) {
-        return (finding){.verdict = VERDICT_HOLDS};
+        const own_property *of = c->of;
+        const bool is_unused = of->has_at && !of->is_invariant && !c->has_selected &&
+                               !of->script->searched && end.settled;
+        return (finding){
+            .verdict = VERDICT_HOLDS,
+            .reason = g_strdup(
+                is_unused
+                    ? "checked only at the end of the run, because its `at` has matched no record"
+                    : NULL)};
     }
     if (a.shown && !c->of->head.liveness && !end.cuts_event) {
         /* At the time of the record, the nodes had other states, or a call has found nothing. */

@@ -2354,3 +2354,19 @@ Test (explanations, half_an_operation_of_a_transaction_is_not_ignored) {
         "faults = { at(0, request(0, 'TXN', { values = { 1, 5, 1 } })) } }",
         "has an odd number of values", true);
 }
+
+Test (explanations, a_property_whose_moment_never_comes_says_so) {
+    const char *words = "its `at` has matched no record";
+    expect_words("property('p', 'x', function(run) if #run.GRANTED > 99 then return 'no' end end, "
+                 "{ at = 'crash' }) " LOCK("coordinator {}", ""),
+                 words, true);
+    expect_words("property('p', 'x', function(run) if #run.GRANTED > 99 then return 'no' end end, "
+                 "{ at = 'GRANTED' }) " LOCK("coordinator {}", ""),
+                 words, false);
+}
+
+Test (explanations, a_detector_that_lacks_links_needs_routing) {
+    expect_words("return scenario { nodes = 3, topology = line(), duration = '1s', "
+                 "run = failure_detector.heartbeat { all_nodes = true } }",
+                 "to which it has no link: set routing", true);
+}
