@@ -618,6 +618,7 @@ DASIM_ALGORITHM(
             "left out; `silence` brings it back. If one of these TOKENs has arrived, there can be\n"
             "two tokens and two holders; then only `fencing` protects the resource. If a\n"
             "partition leaves two rings that each have all tokens, they never join again.\n"
+            "To leave a node out, its neighbours need a link to each other; ring() has none.\n"
             "Without `acknowledge`, `regenerate` and `fencing`, messages leave out `epoch` and\n"
             "`count`.",
         .provides = DASIM_MUTEX,

@@ -617,6 +617,9 @@ DASIM_ALGORITHM(
             "all earlier frames. The oldest frame is repeated after the estimated round-trip\n"
             "time, which doubles with each repetition. Sessions are identified by two numbers\n"
             "that are never used again, so that old frames are discarded.\n"
+            "After a repetition, each acknowledgement repeats the next frame that was in flight.\n"
+            "`longest` must be longer than a round trip, with all waiting in queues; otherwise\n"
+            "needless copies can fill a slow link until the session ends.\n"
             "If the `pool` has no room for a frame, its session ends with ENOBUFS.",
         .provides = DASIM_TRANSPORT, .assumes = DASIM_MONOTONIC_CLOCK,
         .costs = (const dasim_cost[]){{"messages per frame", "2", "isolated"}, {0}},

@@ -53,7 +53,6 @@ typedef struct execution {
     int64_t recovers_until;  /* faults_last_work() at that time */
     bool is_blocked;         /* the first phase ended because the clients seemed to be blocked */
     bool leaves_servers;     /* it ended while only servers were still at work */
-    bool cuts_measures;      /* a limit has ended an epilogue that only measure() needs */
     unseen unseen;           /* when the first phase ended */
     bool is_at_rest;         /* clients have sent no new requests for a while */
     repetition repetition;

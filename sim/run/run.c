@@ -408,7 +408,7 @@ static void cut_measures(execution *x)
 {
     GError *limit = scenario_take_error(x->scenario); /* that of instructions */
     g_clear_error(&limit);
-    x->cuts_measures = true;
+    x->result->has_cut_measures = true;
     x->result->measure_remark =
         g_strconcat("has no value, because it needs a longer run; ", x->result->explanation, NULL);
     execution_end_early(x, RUN_DONE, NULL);
@@ -604,7 +604,7 @@ static void finish(execution *x)
         bool had_error = scenario_callback_error(x->scenario) != NULL;
         checker_finish(x->checker, w, end, r->verdicts);
         name_processes(x->scenario, r->verdicts);
-        if (!x->cuts_measures) {
+        if (!x->result->has_cut_measures) {
             observers_finish_measures(x, w, end);
         }
         checker_free(x->checker);

@@ -68,8 +68,9 @@ typedef struct run_options {
 typedef struct run_result {
     uint64_t seed;
     run_status status;
-    char *explanation;    /* why the run ended before its workload was complete; NULL: it did not */
-    char *measure_remark; /* why measure() has no value, or an uncertain one; NULL: neither */
+    char *explanation; /* why the run ended before its workload was complete; NULL: it did not */
+    bool has_cut_measures; /* they have no value, and measure_remark says so */
+    char *measure_remark;  /* why measure() has no value, or an uncertain one; NULL: neither */
     /* Simulated time at which dasim, not `settle`, has ended the run, although an
      * algorithm of the user could still change; -1: it has not. */
     int64_t safety_cut_at;

@@ -663,7 +663,7 @@ static void put_unmeasured_elections(page *p, const scenario *s)
 
 /* A reader could think that all verdicts and counts include these faults and events. Events alone
  * are no remark: the properties of dasim have then missed no test. */
-static void put_epilogue(page *p, const run_result *r)
+static void put_epilogue(page *p, const scenario *s, const run_result *r)
 {
     static const char label[] = "after the workload";
     bool has_records = r->epilogue.record > 0 && world_records(r->world) > r->epilogue.record;
@@ -674,6 +674,12 @@ static void put_epilogue(page *p, const run_result *r)
                                    plural_s(r->epilogue_faults));
             keep_remark(p, "late_fault", label,
                         "faults happened too late for the properties of dasim");
+        }
+        if (*s->measures->pdata && r->no_events_left && r->epilogue.at == s->duration &&
+            s->workload.make == NULL && s->process_count == 0) {
+            keep_remark(p, "late_events", label,
+                        "the nodes went on after the `duration`; a measure() sees that, but the "
+                        "metrics of dasim, such as the number of messages, do not");
         }
         g_string_append(p->text, "the properties and metrics of dasim end at ");
         append_duration(p->text, r->epilogue.at);
@@ -792,7 +798,7 @@ const export_remark *summary_remarks(const scenario *s, const run_result *r, siz
     }
     put_programs(&p, s, r);
     put_mistakes(&p, s, r);
-    put_epilogue(&p, r);
+    put_epilogue(&p, s, r);
     put_remarks(&p, s, r);
     put_missing_measures(&p, s, r);
     if (r->metrics && !measured_work_is_in_warm_up(r->metrics)) {
@@ -888,7 +894,7 @@ static void put_end(page *p, const scenario *s, const run_result *r)
     bool could_continue = all && processes_have_stopped(all, r->world);
     g_string_append(p->text,
                     r->no_events_left && !could_continue ? "; no events are left\n" : "\n");
-    put_epilogue(p, r);
+    put_epilogue(p, s, r);
     put_missed_faults(p, r);
     put_remarks(p, s, r);
     if (r->exit_status == 0 && expects_nothing(s, r->verdicts)) {

@@ -500,7 +500,7 @@ static void put_single_lines(page *p, const metrics *m)
 
 void put_missing_measures(page *p, const scenario *s, const run_result *r)
 {
-    for (guint i = 0; r->measure_remark == NULL && s->measures->pdata[i]; i++) {
+    for (guint i = 0; !r->has_cut_measures && s->measures->pdata[i]; i++) {
         const metric_kind *kind = metric_find(((const property *)s->measures->pdata[i])->name);
         if (kind && metric_read(kind, r->metrics).denominator == 0) {
             put_title(p, kind);

@@ -343,6 +343,20 @@ static int make_now(lua_State *L)
     return 1;
 }
 
+int push_local_time(lua_State *L, uint32_t node)
+{
+    script *s = script_of(L);
+    if (s->asked) {
+        fail_at(L, line_of_caller(L),
+                "a case of reach or an invariant cannot read local_time, because it is about "
+                "states; use a property with another `at`");
+    }
+    searched_reads_time(L, "the local_time of a node");
+    s->lacks_states |= world_is_replay(s->world); /* a trace has the clocks only at records */
+    quantity_push(L, (quantity){DIMENSION_DURATION, world_local_time(s->world, node)});
+    return 1;
+}
+
 const language_function callback_functions[] = {
     {"on", make_on, true, 2, 2, "on(\"GRANT\", function(e) ... end)"},
     {"act", make_act},

@@ -57,6 +57,21 @@ static void check_drift(lua_State *L, const location *p, const distribution *dri
     }
 }
 
+static void refuse_list(const reader *r, const char *key, const char *example)
+{
+    location p;
+    if (reader_get(r, key, &p)) {
+        if (lua_istable(r->L, -1)) {
+            fail_at(
+                r->L, location_line(r->L, &p),
+                "clocks.%s is one value for all nodes, or a distribution such as uniform(); for a "
+                "single node, add at(0, %s) to `faults`",
+                key, example);
+        }
+        lua_pop(r->L, 1);
+    }
+}
+
 void clocks_read(const reader *r, scenario *out)
 {
     static const char *const keys[] = {"offset", "drift", "wander", "sync", "monotonic", NULL};
@@ -68,6 +83,8 @@ void clocks_read(const reader *r, scenario *out)
         return;
     }
     reader table = reader_of_value(r->L, -1, &p, keys, false);
+    refuse_list(&table, "offset", "step_clock(1, \"25ms\")");
+    refuse_list(&table, "drift", "set_drift(1, \"100ppm\")");
     read_distribution(&table, "offset", DIMENSION_DURATION, true, &clocks->offset);
     read_distribution(&table, "drift", DIMENSION_RATIO, true, &clocks->drift);
     if (reader_get(&table, "drift", &p)) {

@@ -14,7 +14,7 @@ const char *hint_for_value(const char *message)
     /* Neither "5ms" nor "ms". */
     const size_t length = strcspn(value, "'");
     const bool is_words =
-        strcspn(value, "0123456789") > length && (length > 3 || strcspn(value, " :") < length);
+        strcspn(value, "0123456789") > length && (length > 3 || strcspn(value, " :=") < length);
     return is_words ? "; to join texts, write .. instead of +, or use string.format()"
            : words  ? "; to calculate with a unit, write 5 * ms instead of \"5ms\""
                     : "";

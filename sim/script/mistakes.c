@@ -250,6 +250,10 @@ static const char *why_no_number(const script *s, const char *call)
         return "returns true, false or a child, but no number; the status of a child is the "
                "second result: local child, status = p:wait()";
     }
+    if (strcmp(call, "ask") == 0 || strcmp(call, "await") == 0) {
+        return "returns a table of fields, but no number; compare one of its fields, such as "
+               ".value";
+    }
     if (strcmp(call, "select") == 0) {
         return "returns two lists of descriptors, but no number; after a timeout, both are empty";
     }

@@ -400,7 +400,7 @@ static int node_get(lua_State *L, uint32_t node)
 {
     script *s = script_of(L);
     const world_config *config = world_config_of(s->world);
-    const char *names[NAMES_MAX + 1] = {"up", "crashes"};
+    const char *names[NAMES_MAX + 1] = {"up", "crashes", "local_time"};
     const char *name = lua_type(L, 2) == LUA_TSTRING ? string_at(L, 2) : "";
     if (strcmp(name, "up") == 0) {
         for (uint32_t i = 0; i < config->stack_size; i++) {
@@ -419,7 +419,10 @@ static int node_get(lua_State *L, uint32_t node)
     if (strcmp(name, "crashes") == 0) {
         return run_push_crashes(L, s->world, node);
     }
-    for (uint32_t i = config->stack_size, count = 2; i-- > 0;) {
+    if (strcmp(name, "local_time") == 0) {
+        return push_local_time(L, node);
+    }
+    for (uint32_t i = config->stack_size, count = 3; i-- > 0;) {
         const dasim_algorithm *a = config->stack[i].algorithm;
         const dasim_field *const lists[] = {a->state, a->stable};
         for (int k = 0; k < 2; k++) {
@@ -427,6 +430,9 @@ static int node_get(lua_State *L, uint32_t node)
                 names[count++] = f->name;
             }
         }
+    }
+    if (strcmp(name, "clock") == 0) {
+        fail_at(L, line_of_caller(L), "a node has no field clock; its time is local_time");
     }
     fail_field(L, "no algorithm of this scenario has in its state a field", names);
 }

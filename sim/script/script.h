@@ -659,6 +659,8 @@ state_field state_field_find(lua_State *L, const world_config *config, const cha
 void run_reads_field(lua_State *L, uint32_t node, state_field f);
 /* The same if it reads whether the node is up. */
 void run_reads_up(lua_State *L, uint32_t node);
+/* Pushes what the clock of the node shows now, and returns 1. */
+int push_local_time(lua_State *L, uint32_t node);
 /* Pushes how often the node has crashed, and returns 1. */
 int run_push_crashes(lua_State *L, const world *w, uint32_t node);
 /* 0 for values of nodes or resources and for a single value, 1 for a list. */

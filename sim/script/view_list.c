@@ -259,17 +259,23 @@ int list_find(lua_State *L)
     return 1;
 }
 
+/* For the names of other languages. */
+static const char *hint_for_method(const char *name)
+{
+    static const char *const lengths[] = {"count", "length", "len", "size", "n", NULL};
+    return g_strv_contains(lengths, name) ? "; # gives its length"
+                                          : "; the methods are add, remove, find and sub";
+}
+
 int list_get(lua_State *L)
 {
     const view *v = lua_touserdata(L, 1);
     if (lua_type(L, 2) == LUA_TSTRING) {
         lua_pushvalue(L, 2);
         if (lua_rawget(L, lua_upvalueindex(1)) == LUA_TNIL) {
-            static const char *const lengths[] = {"count", "length", "len", "size", "n", NULL};
             char found[128];
             fail_at(L, line_of_caller(L), "%s is a list; %s is not a place in it or a method%s",
-                    shape_words(v->shape), describe(L, 2, found),
-                    g_strv_contains(lengths, string_at(L, 2)) ? "; # gives its length" : "");
+                    shape_words(v->shape), describe(L, 2, found), hint_for_method(string_at(L, 2)));
         }
         return 1;
     }

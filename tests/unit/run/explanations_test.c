@@ -2370,3 +2370,33 @@ Test (explanations, a_detector_that_lacks_links_needs_routing) {
                  "run = failure_detector.heartbeat { all_nodes = true } }",
                  "to which it has no link: set routing", true);
 }
+
+Test (explanations, a_measure_reads_the_clocks_of_the_nodes) {
+    expect_words("measure('skew', 'x', function(run) return run.nodes[1].local_time - "
+                 "run.nodes[0].local_time end) " LOCK("coordinator {}",
+                                                      "at(0, step_clock(1, '25ms'))"),
+                 "skew 25.0 ms", true);
+}
+
+#define TICKING(handler, keys)                                                                     \
+    "local a = algorithm { name = 'a', state = { n = 0 }, on_boot = function(me) me:arm('t', "     \
+    "'10ms') end, "                                                                                \
+    "on_timer = { t = function(me) " handler                                                       \
+    " end } } return scenario { nodes = 1, run = a {}, " keys " }"
+
+Test (explanations, a_measure_without_a_value_is_named_even_if_the_nodes_could_go_on) {
+    expect_words(
+        "measure('spread', 'x', function(run) if now() < ms then return 1 end end) " TICKING(
+            "me:random(2) me:arm('t', '10ms')", "duration = '1s'"),
+        "spread no value", true);
+}
+
+Test (explanations, a_measure_that_sees_more_than_the_metrics_gets_a_remark) {
+    expect_words("measure('n', 'x', function(run) return run.nodes[0].n end) " TICKING(
+                     "me.n = me.n + 1 if me.n < 5 then me:arm('t', '10ms') end",
+                     "duration = '25ms'"),
+                 "late_events", true);
+    expect_words("measure('n', 'x', function(run) return run.nodes[0].n end) " TICKING(
+                     "me.n = me.n + 1 if me.n < 5 then me:arm('t', '10ms') end", "duration = '1s'"),
+                 "late_events", false);
+}
