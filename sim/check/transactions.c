@@ -496,14 +496,20 @@ static void report_cycle(transactions *self, const GArray *cycle, unsigned kinds
                     anomaly_of(cycle, kinds & ALLOWS_RW_PAIRS ? "G-nonadjacent" : "G2-item"),
                     kinds & RT ? "-realtime" : "");
     const transaction *last = TRANSACTION(self, g_array_index(cycle, dependency, 0).from);
-    for (guint i = 0; i < cycle->len; i++) {
+    enum { NAMED_MAX = 20 };
+    for (guint i = 0; i < MIN(cycle->len, (guint)NAMED_MAX); i++) {
         append_dependency(text, &g_array_index(cycle, dependency, i), i + 1,
                           i + 1 < cycle->len ? i + 2 : 1);
     }
+    if (cycle->len > NAMED_MAX) {
+        g_string_append_printf(text, "; and so on, until T%u is before T1", cycle->len);
+    }
     for (guint i = 0; i < cycle->len; i++) {
         const transaction *t = TRANSACTION(self, g_array_index(cycle, dependency, i).from);
-        g_string_append_printf(text, "%sT%u: node %" PRIu32 " at %s", i == 0 ? " (" : ", ", i + 1,
-                               t->node, duration_format(t->begin_at).text);
+        if (i <= NAMED_MAX) {
+            g_string_append_printf(text, "%sT%u: node %" PRIu32 " at %s", i == 0 ? " (" : ", ",
+                                   i + 1, t->node, duration_format(t->begin_at).text);
+        }
         last = t->end > last->end ? t : last;
     }
     /* All of them can be without an answer. */

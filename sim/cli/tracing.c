@@ -221,6 +221,7 @@ void writing_begin(writing *x, const world *w, export_about about)
     source_file *files = files_that_fit(&about, x->as->has_files ? x->limit : UINT64_MAX);
     about.files = files;
     about.window = x->window;
+    about.limit = x->limit;
     if (x->as == export_find("dtrace") && !x->without_state &&
         !native_states_fit(world_config_of(w))) {
         complain("the states of the nodes are not stored in %s, because they are too large to be "
@@ -280,7 +281,7 @@ bool writing_fill(writing *x, const world *w, const record *r)
     /* At most, in any format. A byte can be a field with a long name and a named value. */
     enum { RECORD_SIZE = 512, BYTE_SIZE = 240 };
     enum { CHECK_EVERY = 1 << 16 };
-    x->unchecked += RECORD_SIZE + r->size * BYTE_SIZE;
+    x->unchecked += x->as->has_large_records ? CHECK_EVERY : RECORD_SIZE + r->size * BYTE_SIZE;
     writing_record(x, w, r);
     bool writes_here = x->as->size == NULL; /* the others have a thread, or write at the end */
     return (x->unchecked >= CHECK_EVERY || (writes_here && ferror_unlocked(x->out.file))) &&

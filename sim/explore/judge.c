@@ -22,6 +22,7 @@ enum {
 
 /* The search lets these happen, but no step of a node writes their records. */
 enum { UNSEEN_RECORDS = RECORDS(RECORD_LOST) | RECORDS(RECORD_PAUSE) | RECORDS(RECORD_RESUME) };
+enum { FAULT_RECORDS = RECORDS(RECORD_SLOW) | RECORDS(RECORD_CLOCK) | RECORDS(RECORD_LINKS) };
 
 /* What is known of a property and a past, whatever the nodes are. NEEDS_WRITE: it is false, but
  * counts as HOLDS_SO_FAR, because a later write or proposal can make it true.
@@ -112,11 +113,19 @@ static bool can_judge_lock(const property *p)
 }
 
 /* What the property needs, but a past does not contain. For g_free(); NULL: nothing. */
-static char *why_undecidable(const property *p)
+static char *why_undecidable(const scenario *s, const property *p)
 {
     if (scenario_owns(p) && (p->records & UNSEEN_RECORDS)) {
         return g_strdup("its `at` selects losses or pauses, at which a search through all runs "
                         "cannot call it");
+    }
+    if (scenario_owns(p) && (p->records & FAULT_RECORDS)) {
+        return g_strdup("its `at` selects changes of links, clocks or speed, which a search "
+                        "through all runs does not have");
+    }
+    if (scenario_owns(p) && (p->records & RECORDS(RECORD_NOTE)) && s->process_count > 0) {
+        return g_strdup(
+            "its `at` selects notes, but a search through all runs leaves out p:note()");
     }
     if (scenario_selects_by_time(p)) {
         return g_strdup("its `at` compares a time, which a search through all runs does not know");
@@ -149,7 +158,7 @@ static property_judge *judge_those(scenario *s, const GPtrArray *properties,
         judged new = {.property = properties->pdata[i]};
         if (can(new.property)) {
             new.early = is_strong_validity(new.property, &s->world) ? EARLY_PASSES : EARLY_UNKNOWN;
-            new.reason = why_undecidable(new.property);
+            new.reason = why_undecidable(s, new.property);
             new.doubt = doubt_about_times(s, new.property);
             g_array_append_val(j->all, new);
             j->commutes &=

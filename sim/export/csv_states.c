@@ -14,6 +14,8 @@ typedef struct states {
     const window *window;
     int64_t at;      /* of the record whose changes are found next */
     GArray *earlier; /* change: the last one of each value before the selected time */
+    uint64_t limit;  /* see export_about */
+    bool lacks_rows; /* because of this limit */
     map *places;     /* node and slot -> index in `earlier` + 1 */
     component_name names[STACK_MAX + 1]; /* the last one is empty, for `up` */
 } states;
@@ -24,6 +26,7 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     s->csv = csv_new(file, "at_ns,at_s,record,node,component,field,index,value,name");
     s->changes = about->without_state ? NULL : changes_new(w);
     s->window = about->window;
+    s->limit = about->limit;
     s->earlier = g_array_new(FALSE, FALSE, sizeof(change));
     s->places = map_new();
     for (uint32_t i = 0; i < world_config_of(w)->stack_size; i++) {
@@ -32,8 +35,20 @@ static void *begin(FILE *file, const world *w, const export_about *about)
     return s;
 }
 
+static uint64_t size(const void *self)
+{
+    enum { ROW_SIZE = 50 };
+    const states *s = self;
+    const uint64_t bytes = lines_size(&s->csv->out) + (uint64_t)s->earlier->len * ROW_SIZE;
+    return s->lacks_rows ? MAX(bytes, s->limit) : bytes;
+}
+
 static void write_row(states *s, int64_t at, const change *c)
 {
+    s->lacks_rows |= lines_size(&s->csv->out) >= s->limit;
+    if (s->lacks_rows) {
+        return;
+    }
     const dasim_field *field = c->field;
     const char *name = field_value_name(field, c->new);
     csv_time(s->csv, at);
@@ -55,6 +70,10 @@ static void write_row(states *s, int64_t at, const change *c)
 
 static void keep_earlier(states *s, const change *c)
 {
+    s->lacks_rows |= size(s) >= s->limit;
+    if (s->lacks_rows) {
+        return;
+    }
     uint64_t *place = map_at(s->places, (uint64_t)c->node << 32 | (uint32_t)c->slot);
     if (*place == 0) {
         *place = g_array_set_size(s->earlier, s->earlier->len + 1)->len;
@@ -122,7 +141,10 @@ static void end(void *self, const world *w, const export_end *how)
     if (s->window->from <= how->ended_at) {
         write_earlier(s);
     }
-    csv_cut(s->csv, s->changes ? export_cut(how) : "the states of the nodes were left out");
+    csv_cut(s->csv, s->changes == NULL ? "the states of the nodes were left out"
+                    : export_cut(how)  ? export_cut(how)
+                    : s->lacks_rows    ? "the table has reached --trace-limit"
+                                       : NULL);
     csv_close(s->csv);
     changes_free(s->changes);
     g_array_free(s->earlier, TRUE);
@@ -135,7 +157,9 @@ const exporter export_csv_states = {
     .extension = ".states.csv",
     .title = "table: each change in the state of a node",
     .lacks_types = true,
+    .has_large_records = true,
     .begin = begin,
     .on_record = on_record,
     .end = end,
+    .size = size,
 };

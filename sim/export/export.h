@@ -34,6 +34,7 @@ typedef struct export_about {
     size_t expectation_count;
     const source_file *files; /* the scenario, then its data files */
     size_t file_count;
+    uint64_t limit;     /* bytes of the output, for an exporter with `has_large_records` */
     bool without_state; /* leave out the states of nodes */
     bool
         replaces_module; /* a module of the user has the name of one of dasim; a trace omits this */
@@ -150,14 +151,15 @@ static inline const char *export_cut(const export_end *how)
 }
 
 typedef struct exporter {
-    const char *name;      /* for --to: "chrome" */
-    const char *extension; /* with its dot: ".json". Without --to, the longest extension that fits
+    const char *name;       /* for --to: "chrome" */
+    const char *extension;  /* with its dot: ".json". Without --to, the longest extension that fits
                             * the name of the file decides */
-    const char *title;     /* one line for --help */
-    bool is_whole;         /* it always writes the whole run, never a part */
-    bool lacks_types;      /* its rows are no records, so --type cannot select them */
-    bool has_files;        /* it contains the scenario and its data files */
-    bool is_binary;        /* it must not reach a terminal, which would obey some of its bytes */
+    const char *title;      /* one line for --help */
+    bool is_whole;          /* it always writes the whole run, never a part */
+    bool lacks_types;       /* its rows are no records, so --type cannot select them */
+    bool has_large_records; /* a small record can make it write any number of bytes */
+    bool has_files;         /* it contains the scenario and its data files */
+    bool is_binary;         /* it must not reach a terminal, which would obey some of its bytes */
     /* Called before the run starts. Returns the state of the exporter. Only the caller may close
      * `file` or seek in it. */
     void *(*begin)(FILE *file, const world *w, const export_about *about);

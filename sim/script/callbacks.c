@@ -6,6 +6,7 @@
 #include "script/reach.h"
 #include "script/script.h"
 
+#include "base/duration.h"
 #include "observe/names.h"
 #include "observe/pages.h"
 
@@ -263,6 +264,11 @@ static void push_state(lua_State *L, const world *w, const void *block, state_fi
     int64_t first = field_first_index(&fields[which]);
     uint32_t pages = field_pages(config, f.component, &fields[which]);
     const bool is_too_high = lua_isinteger(L, 3) && lua_tointeger(L, 3) >= first + count;
+    if (lua_isnoneornil(L, 3) && fields[which].count == DASIM_PER_NODE) {
+        fail_at(L, p.line,
+                "state(): `%s` has a value for each node; name one as the third argument",
+                fields[which].name);
+    }
     const int64_t last = pages > 0 && is_too_high ? INT32_MAX : first + count - 1; /* see below */
     int64_t index = lua_isnoneornil(L, 3) ? 0 : take_integer(L, 3, &p, first, last) - first;
     uint32_t page = (uint32_t)index / MAX(count / config->resources, 1);
@@ -282,9 +288,9 @@ static void push_state(lua_State *L, const world *w, const void *block, state_fi
 
 G_GNUC_NORETURN static void fail_field(lua_State *L, const world *w, const location *p)
 {
-    const char *names[NAMES_MAX + 1] = {"up", "crashes"};
+    const char *names[NAMES_MAX + 1] = {"up", "crashes", "local_time"};
     const world_config *config = world_config_of(w);
-    size_t count = 2;
+    size_t count = 3;
     char hint[96];
     for (uint32_t c = config->stack_size; c-- > 0;) {
         const dasim_algorithm *a = config->stack[c].algorithm;
@@ -319,6 +325,9 @@ static int make_state(lua_State *L)
     if (found.fields == NULL && strcmp(string_at(L, 2), "crashes") == 0) {
         return run_push_crashes(L, w, who);
     }
+    if (found.fields == NULL && strcmp(string_at(L, 2), "local_time") == 0) {
+        return push_local_time(L, who);
+    }
     if (found.fields == NULL) {
         fail_field(L, w, &field);
     }
@@ -352,7 +361,20 @@ int push_local_time(lua_State *L, uint32_t node)
                 "states; use a property with another `at`");
     }
     searched_reads_time(L, "the local_time of a node");
-    s->lacks_states |= world_is_replay(s->world); /* a trace has the clocks only at records */
+    const int64_t now = world_now(s->world), duration = s->out->duration;
+    if (s->is_at_end && now < duration && !world_is_replay(s->world) &&
+        world_clock_drift(s->world, node) != 0) {
+        char end[32];
+        fail_at(L, line_of_caller(L),
+                "the run has ended with its last event, at %s, but the clock of node %" PRIu32
+                " drifts on; to read it at the end of the `duration`, add at(\"%s\", "
+                "call(function() end)) to `faults`",
+                duration_format(now).text, node,
+                quantity_format((quantity){DIMENSION_DURATION, duration}, end));
+    }
+    if (s->is_judging && world_is_replay(s->world)) { /* a trace has the clocks only at records */
+        s->lacks_states = s->lacks_clocks = true;
+    }
     quantity_push(L, (quantity){DIMENSION_DURATION, world_local_time(s->world, node)});
     return 1;
 }

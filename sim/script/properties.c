@@ -56,6 +56,7 @@ typedef struct own_check {
     const own_property *of;
     finding violation;     /* found during the run */
     bool lacks_states;     /* the function needs states that the trace does not contain */
+    bool lacks_clocks;     /* the same for local_time */
     bool has_changed_data; /* a call has changed data outside of the function */
     bool has_selected;     /* its `at` has matched a record */
     sandbox_stream random;
@@ -133,8 +134,9 @@ static const char *reason_for_nothing(const own_check *c)
     if (!c->lacks_states && g_error_matches(s->failure, SCENARIO_ERROR, SCENARIO_ERROR_LIMIT)) {
         return "the run ended too early to decide";
     }
-    return c->lacks_states ? "the trace does not contain the states of the nodes"
-           : s->failure    ? function_failed
+    return c->lacks_clocks   ? "a trace does not contain the local_time of nodes"
+           : c->lacks_states ? "the trace does not contain the states of the nodes"
+           : s->failure      ? function_failed
            : c->of->is_invariant || history_is_complete(s->history)
                ? NULL
                : "the run has too many operations to check it";
@@ -164,7 +166,7 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     lua_pushcfunction(s->L, ask_function);
     lua_pushlightuserdata(s->L, a);
     s->is_judging = true;
-    s->lacks_states = s->reads_nodes = false;
+    s->lacks_states = s->lacks_clocks = s->reads_nodes = false;
     bool fine =
         call_during_run(s, w, NULL, 1, &c->random,
                         SANDBOX_LOAD_INSTRUCTIONS + operations * INSTRUCTIONS_PER_OPERATION);
@@ -173,6 +175,7 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     a->reads_nodes = s->reads_nodes;
     read_only_note_call(s, of->line, &c->random);
     c->lacks_states = s->lacks_states; /* the function can have ignored the error */
+    c->lacks_clocks = s->lacks_clocks;
     bool is_undecided = s->lacks_states || searched_is_undecided(s);
     if (is_undecided) {
         g_clear_error(&s->failure);
@@ -185,6 +188,14 @@ static bool ask(own_check *c, const world *w, answer_of_check *a)
     c->has_changed_data |= a->changes_data;
     c->question.was_true = a->reason == NULL;
     return true;
+}
+
+static bool ask_at_end(own_check *c, const world *w, run_end end, answer_of_check *a)
+{
+    c->of->script->is_at_end = end.settled;
+    const bool has_answer = ask(c, w, a);
+    c->of->script->is_at_end = false;
+    return has_answer;
 }
 
 /* Takes the reason of the answer. `when`: "at 32.0 ms". */
@@ -264,7 +275,7 @@ static finding find_at_end(own_check *c, const world *w, run_end end)
 {
     static const char at_end[] = "at the end of the run";
     answer_of_check a;
-    if (!ask(c, w, &a)) {
+    if (!ask_at_end(c, w, end, &a)) {
         /* After a failed assertion, only this reason shows the error. */
         const char *why = reason_for_nothing(c);
         const char *error = why == function_failed ? c->of->script->failure->message : NULL;
@@ -309,8 +320,8 @@ static void measure_judge(void *self, const world *w, run_end end, finding *resu
 {
     own_check *c = self;
     answer_of_check a;
-    (void)end, (void)result;
-    bool fine = ask(c, w, &a);
+    (void)result;
+    bool fine = ask_at_end(c, w, end, &a);
     ((own_property *)(uintptr_t)c->of)->value = fine ? a.value : (measured_value){0};
 }
 

@@ -287,6 +287,8 @@ struct script {
     bool checks_during_run;                 /* a property has the option `at` */
     bool is_in_handler;                     /* a handler of an algorithm in Lua runs */
     bool is_judging;                        /* such a function runs, or one of `reach` */
+    bool is_at_end;                         /* such a function judges a complete run */
+    bool lacks_clocks;                      /* it has read local_time of a trace */
     struct script_case *asked;              /* whose function runs; NULL: none */
     bool has_acted;                         /* see cases_note_acting() */
     bool shares_all_globals;                /* an acting function uses _G */
