@@ -2,7 +2,7 @@
 --
 -- The regions, the heartbeats and the crash are the same as in crash_bully.lua. A node that
 -- suspects its neighbour sends to the next node in the ring. The IDs ascend around the ring, which
--- is the best case for this algorithm.
+-- needs the fewest messages; the time also depends on the distances between neighbours.
 
 return scenario {
   nodes = 10,

@@ -1,7 +1,7 @@
 -- What does it save if each node manages some of the pages?
 --
--- Few messages: only one in eight faults happens at the manager of the page. But no node is a
--- bottleneck.
+-- No messages: one in eight faults happens at the manager of the page, as with a single manager.
+-- But no node is a bottleneck.
 
 return scenario {
   nodes = 8, objects = 16,

@@ -10,6 +10,7 @@ local offset = param("offset", 1.5 * second, "when it does")
 local slow = param("slow", 0 * second, "additional delay of each ACCEPT")
 
 local function begin(me, ballot)
+  if me.decided then return end
   me.ballot, me.promises, me.seen = ballot, {}, 0
   me:send(all(), "PREPARE", { ballot = ballot })
   me:arm("patience", timeout)
@@ -23,7 +24,7 @@ local function decide(me, value)
 end
 
 local paxos = algorithm {
-  name = "paxos", provides = "consensus",
+  name = "paxos", provides = "consensus", promises = { "agreement" },
   requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } },
   messages = {
     PREPARE = { "do you promise ballot {ballot}?", ballot = 0 },

@@ -20,12 +20,12 @@ local register = algorithm {
     QUERY = { "what do you have?", call = 0 }, VALUE = { "{value}", call = 0, time = 0, value = 0 },
     UPDATE = { "store {value}", call = 0, time = 0, value = 0 }, DONE = { "stored", call = 0 },
   },
-  stable = { time = 0, value = 0 },
-  state = { call = 0, answers = per_node(false), reads = false, newest = 0, found = 0 },
+  stable = { time = 0, value = 0, call = 0, writes = 0 }, -- no number is used again after a crash
+  state = { answers = per_node(false), reads = false, newest = 0, found = 0 },
   on_request = {
     WRITE = function(me, m)
-      me.reads = false
-      ask_all(me, "UPDATE", { time = me.time + 1, value = m.value })
+      me.reads, me.writes = false, me.writes + 1
+      ask_all(me, "UPDATE", { time = me.writes, value = m.value })
     end,
     READ = function(me) me.reads, me.newest, me.found = true, 0, 0; ask_all(me, "QUERY", {}) end,
   },

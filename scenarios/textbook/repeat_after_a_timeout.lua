@@ -12,7 +12,7 @@ local counter = algorithm {
   messages = {
     CALL = { "add {amount}", amount = 0, number = 0 }, TOTAL = { "{total}", total = 0 },
   },
-  stable = { total = 0, last = per_node(0) },
+  stable = { total = 0, last = per_node(0), answer = per_node(0) },
   on_request = { ADD = function(me, m)
     me:send(0, "CALL", { amount = m.amount, number = m.number })
   end },
@@ -20,8 +20,9 @@ local counter = algorithm {
     CALL = function(me, m)
       if not numbered or m.number > me.last[m.from] then
         me.total, me.last[m.from] = me.total + m.amount, m.number
+        me.answer[m.from] = me.total
       end
-      me:send(m.from, "TOTAL", { total = me.total })
+      me:send(m.from, "TOTAL", { total = me.answer[m.from] })
     end,
     TOTAL = function(me, m) me:indicate("ADDED", { total = m.total }) end,
   },

@@ -209,7 +209,7 @@ static void append_verdicts(const exploration *x, GString *text)
             g_string_append_printf(text, "      %s\n", remark);
         }
         if (property_replaces(p)) {
-            g_string_append_printf(text, "      %s is defined by the scenario, not by dasim\n",
+            g_string_append_printf(text, "      (%s is defined by the scenario, not by dasim)\n",
                                    p->name);
         }
         if (!is_tested && x->first.end == SEARCH_COMPLETE) {

@@ -21,7 +21,7 @@ struct responses {
     bool last_was_delayed;
     uint32_t nodes;
     uint32_t answering; /* see world_config */
-    uint64_t open_count, stray_answers, given_up;
+    uint64_t open_count, stray_answers, late_answers, given_up;
     uint64_t last_ended;
     const char *last_name; /* of the last answer */
     int64_t work_ends_at;
@@ -92,7 +92,7 @@ static bool on_answer(responses *x, const record *r, uint32_t op, int64_t *since
     end_request(x, r->node, pair.request);
     x->guessed_at = pair.is_guessed ? r->at : x->guessed_at;
     if (x->last_ended == 0) {
-        x->stray_answers++;
+        ++*(pair.is_skipped ? &x->late_answers : &x->stray_answers);
         return false;
     }
     x->open_counts[r->node]--;
@@ -172,6 +172,11 @@ uint64_t responses_open(const responses *x)
 uint64_t responses_stray_answers(const responses *x)
 {
     return x->stray_answers;
+}
+
+uint64_t responses_late_answers(const responses *x)
+{
+    return x->late_answers;
 }
 
 uint64_t responses_given_up(const responses *x)

@@ -39,6 +39,8 @@ uint64_t responses_open(const responses *x); /* requests in progress, of all nod
 bool responses_are_stuck(const responses *x);
 /* Number of answers that belong to no request in progress. */
 uint64_t responses_stray_answers(const responses *x);
+/* Further ones, which could belong to a request in progress, but seem to be for an earlier one. */
+uint64_t responses_late_answers(const responses *x);
 /* The requests whose clients have asked again before an answer. */
 uint64_t responses_given_up(const responses *x);
 /* Since this time, has an answer ended a request only because it was the oldest of several? */

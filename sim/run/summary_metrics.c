@@ -95,6 +95,15 @@ void put_stray_answers(page *p, const metrics *m)
                                    "its next request, which makes response times too short"
                                  : "");
     }
+    const uint64_t late = m->responses ? responses_late_answers(m->responses) : 0;
+    if (late > 0) {
+        GString *words = g_string_new(NULL);
+        append_count(words, late, "answer", "answers");
+        g_string_append(words,
+                        " of the service, probably for a request that had already ended; a newer "
+                        "request was pending, but the metrics do not count it as answered");
+        put_remark(p, IGNORED_REMARK, "ignored", g_string_free(words, FALSE));
+    }
 }
 
 /* "396 of 2,029 requests, which the response time leaves out". After a guess, only their number is
