@@ -437,7 +437,8 @@ static void append_cases(const exploration *x, GString *text)
         } else {
             bool is_sure = x->result.end == SEARCH_COMPLETE && !x->doubt[0] &&
                            !x->result.is_sampled && !x->has_tied_case;
-            g_string_append(text, is_sure           ? "unreachable\n"
+            g_string_append(text, is_sure && x->result.is_bounded ? "unreachable within the bound\n"
+                                  : is_sure                       ? "unreachable\n"
                                   : x->result.steps ? "not reached before the violation\n"
                                                     : "not reached\n");
         }

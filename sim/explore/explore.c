@@ -258,6 +258,13 @@ bool explore_prepare(exploration *x, scenario *s, GError **error)
     }
     x->options.is_case = is_case;
     x->options.context = s;
+    for (guint i = 0; x->options.is_anonymous && s->properties->pdata[i]; i++) {
+        if (scenario_selects_by_sender(s->properties->pdata[i])) {
+            return refuse(
+                s, error, "run",
+                "the `at` of a property has `from`, but with --anonymous, no message has a sender");
+        }
+    }
     if (steps_timers(x->world) > 64) {
         return refuse(s, error, "run", "its algorithms have more than 64 timers");
     }

@@ -237,7 +237,7 @@ static void describe_difference(node_steps *s, const node_result *r, uint32_t ot
     if (at < s->size) {
         steps_describe_byte(s->world, at - node_steps_head(s), s->text, sizeof s->text);
     } else {
-        g_snprintf(s->text, sizeof s->text, "a message that node %" G_GUINT32_FORMAT " sends",
+        g_snprintf(s->text, sizeof s->text, "a message or an indication of node %" G_GUINT32_FORMAT,
                    s->client.id);
     }
 }

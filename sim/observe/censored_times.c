@@ -18,6 +18,7 @@ struct censoring {
     int64_t last_fault;           /* see censored_times_note_fault() */
     int64_t ordinary[TIME_KINDS]; /* ns: a part before the stop is long if it is more than this */
     int64_t longest[TIME_KINDS];  /* ns: the longest of these parts */
+    uint64_t pending[TIME_KINDS]; /* number of times that were in progress at the stop */
 };
 
 /* NULL if the run has no such times. */
@@ -56,6 +57,7 @@ void censored_times_note_late(metrics *m, time_kind kind, int64_t since, int64_t
     struct censoring *c = m->censoring;
     if (until >= c->stopped_at && since <= m->work_ends_at) {
         c->longest[kind] = MAX(c->longest[kind], c->stopped_at - since);
+        c->pending[kind] += since < c->stopped_at;
     }
 }
 
@@ -66,6 +68,13 @@ static bool is_one_of_few_recoveries(const struct censoring *c, const histogram 
     return c->last_fault == c->stopped_at && times && histogram_count(times) < FEW;
 }
 
+/* In a queue that grows steadily, no time is much longer than those before it. */
+static bool is_backlog(uint64_t pending, const histogram *times)
+{
+    enum { PENDING_MIN = 100, ONE_IN = 10 };
+    return times && pending >= PENDING_MIN && pending >= histogram_count(times) / ONE_IN;
+}
+
 int64_t censored_times_longest(const metrics *m, time_kind kind)
 {
     const struct censoring *c = m->censoring;
@@ -74,7 +83,7 @@ int64_t censored_times_longest(const metrics *m, time_kind kind)
     }
     const int64_t part = c->longest[kind];
     const histogram *times = times_of(m, kind);
-    if (part <= c->ordinary[kind] &&
+    if (part <= c->ordinary[kind] && !is_backlog(c->pending[kind], times) &&
         !(kind == TIME_TO_RECOVER && is_one_of_few_recoveries(c, times))) {
         return 0;
     }

@@ -377,6 +377,18 @@ static uint64_t end_named(pairing *p, request_queue *q)
     return 0;
 }
 
+/* Does the answer follow from a request that has ended, and is it at least so like this one? */
+static bool fits_ended_cause(const pairing *p, const request_queue *q, const answer *a,
+                             likeness limit)
+{
+    for (guint i = q->ended->len; i-- > 0;) {
+        if (request_at(q->ended, i)->number == p->origin.request) {
+            return compare(a, request_at(q->ended, i)) <= limit;
+        }
+    }
+    return false;
+}
+
 paired pairing_answer(pairing *p, const record *r, uint32_t op)
 {
     request_queue *q = queue_of(p, r, op);
@@ -410,8 +422,9 @@ paired pairing_answer(pairing *p, const record *r, uint32_t op)
     bool is_other =
         cause < none && cause != found && compare(&a, request_at(q->open, cause)) == OTHER_KEY;
     likeness limit = q->has_results ? OTHER_VALUES : EQUAL_VALUES;
-    bool is_guessed = has_rival && !has_client && found != cause &&
-                      find_like(&a, q->open, found + 1, limit) < none;
+    bool is_guessed = !has_client && found != cause &&
+                      ((has_rival && find_like(&a, q->open, found + 1, limit) < none) ||
+                       fits_ended_cause(p, q, &a, limit));
     uint64_t number = end_request(q, found, true);
     return (paired){number,
                     has_rival,

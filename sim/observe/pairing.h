@@ -30,7 +30,8 @@ typedef struct paired {
     bool has_other_key;
     /* A request in progress that has another `key`, but led to the answer; 0: there is none. */
     uint64_t other_cause;
-    bool is_guessed; /* it is only the oldest of several requests that fit equally well */
+    bool is_guessed; /* it is only the oldest of several requests that fit equally well, or one
+                      * that has ended fits as well, and led to the answer */
     uint64_t origin; /* the request, of any node, that led to the answer; 0: none is known */
     /* Without a request, see `skips_late`: one in progress could have the answer ... */
     bool is_skipped;

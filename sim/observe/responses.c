@@ -23,7 +23,8 @@ struct responses {
     uint32_t answering; /* see world_config */
     uint64_t open_count, stray_answers, late_answers, given_up;
     uint64_t last_ended;
-    const char *last_name; /* of the last answer */
+    const char *last_name;     /* of the last answer */
+    uint64_t given[STACK_MAX]; /* see responses_has_given() */
     int64_t work_ends_at;
     int64_t guessed_at; /* the last answer whose request is a guess; -1: none */
     pairing *pairing;
@@ -90,6 +91,7 @@ static bool on_answer(responses *x, const record *r, uint32_t op, int64_t *since
 {
     const paired pair = pairing_answer(x->pairing, r, op);
     end_request(x, r->node, pair.request);
+    x->given[r->component] |= r->type - DASIM_OWN < 64 ? UINT64_C(1) << (r->type - DASIM_OWN) : 0;
     x->guessed_at = pair.is_guessed ? r->at : x->guessed_at;
     if (x->last_ended == 0) {
         ++*(pair.is_skipped ? &x->late_answers : &x->stray_answers);
@@ -172,6 +174,11 @@ uint64_t responses_open(const responses *x)
 uint64_t responses_stray_answers(const responses *x)
 {
     return x->stray_answers;
+}
+
+bool responses_has_given(const responses *x, uint32_t component, uint32_t index)
+{
+    return index < 64 && (x->given[component] >> index & 1);
 }
 
 uint64_t responses_late_answers(const responses *x)

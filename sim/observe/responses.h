@@ -41,6 +41,8 @@ bool responses_are_stuck(const responses *x);
 uint64_t responses_stray_answers(const responses *x);
 /* Further ones, which could belong to a request in progress, but seem to be for an earlier one. */
 uint64_t responses_late_answers(const responses *x);
+/* Has the indication with this index been an answer? Known only for the first 64. */
+bool responses_has_given(const responses *x, uint32_t component, uint32_t index);
 /* The requests whose clients have asked again before an answer. */
 uint64_t responses_given_up(const responses *x);
 /* Since this time, has an answer ended a request only because it was the oldest of several? */

@@ -955,6 +955,37 @@ static void put_wrong_request(page *p, const scenario *s, const run_result *r)
     put_remark(p, "wrong_request", "wrong request", g_string_free(words, FALSE));
 }
 
+static bool sounds_like_failure(const char *name)
+{
+    static const char *const words[] = {"BUSY",    "DENIED",   "DROPPED", "ERROR",   "FAIL",
+                                        "REFUSED", "REJECTED", "SHED",    "TIMEOUT", "TIMED_OUT"};
+    bool sounds = false;
+    for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
+        sounds |= strstr(name, words[i]) != NULL;
+    }
+    for (response_kind kind = RESPONSE_RESULT + 1; kind < RESPONSE_KINDS; kind++) {
+        sounds &= !g_str_has_suffix(name, response_endings[kind]);
+    }
+    return sounds;
+}
+
+/* Only the ending of its name tells the metrics that an answer is no success. */
+static void put_uncounted_failure(page *p, const scenario *s, const run_result *r,
+                                  uint32_t component)
+{
+    const dasim_message *all = s->world.stack[component].algorithm->indications;
+    for (uint32_t i = 0; r->metrics && r->metrics->responses && all && all[i].name; i++) {
+        if (responses_has_given(r->metrics->responses, component, i) &&
+            sounds_like_failure(all[i].name)) {
+            put_remark(p, "uncounted_failure", "counted as success",
+                       g_strdup_printf("the answer %s, in the answers per second; to count it as a "
+                                       "failure, call it %s_FAILED",
+                                       all[i].name, all[i].answers));
+            return;
+        }
+    }
+}
+
 /* After one wrong guess, as for a lost request, all later pairs can be wrong. */
 static void put_guessed_pairs(page *p, const run_result *r)
 {
@@ -1180,6 +1211,7 @@ void put_assumptions(page *p, const scenario *s, const run_result *r)
     put_guessed_pairs(p, r);
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         bool is_explained = false;
+        put_uncounted_failure(p, s, r, i);
         put_failed_elections(p, s, r, i);
         put_refusing_disks(p, s, r, i);
         put_too_few_links(p, s, r, i);

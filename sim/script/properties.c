@@ -506,6 +506,13 @@ bool scenario_selects_by_time(const property *p)
     return scenario_owns(p) && ((const own_property *)(const void *)p)->at.event.body_has_time;
 }
 
+bool scenario_selects_by_sender(const property *p)
+{
+    const own_property *of = (const own_property *)(const void *)p;
+    return scenario_owns(p) && of->at.line > 0 && of->at.event.kind == RECORD_RECEIVE &&
+           of->at.event.from.kind == TARGET_NODE;
+}
+
 bool scenario_has_remembered(const property *p)
 {
     return scenario_owns(p) && ((const own_property *)(const void *)p)->has_remembered;

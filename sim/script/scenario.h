@@ -235,6 +235,8 @@ bool scenario_owns(const struct property *p);        /* it is a property of a sc
 bool scenario_has_moments(const struct property *p); /* it is one, and has the option `at` */
 /* It is one, and the `body` in its option `at` has a time or a stamp. */
 bool scenario_selects_by_time(const struct property *p);
+/* Does it select received messages by their sender? */
+bool scenario_selects_by_sender(const struct property *p);
 /* Is `p` a property of a scenario whose option `at` selects this record? */
 bool scenario_selects(const struct property *p, const world *w, const record *r);
 

@@ -2400,3 +2400,35 @@ Test (explanations, a_measure_that_sees_more_than_the_metrics_gets_a_remark) {
                      "me.n = me.n + 1 if me.n < 5 then me:arm('t', '10ms') end", "duration = '1s'"),
                  "late_events", false);
 }
+
+#define SERVER(failure)                                                                            \
+    "local a = algorithm { name = 'a', provides = 'rpc', requests = { GET = {} }, state = { busy " \
+    "= false }, "                                                                                  \
+    "indications = { GET_OK = {}, " failure " = {} }, answers = { GET = { 'GET_OK', '" failure     \
+    "' } }, "                                                                                      \
+    "on_request = { GET = function(me) if me.busy then me:indicate('" failure                      \
+    "') end me.busy = true me:arm('work', '10ms') end }, "                                         \
+    "on_timer = { work = function(me) me.busy = false me:indicate('GET_OK') end } } "              \
+    "return scenario { nodes = 1, run = a {}, duration = '1s', faults = { "                        \
+    "every(exponential('4ms'), request(0, 'GET')) } }"
+
+Test (explanations, an_answer_that_follows_from_an_ended_request_is_only_a_guess) {
+    expect_words(SERVER("GET_FAILED"), "the response times rest on a guess", true);
+}
+
+Test (explanations, a_refusal_that_counts_as_a_success_is_named) {
+    expect_words(SERVER("GET_REJECTED"), "to count it as a failure, call it GET_FAILED", true);
+    expect_words(SERVER("GET_FAILED"), "counted as success", false);
+}
+
+Test (explanations, a_backlog_that_ends_with_the_faults_is_censored) {
+    expect_words(
+        "local a = algorithm { name = 'a', provides = 'rpc', requests = { GET = {} }, indications "
+        "= { GET_OK = {} }, "
+        "answers = { GET = 'GET_OK' }, messages = { M = {} }, on_request = { GET = function(me) "
+        "me:send(0, 'M') end }, "
+        "on_message = { M = function(me) me:indicate('GET_OK') end } } return scenario { nodes = "
+        "1, run = a {}, duration = '2s', "
+        "faults = { at(0, slow(0, '10ms', { lasts = '1h' })), every('5ms', request(0, 'GET')) } }",
+        "censored: one had lasted", true);
+}
