@@ -28,10 +28,11 @@ function colouredLines(text, isLua) {
         }
     });
     const marks = editor.places, isMarked = (token) => marks.some(({ from, to }) => token.from >= from && token.to <= to);
-    let at = 0;
+    let at = 0, isOpening = true; /* the opening comment has the answer of a lesson */
     for (const token of isLua ? readTokens(text) : []) {
+        isOpening &&= token.kind === 'comment';
         add('', text.slice(at, token.from));
-        add(`${token.kind}${isMarked(token) ? ' marked' : ''}`, text.slice(token.from, token.to));
+        add(`${token.kind}${isOpening ? ' opening' : isMarked(token) ? ' marked' : ''}`, text.slice(token.from, token.to));
         at = token.to;
     }
     add('', text.slice(at));

@@ -509,7 +509,9 @@ const usesClocks = (run) => run.kind.includes(KIND.TIMER) || callsClock(run) ||
  * through it, not by an offset. A holder need not have had an event since its lease became longer. */
 function oddClock(run, scene, node) {
     const last = scene.reach[node], grant = leaseGrant(run, scene, node), isLarge = (gain) => gain > 0 && gain >= run.usualLatency;
-    return driftsOf(run, node).flatMap((drift) => {
+    const drifts = driftsOf(run, node), sizeOf = (drift) => Math.abs(gainOf(run, drift, 0, run.at[scene.index]));
+    const largest = drifts.reduce((size, drift) => Math.max(size, sizeOf(drift)), 0);
+    return drifts.flatMap((drift) => {
         const records = drift.records.filter((i) => i <= scene.index), change = records.find((i) => clockChange(run, i) === 'drift');
         const steps = records.filter((i) => stepMatters(run, scene, i)).map((i) => ({ kind: 'clock', index: i, weight: WEIGHTS.clock, at: run.at[i] }));
         const prolongsLease = grant !== undefined && isLarge(-gainOf(run, drift, run.at[grant], run.at[scene.index]));
@@ -520,7 +522,8 @@ function oddClock(run, scene, node) {
             return steps;
         }
         const weight = prolongsLease || Math.abs(drift.rate) >= USUAL_DRIFT ? WEIGHTS.clock : WEIGHTS.usualDrift;
-        return [...steps, { kind: 'clock', index, weight, at: drift.at, drift }];
+        const isMinor = !prolongsLease && 4 * sizeOf(drift) < largest; /* an earlier drift has changed the clock far more */
+        return [...steps, { kind: 'clock', index, weight: weight - isMinor, at: drift.at, drift }];
     });
 }
 

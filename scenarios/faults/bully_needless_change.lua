@@ -8,7 +8,7 @@
 property("no_needless_change", "the leader changes only after it has crashed", function(run)
   local old, new = run.LEADER[#run.LEADER - 1], run.LEADER[#run.LEADER]
   if old and old.leader ~= new.leader and run.nodes[old.leader].up then
-    return "node " .. new.leader .. " follows node " .. old.leader .. ", which is up", new
+    return "node " .. new.leader .. " replaces node " .. old.leader .. ", which is up", new
   end
 end, { at = "LEADER" })
 

@@ -2,8 +2,8 @@
 --
 -- Yes, if clients repeat their requests. One REQUEST, one GRANT and one RELEASE are lost. A client
 -- that waits repeats its request after 20 ms. This replaces a lost REQUEST, and the coordinator
--- sends a lost GRANT again. If the RELEASE was lost, the coordinator asks the old holder, which
--- answers that it has released the resource.
+-- sends a lost GRANT again. Here the next REQUEST of the old holder replaces its lost RELEASE.
+-- Without one, the coordinator would ask the holder, which would answer with another RELEASE.
 
 return scenario {
   nodes = 4,

@@ -1,8 +1,8 @@
 -- Can Ricart and Agrawala's algorithm continue after a partition?
 --
--- Yes, if nodes repeat their requests. During the partition nobody can enter. After it has healed,
--- each node that still needs a REPLY repeats its REQUEST, and all can enter. The partition is the
--- same as in ricart_agrawala_partition.lua.
+-- Yes, if nodes repeat their requests. No request that is made during the partition is granted
+-- before it has healed. Then each node that still needs a REPLY repeats its REQUEST, and all can
+-- enter. The partition is the same as in ricart_agrawala_partition.lua.
 
 return scenario {
   nodes = 5,

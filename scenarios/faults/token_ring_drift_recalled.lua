@@ -2,7 +2,8 @@
 --
 -- It asks first. As in token_ring_drift.lua, the timeout of node 0 expires too early. But node 0
 -- recalls the old token before it creates a new one. All nodes give up the old token, and node 3
--- does so after its client has released the resource. So a short timeout only costs messages.
+-- does so after its client has released the resource. So a short timeout is safe. But the new
+-- token starts at node 0: if each round takes longer than the timeout, the last nodes can starve.
 
 return scenario {
   nodes = 4,

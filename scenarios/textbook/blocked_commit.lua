@@ -3,7 +3,8 @@
 -- Node 0, the coordinator, dies before it has sent its decision. The other nodes have voted yes, so
 -- they can neither commit nor abort. No live node knows the decision, so asking does not help. If
 -- the coordinator dies after one DECISION (`dies = "after_one"`), the others can ask the node that
--- has received it (`ask = true`). Gray, 1978.
+-- has received it (`ask = true`). Gray, 1978. This short version leaves out the timeout of the
+-- coordinator for votes, and the recovery of nodes.
 local dies = param("dies", "before", "before the DECISION, after_one of them, or never")
 local ask = param("ask", false, "a node without a decision asks the others after 4s")
 local nodes = param("nodes", 4)

@@ -12,6 +12,8 @@ end
 
 local broadcast = algorithm {
   name = causal and "causal" or "best_effort", provides = "broadcast",
+  promises = { "reliable_delivery", "no_duplication" },
+  assumes = { "reliable", "no_duplicates", "no_crash" },
   requests = { BROADCAST = { value = 0 } }, indications = { DELIVER = { value = 0 } },
   messages = { DATA = { "{value}", value = 0, past = per_node(0) } },
   state = { delivered = per_node(0), held = list(64, "DATA") },

@@ -24,7 +24,7 @@ local function enter(me, phase)
 end
 
 local three_phase = algorithm {
-  name = "three_phase", provides = "commit",
+  name = "three_phase", provides = "commit", promises = { "termination" },
   requests = { BEGIN = {} }, indications = { DECIDE = { commit = false } },
   messages = {
     CANCOMMIT = "can you commit?", YES = "yes", PRECOMMIT = "all can commit", ACK = "I know",

@@ -1,11 +1,19 @@
 -- How many generals does it take to agree in spite of one traitor?
 --
 -- The commander orders an attack; each lieutenant tells the others what he was ordered, and follows
--- the majority of what he has heard (retreat if there is none). All are honest here: the fault
--- changes what lieutenant 2 says to lieutenant 1 on its way. With three generals, 1 cannot know who
--- lies; with four he can. Lamport, Shostak and Pease, 1982, algorithm OM(1).
+-- the majority of what he has heard (retreat if there is none; a message that is missing after two
+-- rounds counts as retreat). All are honest here: the fault changes what lieutenant 2 says to
+-- lieutenant 1 on its way. With three generals, 1 cannot know who lies; with four he can. Lamport,
+-- Shostak and Pease, 1982, algorithm OM(1).
 local nodes = param("nodes", 3, "generals, the commander included")
+local attack = param("attack", true, "the order; false: retreat")
 assert(nodes >= 3, "nodes must be at least 3")
+
+local function decide(me)
+  me.decided = true
+  me:disarm("rounds")
+  me:indicate("DECIDE", { attack = 2 * me.attack:count() > me.nodes - 1 })
+end
 
 local oral_messages = algorithm {
   name = "oral_messages", provides = "consensus",
@@ -14,7 +22,9 @@ local oral_messages = algorithm {
     ORDERED = { "attack: {attack}", attack = false },
     TOLD = { "he ordered me to attack: {attack}", attack = false },
   },
-  state = { heard = per_node(false), attack = per_node(false) },
+  state = { heard = per_node(false), attack = per_node(false), decided = false },
+  on_boot = function(me) if me.id > 0 then me:arm("rounds", "3s") end end,
+  on_timer = { rounds = decide },
   on_request = { ORDER = function(me, m)
     me:broadcast("ORDERED", { attack = m.attack })
     me:indicate("DECIDE", { attack = m.attack })
@@ -29,10 +39,7 @@ local oral_messages = algorithm {
     TOLD = function(me, m) me.heard[m.from], me.attack[m.from] = true, m.attack end,
   },
   on_any = function(me)
-    if me.heard:count() == me.nodes - 1 and not me.heard[me.id] then
-      me.heard[me.id] = true
-      me:indicate("DECIDE", { attack = 2 * me.attack:count() > me.nodes - 1 })
-    end
+    if me.heard:count() == me.nodes - 1 and not me.decided then decide(me) end
   end,
 }
 
@@ -55,8 +62,8 @@ end)
 return scenario {
   nodes = nodes, duration = "9s", run = oral_messages {}, links = { latency = "1s" },
   faults = {
-    at(0, request(0, "ORDER", { attack = true })),
-    change("TOLD", nth(1), { attack = false }, { from = 2, to = 1 }),
+    at(0, request(0, "ORDER", { attack = attack })),
+    change("TOLD", nth(1), { attack = not attack }, { from = 2, to = 1 }),
   },
-  expect = { loyal_generals_obey = nodes > 3 and "holds" or "violated" },
+  expect = { loyal_generals_obey = (nodes > 3 or not attack) and "holds" or "violated" },
 }

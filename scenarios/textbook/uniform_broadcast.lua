@@ -3,7 +3,7 @@
 -- In the eager broadcast, a node delivers a message when it first hears of it, and sends it on.
 -- Node 0 reaches only node 1 and dies; node 1 delivers and dies, and nothing that it sent arrives.
 -- All live nodes agree: they have heard nothing. With `uniform = true`, a node delivers only what a
--- majority has. Cachin, Guerraoui and Rodrigues, 2011, algorithms 3.3 and 3.5.
+-- majority has. Cachin, Guerraoui and Rodrigues, 2011, algorithms 3.3 and 3.5, for one message.
 local uniform = param("uniform", false, "deliver only what a majority has")
 local die = param("die", true, "nodes 0 and 1 die")
 
@@ -67,7 +67,8 @@ return scenario {
   nodes = nodes, duration = "60s", run = reliable {}, links = { latency = "1s" },
   faults = faults,
   expect = {
-    agreement = "holds",
+    agreement = "holds", no_creation = "holds", no_duplication = "holds",
+    reliable_delivery = die and "any" or "holds",
     uniform_agreement = (is_safe or not die or nodes < 3) and "holds" or "violated",
   },
 }

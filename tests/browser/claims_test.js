@@ -379,6 +379,12 @@ function endedStatesHaveTheirEnd() {
     equal(clocks('at(0, set_drift(1, "-30%")), at("200ms", set_drift(1, "0%"))'), ['the clock of node 1 ran 30 % too slow from the start to 200 ms'], 'a drift that has ended does not last');
     equal(clocks('at(0, set_drift(0, "30%")), at("300ms", set_drift(0, "-5%"))'),
         ['the clock of node 0 has run 5 % too slow since 300 ms', 'the clock of node 0 ran 30 % too fast from the start to 300 ms'], 'a clock has one drift at a time');
+    const early = reasonsOf(runOfText('returning_drift', `local a = algorithm { name = "a", provides = "mutex", promises = { "mutual_exclusion" },
+        on_request = { ACQUIRE = function(me) me:arm("go", me.id == 0 and "10ms" or "100ms") end, RELEASE = function() end },
+        on_timer = { go = function(me) me:indicate("GRANTED") end } }
+        return scenario { nodes = 2, run = a {}, workload = lock_clients { hold = "80ms", entries = 1 },
+        faults = { at("1ms", set_drift(1, "-5%")), at("5ms", set_drift(1, "50%", { lasts = "40ms" })) } }`));
+    claim(early[0].includes('50 % too fast'), 'a small drift that returns does not hide the large one before it', early[0]);
     equal(clocks('at(0, set_drift(1, "-30%")), at("1100ms", set_drift(1, "0%"))'), ['the clock of node 1 has run 30 % too slow since the start'], 'a drift that ends later lasts');
     const leaders = reasonsOf(runOfText('ended_leaders', `return scenario { nodes = 3, settle = "200ms",
         run = mutex.coordinator { request_timeout = "10ms", alive_timeout = "5ms", election = election.bully { timeout = "5ms" } },

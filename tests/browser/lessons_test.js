@@ -26,6 +26,9 @@ async function lessonsAskFirst(browser, name, file) {
     equal(await scenarioOf(page), `${LESSONS[0]}.lua`, `${name}: the page begins with the first lesson`);
     equal(await page.of('#story', 'element.scrollTop'), 0, `${name}: the story is at its beginning, where it says how it appears`);
     claim(!await verdictIsVisible(page), `${name}: the first question hides the verdicts`);
+    for (const part of ['#paint .opening', '#track-marks', '#minimap', '#violation']) {
+        equal(await page.of(part, 'getComputedStyle(element).visibility'), 'hidden', `${name}: ${part} does not give the answer away`);
+    }
     await page.press('PageDown');
     await showsLesson(page, LESSONS[1]);
     equal(await scenarioOf(page), `${LESSONS[1]}.lua`, `${name}: PageDown opens the next lesson`);
