@@ -11,11 +11,11 @@
  * time. The receiver passes the next expected frame up, stores frames that have arrived too early,
  * and acknowledges with the number of the frame that it expects next. The sender repeats its oldest
  * frame when the estimated round-trip time has passed, or after three acknowledgements that expect
- * this frame. A needless copy causes such an acknowledgement, too, so they count only after a frame
- * has arrived that was sent after all copies (as in RFC 6582). After a repetition, each
- * acknowledgement repeats the next frame that was in flight then. Only frames that were sent once
- * are used for the estimate. So a timeout that expires is doubled until the next such frame is
- * acknowledged: otherwise a round trip that is longer than the timeout could never be measured.
+ * this frame. The acknowledgement of a needless copy says so, and does not count (as in RFC 2883).
+ * After a repetition, each acknowledgement repeats the next frame that was in flight then. Only
+ * frames that were sent once are used for the estimate. So a timeout that expires is doubled until
+ * the next such frame is acknowledged: otherwise a round trip that is longer than the timeout could
+ * never be measured.
  *
  * Two nodes share a session. It is identified by two numbers, one from each node; each number is
  * larger than all that its node has used before, even before a crash. Every frame carries both
@@ -39,13 +39,19 @@ enum { FRAME_MAX = 1460, DATAGRAM_MAX = 65536 };
 typedef struct segment {
     int64_t from, to; /* session numbers of sender and receiver; to = 0: not known yet */
     uint64_t number;  /* SEGMENT: number of this frame. ACK: number of the next expected frame */
-    uint8_t frame[FRAME_MAX];
+    union {
+        uint8_t frame[FRAME_MAX];
+        bool is_for_copy; /* of an ACK, which has this byte only if it is true */
+    };
     uint8_t unused[4];
 } segment;
 
 enum { HEAD = offsetof(segment, frame) };
 
+/* A SEGMENT has all but the first one. */
 static const dasim_field segment_fields[] = {
+    {"is_for_copy", DASIM_BOOL, offsetof(segment, is_for_copy),
+     .help = "the frame had arrived before"},
     {"number", DASIM_U64, offsetof(segment, number),
      .help = "number of the frame; ACK: of the next expected frame"},
     {"from", DASIM_STAMP, offsetof(segment, from), .help = "session number of the sender"},
@@ -55,8 +61,8 @@ static const dasim_field segment_fields[] = {
 };
 
 static const dasim_message messages[] = {
-    [SEGMENT] = {"SEGMENT", HEAD + FRAME_MAX, segment_fields, "a frame"},
-    [ACK] = {"ACK", HEAD, segment_fields, "acknowledges all frames before this number"},
+    [SEGMENT] = {"SEGMENT", HEAD + FRAME_MAX, &segment_fields[1], "a frame"},
+    [ACK] = {"ACK", HEAD + 1, segment_fields, "acknowledges all frames before this number"},
     [DATAGRAM] = {"DATAGRAM", DATAGRAM_MAX, NULL, "an unreliable frame, sent only once"},
     {0},
 };
@@ -96,7 +102,6 @@ typedef struct peer {
     uint64_t oldest, fresh; /* numbers of the first frame that is not acknowledged, and not sent */
     uint64_t end;           /* number of the next frame from the component above */
     uint64_t recover;       /* frames before this number are repeated one after the other */
-    uint64_t copied;        /* the first frame that was sent after the last repetition */
     uint64_t measured;      /* number + 1 of the frame whose round trip is measured; 0: none */
     uint64_t expected;      /* number of the next frame from this node */
     int64_t due, sent;      /* when to repeat a frame; when the measured one was sent */
@@ -243,7 +248,6 @@ static void repeat(dasim_node *self, uint32_t node)
     peer *p = peer_of(self, node);
     p->measured = 0;
     p->same_acks = 0;
-    p->copied = p->fresh;
     send(self, node, slot_of(self, p->first));
     await(self, p);
 }
@@ -403,10 +407,9 @@ static bool is_current(dasim_node *self, uint32_t node, int64_t its)
 
 /* ---- receiving */
 
-static void acknowledge(dasim_node *self, uint32_t node, int64_t from, int64_t to, uint64_t due)
+static void acknowledge(dasim_node *self, uint32_t node, segment m)
 {
-    segment m = {.from = from, .to = to, .number = due};
-    dasim_send(self, node, ACK, &m, HEAD);
+    dasim_send(self, node, ACK, &m, HEAD + m.is_for_copy);
 }
 
 static void pass_up(dasim_node *self, uint32_t node, const void *frame, uint32_t size)
@@ -440,12 +443,13 @@ static void on_segment(dasim_node *self, uint32_t node, const segment *m, uint32
 {
     peer *p = peer_of(self, node);
     if (m->to != p->mine) { /* the sender does not know the session yet, or the message is old */
-        acknowledge(self, node, p->mine, m->from, 0);
+        acknowledge(self, node, (segment){.from = p->mine, .to = m->from});
         return;
     }
     if (!is_current(self, node, m->from)) {
         return;
     }
+    const bool is_copy = m->number < p->expected;
     if (m->number == p->expected) {
         pass_up(self, node, m->frame, size);
         p->expected++;
@@ -459,7 +463,7 @@ static void on_segment(dasim_node *self, uint32_t node, const segment *m, uint32
         p->expected++;
         free_first(self, &((state *)self->state)->from, &p->early);
     }
-    acknowledge(self, node, p->mine, p->its, p->expected);
+    acknowledge(self, node, (segment){p->mine, p->its, p->expected, .is_for_copy = is_copy});
 }
 
 static void measure(dasim_node *self, peer *p)
@@ -506,8 +510,8 @@ static void on_ack(dasim_node *self, uint32_t node, const segment *m)
         } else if (p->oldest < p->fresh) {
             await(self, p);
         }
-    } else if (m->number == p->oldest && p->oldest < p->fresh && ++p->same_acks == 3 &&
-               p->oldest > p->copied) {
+    } else if (m->number == p->oldest && p->oldest < p->fresh && !m->is_for_copy &&
+               ++p->same_acks == 3 && p->oldest >= p->recover) {
         p->recover = p->fresh;
         repeat(self, node);
     } else if (p->oldest < p->fresh && waits_behind_others(self, p)) {

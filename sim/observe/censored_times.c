@@ -18,6 +18,7 @@ struct censoring {
     int64_t last_fault;           /* see censored_times_note_fault() */
     int64_t ordinary[TIME_KINDS]; /* ns: a part before the stop is long if it is more than this */
     int64_t longest[TIME_KINDS];  /* ns: the longest of these parts */
+    int64_t mean[TIME_KINDS];     /* ns, of the times before the stop */
     uint64_t pending[TIME_KINDS]; /* number of times that were in progress at the stop */
 };
 
@@ -38,9 +39,9 @@ void censored_times_stop(metrics *m, int64_t now)
     c->last_fault = -1;
     for (time_kind kind = 0; kind < TIME_KINDS; kind++) {
         const histogram *times = times_of(m, kind);
-        c->ordinary[kind] =
-            early_waits_ordinary(MAX(now - m->warm_up, 0), times ? histogram_max(times) : 0,
-                                 times ? histogram_mean(times) : 0);
+        c->mean[kind] = times ? (int64_t)histogram_mean(times) : 0;
+        c->ordinary[kind] = early_waits_ordinary(MAX(now - m->warm_up, 0),
+                                                 times ? histogram_max(times) : 0, c->mean[kind]);
     }
     c->longest[TIME_TO_RECOVER] = recovery_longest_pending(m->recovery, now);
 }
@@ -68,11 +69,14 @@ static bool is_one_of_few_recoveries(const struct censoring *c, const histogram 
     return c->last_fault == c->stopped_at && times && histogram_count(times) < FEW;
 }
 
-/* In a queue that grows steadily, no time is much longer than those before it. */
-static bool is_backlog(uint64_t pending, const histogram *times)
+/* In a queue that grows steadily, no time is much longer than those before it. But the longest one
+ * is about twice their mean; if clients take turns, it is the same. */
+static bool is_backlog(const struct censoring *c, time_kind kind, const histogram *times)
 {
     enum { PENDING_MIN = 100, ONE_IN = 10 };
-    return times && pending >= PENDING_MIN && pending >= histogram_count(times) / ONE_IN;
+    const uint64_t pending = c->pending[kind];
+    return times && pending >= PENDING_MIN && pending >= histogram_count(times) / ONE_IN &&
+           c->longest[kind] / 7 > c->mean[kind] / 4;
 }
 
 int64_t censored_times_longest(const metrics *m, time_kind kind)
@@ -83,7 +87,7 @@ int64_t censored_times_longest(const metrics *m, time_kind kind)
     }
     const int64_t part = c->longest[kind];
     const histogram *times = times_of(m, kind);
-    if (part <= c->ordinary[kind] && !is_backlog(c->pending[kind], times) &&
+    if (part <= c->ordinary[kind] && !is_backlog(c, kind, times) &&
         !(kind == TIME_TO_RECOVER && is_one_of_few_recoveries(c, times))) {
         return 0;
     }

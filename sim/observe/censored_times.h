@@ -9,7 +9,7 @@
  *  - its part before the stop is long, as early_waits.h defines it, compared with the times of the
  *    same metric that have ended before. A short time to recover is also censored if the stop has
  *    cut a fault short, and the run has only a few such times. So are all times in progress if they
- *    are at least 100, and a tenth of all.
+ *    are at least 100 and a tenth of all, and the longest is 7/4 of the mean before.
  */
 #ifndef DASIM_OBSERVE_CENSORED_TIMES_H
 #define DASIM_OBSERVE_CENSORED_TIMES_H

@@ -957,26 +957,29 @@ static void put_wrong_request(page *p, const scenario *s, const run_result *r)
 
 static bool sounds_like_failure(const char *name)
 {
-    static const char *const words[] = {"BUSY",    "DENIED",   "DROPPED", "ERROR",   "FAIL",
-                                        "REFUSED", "REJECTED", "SHED",    "TIMEOUT", "TIMED_OUT"};
+    static const char *const words[] = {"BUSY",     "DENIED", "DROPPED", "ERROR",
+                                        "FAIL",     "FAILED", "FAILURE", "REFUSED",
+                                        "REJECTED", "SHED",   "TIMEOUT", "TIMED_OUT"};
     bool sounds = false;
     for (size_t i = 0; i < G_N_ELEMENTS(words); i++) {
-        sounds |= strstr(name, words[i]) != NULL;
+        sounds |= g_str_has_suffix(name, words[i]);
     }
     for (response_kind kind = RESPONSE_RESULT + 1; kind < RESPONSE_KINDS; kind++) {
         sounds &= !g_str_has_suffix(name, response_endings[kind]);
     }
-    return sounds;
+    return sounds && !g_str_has_prefix(name, "NO_");
 }
 
 /* Only the ending of its name tells the metrics that an answer is no success. */
 static void put_uncounted_failure(page *p, const scenario *s, const run_result *r,
                                   uint32_t component)
 {
-    const dasim_message *all = s->world.stack[component].algorithm->indications;
+    const dasim_algorithm *a = s->world.stack[component].algorithm;
+    const dasim_message *all = a->indications;
     for (uint32_t i = 0; r->metrics && r->metrics->responses && all && all[i].name; i++) {
         if (responses_has_given(r->metrics->responses, component, i) &&
-            sounds_like_failure(all[i].name)) {
+            sounds_like_failure(all[i].name) &&
+            operation_answers(a, operation_find(a, true, all[i].answers)) > 1) {
             put_remark(p, "uncounted_failure", "counted as success",
                        g_strdup_printf("the answer %s, in the answers per second; to count it as a "
                                        "failure, call it %s_FAILED",

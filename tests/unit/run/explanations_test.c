@@ -2419,6 +2419,7 @@ Test (explanations, an_answer_that_follows_from_an_ended_request_is_only_a_guess
 Test (explanations, a_refusal_that_counts_as_a_success_is_named) {
     expect_words(SERVER("GET_REJECTED"), "to count it as a failure, call it GET_FAILED", true);
     expect_words(SERVER("GET_FAILED"), "counted as success", false);
+    expect_words(SERVER("TIMEOUT_OK"), "counted as success", false);
 }
 
 Test (explanations, a_backlog_that_ends_with_the_faults_is_censored) {
@@ -2431,4 +2432,11 @@ Test (explanations, a_backlog_that_ends_with_the_faults_is_censored) {
         "1, run = a {}, duration = '2s', "
         "faults = { at(0, slow(0, '10ms', { lasts = '1h' })), every('5ms', request(0, 'GET')) } }",
         "censored: one had lasted", true);
+}
+
+Test (explanations, clients_that_take_turns_are_no_backlog) {
+    expect_words("return scenario { nodes = 122, run = mutex.coordinator {}, duration = '20s', "
+                 "workload = lock_clients { hold = '20ms' }, "
+                 "faults = { every('1s', pause(121, { lasts = '1ms' })) } }",
+                 "censored", false);
 }

@@ -558,3 +558,13 @@ Test (system_calls, an_early_timeout_does_not_make_the_transport_repeat_all_late
                    "for i = 1, 10 do p:write(s, 'x') p:sleep('10ms') end "
                    "for i = 1, 200 do p:write(s, ('x'):rep(1000)) end p:close(s) end)");
 }
+
+/* The link needs 1.3 s for these bytes. Its queue loses a part of each window. */
+Test (system_calls, the_transport_repairs_frequent_losses_without_long_timeouts) {
+    expect_success("nodes = 2, links = { bandwidth = '1Mbit/s', latency = '5ms', queue = '2KiB' }",
+                   "process(1, function(p) local l = p:socket('internet', 'stream') p:bind(l, 80) "
+                   "p:listen(l) local c = p:accept(l) while p:read(c, 100000) ~= '' do end "
+                   "assert(p:now() < 5 * s) end), "
+                   "process(0, function(p) p:sleep('1ms') local c = connect(p, 1) "
+                   "for i = 1, 300 do p:write(c, ('x'):rep(500)) end p:close(c) end)");
+}
