@@ -35,8 +35,8 @@ occasion occasion_of(const record *r);
 typedef struct matcher {
     event_pattern event;
     uint64_t known[STACK_MAX], matching[STACK_MAX];
-    uint32_t
-        had_role; /* the node whose handler runs, if it had the role `from` before; or NOBODY */
+    /* The node whose handler runs, if it had the role `from` before; otherwise NOBODY. */
+    uint32_t had_role;
 } matcher;
 
 void matcher_init(matcher *m, const event_pattern *event);
