@@ -94,6 +94,11 @@ static int write_counterexample(const arguments *a, const exploration *x, const 
         append_command(text, "run", name, a);
         g_string_append(text, "In the browser:         ");
         append_command(text, "view", name, a);
+        if (counterexample_is_tie(x)) {
+            g_string_append(text, "A holder must release at the instant of the last step, so the "
+                                  "order of two events of this\ninstant decides. To show the "
+                                  "overlap, the scenario holds the resource longer.\n");
+        }
         if (counterexample_draws(x)) {
             g_string_append(text,
                             "The scenario has the same violation, but it draws its own random "

@@ -525,11 +525,12 @@ static void append_cause_of_limit(const exploration *x, const scenario *s, GStri
                               "bound applies to them.\n  With --own-first, a node handles them "
                               "before anything else.\n");
     } else if (x->options.judge && scenario_operations_read(s) > 0) {
-        g_string_append(text,
-                        "  A property of the scenario reads past operations, as in run.history, so "
-                        "each of them makes a\n  new state. If one can repeat without end, as in a "
-                        "spin loop, the search has no end either:\n  limit the loop or the "
-                        "requests, or use assert() instead of the property.\n");
+        g_string_append(
+            text,
+            "  A property of the scenario reads past operations, as in run.history, so "
+            "each of them makes a\n  new state. If one can repeat without end, as in a "
+            "spin loop, the search has no end either:\n  limit the loop or the "
+            "requests, or use assert() instead of the property.\n  Otherwise, try fewer nodes.\n");
     } else {
         append_growing_past(x, text);
     }

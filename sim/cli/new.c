@@ -228,8 +228,9 @@ static int write_files(const char *template, const char *service, const char *na
         g_string_append_printf(
             page,
             "\n'%s' is a service of your own. As an example, the files contain a consensus\n"
-            "with PROPOSE and DECIDE. There are other examples for mutex, election, memory and\n"
-            "failure_detector.\n",
+            "with PROPOSE and DECIDE. There are other examples for mutex (a lock), election, "
+            "memory\n"
+            "and failure_detector.\n",
             service);
     }
     append_commands(page, name, !in_lua);

@@ -487,7 +487,7 @@ char *chaos_words(uint32_t kinds, uint64_t seed, int64_t duration)
     }
     if (text->len == 0) {
         g_string_append(text, "nothing");
-    } else {
+    } else if (on & ~(1u << CHAOS_DELAY | 1u << CHAOS_DRIFT)) { /* these two stay */
         const int64_t end = scale * draw_end(seed);
         g_string_append_printf(text, "; until %s",
                                duration_format(duration >= 0 ? MIN(end, duration) : end).text);

@@ -101,6 +101,32 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
     return acts;
 }
 
+/* Does the hold that begins with this step last until the last step, but no longer? */
+static bool ends_with_last_step(const exploration *x, guint grant)
+{
+    const guint count = x->result.steps->len;
+    const search_step *s = step_at(x, grant);
+    const client_program *p = &x->clients[s->node];
+    const client_action *next = s->action + 1 < p->count ? &p->actions[s->action + 1] : NULL;
+    bool ends =
+        next && next->releases && (int64_t)next->wait.max == step_at(x, count - 1)->at - s->at;
+    for (guint i = grant + 1; ends && i < count; i++) {
+        ends = step_at(x, i)->node != s->node || action_at(x, step_at(x, i)) == NULL;
+    }
+    return ends;
+}
+
+bool counterexample_is_tie(const exploration *x)
+{
+    bool is = false;
+    if (x->result.end == SEARCH_OVERLAP && x->options.times.tick > 0 && !x->options.processes) {
+        for (guint i = 0; i < x->result.steps->len && !is; i++) {
+            is = step_at(x, i)->is_granted && ends_with_last_step(x, i);
+        }
+    }
+    return is;
+}
+
 /* The step after `from` in which the node starts again; if there is none, the end of the run. */
 static guint next_restart(const exploration *x, uint32_t node, guint from)
 {

@@ -14,6 +14,9 @@ enum { COUNTEREXAMPLE_EXACT = 6, COUNTEREXAMPLES = 39 };
 /* Does a step depend on random numbers? A scenario can choose only its seed, so its run has the
  * same violation, but perhaps other steps. */
 bool counterexample_draws(const exploration *x);
+/* Do two clients hold a resource only at the instant at which one of them must release it? Its
+ * process in the scenario then holds it longer. */
+bool counterexample_is_tie(const exploration *x);
 
 /* The text of the scenario, for g_free(). NULL: the run never ends, or no run has its steps in this
  * order. If the search lacks ages, also if the scenario does not allow the times of this attempt.
