@@ -689,11 +689,11 @@ static void check_unread(transactions *self, GHashTable *by_key, unsigned kinds)
             g_array_unref(all);
         }
     }
-    if (goes_on(self)) {
+    if (lists->len > 0 && goes_on(self)) {
         check_cycles(self, kinds);
     }
     /* A serializable history has snapshot isolation, too. */
-    if (goes_on(self) && has_cycle(self, WW | WR | RW) &&
+    if (lists->len > 0 && goes_on(self) && has_cycle(self, WW | WR | RW) &&
         !fits_probable_order(self, lists, kinds)) {
         search_orders(self, lists, kinds);
     }
@@ -755,7 +755,8 @@ static finding find_anomaly(transactions *self, unsigned kinds)
     if (kinds & RT && goes_on(self)) {
         depend_on_time(self);
     }
-    for (unsigned k = 0; k < 2 * G_N_ELEMENTS(worst_first) && goes_on(self); k++) {
+    const unsigned rounds = kinds & RT ? 2 : 1; /* without real time, and then with it */
+    for (unsigned k = 0; k < rounds * G_N_ELEMENTS(worst_first) && goes_on(self); k++) {
         bool in_time = k >= G_N_ELEMENTS(worst_first);
         check_cycles(self,
                      (worst_first[k % G_N_ELEMENTS(worst_first)] | (in_time ? RT : 0)) & kinds);
