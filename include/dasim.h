@@ -176,7 +176,9 @@ typedef struct dasim_field {
     const char *used;
 } dasim_field;
 
-#define DASIM_AFTER UINT32_MAX /* directly after the previous field of the list, aligned */
+/* Directly after the last value of the previous field of the list, aligned. After an array of
+ * structures, that field must be their last member, and their first member must be a field, too. */
+#define DASIM_AFTER UINT32_MAX
 
 /* A message type. Its index in `messages` is the number that dasim_send() takes. The compiler must
  * not insert padding into the body: declare a member for each gap, and set it to 0.

@@ -127,9 +127,9 @@ enum use { LOCK }; /* the service that it uses */
 
 /* The client of this node and one resource. */
 typedef struct resource_state {
-    uint64_t grant; /* number of the grant: of this client, or of the holder for which it waits */
     int64_t search_at; /* wanted: when to search for a cycle, or NEVER */
-    uint32_t holder;   /* is_requested: the holder, or DASIM_NO_NODE if it is unknown */
+    uint64_t grant;  /* number of the grant: of this client, or of the holder for which it waits */
+    uint32_t holder; /* is_requested: the holder, or DASIM_NO_NODE if it is unknown */
     bool wanted, held;
     bool is_requested; /* from the lock below; also after the client has given up */
     bool unused;

@@ -92,7 +92,6 @@ static const dasim_field state_fields[] = {
     PAGE_FIELDS,
     {"voided_by", DASIM_NODE, OF_PAGE(voided_by),
      .help = "per page: the owner whose INVALIDATE has overtaken the copy"},
-    COPIES_FIELD,
     {0},
 };
 

@@ -83,7 +83,6 @@ static const dasim_field state_fields[] = {
     {"owner", DASIM_NODE, OF_PAGE(owner), .help = "per page: the owner, as the manager knows it"},
     {"waiting", DASIM_U32, OF_PAGE(waiting),
      .help = "per page: requests of other nodes that wait here"},
-    COPIES_FIELD,
     {0},
 };
 

@@ -40,12 +40,13 @@ typedef struct page {
     bool writable;      /* it is the only copy */
     bool owned;         /* this node is the owner */
     uint8_t fault;      /* the fault of this node that is in progress: enum fault */
-    uint32_t missing;   /* acknowledgements that must arrive before the page is writable */
     uint32_t voided_by; /* the owner whose INVALIDATE has overtaken the copy; DASIM_NO_NODE: none */
     uint32_t hint;      /* the node to which this node forwards requests for the page */
     uint32_t owner;     /* the owner, if this node is the manager of the page */
     uint32_t first;     /* start of the ring of requests that wait, see defer() */
     uint32_t waiting;   /* their number */
+    uint32_t unused;
+    uint32_t missing; /* acknowledgements that must arrive before the page is writable */
 } page;
 
 /* An access of the client that waits for its page. */
@@ -73,12 +74,7 @@ typedef struct state {
         {"owned", DASIM_BOOL, OF_PAGE(owned), .help = "per page: this node is the owner"},         \
         {"fault", DASIM_U8, OF_PAGE(fault),                                                        \
          .help = "per page: fault in progress: 1 read, 2 write"},                                  \
-    {                                                                                              \
-        "missing", DASIM_U32, OF_PAGE(missing), .help = "per page: missing acknowledgements"       \
-    }
-
-/* The last entry in the list of fields. */
-#define COPIES_FIELD                                                                               \
+        {"missing", DASIM_U32, OF_PAGE(missing), .help = "per page: missing acknowledgements"},    \
     {                                                                                              \
         "copies", DASIM_BOOL, DASIM_AFTER, DASIM_PER_RESOURCE_AND_NODE,                            \
             .help = "per page: nodes with a copy, as the owner knows them"                         \

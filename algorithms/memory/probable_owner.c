@@ -72,7 +72,6 @@ static const dasim_field state_fields[] = {
     {"hint", DASIM_NODE, OF_PAGE(hint), .help = "per page: the probable owner"},
     {"waiting", DASIM_U32, OF_PAGE(waiting),
      .help = "per page: requests of other nodes that wait here"},
-    COPIES_FIELD,
     {0},
 };
 

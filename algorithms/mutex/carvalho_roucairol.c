@@ -54,8 +54,8 @@ enum phase { RELEASED, WANTED, HELD };
  * and bool deferred[resource][node]. */
 typedef struct resource_state {
     uint64_t timestamp; /* of this node's request, while WANTED or HELD */
-    uint32_t phase;
     uint32_t unused;
+    uint32_t phase;
 } resource_state;
 
 typedef struct state {

@@ -118,11 +118,11 @@ typedef struct resource_state {
     int64_t call_at;     /* local time at which this node sends ALIVE */
     uint32_t passing_to; /* the node that has not acknowledged TOKEN, or DASIM_NO_NODE */
     uint32_t tries;
+    uint8_t unused[3];
     bool token; /* this node has the token */
     bool wanted, inside;
     bool void_after; /* the token was given up, but the client still uses it */
     bool recalling;  /* waits for GIVEN_UP, to start the epoch in stable storage */
-    uint8_t unused[3];
 } resource_state;
 
 /* In stable storage: the highest (epoch, count) that this node has received, or has promised to

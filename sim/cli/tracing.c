@@ -229,7 +229,7 @@ void writing_begin(writing *x, const world *w, export_about about)
                  x->out.name);
         x->without_state = true;
     }
-    if (x->as == export_find("csv-states") && x->without_state) {
+    if (x->as->has_only_states && x->without_state) {
         complain("%s gets no rows, because the states of the nodes were left out; repeat the run "
                  "without --no-state",
                  x->out.name);

@@ -157,6 +157,7 @@ const exporter export_csv_states = {
     .extension = ".states.csv",
     .title = "table: each change in the state of a node",
     .lacks_types = true,
+    .has_only_states = true,
     .has_large_records = true,
     .begin = begin,
     .on_record = on_record,

@@ -157,6 +157,7 @@ typedef struct exporter {
     const char *title;      /* one line for --help */
     bool is_whole;          /* it always writes the whole run, never a part */
     bool lacks_types;       /* its rows are no records, so --type cannot select them */
+    bool has_only_states;   /* it has no rows if the states of the nodes are left out */
     bool has_large_records; /* a small record can make it write any number of bytes */
     bool has_files;         /* it contains the scenario and its data files */
     bool is_binary;         /* it must not reach a terminal, which would obey some of its bytes */

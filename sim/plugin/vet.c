@@ -328,6 +328,35 @@ static bool vet_used(const report *r, const char *owner, const dasim_field *fiel
     return true;
 }
 
+/* A DASIM_AFTER field follows the last value of the field before it. If that is a member of an
+ * array of structures, the declarations must show that the array ends there. */
+static bool vet_after(const report *r, const char *owner, const dasim_field *fields,
+                      const dasim_field *f)
+{
+    if (f == fields || f->offset != DASIM_AFTER || f[-1].count <= 1) {
+        return true;
+    }
+    const dasim_field *member = f - 1;
+    const uint64_t offset = member->offset == DASIM_AFTER ? 0 : member->offset;
+    const uint64_t stride = member->stride, size = field_type_size(f->type);
+    uint64_t first = offset; /* of the declared members of this structure */
+    for (const dasim_field *other = fields; other < member; other++) {
+        if (other->count == member->count && other->stride == member->stride &&
+            other->offset < first && other->offset + stride > offset) {
+            first = other->offset;
+        }
+    }
+    const uint64_t end = offset + field_type_size(member->type);
+    if ((end + size - 1) / size * size < first + stride) {
+        return refuse(r,
+                      "field %s of %s has the offset DASIM_AFTER, but %s can end before its "
+                      "structure does; declare the first member of the structure, and its last "
+                      "member directly before %s",
+                      f->name, owner, member->name, f->name);
+    }
+    return true;
+}
+
 static bool vet_field(const report *r, const char *owner, const dasim_field *fields,
                       const dasim_field *f, uint32_t bytes)
 {
@@ -335,8 +364,9 @@ static bool vet_field(const report *r, const char *owner, const dasim_field *fie
         return refuse(r, "field %s of %s has the unknown type %u%s", f->name, owner,
                       (unsigned)f->type, f > fields ? VET_LIST_END : "");
     }
-    return vet_extent(r, owner, f, bytes) && vet_values(r, owner, f) &&
-           vet_used(r, owner, fields, f) && vet_text(r, "help", f->name, f->help, false);
+    return vet_extent(r, owner, f, bytes) && vet_after(r, owner, fields, f) &&
+           vet_values(r, owner, f) && vet_used(r, owner, fields, f) &&
+           vet_text(r, "help", f->name, f->help, false);
 }
 
 static bool vet_fields(const report *r, const char *owner, const dasim_field *fields,

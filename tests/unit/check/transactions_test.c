@@ -295,6 +295,10 @@ Test (transactions, snapshot_isolation_allows_only_write_skew) {
     judge(&snapshot_isolation, "0:r1a15 1:r1a16 0=. 1=.",
           "lost-update: T1 and T2 append to list 1, and each reads it without the value of the "
           "other (T1: node 0 at 1 ns, T2: node 1 at 2 ns)");
+    judge(&snapshot_isolation, "0:r1a21 0=. 1:a15r2a22 1=.",
+          "G-single: T1 reads list 1 before T2 appends to it; T2 must commit before T1, because "
+          "both append to list 2 and T2 reads it without the other value (T1: node 0 at 1 ns, T2: "
+          "node 1 at 3 ns)");
     judge(&snapshot_isolation, "0:a15 1:a26 2:r1r2 3:r1r2 0= 1= 2=5.. 3=.6.",
           "G-nonadjacent: T1 appends to list 1 what T2 reads; T2 reads list 2 before T3 appends to "
           "it; T3 appends to list 2 what T4 reads; T4 reads list 1 before T1 appends to it (T1: "

@@ -138,6 +138,21 @@ Test (vet, a_good_description_is_accepted) {
     ACCEPTED(p.messages[0].size = 65536);
 }
 
+Test (vet, a_field_follows_an_array_of_structures_only_if_its_end_is_known) {
+#define ARRAY(type, offset)                                                                        \
+    p.state[0] = (dasim_field)                                                                     \
+    {                                                                                              \
+        "asked", type, offset, DASIM_PER_NODE, 8                                                   \
+    }
+    REFUSED("field seen of state has the offset DASIM_AFTER, but asked can end before its "
+            "structure does; declare the first member of the structure, and its last member "
+            "directly before seen",
+            ARRAY(DASIM_U32, 0));
+    ACCEPTED(ARRAY(DASIM_U64, 0));
+    ACCEPTED(ARRAY(DASIM_U32, 0), p.state[1].type = DASIM_U64); /* its alignment fills the gap */
+#undef ARRAY
+}
+
 Test (vet, a_name_in_braces_is_a_field) {
     ACCEPTED(p.messages[0].help = "let me in at {clock}, {} {A} {open");
     REFUSED("the text of REQUEST contains {cloc}, but REQUEST has no field cloc",
