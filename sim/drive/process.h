@@ -234,6 +234,9 @@ void processes_variables_changed(const processes *p, const world *w);
 
 /* A process makes the same steps again and again, with the same answers. */
 bool processes_cycle(const processes *p, const world *w);
+/* The time after which the present loops are certain to be endless, because no timeout of a
+ * component can change their answers any more. -1: no loop waits for such a time. */
+int64_t processes_certain_at(const processes *p, const world *w);
 /* A process returns to the same position again and again, while random numbers are drawn. */
 bool processes_wander(const processes *p, const world *w);
 

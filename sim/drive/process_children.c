@@ -197,6 +197,13 @@ static bool has_name(const processes *self, uint32_t id, const char *name)
     return its && strcmp(its, name) == 0;
 }
 
+/* "worker1" is no misspelling of "worker2": such a child can have ended, or come later. */
+static bool is_in_same_series(const char *name, const char *other)
+{
+    const size_t stem = strcspn(name, "0123456789");
+    return name[stem] != '\0' && strncmp(name, other, stem) == 0 && g_ascii_isdigit(other[stem]);
+}
+
 char *process_unknown_name(const char *name, const char *const *names, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
@@ -208,13 +215,13 @@ char *process_unknown_name(const char *name, const char *const *names, uint32_t 
         }
     }
     const char *near = nearest_name(name, names, count);
-    return g_strdup_printf(NO_VICTIM_NOTE "%.*s\"): no process has this name%s%s%s",
+    near = near && is_in_same_series(name, near) ? NULL : near;
+    return g_strdup_printf(NO_VICTIM_NOTE "%.*s\"): no process has this name now%s%s%s",
                            PROCESS_NAME_SIZE, name, near ? "; did you mean '" : "",
                            near ? near : "", near ? "'?" : "");
 }
 
-/* The name can be misspelt, or that of a child that comes later, or of a process of another
- * node. */
+/* The name can be misspelt, or that of a child that has ended or comes later, or of a process of another node. */
 static void note_unknown_name(const processes *self, world *w, uint32_t node, const char *name)
 {
     const char **names = g_new(const char *, self->count);

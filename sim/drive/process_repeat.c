@@ -429,6 +429,19 @@ bool processes_cycle(const processes *self, const world *w)
     return cycle;
 }
 
+int64_t processes_certain_at(const processes *self, const world *w)
+{
+    int64_t last = -1;
+    for (uint32_t id = 0; id < self->count; id++) {
+        const process *p = &process_state_of(self, w)->processes[id];
+        if (process_is_alive(p) && p->loop.looks.length > 0 && !has_lasted(self, w, id)) {
+            const int64_t wait = duration_after(self->patience, load_set_back(w));
+            last = MAX(last, duration_after(process_loop_since(self, w, id).at, wait));
+        }
+    }
+    return last;
+}
+
 bool processes_wander(const processes *self, const world *w)
 {
     bool wander = false;

@@ -559,6 +559,13 @@ char *progress_watch_words(const progress_watch *p, const session *s, const metr
                                "processes have only repeated the same steps since %s%s: set "
                                "`duration` if they are meant to go on",
                                duration_format(since).text, or_earlier);
+        const int64_t certain_at = processes_certain_at(s->processes, s->world);
+        if (certain_at >= 0) {
+            g_string_append_printf(text,
+                                   ". A timeout of a module can still change their answers: to see "
+                                   "if they are stuck, set it to more than %s",
+                                   duration_format(certain_at).text);
+        }
         return g_string_free(text, FALSE);
     }
     if (progress_watch_cuts_processes(p) && since > p->budget.counts_from) {

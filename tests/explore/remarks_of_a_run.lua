@@ -1,5 +1,5 @@
 -- A search gives the same remarks as a run: about a kill of nobody, and about a call that fails.
--- explore | 0 | no process has this name; did you mean 'opener'
+-- explore | 0 | no process has this name now; did you mean 'opener'
 -- explore --set count=20 | 2 | failed with EMFILE
 local count = param("count", 1)
 

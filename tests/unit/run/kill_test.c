@@ -52,11 +52,13 @@ static const struct {
            "p:note(p:kill(c)) p:note((select(2, p:wait(c)))) p:note((select(2, p:kill(c)))) "
            "p:sleep('9ms')"),
      "c: killed by SIGKILL;o: true;o: true;o: SIGKILL;o: ESRCH;kill(\\\"w\\\"): no process has "
-     "this "
-     "name;"},
+     "this name now;"},
     {"a misspelt name", LOCK,
      VICTIM("p:kill('serber')") "process(0, { name = 'server' }, function(p) p:sleep('9ms') end),",
-     "kill(\\\"serber\\\"): no process has this name; did you mean 'server'?;w: never;"},
+     "kill(\\\"serber\\\"): no process has this name now; did you mean 'server'?;w: never;"},
+    {"another name of a series", LOCK,
+     VICTIM("p:kill('job1')") "process(0, { name = 'job2' }, function(p) p:sleep('9ms') end),",
+     "kill(\\\"job1\\\"): no process has this name now;w: never;"},
     {"by itself", LOCK, OTHER("p:kill(p) p:note('never')"), "o: killed by SIGKILL;"},
 };
 

@@ -84,3 +84,13 @@ Test (polling, the_rate_of_an_endless_loop_is_for_the_time_that_was_simulated) {
     cr_expect_leq(ABS(o.result->worked_until / DASIM_MS - reads), 1);
     outcome_clear(&o);
 }
+
+Test (polling, a_loop_that_a_timeout_can_end_is_given_the_duration_that_decides_it) {
+    outcome o = perform("return scenario { nodes = 1, run = channel.socket {}, processes = { "
+                        "process(0, function(p) local r = p:socketpair('stream') "
+                        "p:nonblock(r, true) while not p:read(r) do end end) } }",
+                        1, NULL);
+    const char *words = o.result->explanation;
+    cr_expect(words && strstr(words, "if they are stuck, set it to more than 254 s"), "%s", words);
+    outcome_clear(&o);
+}
