@@ -69,6 +69,12 @@ property("agreement", "no node commits if another one aborts", function(run)
     if d.commit ~= run.DECIDE[1].commit then return "node " .. d.node, d end
   end
 end)
+property("commit_needs_all_votes", "no node commits before all have voted yes", function(run)
+  local d = run.DECIDE[#run.DECIDE]
+  for id, node in pairs(run.nodes) do
+    if d and d.commit and node.phase == "idle" then return "node " .. id .. " has not voted", d end
+  end
+end, { at = "DECIDE" })
 
 local faults = { at(0, request(0, "BEGIN")) }
 if dies == "before" then faults[2] = at("1500ms", crash(0)) end

@@ -3,11 +3,14 @@
 -- The commander orders an attack; each lieutenant tells the others what he was ordered, and follows
 -- the majority of what he has heard (retreat if there is none; a message that is missing after two
 -- rounds counts as retreat). All are honest here: the fault changes what lieutenant 2 says to
--- lieutenant 1 on its way. With three generals, 1 cannot know who lies; with four he can. Lamport,
--- Shostak and Pease, 1982, algorithm OM(1).
+-- lieutenant 1 on its way. With three generals, 1 cannot know who lies; with four he can. If the
+-- commander is the traitor (`traitor = 0`), the lieutenants still agree. Lamport, Shostak and
+-- Pease, 1982, algorithm OM(1).
 local nodes = param("nodes", 3, "generals, the commander included")
 local attack = param("attack", true, "the order; false: retreat")
+local traitor = param("traitor", 2, "the general who lies to lieutenant 1: 2, or the commander 0")
 assert(nodes >= 3, "nodes must be at least 3")
+assert(traitor == 0 or traitor == 2, "traitor must be 0 or 2")
 
 local function decide(me)
   me.decided = true
@@ -48,22 +51,35 @@ property("loyal_generals_obey", statement, function(run)
   local decided = {}
   for _, d in ipairs(run.DECIDE) do
     decided[d.node] = true
-    if d.node ~= 2 and d.attack ~= run.ORDER[1].attack then
+    if traitor ~= 0 and d.node ~= traitor and d.attack ~= run.ORDER[1].attack then
       return "general " .. d.node .. " does not", d
     end
   end
   for id, node in pairs(run.nodes) do
-    if #run.ORDER > 0 and id ~= 2 and node.up and not decided[id] then
+    if #run.ORDER > 0 and id ~= traitor and node.up and not decided[id] then
       return "general " .. id .. " has not decided"
     end
   end
 end)
+property("loyal_lieutenants_agree", "all loyal lieutenants do the same", function(run)
+  local first
+  for _, d in ipairs(run.DECIDE) do
+    if d.node ~= 0 and d.node ~= traitor then
+      first = first or d
+      if d.attack ~= first.attack then
+        return "lieutenants " .. first.node .. " and " .. d.node .. " differ", d
+      end
+    end
+  end
+end)
 
+local lie = traitor == 0 and "ORDERED" or "TOLD"
+local can_obey = nodes > 3 or traitor == 0 or not attack
 return scenario {
   nodes = nodes, duration = "9s", run = oral_messages {}, links = { latency = "1s" },
   faults = {
     at(0, request(0, "ORDER", { attack = attack })),
-    change("TOLD", nth(1), { attack = not attack }, { from = 2, to = 1 }),
+    change(lie, nth(1), { attack = not attack }, { from = traitor, to = 1 }),
   },
-  expect = { loyal_generals_obey = (nodes > 3 or not attack) and "holds" or "violated" },
+  expect = { loyal_generals_obey = can_obey and "holds" or "violated" },
 }

@@ -81,3 +81,21 @@ Test (key_value, many_final_reads_leave_no_doubt_about_the_end) {
                  o.result->explanation);
     outcome_clear(&o);
 }
+
+Test (key_value, a_long_cycle_of_transactions_names_only_the_first_twenty) {
+    outcome o = perform(
+        "local faults = {}\n"
+        "for i = 0, 24 do\n"
+        "  faults[i + 1] = at(0, request(i, 'TXN', { values = { i, 0, (i + 1) % 25, 1 } })) end\n"
+        "return scenario { nodes = 25, duration = '1s', faults = faults, run = algorithm {\n"
+        "  name = 'alone', provides = 'store', promises = { 'serializable' },\n"
+        "  requests = { TXN = { values = list(8, 0) } },\n"
+        "  indications = { TXN_OK = { values = list(8, 0) } }, on_request = {\n"
+        "    TXN = function(me) me:indicate('TXN_OK', { values = { 0 } }) end } } {} }",
+        1, NULL);
+    const char *reason = verdict_of(&o, "serializable")->finding.reason;
+    cr_expect(strstr(reason, "before T21 appends to it; and so on, until T25 is before T1") &&
+                  !strstr(reason, "T22"),
+              "%s", reason);
+    outcome_clear(&o);
+}
