@@ -32,7 +32,8 @@ static const dasim_param params[] = {
     [PIPE_BUF] = {"pipe_buf", DASIM_BYTES, 512, 512, PAGE,
                   "with posix: size of a write whose bytes always stay together"},
     [POOL] = {"pool", DASIM_BYTES, 524288, 131072, 1 << 28,
-              "memory of a node for the content of all pipes, in pages"},
+              "memory of a node for the content of all pipes, for waiting writes, and a page for "
+              "each select"},
     [PROCESSES] = {"processes", DASIM_COUNT, 32, 1, 1 << 20,
                    "largest number of processes of a node, with their children"},
     [DESCRIPTORS] = {"descriptors", DASIM_COUNT, 32, 1, PAGE / sizeof(dasim_poll),

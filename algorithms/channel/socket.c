@@ -25,16 +25,17 @@ static const dasim_param params[] = {
     [SOCKETS] = {"sockets", DASIM_COUNT, 32, 2, SOCKETS_MAX,
                  "largest number of sockets of a node, and of their names"},
     [BUFFER] = {"buffer", DASIM_BYTES, 8192, 2048, 1 << 20,
-                "bytes that a socket can store until they are read"},
+                "bytes that a socket can store until they are read; each datagram needs 12 more"},
     [TIME_WAIT] = {"time_wait", DASIM_DURATION, 60000 * DASIM_MS, 0, INT64_C(3600000) * DASIM_MS,
                    "time for which a port stays in use after a connection that was closed here "
                    "first"},
     [PROBE_EVERY] = {"probe_every", DASIM_DURATION, 2000 * DASIM_MS, 0, INT64_C(3600000) * DASIM_MS,
                      "a stream that waits for a connection or for room asks so often whether the "
                      "other node is still there; 0: never"},
-    [CONNECT_TIMEOUT] =
-        {"connect_timeout", DASIM_DURATION, 127000 * DASIM_MS, 1000, INT64_C(3600000) * DASIM_MS,
-         "a stream that waits for a connection gives up at the first probe after this time"},
+    [CONNECT_TIMEOUT] = {"connect_timeout", DASIM_DURATION, 127000 * DASIM_MS, 1000,
+                         INT64_C(3600000) * DASIM_MS,
+                         "an \"internet\" stream that waits for a connection gives up at the first "
+                         "probe after this time"},
     [PROCESSES] = {"processes", DASIM_COUNT, 32, 1, 65536,
                    "largest number of processes of a node, with their children"},
     [DESCRIPTORS] = {"descriptors", DASIM_COUNT, 32, 1, 512,

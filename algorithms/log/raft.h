@@ -186,9 +186,10 @@ enum param { TIMEOUT, SPREAD, HEARTBEAT_EVERY, REPEAT_EVERY, BLANK, CAPACITY, WA
 enum { SHOWN = 64 /* entries that state views show */ };
 
 static const dasim_param params[] = {
-    [TIMEOUT] = {"timeout", DASIM_DURATION, 150 * DASIM_MS, 0, HOUR,
-                 "least time without a leader before an election; 0: only requests start one",
-                 .timely = true},
+    [TIMEOUT] =
+        {"timeout", DASIM_DURATION, 150 * DASIM_MS, 0, HOUR,
+         "least time without a leader before an election; 0: only ELECT and CAMPAIGN start one",
+         .timely = true},
     [SPREAD] = {"spread", DASIM_DURATION, 150 * DASIM_MS, 0, HOUR,
                 "a random time up to this is added to each timeout"},
     [HEARTBEAT_EVERY] = {"heartbeat", DASIM_DURATION, 50 * DASIM_MS, 0, HOUR,

@@ -154,8 +154,7 @@ function rolesAt(run, node, index) {
     }
     const state = stateAt(run, node, index), roles = [];
     for (const field of run.roleFields) {
-        const count = ['reader', 'writer'].includes(field.role) ? Math.ceil(field.count / objectsPerPage(run)) : field.count;
-        const values = state.values.subarray(field.slot, field.slot + count);
+        const values = state.values.subarray(field.slot, field.slot + field.count);
         if (field.role && values.some((value) => value !== 0)) {
             roles.push(field.role);
         } else if (field.values?.[values[0]] && !field.role) {

@@ -486,7 +486,10 @@ static const char *final_doubt(const cuts *self, const snapshot *s)
         return NULL;
     }
     if (self->nodes > 1 && !s->has_marker) {
-        return "a node has RECORDED, but no node has sent a MARKER, so the cut is not known";
+        return self->has_index
+                   ? "a node has RECORDED, but no node has sent a MARKER with the same `index`, so "
+                     "the cut is not known"
+                   : "a node has RECORDED, but no node has sent a MARKER, so the cut is not known";
     }
     if (s->requests > 1 && s->has_later_marker && !self->has_index) {
         return "a MARKER can belong to a further snapshot; " NEEDS_INDEX;

@@ -202,6 +202,14 @@ static const dasim_message *find_unmatched(const operation_reader *r)
     return NULL;
 }
 
+/* True if the operation has no value among its fields, but bytes that can be one. */
+static bool hides_value(const operation_reader *r, const dasim_message *o, value_fields value)
+{
+    const uint64_t declared = fields_extent(o->fields, r->nodes, r->resources);
+    const bool can_have_gap = o->fields && o->fields[0].name && o->fields[1].name;
+    return value.parts == 0 && o->size > (can_have_gap ? (declared + 7) / 8 * 8 : declared);
+}
+
 /* Returns false if the property cannot compare the values. */
 static bool find_values(operation_reader *r, const operation_names *names)
 {
@@ -217,6 +225,8 @@ static bool find_values(operation_reader *r, const operation_names *names)
     r->has_no_value = !names->without_value && a->parts == 0 && b->parts == 0;
     are_clear &= names->only_indications ? b->parts != 0 || has_only_origin
                                          : (a->parts == 0) == (b->parts == 0);
+    are_clear &= !hides_value(r, r->indication, *b) &&
+                 (names->only_indications || !hides_value(r, r->request, *a));
     return are_clear && !find_unmatched(r) &&
            (!are_compared || operations_are_alike(r, r->request, NULL, r->indication, NULL));
 }

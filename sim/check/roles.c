@@ -59,13 +59,14 @@ uint32_t role_next_change(const world *w, const role_field *f, uint32_t node, co
 }
 
 uint32_t message_token(const world_config *config, uint32_t component, uint32_t type,
-                       const void *body)
+                       const void *body, size_t size)
 {
     const dasim_message *m = &config->stack[component].algorithm->messages[type];
     for (uint32_t i = 0; m->token && m->fields && m->fields[i].name; i++) {
         if (strcmp(m->fields[i].name, "resource") == 0) {
             uint32_t offset = field_offset(m->fields, i, config->nodes, config->resources);
-            int64_t resource = field_value(body, &m->fields[i], offset, 0);
+            bool is_sent = field_room(&m->fields[i], offset, size) > 0;
+            int64_t resource = is_sent ? field_value(body, &m->fields[i], offset, 0) : 0;
             return resource >= 0 && resource < config->resources ? (uint32_t)resource : NO_TOKEN;
         }
     }

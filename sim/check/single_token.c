@@ -135,7 +135,7 @@ static sent_token *token_at(const tokens *self, uint32_t resource, guint index)
 static uint32_t token_of(const tokens *self, const world *w, const record *r)
 {
     return r->component == self->holder.component
-               ? message_token(world_config_of(w), r->component, r->type, r->body)
+               ? message_token(world_config_of(w), r->component, r->type, r->body, r->size)
                : NO_TOKEN;
 }
 

@@ -228,12 +228,15 @@ static int report(const checking *c, bool quiet)
     const export_end ended = end_without_checks(c), *end = &ended;
     GString *text = g_string_new(NULL);
     append_head(c, text);
+    mark_false_verdicts(text, 0);
     summary_append_verdicts(c->verdicts, end->status, end->explanation, cli_colour(), text);
     append_differences(c, text);
     if (c->missing) {
+        const gsize from = text->len;
         g_string_append(text, "  the properties of the scenario are not checked: ");
         append_visible(text, c->missing);
         g_string_append_c(text, '\n');
+        mark_false_verdicts(text, from);
     }
     bool same = append_digest(c, text);
     bool written = quiet || cli_print_page(text);

@@ -293,6 +293,12 @@ char *writing_why_full(const writing *x)
     if (ferror(x->out.file)) {
         return g_strdup_printf("the trace %s can no longer be written", x->out.name);
     }
+    if (x->as->has_only_states && x->window->from > 0) {
+        return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
+                               " bytes, if all values from before --from count: select nodes with "
+                               "--node, or set --trace-limit",
+                               x->out.name, x->limit);
+    }
     return g_strdup_printf("the trace %s has reached %" G_GUINT64_FORMAT
                            " bytes%s: %sset --trace-limit",
                            x->out.name, x->limit, x->is_page ? " before compression" : "",

@@ -18,11 +18,11 @@ static uint32_t number_message(node_steps *s, const message_head *head, const vo
 }
 
 uint32_t node_steps_token_in(const node_steps *s, uint32_t component, uint32_t type,
-                             const void *body)
+                             const void *body, size_t size)
 {
     const mark_fields *f = &s->mark_fields;
     return (f->followed & FOLLOW_TOKENS) && component == f->token_holder.component
-               ? message_token(world_config_of(s->world), component, type, body)
+               ? message_token(world_config_of(s->world), component, type, body, size)
                : NO_TOKEN;
 }
 
@@ -41,7 +41,7 @@ void node_steps_take_message(void *self, const sent_message *m)
     if (s->mark_fields.carriers >> m->component & 1) {
         memcpy(head.seen, s->client.order.seen, sizeof head.seen);
     }
-    uint32_t token = node_steps_token_in(s, m->component, m->type, m->body);
+    uint32_t token = node_steps_token_in(s, m->component, m->type, m->body, m->size);
     if (token != NO_TOKEN && token_hands_on(&s->hands, token)) {
         head.token = token + 1;
         s->hands.sent |= UINT32_C(1) << token;
@@ -65,7 +65,8 @@ bool node_steps_step_message(node_steps *s, uint32_t message, bool only_asks)
                         s->before);
     if (!only_asks && head.from != s->client.id) {
         request_order_learn(&s->client.order, head.seen);
-        s->hands.received = node_steps_token_in(s, head.component, head.type, body);
+        s->hands.received =
+            node_steps_token_in(s, head.component, head.type, body, size - sizeof head);
     }
     const sent_message m = {.component = head.component,
                             .type = head.type,

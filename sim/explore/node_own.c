@@ -165,7 +165,7 @@ static uint32_t carried_by(const node_steps *s, guint index)
     uint32_t component, type, size;
     const void *body =
         node_steps_message(s, g_array_index(s->own, uint32_t, index), &component, &type, &size);
-    const uint32_t token = node_steps_token_in(s, component, type, body);
+    const uint32_t token = node_steps_token_in(s, component, type, body, size);
     return token == NO_TOKEN ? 0 : UINT32_C(1) << token;
 }
 

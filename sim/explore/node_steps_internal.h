@@ -118,7 +118,7 @@ void node_steps_refuse(node_steps *s, step_problem problem);
 void node_steps_note_grant(node_steps *s, uint32_t op, const dasim_lock *lock);
 /* The token in such a message; NO_TOKEN: none, or the search does not follow tokens. */
 uint32_t node_steps_token_in(const node_steps *s, uint32_t component, uint32_t type,
-                             const void *body);
+                             const void *body, size_t size);
 const client_program *node_steps_program(const node_steps *s); /* of the present client */
 
 /* What a node is, with its client. `which`: 0 or 1, valid until the next call with this one; a load

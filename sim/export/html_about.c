@@ -1,6 +1,7 @@
 /* The JSON object that describes a run: its columns, its algorithms and its verdicts. */
 #include "export/html_internal.h"
 
+#include "observe/pages.h"
 #include "observe/stack_name.h"
 #include "plugin/plugin.h"
 #include "text/escape.h"
@@ -73,16 +74,16 @@ static void add_key(GString *json, const char *key, const char *text)
     append_json_string(json, text ? text : "");
 }
 
-static void add_fields(GString *json, const world *w, const char *key, const dasim_field *fields)
+static void add_fields(GString *json, const world_config *config, uint32_t component,
+                       const char *key, const dasim_field *fields)
 {
-    uint32_t nodes = world_nodes(w), resources = world_config_of(w)->resources;
     g_string_append_printf(json, ",\"%s\":[", key);
     for (uint32_t i = 0; fields && fields[i].name; i++) {
         g_string_append(json, i > 0 ? ",\n{" : "{");
         add_key(json, "name", fields[i].name);
         g_string_append_printf(json, ",\"type\":\"%s\",\"count\":%" PRIu32 ",\"array\":%s,",
                                type_names[fields[i].type],
-                               field_count(&fields[i], nodes, resources),
+                               field_real_count(config, component, &fields[i]),
                                field_is_list(&fields[i]) ? "true" : "false");
         add_key(json, "help", fields[i].help);
         if (fields[i].used) {
@@ -138,8 +139,8 @@ static void add_stack(GString *json, const world *w, bool has_states)
         if ((a->assumes & DASIM_MONOTONIC_CLOCK) && !config->clocks.lacks_monotonic) {
             g_string_append(json, ",\"monotonic\":true");
         }
-        add_fields(json, w, "state", has_states ? a->state : NULL);
-        add_fields(json, w, "stable", has_states ? a->stable : NULL);
+        add_fields(json, config, i, "state", has_states ? a->state : NULL);
+        add_fields(json, config, i, "stable", has_states ? a->stable : NULL);
         add_parameters(json, a->params, config->stack[i].params);
         g_string_append_c(json, '}');
     }

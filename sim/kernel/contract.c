@@ -223,6 +223,20 @@ static bool is_unset(dasim_type type, const unsigned char *value)
            (type == DASIM_NODE || memcmp(value, value + sizeof first, sizeof first) == 0);
 }
 
+/* True if another field begins after the declared values of list number `index`. */
+static bool has_field_after(const dasim_field *fields, uint32_t index, uint32_t nodes,
+                            uint32_t resources)
+{
+    const uint64_t end =
+        field_offset(fields, index, nodes, resources) +
+        (uint64_t)field_count(&fields[index], nodes, resources) * field_stride(&fields[index]);
+    bool has = false;
+    for (uint32_t i = 0; fields[i].name && !has; i++) {
+        has = field_offset(fields, i, nodes, resources) >= end;
+    }
+    return has;
+}
+
 /* Does the body contain as many values of list number `index` as its length says? A message can
  * have more of them than its field shows; an argument is read only by its fields. */
 static bool has_whole_list(dasim_node *self, const dasim_message *m, uint32_t index,
@@ -234,7 +248,8 @@ static bool has_whole_list(dasim_node *self, const dasim_message *m, uint32_t in
     const uint64_t length = field_length(body, size, m->fields, index, nodes, resources);
     const size_t sent = field_room(list, field_offset(m->fields, index, nodes, resources), size);
     const uint32_t declared = field_count(list, nodes, resources);
-    if (length > declared && (is_argument || length > sent)) {
+    if (length > declared &&
+        (is_argument || length > sent || has_field_after(m->fields, index, nodes, resources))) {
         return misuse(self,
                       "it sent %s with %s = %" PRIu64 ", but the field %s has room for %" PRIu32,
                       m->name, list->used, length, list->name, declared);

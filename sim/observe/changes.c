@@ -3,6 +3,7 @@
 #include "observe/changes.h"
 
 #include "observe/changed_words.h"
+#include "observe/pages.h"
 
 #include <glib.h>
 #include <string.h>
@@ -34,7 +35,7 @@ static void add_layouts(changes *c, const word_block *b, const world_config *con
                                 field_offset(b->fields, i, config->nodes, config->resources),
                        .size = field_type_size(field->type),
                        .stride = field_stride(field),
-                       .count = field_count(field, config->nodes, config->resources)};
+                       .count = field_real_count(config, b->component, field)};
         next.end = next.begin + (uint64_t)(next.count - 1) * next.stride + next.size;
         g_array_append_val(c->layouts, next);
         *slot += next.count;

@@ -34,6 +34,12 @@ uint32_t field_pages(const world_config *config, uint32_t component, const dasim
     return objects > 0 ? (config->resources - 1) / objects + 1 : 0;
 }
 
+uint32_t field_real_count(const world_config *config, uint32_t component, const dasim_field *field)
+{
+    const uint32_t pages = field_pages(config, component, field);
+    return field_count(field, config->nodes, pages > 0 ? pages : config->resources);
+}
+
 uint32_t role_pages(const world_config *config, uint32_t component, const char *role)
 {
     for (const dasim_field *f = config->stack[component].algorithm->state; f && f->name; f++) {

@@ -15,7 +15,10 @@ uint32_t objects_per_page(const world_config *config, uint32_t component);
 
 /* The number of pages, if the field of this component has values per page; otherwise 0. */
 uint32_t field_pages(const world_config *config, uint32_t component, const dasim_field *field);
-/* The same for the field that gives this role. */
+/* The number of values of a field of the state or the stable storage, without those of pages that
+ * do not exist. */
+uint32_t field_real_count(const world_config *config, uint32_t component, const dasim_field *field);
+/* As field_pages(), for the field that gives this role. */
 uint32_t role_pages(const world_config *config, uint32_t component, const char *role);
 
 /* The end of a message about a page that does not exist; %u is the last page. */

@@ -270,6 +270,11 @@ static bool vet_extent(const report *r, const char *owner, const dasim_field *f,
         return refuse(r, "field %s of %s has the stride %u, but each value needs %u bytes", f->name,
                       owner, f->stride, field_type_size(f->type));
     }
+    if (f->stride >= DASIM_PER_NODE && f->stride <= DASIM_PER_RESOURCE_AND_NODE) {
+        return refuse(
+            r, "field %s of %s has DASIM_PER_... as its stride; the count comes before the stride",
+            f->name, owner);
+    }
     bool depends = f->count >= DASIM_PER_NODE && f->count <= DASIM_PER_RESOURCE_AND_NODE;
     if (!depends && f->count > VALUES_MAX) {
         return refuse(r, "field %s of %s has %u values, but the maximum is %d", f->name, owner,
@@ -282,6 +287,11 @@ static bool vet_extent(const report *r, const char *owner, const dasim_field *f,
     uint64_t values = depends || f->count == 0 ? 1 : f->count;
     uint64_t stride = f->stride ? f->stride : field_type_size(f->type);
     uint64_t end = f->offset + (values - 1) * stride + field_type_size(f->type);
+    if (f->offset != DASIM_AFTER && end > UINT32_MAX) {
+        return refuse(
+            r, "field %s of %s ends after more than 4 GiB; check its offset, count and stride",
+            f->name, owner);
+    }
     if (f->offset != DASIM_AFTER && end > bytes) {
         return refuse(r, "field %s of %s ends at byte %" G_GUINT64_FORMAT ", but %s has %u bytes",
                       f->name, owner, end, owner, bytes);

@@ -4,13 +4,31 @@
 
 #include "base/plural.h"
 #include "observe/names.h"
+#include "observe/pages.h"
 #include "script/writer.h"
 #include "text/escape.h"
 
 #include <inttypes.h>
 
+/* " for resource 0", if the role has one value for each of several resources or pages. */
+static void append_role_index(GString *text, const target *wanted, const world_config *config)
+{
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        for (const dasim_field *f = config->stack[i].algorithm->state; f && f->name; f++) {
+            const bool gives_role = g_strcmp0(f->role, wanted->role) == 0 ||
+                                    (f->values && g_strv_contains(f->values, wanted->role));
+            if (gives_role && f->count == DASIM_PER_RESOURCE &&
+                field_real_count(config, i, f) > 1) {
+                g_string_append_printf(text, " for %s %" PRIu32,
+                                       field_is_per_page(f) ? "page" : "resource", wanted->number);
+                return;
+            }
+        }
+    }
+}
+
 /* ": it found no node with the role leader" */
-static void append_missing_target(GString *text, const missed_fault *missed)
+static void append_missing_target(GString *text, const missed_fault *missed, const world *w)
 {
     static const char *const names[] = {
         [TARGET_RANDOM] = "random_node()", [TARGET_SENDER] = "sender()",
@@ -28,6 +46,7 @@ static void append_missing_target(GString *text, const missed_fault *missed)
             g_string_append_c(text, '.');
         }
         append_visible(text, wanted->role);
+        append_role_index(text, wanted, world_config_of(w));
     } else {
         g_string_append_printf(text, ": it found no node for %s", names[wanted->kind]);
     }
@@ -148,7 +167,7 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
     switch (missed->effect) {
     case EFFECT_NO_TARGET:
     case EFFECT_NO_PEER:
-        append_missing_target(text, missed);
+        append_missing_target(text, missed, r->world);
         break;
     case EFFECT_NO_LINK:
         g_string_append_printf(text,

@@ -164,7 +164,9 @@ static void put_verdict_table(page *p, const GArray *verdicts, run_status status
 void summary_append_verdicts(const GArray *verdicts, run_status status, const char *explanation,
                              bool colour, GString *text)
 {
-    put_verdict_table(&(page){.text = text, .colour = colour}, verdicts, status, explanation);
+    page p = {.text = text, .colour = colour};
+    put_verdict_table(&p, verdicts, status, explanation);
+    put_replaced_properties(&p, verdicts);
 }
 
 static void put_verdicts(page *p, const scenario *s, const run_result *r)

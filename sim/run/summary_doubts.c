@@ -209,7 +209,8 @@ static void put_overlap(page *p, const scenario *s, const dasim_algorithm *a, co
     if (second) {
         put_remark(p, "overlapping_fields", "overlapping fields",
                    g_strdup_printf("%s and %s in %s of %s share bytes; unless they are in a union, "
-                                   "an offsetof() is missing or wrong, or a type is too large",
+                                   "an offsetof() is missing or wrong, a type or a count is too "
+                                   "large, or a member of an array of structures lacks its stride",
                                    first->name, second->name, owner, a->name));
     }
 }
@@ -230,10 +231,10 @@ static void put_overlaps(page *p, const scenario *s)
 }
 
 /* Without this line, such a verdict would look like one of dasim. */
-static void put_replaced_properties(page *p, const run_result *r)
+void put_replaced_properties(page *p, const GArray *verdicts)
 {
-    for (guint i = 0; i < r->verdicts->len; i++) {
-        const property *checked = g_array_index(r->verdicts, run_verdict, i).property;
+    for (guint i = 0; i < verdicts->len; i++) {
+        const property *checked = g_array_index(verdicts, run_verdict, i).property;
         if (property_replaces(checked)) {
             put_remark(p, "replaced_property", "replaced property",
                        g_strdup_printf("%s is defined by the scenario, not by dasim",
@@ -295,7 +296,7 @@ static void put_doubtful_functions(page *p, const scenario *s, const run_result 
 
 void put_doubts(page *p, const scenario *s, const run_result *r)
 {
-    put_replaced_properties(p, r);
+    put_replaced_properties(p, r->verdicts);
     put_doubtful_functions(p, s, r);
     put_unused_variable(p, s);
     put_missing_key(p, s);

@@ -319,7 +319,8 @@ static const char *words_on(const script *s, const process_handle *h, char buffe
         return ": a \"unix\" socket needs a name in quotes, an \"internet\" socket needs numbers";
     }
     if (a->descriptor && error == -DASIM_EMSGSIZE) {
-        return ": a datagram must fit into the `buffer` of a socket, and an \"internet\" datagram "
+        return ": a datagram must fit into the `buffer` of a socket together with 12 further "
+               "bytes, and an \"internet\" datagram "
                "into one packet";
     }
     if (a->descriptor && error == -DASIM_ENOSYS) {

@@ -330,6 +330,11 @@ Test (vet, fields_end_within_their_message) {
             p.body[0].count = (1 << 24) + 1);
     REFUSED("field clock of REQUEST has the role \"the boss\"; use only a-z, 0-9 and _",
             p.body[0].role = "the boss");
+    REFUSED(
+        "field asked of state has DASIM_PER_... as its stride; the count comes before the stride",
+        p.state[0].stride = DASIM_PER_NODE);
+    REFUSED("field asked of state ends after more than 4 GiB; check its offset, count and stride",
+            p.state[0].stride = 1u << 31, p.state[0].count = 3);
     REFUSED("two REQUEST fields are called clock", p.body[1].name = "clock");
     REFUSED("REQUEST field 2 has no name; end the list with {0}", p.body[2].offset = 12);
     ACCEPTED(p.body[0].offset = 8);

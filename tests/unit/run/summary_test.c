@@ -472,6 +472,8 @@ Test (summary, objects_on_each_node_that_can_be_intended_are_not_named) {
 Test (summary, a_fault_that_finds_no_target_is_named) {
     summary_has(LOCK("faults = { at('50us', crash(role('holding'))) }"),
                 DID_NOT "it found no node with the role holding\n");
+    summary_has(LOCK("resources = 2, faults = { at('50us', crash(role('holding'))) }"),
+                DID_NOT "it found no node with the role holding for resource 0\n");
     summary_has(LOCK("faults = { at('1ms', recover(random_node())) }"),
                 DID_NOT "it found no node for random_node()\n");
     summary_has(LOCK("faults = { at('50us', cut(0, role('holding'))) }"),
