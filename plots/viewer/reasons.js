@@ -7,7 +7,9 @@
  * - A message that was only slow or still in flight, but not delayed, must also have a sender with a part in the violation,
  *   or go to one of its nodes. If the violation is one between several nodes, such a message, also a delayed one, must
  *   have led to the violation, or follow from what one of these nodes did. An access that the property names, or the
- *   node that was overtaken, is the only such origin of a message that is missing.
+ *   node that was overtaken, is the only such origin of a message that is missing. But if two indications contradict each
+ *   other, a delayed message that one of their nodes has missed counts like a lost one.
+ * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
  * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
  * - A message that has only queued behind another reason on its link comes after that one.
  * - A slow message comes after a reason that has cost far more time, such as a long pause, unless that ended long ago.
@@ -148,7 +150,8 @@ function isInvolved(run, scene, m) {
     if (overtaken >= 0) {
         return followsFrom((i) => run.node[i] === overtaken) || (scene.steps.includes(sent) && isDelayed(run, m, run.at[end] - run.at[sent]));
     }
-    if (scene.isLasting || scene.steps.includes(sent)) {
+    const isKeptFromRival = scene.lastStep >= 0 && isMissing(run, scene, m) && isDelayed(run, m, run.at[end >= 0 ? end : scene.index] - run.at[sent]);
+    if (scene.isLasting || scene.steps.includes(sent) || isKeptFromRival) {
         return true;
     }
     if (accesses.length > 0 && (end < 0 || end > scene.index)) {
@@ -429,12 +432,21 @@ function lossOfStorage(run, { node, from, isLate }) {
     return index.length === 0 ? 1 : 0;
 }
 
+/* Is it the first crash of its node since the earlier one of two grants was sent? */
+function forgetsHolder(run, scene, fault) {
+    if (!scene.hasHolders || scene.anchors.length < 2) {
+        return false;
+    }
+    const granted = Math.min(...scene.anchors), since = stepsTo(run, granted).find((i) => run.node[i] === fault.node) ?? granted;
+    return fault === run.faults.find(({ what, node, from }) => what === 'down' && node === fault.node && from > since);
+}
+
 function weightOf(run, scene, fault) {
     const isParty = scene.nodes.includes(fault.node), isOver = !fault.lasts && fault.to <= scene.index;
     const endsInViolation = fault.what === 'down' && !fault.lasts && fault.to === scene.named;
     const named = endsInViolation || isNamedBy(run, scene.named, fault) ? WEIGHTS.named : 0;
     switch (fault.what) {
-    case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0) + (isOver ? lossOfStorage(run, fault) : 0);
+    case 'down': return named + WEIGHTS.crash + (isParty && isOver ? 15 : 0) + (isOver ? lossOfStorage(run, fault) : 0) + (forgetsHolder(run, scene, fault) ? 0.25 : 0);
     case 'paused': return named + WEIGHTS.pause + (heldBetween(run, fault) ? 2 : isParty ? -10 : -20);
     default: return named + WEIGHTS[fault.what] - (isOver ? 15 : 0) + (separates(fault, scene.nodes) ? (isOver ? 8 : 30) : 0);
     }

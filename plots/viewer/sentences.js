@@ -153,7 +153,7 @@ const serviceTime = (run, index) => Math.round(parseFloat(fieldOf(run, index, 's
 function speedInWords(run, index) {
     const time = serviceTime(run, index);
     const before = previousOfKind(run, index), isSlower = hasPromptNodes(run) && (before < 0 || serviceTime(run, before) < time);
-    return time > 0 ? `${isSlower ? 'becomes slow' : 'changes its speed'}: each message takes ${formatDuration(time)}` : 'is as fast as before';
+    return time > 0 ? `${isSlower ? 'becomes slow' : 'changes its speed'}: each message takes ${formatDuration(time)}` : 'is no longer slow';
 }
 
 /* "all" need not include the sender. */

@@ -200,11 +200,11 @@ void append_missed_reason(GString *text, const missed_fault *missed, const run_r
                         "the node was down, or stayed paused or busy, or the run ended first");
         break;
     case EFFECT_NO_SYNC:
-        g_string_append(text, missed->action->kind == ACTION_DISK
-                                  ? ": "
-                                  : " completely: the crash lost no writes, because ");
-        g_string_append(text,
-                        "no algorithm with stable storage has called me:sync() or dasim_sync()");
+        g_string_append(
+            text, missed->action->kind == ACTION_DISK
+                      ? ": no algorithm with stable storage has called me:sync() or dasim_sync()"
+                      : " completely: the crash lost no writes, because no me:sync() or "
+                        "dasim_sync() had succeeded before it");
         break;
     case EFFECT_SPARED:
         g_string_append(text, ": its `probability` spared ");

@@ -248,15 +248,20 @@ static void put_missing_reads(page *p, const scenario *s, const run_result *r)
         return;
     }
     reading value;
-    uint32_t missing = 0;
+    uint32_t missing = 0, crashed = 0;
     for (uint32_t i = 0; load->outcome(load, r->world, i, &value); i++) {
         missing += !value.done;
+        crashed += !value.done &&
+                   world_incarnation(r->world, value.node) > world_is_up(r->world, value.node);
     }
     if (missing > 0 && world_now(r->world) >= s->duration) {
         put_remark(p, "missing_reads", "weak test",
-                   g_strdup_printf("%" PRIu32 " read%s of the programs returned no value; no step "
+                   g_strdup_printf("%" PRIu32
+                                   " read%s of the programs returned no value; %sno step "
                                    "begins after the `duration` of %s",
-                                   missing, plural_s(missing), duration_format(s->duration).text));
+                                   missing, plural_s(missing),
+                                   crashed > 0 ? "a program ends when its node crashes, and " : "",
+                                   duration_format(s->duration).text));
     }
 }
 

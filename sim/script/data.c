@@ -187,28 +187,59 @@ static void note_outside_file(lua_State *L, const char *path)
     digest_add(script_of(L)->inputs, &content, sizeof content);
 }
 
-void data_keep_program(lua_State *L, int index, const location *p)
+/* `name`: a word of a command, which can be a file. */
+static void keep_word(lua_State *L, int index, const location *p, const char *name)
 {
-    const char *at = take_text(L, index, p);
-    char name[1024], path[4096];
-    for (size_t length; *(at += strspn(at, " \t'\"")) != '\0'; at += length) {
-        length = strcspn(at, " \t'\"");
-        g_snprintf(name, sizeof name, "%.*s", (int)length, at);
-        charge_search(L, name);
-        bool is_absolute = *name == '/';
-        g_snprintf(path, sizeof path, "%s%s%s", is_absolute ? "" : script_of(L)->folder,
-                   is_absolute ? "" : "/", name);
-        bool is_watched = watch_file(name, path);
-        if (!is_absolute && exists(script_of(L), name)) {
-            gsize size = 0;
-            const char *text = load(L, index, p, name, &size);
-            if (strlen(text) == size) {
-                keep_source(L, name, text, size);
-            }
-        } else if (is_watched) {
-            note_outside_file(L, path);
+    char path[4096];
+    charge_search(L, name);
+    bool is_absolute = *name == '/';
+    g_snprintf(path, sizeof path, "%s%s%s", is_absolute ? "" : script_of(L)->folder,
+               is_absolute ? "" : "/", name);
+    bool is_watched = watch_file(name, path);
+    if (!is_absolute && exists(script_of(L), name)) {
+        gsize size = 0;
+        const char *text = load(L, index, p, name, &size);
+        if (strlen(text) == size) {
+            keep_source(L, name, text, size);
+        }
+    } else if (is_watched) {
+        note_outside_file(L, path);
+    }
+}
+
+/* The words of a command that are not empty, each with its '\0', and then an empty one. They belong
+ * to the script, so an error in Lua loses no memory. */
+static const char *words_of(lua_State *L, const char *command)
+{
+    char *all = script_allocate(L, strlen(command) + 2), *end = all, **words = NULL;
+    int count = 0;
+    g_shell_parse_argv(command, &count, &words, NULL);
+    for (int i = 0; i < count; i++) {
+        const size_t length = strlen(words[i]);
+        memcpy(end, words[i], length);
+        end += length + (length > 0);
+    }
+    g_strfreev(words);
+    return all;
+}
+
+/* A word can be a command, too, as in sh -c 'python3 node.py'. */
+static void keep_words(lua_State *L, int index, const location *p, const char *command, int depth)
+{
+    enum { DEPTH_MAX = 3, FILE_NAME_MAX = 1023 };
+    for (const char *word = words_of(L, command); *word != '\0'; word += strlen(word) + 1) {
+        if (strlen(word) <= FILE_NAME_MAX) {
+            keep_word(L, index, p, word);
+        }
+        if (depth < DEPTH_MAX && strpbrk(word, " \t\n")) {
+            keep_words(L, index, p, word, depth + 1);
         }
     }
+}
+
+void data_keep_program(lua_State *L, int index, const location *p)
+{
+    keep_words(L, index, p, take_text(L, index, p), 0);
 }
 
 /* The size of the comma or the line end at `at`; 0 at the end of the file. */

@@ -701,6 +701,9 @@ static void on_request(dasim_node *self, uint32_t op, const void *arg, size_t si
     }
     open_request r;
     request_of_client(a->provides, op, arg, size, &r);
+    if (request_mistake(&r)) {
+        fail(self, request_mistake(&r));
+    }
     r.record = world_cause(module_context_of(self).world);
     my->at_once = 0;
     if (++my->requests_at_once > REQUESTS_AT_ONCE_MAX) {

@@ -215,6 +215,8 @@ typedef enum value_form {
     FORM_ALL      /* all streams, and offsets in the answer */
 } value_form;
 
+enum { NO_VALUE = -1 }; /* of a register */
+
 #define OWN(index) (DASIM_OWN + (index))
 
 static const struct request_kind {
@@ -280,6 +282,25 @@ void request_of_client(const char *service, uint32_t op, const void *arg, size_t
         r->tag = access.tag;
         r->value = access.value;
     }
+}
+
+const char *request_mistake(const open_request *r)
+{
+    const value_form form = kinds[r->kind].form;
+    bool has_other_stream = form == FORM_STREAM && r->value >= STREAMS;
+    for (uint32_t i = STREAMS; (form == FORM_POLL || form == FORM_OFFSETS) && i < r->list.count;
+         i++) {
+        has_other_stream |= r->list.values[i] >= 0;
+    }
+    _Static_assert(STREAMS == 3, "the message names them");
+    if (has_other_stream) {
+        return "its client has named a stream that does not exist; programs have the streams 0, 1 "
+               "and 2";
+    }
+    return form == FORM_CAS && (int64_t)r->value == NO_VALUE
+               ? "its client has sent a CAS from -1, which means no value; a program cannot "
+                 "compare with that, so send a WRITE first"
+               : NULL;
 }
 
 bool request_is_answered(const open_request *r)
@@ -359,7 +380,6 @@ static error_meaning meaning_of(int64_t code)
 }
 
 enum { ABORT = 14, KEY_DOES_NOT_EXIST = 20, PRECONDITION_FAILED = 22, TXN_CONFLICT = 30 };
-enum { NO_VALUE = -1 };
 
 static bool read_values(const char *list, program_reply *a)
 {
@@ -439,7 +459,8 @@ static bool read_result(const struct request_kind *k, const open_request *r, con
         a->argument.lock = (dasim_lock){.resource = r->object};
         a->size = sizeof a->argument.lock;
         const char *token = json_member(body, "fencing");
-        return !token || json_is_null(token) || json_number(token, &a->argument.lock.fencing);
+        return !token || json_is_null(token) ||
+               (json_number(token, &a->argument.lock.fencing) && a->argument.lock.fencing > 0);
     }
     if (strcmp(k->service, DASIM_MEMORY) == 0) {
         int64_t value = (int64_t)r->value;
@@ -551,7 +572,7 @@ static bool has_large_number(const char *value)
 static void reject_result(const struct request_kind *k, const char *body, program_reply *a)
 {
     if (strcmp(k->service, DASIM_MUTEX) == 0) {
-        reject(a, "an answer", "a whole number from 0 to 2^64-1", "fencing");
+        reject(a, "an answer", "a whole number from 1 to 2^64-1", "fencing");
     } else {
         char wanted[100];
         snprintf(wanted, sizeof wanted, "%s%s", result_words(k),

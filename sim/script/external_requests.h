@@ -71,6 +71,8 @@ bool request_is_answered(const open_request *r);
 bool request_is(const open_request *r, uint32_t op);
 /* Is `r` the release of the resource of `other`? */
 bool request_releases(const open_request *r, const open_request *other);
+/* Why a program cannot be given this request; NULL: it can. */
+const char *request_mistake(const open_request *r);
 /* Writes the body of the request as JSON. */
 void request_write(const open_request *r, char *text, size_t size);
 

@@ -678,7 +678,26 @@ function laterSegmentsHaveNoText() {
     claim(story.some((text) => /a later part of “AAA.*is lost/.test(text)), 'a later segment does not have the first bytes of its write', story);
 }
 
-module.exports = { modulesHaveTheirOwnDescriptors, lostCopiesAreNoLosses, transportsAloneHaveAStory, laterSegmentsHaveNoText,
+function theFirstCrashHasLostTheHolder() {
+    const run = runOfText('two_crashes', `return scenario { nodes = 3, run = mutex.coordinator {}, links = { latency = "2ms" },
+        workload = lock_clients { clients = { 1, 2 }, hold = "80ms", entries = 1, except = { [2] = { start = "30ms" } } },
+        faults = { at("6ms", crash(0, { lasts = "1ms" })), at("16ms", crash(0, { lasts = "2ms" })) } }`);
+    claim(/crashed at 6\.00 ms/.test(explanationOf(run).before), 'of two crashes, the one that has lost the holder is named', causesOf(run));
+}
+
+function aMissedDelayedMessageIsACause() {
+    const run = runOfText('missed', `local a = algorithm { name = "a", provides = "consensus", promises = { "agreement" }, state = { best = 0 },
+            requests = { PROPOSE = { value = 0 } }, indications = { DECIDE = { value = 0 } }, messages = { V = { value = 0 } },
+            on_request = { PROPOSE = function(me, m) me.best = m.value me:broadcast("V", m) me:arm("t", "10ms") end },
+            on_message = { V = function(me, m) me.best = math.max(me.best, m.value) end },
+            on_timer = { t = function(me) me:indicate("DECIDE", { value = me.best }) end } }
+        return scenario { nodes = 3, run = a {}, duration = "50ms", faults = { delay("V", nth(1), "12ms", { from = 2, to = 1 }),
+            at("1ms", request(0, "PROPOSE", { value = 1 }), request(1, "PROPOSE", { value = 2 }), request(2, "PROPOSE", { value = 3 })) } }`);
+    claim(/V .*from node 2 .*node 1/.test(causesOf(run)), 'a delayed message of a third node explains two decisions', causesOf(run));
+}
+
+module.exports = { theFirstCrashHasLostTheHolder, aMissedDelayedMessageIsACause,
+    modulesHaveTheirOwnDescriptors, lostCopiesAreNoLosses, transportsAloneHaveAStory, laterSegmentsHaveNoText,
     partsFollowTheirClock, comparisonsNameTheirLimits, lossesOnRoutesHaveTheirPlace,
     crossStandsAtTheTimeOfTheLoss, readersDoNotConflict, mendsMakeNoCuts, idlePausesAreNoCauses, repetitionsDenyNoArrival,
     harmlessFaultsHideNoCause, deadlocksHaveTheirOwnCauses, longWordsAreCut, servicesAreNotWithinNodes, endedStatesHaveTheirEnd, driftsCountByTheirOwnEffect, thirdCopyIsNotTheSecond, listsLeaveNobodyOut, passedOnStepsAreToldOnce, ownEndOfFaultsIsNoFault, crossStandsOnItsLink,

@@ -222,6 +222,14 @@ gchar **g_strsplit(const gchar *text, const gchar *separator, gint max)
     return (gchar **)g_ptr_array_free(parts, FALSE);
 }
 
+/* Unlike in GLib, it finds no words. Only the command of a program needs them, and a page starts no
+ * programs. */
+gboolean g_shell_parse_argv(const gchar *line, gint *count, gchar ***words, GError **error)
+{
+    (void)line, (void)count, (void)words, (void)error;
+    return FALSE;
+}
+
 gchar *g_shell_quote(const gchar *text)
 {
     GString *quoted = g_string_new("'");

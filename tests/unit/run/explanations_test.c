@@ -2440,3 +2440,11 @@ Test (explanations, clients_that_take_turns_are_no_backlog) {
                  "faults = { every('1s', pause(121, { lasts = '1ms' })) } }",
                  "censored", false);
 }
+
+Test (explanations, a_read_that_a_crash_has_prevented_is_not_only_blamed_on_the_duration) {
+    expect_words("return scenario { nodes = 3, duration = '2s', run = memory.replicated { log = "
+                 "log.raft {} }, "
+                 "workload = programs { [1] = { wait('10ms'), read(0) } }, faults = { at('5ms', "
+                 "crash(1, { lasts = '1ms' })) } }",
+                 "a program ends when its node crashes", true);
+}
