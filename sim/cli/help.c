@@ -14,7 +14,7 @@ static const char exit_status[] =
 
 /* Options that every command has. */
 const option common_options[] = {
-    {"plugin-path", "FOLDER", "search FOLDER first for algorithm modules; may be repeated"},
+    {"plugin-path", "FOLDER", "search FOLDER and its folders first for modules; may be repeated"},
     {"help", NULL, "print this text"},
     {0},
 };

@@ -238,7 +238,7 @@ static guint choose_sweep(const plot_job *job, const GArray *scenarios)
         if (s->versions > 1) {
             g_string_append_printf(names, " (%.*s)", DIGITS, s->digest);
         }
-        bool fits = wanted == NULL || strcmp(wanted, s->name) == 0 ||
+        bool fits = wanted == NULL || store_is_same_file(wanted, s->name) ||
                     (strlen(wanted) >= DIGITS && g_str_has_prefix(s->digest, wanted));
         chosen = fits ? i : chosen;
     }

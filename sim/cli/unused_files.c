@@ -91,6 +91,12 @@ void cli_warn_of_unused_files(const arguments *a, const char *scenario_file, con
     if (is_built_in) {
         warn_of_hidden_module(modules, scenario_file, name, module);
     } else if (module) {
+        char *hidden = catalogue_find_hidden(modules, name, module);
+        if (hidden) {
+            complain("%s runs, not %s: --plugin-path includes the folders in its folder", module,
+                     hidden);
+        }
+        g_free(hidden);
         warn_of_newer_source(module);
     }
     g_free(module);

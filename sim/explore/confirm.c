@@ -1017,6 +1017,20 @@ static bool violates_final_read(const exploration *x)
 
 /* The draws come first: a timer that expires and arms itself also postpones its expiry with other
  * random numbers, and times do not change that. */
+/* Does a node that has just resumed make a step before a timer that is due? */
+static bool passes_timer_after_pause(const exploration *x)
+{
+    const search_step *steps = (const void *)x->result.steps->data;
+    bool passes = false;
+    for (guint i = 0; i < x->result.steps->len; i++) {
+        for (guint k = i; steps[i].passes_timer && k-- > 0 && steps[k].at == steps[i].at;) {
+            passes |= !steps[k].is_message && steps[k].input == INPUT_RESUME &&
+                      steps[k].node == steps[i].node;
+        }
+    }
+    return passes;
+}
+
 static const char *why_not_repeated(const exploration *x)
 {
     return is_interrupted(x)         ? "dasim was interrupted while it tried to repeat this run"
@@ -1055,6 +1069,10 @@ static const char *why_not_repeated(const exploration *x)
                ? "a message waits for `accepts` in these steps, and no run that was tried repeats "
                  "the violation; a run handles such a message as soon as its node accepts it, but "
                  "the search lets other steps pass it"
+           : passes_timer_after_pause(x)
+               ? "after the pause, a step comes before a timer of its node that is due. A real "
+                 "process can do that, but a run keeps the order of arrival, and no run that was "
+                 "tried repeats this violation"
            : explore_orders_instant(x)
                ? "in a run, operations of different nodes at the same instant overlap, but the "
                  "search gives them an order; no run that was tried with the times of the scenario "

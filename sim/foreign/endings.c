@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 void exit(int status)
@@ -41,7 +42,11 @@ void __assert_fail(const char *condition, const char *file, unsigned line, const
     for (const char *c = file; *c; c++) {
         name = *c == '/' ? c + 1 : name;
     }
-    snprintf(text, sizeof text, "`%s` in %s() (%s:%u)", condition, function, name, line);
+    char place[112]; /* it matters more than the end of a long condition */
+    const int used = snprintf(place, sizeof place, " in %.48s() (%.40s:%u)", function, name, line);
+    const int room = (int)sizeof text - used - (int)sizeof "`...`";
+    const bool is_cut = strlen(condition) > (size_t)room;
+    snprintf(text, sizeof text, "`%.*s%s`%s", room, condition, is_cut ? "..." : "", place);
     fflush(stdout);
     node()->api->fail(node(), text, 0);
     dasim_leave(node(), text);

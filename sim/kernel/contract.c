@@ -369,6 +369,24 @@ static bool has_whole_values(dasim_node *self, body_form *form, size_t size)
     return true;
 }
 
+/* The memory of a foreign module is at the same addresses in every run, so no digest shows that it
+ * sends one. Only `dasim verify` takes the time for this. */
+COLD static bool has_no_address(dasim_node *self, const dasim_message *m, const unsigned char *body,
+                                size_t size)
+{
+    for (size_t at = 0; at + sizeof(uint64_t) <= size; at += sizeof(uint32_t)) {
+        uint64_t word;
+        memcpy(&word, body + at, sizeof word);
+        if (word - (uintptr_t)running->nodes < nodes_bytes(running)) {
+            return misuse(self,
+                          "it sent %s with an address of its memory at byte %zu; on another "
+                          "machine, a pointer means nothing, so send the values",
+                          m->name, at);
+        }
+    }
+    return true;
+}
+
 /* `to` is DASIM_NO_NODE in a broadcast. */
 static bool can_send(dasim_node *self, uint32_t to, uint32_t type, const void *body, size_t size)
 {
@@ -385,7 +403,9 @@ static bool can_send(dasim_node *self, uint32_t to, uint32_t type, const void *b
                       form->declared->name, size, form->declared->size);
     }
     return has_whole_values(self, form, size) && is_readable(self, body, size) &&
-           has_defined_bytes(self, form, body, size);
+           has_defined_bytes(self, form, body, size) &&
+           (LIKELY(!running->checks_all) || !l->algorithm->foreign || to == self->id ||
+            has_no_address(self, form->declared, body, size));
 }
 
 /* True if can_send() has accepted this type and size before, and would accept the body, too. */

@@ -334,7 +334,8 @@ void world_each_undelivered(const world *w, message_visitor visit, void *context
 {
     message_search search = {w, visit, context};
     queue_each(w->pending, visit_message_in_flight, &search);
-    if (w->g.failed && (w->g.failure.error == MODULE_WRITE || w->g.failure.error == MODULE_CRASH)) {
+    const module_error error = w->g.failure.error;
+    if (w->g.failed && (error == MODULE_WRITE || error == MODULE_CRASH || error == MODULE_LOOP)) {
         return; /* the module can have overwritten the lists of the nodes */
     }
     for (uint32_t node = 0; node < w->node_count; node++) {

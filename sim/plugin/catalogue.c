@@ -271,6 +271,23 @@ char *catalogue_find(catalogue *c, const char *name, bool *is_built_in)
     return file;
 }
 
+char *catalogue_find_hidden(catalogue *c, const char *name, const char *file)
+{
+    char *folder = g_strndup(file, strlen(file) - strlen(name) - strlen("/.so")), *hidden = NULL;
+    const bool is_named = g_strv_contains((const char *const *)c->path, folder);
+    for (guint i = 0; i < c->folders->len && !is_named && hidden == NULL; i++) {
+        const char *other = c->folders->pdata[i];
+        /* Two folders with the name of the service are two trees of modules. */
+        const bool is_alike = g_strcmp0(strrchr(other, '/'), strrchr(folder, '/')) == 0;
+        hidden = g_strdup_printf("%s/%s.so", other, name);
+        if (is_alike || access(hidden, F_OK) != 0) {
+            g_clear_pointer(&hidden, g_free);
+        }
+    }
+    g_free(folder);
+    return hidden;
+}
+
 bool catalogue_has(catalogue *c, const char *name)
 {
     char *file = vet_is_name(name) ? find(c, name) : NULL;

@@ -195,6 +195,17 @@ static bool inspect_entries(const report *r, const elf_file *e)
     return true;
 }
 
+/* Functions that a foreign module seems to lack can be in a shared library that it needs. */
+static bool inspect_libraries(const report *r, const elf_file *e)
+{
+    for (const ElfW(Dyn) *d = e->dynamics; r->is_foreign && d->d_tag != DT_NULL; d++) {
+        if (d->d_tag == DT_NEEDED && !inspect_entry(r, e, d)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* ----------------------------------------------------------------------- symbols, relocations */
 
 /* `list` has a blank before and after each name. */
@@ -438,8 +449,8 @@ bool inspect_module(const char *file, const void *bytes, size_t size, GError **e
     }
     r.is_foreign = is_foreign(&e);
     r.foreign_at = elf_find(&e, "dasim_module") + offsetof(dasim_algorithm, foreign);
-    return inspect_end(&r, &e) && inspect_foreign_calls(&r, &e) && inspect_symbols(&r, &e, false) &&
-           inspect_entries(&r, &e) && inspect_memory(&r, &e) && inspect_symbols(&r, &e, true) &&
-           inspect_relocations(&r, &e, DT_RELA, DT_RELASZ) &&
+    return inspect_end(&r, &e) && inspect_libraries(&r, &e) && inspect_foreign_calls(&r, &e) &&
+           inspect_symbols(&r, &e, false) && inspect_entries(&r, &e) && inspect_memory(&r, &e) &&
+           inspect_symbols(&r, &e, true) && inspect_relocations(&r, &e, DT_RELA, DT_RELASZ) &&
            inspect_relocations(&r, &e, DT_JMPREL, DT_PLTRELSZ) && inspect_packed(&r, &e);
 }

@@ -45,6 +45,9 @@ bool catalogue_has(catalogue *c, const char *name);
 
 /* The file of this module, to be freed; NULL: there is none. Does not load it. */
 char *catalogue_find(catalogue *c, const char *name, bool *is_built_in);
+/* Another file of this module that `file`, the result of catalogue_find(), hides only because a
+ * subfolder is searched, too. To be freed; NULL: there is none. */
+char *catalogue_find_hidden(catalogue *c, const char *name, const char *file);
 
 /* The names of all modules, sorted, also of those that would be refused. Free them with
  * g_strfreev(). */

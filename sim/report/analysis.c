@@ -48,6 +48,7 @@ static void take_sweep(void *into, guint cell, sqlite3_stmt *row)
     a->digest = text_of(row, 3);
     a->versions = (guint)sqlite3_column_int(row, 4);
     a->is_latest = sqlite3_column_int(row, 5) != 0;
+    a->rebuilt = text_of(row, 6);
 }
 
 static void take_cell(void *into, guint cell, sqlite3_stmt *row)
@@ -323,10 +324,16 @@ static void make_metrics(analysis *a)
 
 /* ------------------------------------------------------------------------------------ reading */
 
-#define VERSIONS "(SELECT count(*) FROM sweeps WHERE scenario = s.scenario)"
+#define OWN_BUILDS                                                                                 \
+    "SELECT DISTINCT sweep, algorithm, digest FROM modules JOIN cells c ON c.id = cell WHERE "     \
+    "instr(settings, ' --plugin-path ')"
+#define VERSIONS "(SELECT count(*) FROM sweeps WHERE is_same_file(scenario, s.scenario))"
 static const char select_sweep[] =
     "SELECT scenario, question, version, lower(hex(digest)), " VERSIONS
-    ", id = (SELECT max(id) FROM sweeps WHERE scenario = s.scenario)"
+    ", id = (SELECT max(id) FROM sweeps WHERE is_same_file(scenario, s.scenario))"
+    ", (SELECT min(m.algorithm) FROM (" OWN_BUILDS ") m JOIN (" OWN_BUILDS
+    ") later USING (algorithm)"
+    " WHERE m.sweep = s.id AND later.sweep > s.id AND later.digest <> m.digest)"
     " FROM sweeps s WHERE id = ?1";
 _Static_assert(RUN_LIMIT == 1 && RUN_CHECK == 2, "select_cells counts such runs");
 static const char select_cells[] =
@@ -600,6 +607,7 @@ void analysis_free(analysis *a)
     g_ptr_array_free(a->varied, TRUE);
     g_free(a->scenario);
     g_free(a->question);
+    g_free(a->rebuilt);
     g_free(a->version);
     g_free(a->digest);
     g_free(a);

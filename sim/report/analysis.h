@@ -94,6 +94,7 @@ typedef struct analysis {
     char *scenario, *question, *version, *digest;
     guint versions;     /* as in analysis_scenario */
     bool is_latest;     /* of these */
+    char *rebuilt;      /* a module of which a later sweep has another build; NULL: none */
     GPtrArray *cells;   /* analysis_cell * */
     GPtrArray *metrics; /* analysis_metric *, in the order of metric_all() */
     GPtrArray *varied;  /* char *, borrowed: names of parameters that differ between the cells; the

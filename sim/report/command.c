@@ -3,6 +3,7 @@
 #include "report/report.h"
 
 #include "observe/names.h"
+#include "script/units.h"
 #include "text/escape.h"
 
 #include <string.h>
@@ -48,14 +49,17 @@ static bool append_seeds(const analysis *a, GString *out)
  * cannot describe them. */
 static guint append_axis(const analysis *a, const char *name, GString *out)
 {
-    GHashTable *values = g_hash_table_new(g_str_hash, g_str_equal);
+    /* by quantity_spelling(): a grid cannot have both 1s and 1000ms */
+    GHashTable *values = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     GString *pair = g_string_new(name);
     g_string_append_c(pair, '=');
     bool fine = strcmp(name, ANALYSIS_CHAOS) != 0;
     for (guint i = 0; i < a->cells->len; i++) {
         const char *value = analysis_parameter(a->cells->pdata[i], name);
-        fine &= value && strchr(value, ',') == NULL && strstr(value, "..") == NULL;
-        if (fine && g_hash_table_add(values, (char *)(uintptr_t)value)) {
+        char buffer[32];
+        fine &=
+            value && *value != '\0' && strchr(value, ',') == NULL && strstr(value, "..") == NULL;
+        if (fine && g_hash_table_add(values, g_strdup(quantity_spelling(value, buffer)))) {
             g_string_append_printf(pair, "%s%s", i > 0 ? "," : "", value);
         }
     }

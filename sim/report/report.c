@@ -63,6 +63,12 @@ static void append_heading(const analysis *a, GString *out)
             "and dasim are as they were then.\n\n",
             a->versions, a->is_latest ? "the latest one" : "an earlier one");
     }
+    if (a->rebuilt && a->is_latest) {
+        g_string_append(out, "A later sweep in the database has **another build** of the module ");
+        append_markdown(out, a->rebuilt);
+        g_string_append(
+            out, ".\nThe commands below repeat these runs only with the build that they had.\n\n");
+    }
 }
 
 bool report_append_part(store *s, const analysis *a, const char *heading, report_part append,

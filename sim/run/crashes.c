@@ -54,6 +54,16 @@ _Noreturn static void abandon(module_error error, const char *text)
 
 /* --------------------------------------------------------------------------------- crashes */
 
+/* For example in state_size(). */
+static bool is_foreign_outside_handler(void)
+{
+    const world *w = modules_world();
+    module_failure last;
+    world_last_handler(w, &last);
+    return last.function >= STATE_SIZE && last.function <= TIMER_COUNT &&
+           world_config_of(w)->stack[last.component].algorithm->foreign;
+}
+
 static bool is_foreign_running(void)
 {
     const world *w = modules_world();
@@ -149,6 +159,10 @@ static void describe(int number, const siginfo_t *info, void *context, char *tex
         describe_access(info, context, text, size);
     } else if (number == SIGFPE) {
         snprintf(text, size, "it divided an integer by 0, or the most negative integer by -1");
+    } else if ((number == SIGILL || number == SIGTRAP) && is_foreign_outside_handler()) {
+        snprintf(text, size,
+                 "it reached an invalid instruction; functions such as printf(), malloc(), time() "
+                 "and assert() work only in handlers");
     } else if (number == SIGILL || number == SIGTRAP) {
         /* Compilers put such an instruction in place of code that is certain to fail. */
         snprintf(text, size,

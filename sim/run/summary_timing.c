@@ -359,7 +359,11 @@ static GArray *wrong_clocks(const timing *t, const run_result *r, moment_of_run 
         suspicion_log_count(breaches_suspicions(r->breaches, t->component), until.record);
     until.at = MIN(until.at, world_now(r->world));
     for (uint32_t i = 0; t->timeout > 0 && !t->was_right && i < count; i++) {
-        if (is_byzantine(r, nodes[i]) || !clock_matters(t, r->breaches, nodes[i], 0)) {
+        /* The timer that should have ended the hold can still be pending. */
+        const bool can_hold_too_long =
+            nodes[i] == first_holder(r, until) && clock_history_drift(h, nodes[i], until.at) < 0;
+        if (is_byzantine(r, nodes[i]) ||
+            !(can_hold_too_long || clock_matters(t, r->breaches, nodes[i], 0))) {
             continue;
         }
         wrong_clock c = {.node = nodes[i]};
@@ -449,8 +453,10 @@ static bool append_clock(GString *text, const timing *t, const wrong_clock *c)
         g_string_append_printf(text, "%sthe slowest message took %s, and ", t->period,
                                duration_format(t->slowest).text);
     }
-    g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s a timeout of %s to %s%s",
+    g_string_append_printf(text, "the %s clock of node %" PRIu32 " %s %s %s to %s%s",
                            is_fast ? "fast" : "slow", c->node, is_fast ? "shortens" : "lengthens",
+                           t->has_only_timers ? "its timers: each"
+                                              : "a timeout of", /* of any node */
                            duration_format_beside(t->timeout, c->length).text,
                            c->is_estimate ? "about " : "",
                            duration_format_beside(c->length, t->timeout).text);
@@ -767,7 +773,8 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
     bool was_in_time = t.was_right || is_in_time(&t, r, delay);
     if (delay > 0 && !was_in_time && !found.names_slowest) {
         bool is_alone = text->len == 0;
-        bool can_be_in_time = slowest.delay < t.timeout - t.fastest; /* with a fast answer */
+        /* with a fast answer, or with a timeout that dasim does not know */
+        bool can_be_in_time = t.timeout == 0 || slowest.delay < t.timeout - t.fastest;
         g_string_append_printf(text, "%s%sthe slowest message took %s",
                                !is_alone        ? "; " ALSO_POSSIBLE
                                : can_be_in_time ? POSSIBLE_CAUSE

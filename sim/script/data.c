@@ -231,6 +231,10 @@ static void keep_words(lua_State *L, int index, const location *p, const char *c
         if (strlen(word) <= FILE_NAME_MAX) {
             keep_word(L, index, p, word);
         }
+        const char *equals = strchr(word, '='); /* --config=FILE */
+        if (equals && equals[1] != '\0' && strlen(word) <= FILE_NAME_MAX) {
+            keep_word(L, index, p, equals + 1);
+        }
         if (depth < DEPTH_MAX && strpbrk(word, " \t\n")) {
             keep_words(L, index, p, word, depth + 1);
         }

@@ -530,7 +530,7 @@ static bool protect(store *s)
     sqlite3_db_config(s->db, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
     sqlite3_db_config(s->db, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
     sqlite3_db_config(s->db, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, NULL);
-    return row_hash_register(s->db);
+    return row_hash_register(s->db) && store_register_is_same_file(s->db);
 }
 
 /* SQLite does not wait if two processes do this at the same time. Moving the rows of the log to the

@@ -165,3 +165,31 @@ bool store_can_use_files(const char *file, bool writes, GError **error)
     free(real);
     return can;
 }
+
+bool store_is_same_file(const char *name, const char *other)
+{
+    char *a = g_canonicalize_filename(name, "/"), *b = g_canonicalize_filename(other, "/");
+    const bool leaves_folder = strstr(name, "../") || strstr(other, "../");
+    const bool is_same = leaves_folder                       ? strcmp(name, other) == 0
+                         : (*name == '/') == (*other == '/') ? strcmp(a, b) == 0
+                         : *name == '/'                      ? g_str_has_suffix(a, b)
+                                                             : g_str_has_suffix(b, a);
+    g_free(a);
+    g_free(b);
+    return is_same;
+}
+
+static void compare_files(sqlite3_context *call, int count, sqlite3_value **values)
+{
+    (void)count;
+    const char *name = (const char *)sqlite3_value_text(values[0]);
+    const char *other = (const char *)sqlite3_value_text(values[1]);
+    sqlite3_result_int(call, name && other && store_is_same_file(name, other));
+}
+
+bool store_register_is_same_file(sqlite3 *db)
+{
+    const int flags = SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_DIRECTONLY;
+    return sqlite3_create_function(db, "is_same_file", 2, flags, NULL, compare_files, NULL, NULL) ==
+           SQLITE_OK;
+}

@@ -50,4 +50,7 @@ bool store_take_versions(store *s, GError **error);
 /* Returns false and an error if another process has given one of the cells a new ID. */
 bool store_has_its_cells(store *s, GError **error);
 
+/* Defines is_same_file() for SQL, see store_is_same_file(). */
+bool store_register_is_same_file(sqlite3 *db);
+
 #endif

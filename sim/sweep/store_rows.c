@@ -102,7 +102,7 @@ int64_t store_cell(store *s, const char *file, const cell_facts *facts, const ch
     static const char add_sql[] =
         "INSERT INTO cells (sweep, key, label, settings, nodes, together, liveness, replaced, "
         "hash) "
-        "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, x'') ON CONFLICT DO NOTHING";
+        "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, x'') ON CONFLICT DO UPDATE SET settings = ?4";
     static const char find_sql[] = "SELECT id FROM cells WHERE key = ?1";
     int64_t sweep = store_begin(s, error) ? add_sweep(s, file, facts, error) : -1;
     if (sweep < 0) {

@@ -1666,7 +1666,8 @@ Test (explanations, a_slow_message_of_a_lock_breaks_no_assumption_of_its_electio
 Test (explanations, clocks_are_named_although_the_algorithm_declares_no_timeout) {
     expect_words(LEASE_IN_LUA("at('5ms', step_clock(0, '1s'))"), "node 0 jumped by 1.00 s", true);
     expect_words(LEASE_IN_LUA("at('5ms', step_clock(0, '1s'))"), "slowest message", false);
-    expect_words(LEASE_IN_LUA("at(0, set_drift(0, '50%'))"), "a timeout of 20.0 ms to 13.3", true);
+    expect_words(LEASE_IN_LUA("at(0, set_drift(0, '50%'))"), "its timers: each 20.0 ms to 13.3",
+                 true);
     expect_words(LEASE_IN_LUA("at('5ms', step_clock(all(), '1s'))"), "clock of node 2", false);
     expect_words(LEASE_IN_LUA("at(0, set_drift(all(), '50%'))"), "clock of node 2", false);
 }
@@ -2447,4 +2448,24 @@ Test (explanations, a_read_that_a_crash_has_prevented_is_not_only_blamed_on_the_
                  "workload = programs { [1] = { wait('10ms'), read(0) } }, faults = { at('5ms', "
                  "crash(1, { lasts = '1ms' })) } }",
                  "a program ends when its node crashes", true);
+}
+
+Test (explanations, the_slow_clock_of_a_holder_is_named_before_its_timer_expires) {
+    expect_words(
+        "local a = algorithm { name = 'lease', provides = 'mutex', assumes = { 'timely' }, "
+        "promises = { 'mutual_exclusion' }, "
+        "messages = { ASK = {}, GRANT = {} }, state = { busy = false, queue = list(8, nobody) }, "
+        "on_request = { ACQUIRE = function(me) me:send(0, 'ASK') end, RELEASE = function(me) "
+        "me:disarm('own') end }, "
+        "on_message = { ASK = function(me, m) me.queue:add(m.from) end, GRANT = function(me) "
+        "me:arm('own', '20ms') me:indicate('GRANTED') end }, "
+        "on_timer = { own = function(me) me:indicate('LOST') end, free = function(me) me.busy = "
+        "false end }, "
+        "on_any = function(me) if not me.busy and #me.queue > 0 then me.busy = true "
+        "me:send(me.queue:remove(1), 'GRANT') me:arm('free', '22ms') end end } "
+        "return scenario { nodes = 3, run = a {}, duration = '40ms', faults = { at(0, set_drift(1, "
+        "'-30%')) }, "
+        "workload = lock_clients { clients = { 1, 2 }, hold = '25ms', entries = 1, except = { [2] "
+        "= { hold = '5ms' } } } }",
+        "the slow clock of node 1 lengthens its timers: each 20.0 ms to 28.6 ms", true);
 }
