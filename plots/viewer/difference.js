@@ -75,7 +75,18 @@ function differenceInWords() {
         ? `${formatTime(run.at[difference.index])} ${run.node[difference.index] >= 0 ? `n${run.node[difference.index]} ` : ''}` +
             `${run.what[run.whatOf[difference.index]].kind} ${shorten(subjectOf(run, difference.index), 60)} ${peerOf(run, difference.index)}`
         : 'has ended';
-    return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', `  ${a.side} ${of(a)}  ·  ${b.side} ${of(b)}${hidden}`));
+    const rest = of(a) === of(b) ? hiddenPartInWords(difference.index) : '';
+    return h('span.bad', '✕ ', firstDifferenceLink(), h('span.quiet', `  ${a.side} ${of(a)}  ·  ${b.side} ${of(b)}${rest}${hidden}`));
+}
+
+/* If the short forms of two records are equal: the first thing in which they differ. Of two texts, only the first words that differ. */
+function hiddenPartInWords(index) {
+    const [what, ...texts] = recordDifferences(index)[0] ?? [];
+    if (!what) {
+        return '';
+    }
+    const [a, b] = texts.map((text) => text.split(' ')), from = what === 'body' ? Math.max(0, a.findIndex((word, i) => word !== b[i])) : 0;
+    return `  ·  ${what}: ${[a, b].map((words) => shorten(words.slice(from).join(' '), 30)).join(' against ')}`;
 }
 
 function firstDifferenceLink() {

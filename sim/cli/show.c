@@ -13,7 +13,8 @@
 
 static const option options[] = {
     {"why", "RECORD",
-     "only the causes of the record with this number, and the locks that its node waits for"},
+     "only the causes of the record with this number, and the locks that its node waits for; a "
+     "release counts as a cause of the request that follows it"},
     WINDOW_OPTIONS,
     {0},
 };

@@ -23,7 +23,8 @@ static void on_record(void *self, const world *w, const record *r, bool selected
     csv_word(c, record_kind_name(r->kind));
     csv_node(c, r->node);
     csv_node(c, r->peer);
-    csv_word(c, record_component_name(w, r));
+    component_name label;
+    csv_word(c, record_component_label(w, r, &label));
     csv_word(c, record_type_name(w, r));
     csv_word(c, r->reason == REASON_NONE ? NULL : record_reason_name(record_shown_reason(r)));
     csv_record(c, r->cause);

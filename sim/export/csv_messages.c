@@ -45,7 +45,8 @@ static void write_row(messages *m, const world *w, const record *sent, bool has_
 {
     csv *c = m->csv;
     csv_count(c, sent->number);
-    csv_word(c, record_component_name(w, sent));
+    component_name label;
+    csv_word(c, record_component_label(w, sent, &label));
     csv_word(c, record_type_name(w, sent));
     csv_node(c, sent->node);
     csv_node(c, sent->peer);

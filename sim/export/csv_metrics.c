@@ -5,6 +5,7 @@
  */
 #include "export/csv.h"
 #include "export/export.h"
+#include "observe/stack_name.h"
 #include "observe/metric_table.h"
 
 typedef struct table {
@@ -71,7 +72,9 @@ static void put_messages(csv *c, const world *w, const metrics *m)
     const message_count *all = metrics_messages(m, &count);
     for (uint32_t i = 0; i < count; i++) {
         const dasim_algorithm *a = world_config_of(w)->stack[all[i].component].algorithm;
-        char *of = g_strdup_printf("%s.%s", a->name, a->messages[all[i].type].name);
+        char *of = g_strdup_printf("%s.%s",
+                                   stack_component_name(world_config_of(w), all[i].component).text,
+                                   a->messages[all[i].type].name);
         put(c, "sent", of, (int64_t)all[i].sent);
         put(c, "received", of, (int64_t)all[i].received);
         put(c, "lost", of, (int64_t)all[i].lost);
@@ -108,7 +111,7 @@ static void end(void *self, const world *w, const export_end *how)
 const exporter export_csv_metrics = {
     .name = "csv-metrics",
     .extension = ".metrics.csv",
-    .title = "table: the metrics of the whole run",
+    .title = "table: the metrics, as in the summary",
     .is_whole = true,
     .begin = begin,
     .on_record = on_record,

@@ -230,7 +230,8 @@ static void put_headers(const pcapng *p, guint8 *at, uint32_t from, uint32_t to,
 static void write_payload(pcapng *p, const world *w, const record *r)
 {
     GString *text = p->payload;
-    const char *component = record_component_name(w, r);
+    component_name label;
+    const char *component = record_component_label(w, r, &label);
     g_string_printf(text,
                     "{\"component\":\"%s\",\"type\":\"%s\",\"record\":%" G_GUINT64_FORMAT
                     ",\"bytes\":%" G_GUINT32_FORMAT ",\"body\":",

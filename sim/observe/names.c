@@ -417,6 +417,16 @@ const char *record_component_name(const world *w, const record *r)
     return algorithm ? algorithm->name : NULL;
 }
 
+const char *record_component_label(const world *w, const record *r, component_name *buffer)
+{
+    const char *name = record_component_name(w, r);
+    if (name == NULL || !stack_has_twice(world_config_of(w), r->component)) {
+        return name;
+    }
+    *buffer = stack_component_name(world_config_of(w), r->component);
+    return buffer->text;
+}
+
 static bool is_of_programs(const world *w, const record *r, const char *message)
 {
     const char *algorithm = record_component_name(w, r);

@@ -3,6 +3,7 @@
 #define DASIM_OBSERVE_NAMES_H
 
 #include "kernel/world.h"
+#include "observe/stack_name.h"
 
 #include <glib.h>
 
@@ -36,6 +37,8 @@ record_reason record_shown_reason(const record *r);
 
 /* The name of the algorithm; NULL for records about a node or links. */
 const char *record_component_name(const world *w, const record *r);
+/* The same as outputs show it: see stack_component_name(). The result can be in `buffer`. */
+const char *record_component_label(const world *w, const record *r, component_name *buffer);
 
 /* The declared fields of the body; NULL if there are none. The body may be too short for all of
  * them. */

@@ -46,16 +46,23 @@ void stack_append_name(const world *w, bool with_services, GString *text)
     }
 }
 
+bool stack_has_twice(const world_config *config, uint32_t component)
+{
+    const char *algorithm = config->stack[component].algorithm->name;
+    bool has = false;
+    for (uint32_t i = 0; i < config->stack_size; i++) {
+        has |= i != component && strcmp(config->stack[i].algorithm->name, algorithm) == 0;
+    }
+    return has;
+}
+
 component_name stack_component_name(const world_config *config, uint32_t component)
 {
     const char *algorithm = config->stack[component].algorithm->name;
-    uint32_t instances = 0, user = component + 1;
-    for (uint32_t i = 0; i < config->stack_size; i++) {
-        instances += strcmp(config->stack[i].algorithm->name, algorithm) == 0;
-    }
+    uint32_t user = component + 1;
     component_name name = {"run"};
     size_t used = 0;
-    if (instances > 1) {
+    if (stack_has_twice(config, component)) {
         while (user < config->stack_size && !(stack_used_by(config, user) >> component & 1)) {
             user++;
         }

@@ -16,6 +16,8 @@ typedef struct component_name {
     char text[256];
 } component_name;
 
+/* True if another component has the same algorithm. */
+bool stack_has_twice(const world_config *config, uint32_t component);
 /* The name of the algorithm. If the stack has it twice, the name of the lowest component that uses
  * this one comes first, or "run" if there is none: "bully.heartbeat". */
 component_name stack_component_name(const world_config *config, uint32_t component);

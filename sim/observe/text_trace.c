@@ -39,7 +39,8 @@ static void append_node(GString *text, uint32_t node, const char *nobody)
 /* "REQUEST{clock=7 resource=0}"; for links the reason, "cut". */
 static void append_subject(const world *w, const record *r, GString *text)
 {
-    const char *type = record_type_name(w, r), *component = record_component_name(w, r);
+    component_name label;
+    const char *type = record_type_name(w, r), *component = record_component_label(w, r, &label);
     if (r->kind == RECORD_LINKS) {
         type = record_reason_name(record_shown_reason(r));
     }
@@ -148,7 +149,8 @@ static void append_object(text_trace *t, const world *w, const record *r)
     append_name(text, "kind", record_kind_name(r->kind));
     append_id(text, "node", r->node);
     append_id(text, "peer", r->peer);
-    append_name(text, "component", record_component_name(w, r));
+    component_name label;
+    append_name(text, "component", record_component_label(w, r, &label));
     append_name(text, "type", record_type_name(w, r));
     g_string_append(text, ",\"body\":");
     record_append_json(w, r, text);

@@ -139,6 +139,7 @@ static bool is_type_of_algorithm(const char *word, const world_config *config)
     bool found = false;
     for (uint32_t i = 0; !found && i < config->stack_size; i++) {
         const char *type = type_within(word, config->stack[i].algorithm->name);
+        type = type ? type : type_within(word, stack_component_name(config, i).text);
         GPtrArray *names = g_ptr_array_new();
         add_names_of(names, config->stack[i].algorithm);
         for (guint k = 0; type && !found && k < names->len; k++) {
@@ -230,9 +231,12 @@ static bool has_type(const window *x, const world *w, const record *r)
     const char *type = r->kind == RECORD_LINKS ? record_reason_name(record_shown_reason(r))
                                                : record_type_name(w, r);
     const char *kind = record_kind_name(r->kind), *algorithm = record_component_name(w, r);
+    component_name buffer;
+    const char *label = record_component_label(w, r, &buffer);
     for (guint i = 0; i < x->types->len; i++) {
         const char *word = x->types->pdata[i];
         const char *within = algorithm ? type_within(word, algorithm) : NULL;
+        within = within || label == algorithm ? within : type_within(word, label);
         if (strcmp(within ? within : word, type) == 0 || strcmp(word, kind) == 0) {
             return true;
         }

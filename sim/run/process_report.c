@@ -98,7 +98,9 @@ static void report(const session *s, uint32_t process, const process_status *sta
     const scenario *of = s->scenario;
     const char *name = scenario_process_name(of, process);
     bool has_ended = status->step == PROCESS_ENDED;
-    char *call = has_ended ? g_strdup("") : call_words(of, process, status);
+    const bool has_started =
+        scenario_process_line(of, process) != 0 || status->kind != OPERATION_SLEEP;
+    char *call = has_ended || !has_started ? g_strdup("") : call_words(of, process, status);
     future |= status->can_be_surprised ? FUTURE_SURPRISE : 0;
     process_body body = {.since = status->since,
                          .process = process,

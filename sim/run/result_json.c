@@ -7,6 +7,7 @@
 #include "run/summary_internal.h"
 
 #include "drive/chaos.h"
+#include "observe/stack_name.h"
 #include "observe/metric_table.h"
 #include "text/escape.h"
 
@@ -213,7 +214,7 @@ static void append_messages(GString *out, const scenario *s, const metrics *m)
     for (uint32_t i = 0; i < count; i++) {
         const dasim_algorithm *a = s->world.stack[all[i].component].algorithm;
         begin_entry(out);
-        append_pair(out, "algorithm", a->name);
+        append_pair(out, "algorithm", stack_component_name(&s->world, all[i].component).text);
         append_pair(out, "type", a->messages[all[i].type].name);
         append_number(out, "sent", (int64_t)all[i].sent);
         append_number(out, "received", (int64_t)all[i].received);

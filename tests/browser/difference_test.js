@@ -78,6 +78,11 @@ async function restsAreNotEqual(browser, name) {
         process(0, function(p) local r, w = p:pipe() p:write(w, string.rep("x", 3000) .. "${last}") end) } }`, '--no-state'));
     const long = await textOf(pair(...pipes), '#verdict');
     claim(long.startsWith('✕'), `${name}: nor are runs that differ at the end of a long text`, long);
+    const values = [1, 2].map((value) => runOf(`value${value}`, `return scenario { nodes = 2, duration = "1s", run = algorithm { name = "a",
+        messages = { M = { a_field_with_a_long_name = 0, another_field_with_a_long_name = 0, value = 0 } }, on_message = { M = function() end },
+        on_boot = function(me) me:broadcast("M", { value = ${value} }) end } {} }`));
+    const head = await textOf(pair(...values), '#verdict');
+    claim(head.includes('value=1 against value=2'), `${name}: the head shows a difference at the end of a body`, head);
     const list = runOf('list', `local a = algorithm { name = "a", state = { all = list(500, 0) },
         on_boot = function(me) for i = 1, 500 do me.all:add(7) end end } return scenario { nodes = 1, run = a {}, duration = "1s" }`);
     const state = await textOf(list.html, 'table.state', { hash: '#e=1' });
