@@ -99,6 +99,11 @@ static int write_counterexample(const arguments *a, const exploration *x, const 
                                   "order of two events of this\ninstant decides. To show the "
                                   "overlap, the scenario holds the resource longer.\n");
         }
+        if (x->moves_request) {
+            g_string_append(text, "The scenario moves a request a little, so that it follows an "
+                                  "answer of the same instant.\nIf your own times cannot differ in "
+                                  "this way, the two overlap, and no run has this violation.\n");
+        }
         if (counterexample_draws(x)) {
             g_string_append(text,
                             "The scenario has the same violation, but it draws its own random "

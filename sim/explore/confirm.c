@@ -234,6 +234,16 @@ static bool fixes_order(const exploration *x, uint32_t attempt)
     return fixes;
 }
 
+/* Can the violation rest on a request that the scenario of this attempt has moved? */
+static bool moves_request(const exploration *x, uint32_t attempt)
+{
+    schedule t = {0};
+    const bool moves = explore_has_request_at_answer(x, false) && schedule_make(&t, x, attempt) &&
+                       schedule_moves_request(x, &t);
+    g_free(t.at);
+    return moves;
+}
+
 /* How many seeds this attempt tries. */
 static uint64_t seeds_of(const exploration *x, uint32_t attempt)
 {
@@ -353,6 +363,7 @@ static char *that_fails(exploration *x, catalogue *modules, uint32_t attempt, ui
         keep_failure(x, &t, text);
         keep_details(x, &t, text, attempt);
         x->order_can_differ = !fixes_order(x, attempt);
+        x->moves_request = moves_request(x, attempt);
     } else if (text && t.error && error && *error == NULL) {
         *error = with_original_line(x->scenario, t.error, text);
     }
@@ -552,6 +563,21 @@ static void note_undecided(const exploration *x, const run_result *r)
     }
 }
 
+/* A search takes a token that a node sends without having it for a copy. A run can doubt that. */
+static void note_invented_token(exploration *x, const run_result *r)
+{
+    for (guint i = 0;
+         r && x->tested && !x->doubt[0] && r->status == RUN_DONE && i < r->verdicts->len; i++) {
+        const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
+        if (v->property == &single_token && explore_extent(x, v->property) &&
+            v->finding.verdict == VERDICT_INCONCLUSIVE && v->finding.record > 0) {
+            g_snprintf(x->doubt, sizeof x->doubt,
+                       "in the run with seed %" PRIu64 ", single_token is inconclusive: %s",
+                       r->seed, v->finding.reason);
+        }
+    }
+}
+
 static void note_unaccepted(exploration *x, const run_result *r)
 {
     record m;
@@ -660,6 +686,7 @@ static char *violating_run(exploration *x, catalogue *modules, const char *wante
         note_tested(x, r);
         note_beyond_limit(x, r);
         note_undecided(x, r);
+        note_invented_token(x, r);
         note_unaccepted(x, r);
         note_ignored(x, s, r);
         run_result_free(r);

@@ -569,18 +569,40 @@ bool explore_lacks_ages(const exploration *x)
     return lacks_ages(x, &x->result);
 }
 
-/* Does a client make a request at a tick at which an operation of another node can have ended?
- * If latencies vary, only the steps before the first arrival have fixed times. */
-static bool has_request_at_answer(const GArray *steps, bool latencies_vary)
+/* Does the time of step i depend on the arrival of a message? That of a request does unless `at()`
+ * plans it. */
+static bool follows_arrival(const exploration *x, const search_step *all, guint i)
 {
-    const search_step *all = (const search_step *)(const void *)steps->data;
+    while (!all[i].is_message && input_is_timer(all[i].input) && all[i].armed < i) {
+        i = all[i].armed;
+    }
+    const bool is_planned = !all[i].is_message && input_action(all[i].input) != UINT32_MAX &&
+                            x->scenario->workload.make == NULL;
+    bool follows = false;
+    for (guint k = 0; k <= i && !is_planned; k++) {
+        follows |= all[k].is_message;
+    }
+    return follows;
+}
+
+bool explore_has_request_at_answer(const exploration *x, bool at_fixed_time)
+{
+    const char *name = explore_violated(x);
+    const property *p = name ? property_find(name) : NULL;
+    if (!p || !p->uses_real_time || judge_has_exact_times(x->options.judge) ||
+        x->options.times.tick == 0 || x->options.processes) {
+        return false;
+    }
+    const search_step *all = (const search_step *)(const void *)x->result.steps->data;
+    const bool can_move = at_fixed_time && times_vary(&x->times, x->clients);
     bool has = false;
-    for (guint i = 0; i < steps->len && !(latencies_vary && all[i].is_message); i++) {
+    for (guint i = 0; i < x->result.steps->len && !has; i++) {
         const bool is_request = !all[i].is_message && input_action(all[i].input) != UINT32_MAX;
         for (guint k = i; is_request && k-- > 0 && all[k].at == all[i].at;) {
             const bool can_answer =
                 all[k].is_message || input_is_timer(all[k].input) || all[k].is_answered;
-            has |= all[k].node != all[i].node && can_answer;
+            has |= all[k].node != all[i].node && can_answer &&
+                   !(can_move && (follows_arrival(x, all, i) || follows_arrival(x, all, k)));
         }
     }
     return has;
@@ -588,12 +610,7 @@ static bool has_request_at_answer(const GArray *steps, bool latencies_vary)
 
 bool explore_orders_instant(const exploration *x)
 {
-    const char *name = explore_violated(x);
-    const property *p = name ? property_find(name) : NULL;
-    return p && p->uses_real_time && !judge_has_exact_times(x->options.judge) &&
-           x->options.times.tick > 0 && !x->options.processes &&
-           !times_of_clients_vary(&x->times, x->clients) &&
-           has_request_at_answer(x->result.steps, times_vary(&x->times, x->clients));
+    return explore_has_request_at_answer(x, true) && !times_of_clients_vary(&x->times, x->clients);
 }
 
 /* If the run is short, a search that remembers all its ages costs little. */

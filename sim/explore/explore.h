@@ -75,8 +75,9 @@ typedef struct exploration {
     char witness[400];  /* another run that violates the same, if the shortest one cannot be
                         * repeated; "": none */
     bool lacks_time; /* --time or an interrupt has ended the attempts to repeat the shortest run */
-    bool order_can_differ;    /* in the repeated run, among the steps of one instant */
-    char warning[400];        /* the first of a channel in the repeated run (notes.h); "": none */
+    bool order_can_differ; /* in the repeated run, among the steps of one instant */
+    bool moves_request;    /* that run can owe its violation to a request that is a little late */
+    char warning[400];     /* the first of a channel in the repeated run (notes.h); "": none */
     char property_error[400]; /* with which a function fails at the end of a random run; "": none */
     uint64_t *case_seeds; /* for each case of `reach`: the first random run that reaches it, or 0;
                            * NULL: there were no such runs */
@@ -140,6 +141,9 @@ bool explore_less(const exploration *x, times_allowed allowed, exploration *less
  * the scenario does not allow can have the violation by chance. */
 bool explore_lacks_ages(const exploration *x);
 
+/* Is the violated property about real time, and does a client make a request at a tick at which an
+ * operation of another node can have ended? `at_fixed_time`: no random latency decides either time. */
+bool explore_has_request_at_answer(const exploration *x, bool at_fixed_time);
 /* Can the violation rest on the order of a request and an answer at another node, although the
  * scenario gives them the same time? In a run, such operations overlap. */
 bool explore_orders_instant(const exploration *x);

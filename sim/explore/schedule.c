@@ -271,6 +271,16 @@ static int64_t lateness_of(const exploration *x, const schedule *t, guint i)
     return schedule_handled_at(x, t, i) - step_at(x, i)->at * x->options.times.tick;
 }
 
+bool schedule_moves_request(const exploration *x, const schedule *t)
+{
+    bool moves = false;
+    for (guint i = x->config.nodes; i < x->result.repeats && !moves; i++) {
+        const search_step *s = step_at(x, i);
+        moves = !s->is_message && input_action(s->input) != UINT32_MAX && lateness_of(x, t, i) != 0;
+    }
+    return moves;
+}
+
 /* Does the scenario allow these times? Each message has its latency of the search or another one of
  * its link, and each request has its time of the search. */
 static bool is_allowed(const exploration *x, const schedule *t)
@@ -285,11 +295,9 @@ static bool is_allowed(const exploration *x, const schedule *t)
                  times_have_latency(&x->times, m->from * x->config.nodes + m->to,
                                     schedule_handled_at(x, t, i) -
                                         schedule_handled_at(x, t, m->sent));
-        } else if (input_action(s->input) != UINT32_MAX) {
-            is = lateness_of(x, t, i) == 0;
         }
     }
-    return is;
+    return is && !schedule_moves_request(x, t);
 }
 
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt)

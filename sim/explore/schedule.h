@@ -26,6 +26,8 @@ static inline bool step_is_timer(const search_step *s)
 /* Returns false if the order of the run is not possible in this attempt. The nodes start together
  * at time 0. In both cases, `at` is for g_free(). */
 bool schedule_make(schedule *s, const exploration *x, uint32_t attempt);
+/* True if a request does not have its time of the search. */
+bool schedule_moves_request(const exploration *x, const schedule *t);
 /* Directly after the last step. The messages that are still in flight arrive then or later. */
 int64_t schedule_end(const exploration *x, const schedule *t);
 /* Does a step come before a timer that is due, or before a message of its node to itself? */
