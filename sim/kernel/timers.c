@@ -240,6 +240,27 @@ world_outlook world_look_ahead(const world *w)
     return l.result;
 }
 
+typedef struct timer_search {
+    const world *w;
+    uint32_t node, component;
+    bool is_found;
+} timer_search;
+
+static void look_for_timer(void *context, const queue_entry *entry)
+{
+    timer_search *s = context;
+    const event *e = event_at(s->w, entry->item);
+    s->is_found |= entry->at == s->w->g.now && e->kind == EVENT_TIMER && e->node == s->node &&
+                   e->component == s->component && timer_is_valid(s->w, e);
+}
+
+bool world_has_timer_now(const world *w, uint32_t node, uint32_t component)
+{
+    timer_search s = {w, node, component, false};
+    queue_each(w->pending, look_for_timer, &s);
+    return s.is_found;
+}
+
 typedef struct delivery_search {
     const world *w;
     uint64_t last_record;

@@ -344,6 +344,8 @@ message_flood world_flood(const world *w);
 /* The type of a pending message that the component has sent from this node to itself; NOBODY: there
  * is none. */
 uint32_t world_message_to_itself(const world *w, uint32_t node, uint32_t component);
+/* True if a timer of this component and node expires at the present instant. */
+bool world_has_timer_now(const world *w, uint32_t node, uint32_t component);
 
 /* ----------------------------------------------------------------- reading (observers, drivers) */
 

@@ -33,6 +33,10 @@ static char *with_last_handler(const session *s, const char *words)
     g_string_append_printf(text, "; the last handler was %s of %s on node %" PRIu32,
                            module_function_name(last.function), a->name, last.node);
     const uint32_t own = world_message_to_itself(s->world, last.node, last.component);
+    if (world_has_timer_now(s->world, last.node, last.component)) {
+        g_string_append(text,
+                        "; a timer of this node expires immediately, as if it was armed with 0");
+    }
     if (own != NOBODY) {
         g_string_append_printf(text, "; this node has sent %s to itself, which takes no time",
                                a->messages[own].name);

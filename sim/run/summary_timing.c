@@ -788,6 +788,12 @@ char *timing_words(uint32_t component, const run_result *r, moment_of_run until)
             g_string_append(text, ": choose a longer one, or shorter delays");
         }
     }
+    if (found.count > 0 && t.timeout > 0 && t.interval == 0 && t.fastest >= t.timeout - t.fastest) {
+        g_string_append_printf(text,
+                               "; but even the fastest message took %s, so a message and its "
+                               "answer use up a timeout without any fault",
+                               duration_format(t.fastest).text);
+    }
     append_jitter(text, &t);
     if (t.has_overdue) {
         append_overdue(text, &t, r, &overdue, until.at);

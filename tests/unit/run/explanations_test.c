@@ -2469,3 +2469,21 @@ Test (explanations, the_slow_clock_of_a_holder_is_named_before_its_timer_expires
         "= { hold = '5ms' } } } }",
         "the slow clock of node 1 lengthens its timers: each 20.0 ms to 28.6 ms", true);
 }
+
+Test (explanations, a_timer_of_0_is_named_if_time_stands_still) {
+    expect_words(
+        "return scenario { nodes = 1, duration = '1s', events = 300001, run = algorithm { name = "
+        "'a', messages = { PING = {} }, "
+        "on_boot = function(me) me:arm('again', 0) end, on_message = { PING = function() end }, "
+        "on_timer = { again = function(me) me:send(0, 'PING') me:arm('again', 0) end } } {} }",
+        "armed with 0", true);
+}
+
+Test (explanations, a_pause_does_not_hide_a_timeout_that_is_always_too_short) {
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '10ms', "
+                 "lease = '2ms' }, duration = '1s', "
+                 "workload = lock_clients { clients = { 1, 2 }, think = '10ms', hold = '1ms', "
+                 "entries = 1 }, "
+                 "faults = { at('12ms', pause(1, { lasts = '43ms' })) } }",
+                 "even the fastest message took 1.00 ms", true);
+}
