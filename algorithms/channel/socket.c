@@ -45,6 +45,8 @@ static const dasim_param params[] = {
 
 static const dasim_field state_fields[] = {
     {"waiting", DASIM_U32, offsetof(state, waiting), .help = "number of waiting processes"},
+    {"unread", DASIM_U32, offsetof(state, sockets[0].used), SOCKETS_MAX, sizeof(socket),
+     .help = "bytes that each socket has received, and no process has read"},
     {"closed_ports", DASIM_U32, offsetof(state, rested), .help = "number of times in `free_at`"},
     {"free_at", DASIM_TIME, offsetof(state, resting[0].until), RESTING, sizeof(resting_port),
      .help = "when the port of a closed connection can be used again", .used = "closed_ports"},

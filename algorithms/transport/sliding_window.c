@@ -77,7 +77,8 @@ static const dasim_param params[] = {
               "nodes to which it sends have equal shares"},
     [TRIES] = {"tries", DASIM_COUNT, 15, 1, 1000000,
                "repetitions of a frame without an acknowledgement or a new frame from the other "
-               "node before the session ends"},
+               "node before the session ends",
+               .needs = "longest"},
     [FIRST] = {"timeout", DASIM_DURATION, 200 * DASIM_MS, 1000, MINUTE,
                "timeout of a frame until a round-trip time was measured"},
     [SHORTEST] = {"shortest", DASIM_DURATION, 2 * DASIM_MS, 1000, MINUTE,

@@ -151,6 +151,21 @@ static bool has_accepted(const process_graph *g, const process *p, uint32_t comp
     return false;
 }
 
+/* The number of descriptors at the ends of connections to the listener of `end`. */
+static uint32_t count_ends(const process_graph *g, const open_end *end)
+{
+    uint32_t count = 0;
+    for (guint i = 0; i < g->descriptors->callers->len; i++) {
+        const caller *c = g->descriptors->callers->pdata[i];
+        for (guint k = 0; k < c->ends->len; k++) {
+            const open_end *other = &g_array_index(c->ends, open_end, k);
+            count += other->kind == KIND_STREAM && other->side != SIDE_BOUND &&
+                     other->object == end->object;
+        }
+    }
+    return count;
+}
+
 /* A server that forgets to close its socket lets the client wait for the end of the stream. Records
  * do not show which of its connections is that of this client. */
 static void append_server(const process_graph *g, GString *text, const process *p)
@@ -164,6 +179,8 @@ static void append_server(const process_graph *g, GString *text, const process *
                 g_string_append(text, ", while ");
                 append_name(g, text, process_at(g, i));
                 g_string_append(text, " keeps an accepted socket open");
+                g_string_append(text,
+                                count_ends(g, end) > 2 ? " (perhaps that of another client)" : "");
                 return;
             }
         }

@@ -1,5 +1,7 @@
 #include "run/blocked.h"
 
+#include "run/marks.h"
+
 #include "base/plural.h"
 #include "base/duration.h"
 
@@ -309,10 +311,12 @@ bool progress_watch_round(progress_watch *p, map *stages, const session *s)
 {
     uint64_t awaited = faults_awaited(s->faults);
     bool has_ended = session_is_complete(s);
+    const uint64_t unread = has_ended ? 0 : unread_bytes(s->world);
     /* After the many idle steps of one process, those of another one give no hope any more. */
-    bool has_hope = last_hope(s) > p->since || awaited != p->awaited ||
+    bool has_hope = last_hope(s) > p->since || awaited != p->awaited || unread > p->unread ||
                     (progress_watch_sees_loop(s) && !is_stuck(s) && sees_new_stage(stages, s));
     bool awaits_work = has_ended && !p->goes_on; /* a request, or the recovery of a client */
+    p->unread = MAX(p->unread, unread);
     p->fresh_starts = has_hope ? 0 : p->fresh_starts;
     if (has_hope || (awaits_work && p->fresh_starts < ROUNDS_WITH_CHANGES_MAX)) {
         p->fresh_starts += !has_hope && faults_done(s->faults, s->world) > p->faults;

@@ -65,6 +65,7 @@ typedef struct progress_watch {
     bool goes_on;       /* the run goes on when all clients have ended */
     const char *repeat; /* "timers": what is pending; NULL: nothing that repeats */
     bool has_busy_node; /* at the beginning of a round after `since` */
+    uint64_t unread;    /* the highest unread_bytes() at the end of a round */
 } progress_watch;
 
 /* After the start of the world. `goes_on`: when all clients have ended, the run goes on until only

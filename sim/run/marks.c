@@ -3,6 +3,7 @@
 
 #include "base/duration.h"
 #include "base/plural.h"
+#include "base/service.h"
 #include "kernel/backlogs.h"
 
 #include <glib.h>
@@ -26,11 +27,33 @@ void marks_clear(marks *m)
     *m = (marks){0};
 }
 
+uint64_t unread_bytes(const world *w)
+{
+    const world_config *config = world_config_of(w);
+    uint64_t sum = 0;
+    for (uint32_t c = 0; c < config->stack_size; c++) {
+        const dasim_algorithm *a = config->stack[c].algorithm;
+        const dasim_field *f = algorithm_provides(a, DASIM_CHANNEL) && a->uses
+                                   ? field_named(a->state, "unread")
+                                   : NULL;
+        const uint32_t count = f ? field_count(f, config->nodes, config->resources) : 0;
+        const uint32_t offset =
+            f ? field_offset(a->state, (uint32_t)(f - a->state), config->nodes, config->resources)
+              : 0;
+        for (uint32_t node = 0; count > 0 && node < config->nodes; node++) {
+            for (uint32_t i = 0; i < count && world_is_up(w, node); i++) {
+                sum += (uint64_t)field_value(world_state(w, node, c), f, offset, i);
+            }
+        }
+    }
+    return sum;
+}
+
 void marks_set(marks *m, const world *w)
 {
     mark_clear(&m->all[MARKS - 1]);
     memmove(m->all + 1, m->all, sizeof m->all - sizeof m->all[0]);
-    m->all[0] = (mark){{world_records(w), world_now(w)}, {map_new(), map_new()}};
+    m->all[0] = (mark){{world_records(w), world_now(w)}, {map_new(), map_new()}, unread_bytes(w)};
     world_node_backlogs(w, m->all[0].lengths[QUEUE_OF_NODE]);
     world_link_backlogs(w, m->all[0].lengths[QUEUE_OF_LINK]);
     m->count++;
@@ -58,6 +81,17 @@ bool marks_show_slow_message(const marks *m, const world *w, int64_t settle)
         }
     }
     return false;
+}
+
+bool marks_show_arriving_bytes(const marks *m, const world *w, int64_t settle)
+{
+    const int64_t since = world_now(w) - settle / QUARTERS;
+    const uint64_t now = unread_bytes(w);
+    bool grows = false;
+    for (size_t i = 0; i < MIN(m->count, MARKS) && m->all[i].moment.at >= since; i++) {
+        grows |= m->all[i].unread < now;
+    }
+    return grows;
 }
 
 /* The lengths of one queue at the marks in a quarter of `settle`. */

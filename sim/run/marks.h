@@ -18,6 +18,7 @@ typedef enum queue_kind { QUEUE_OF_NODE, QUEUE_OF_LINK, QUEUE_KINDS } queue_kind
 typedef struct mark {
     moment_of_run moment;
     map *lengths[QUEUE_KINDS]; /* see kernel/backlogs.h */
+    uint64_t unread;           /* see unread_bytes() */
 } mark;
 
 /* Starts as zeros. */
@@ -33,6 +34,11 @@ int64_t marks_next(const marks *m, int64_t settle, int64_t limit);
 
 /* Is a message pending that needs more than a quarter of `settle`? */
 bool marks_show_slow_message(const marks *m, const world *w, int64_t settle);
+/* The sum of the fields `unread` of all channels that use a transport. A long write makes it grow
+ * without any answer to its process. */
+uint64_t unread_bytes(const world *w);
+/* Have the channels stored more and more bytes during the last quarter of `settle`? */
+bool marks_show_arriving_bytes(const marks *m, const world *w, int64_t settle);
 /* Names the queue that has grown most during the `settle` before the latest mark, and counts the
  * others: "the queue of node 2 has grown PERIOD (1 other queue, too)". To be freed; NULL: none has
  * grown. The marks do not show whether it has levelled off at the end. */

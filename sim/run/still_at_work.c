@@ -275,6 +275,19 @@ static bool can_answer_later(const execution *x)
             (components != 0 && !repetition_is_shown(&x->repetition, s, components)));
 }
 
+static bool write_goes_on(const execution *x)
+{
+    const session *s = x->session;
+    bool writes = false;
+    for (uint32_t i = 0; i < session_process_count(s) && !writes; i++) {
+        process_status status;
+        writes = process_status_of(s->processes, s->world, i, &status) &&
+                 status.step == PROCESS_WAITS && status.kind == OPERATION_CALL &&
+                 status.call == DASIM_OUTPUT;
+    }
+    return writes && marks_show_arriving_bytes(&x->marks, s->world, x->scenario->settle);
+}
+
 static process_step step_of(const session *s, uint32_t process)
 {
     process_status status;
@@ -407,6 +420,10 @@ char *execution_why_still_at_work(const execution *x)
     }
     if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
         return progress_watch_words(&x->progress, s, x->result->metrics);
+    }
+    if (write_goes_on(x)) {
+        return g_strdup("a process waits in p:write, but bytes still arrive in a socket: set "
+                        "`settle` to the time that the transfer may take");
     }
     if (can_be_lucky(x)) {
         return g_strdup("clients wait, and most answers take longer than a timeout, but not all: "

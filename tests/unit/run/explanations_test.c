@@ -2487,3 +2487,37 @@ Test (explanations, a_pause_does_not_hide_a_timeout_that_is_always_too_short) {
                  "faults = { at('12ms', pause(1, { lasts = '43ms' })) } }",
                  "even the fastest message took 1.00 ms", true);
 }
+
+#define TRANSFER(socket, transport, keys, bytes)                                                   \
+    "return scenario { nodes = 2, " keys                                                           \
+    " run = channel.socket { connect_timeout = '1s', time_wait = '1s', " socket                    \
+    " transport = transport.sliding_window { " transport " } }, processes = { "                    \
+    "process(1, function(p) p:serve() local l = p:socket('internet', 'stream') p:bind(l, 80) "     \
+    "p:listen(l) while true do p:accept(l) end end), "                                             \
+    "process(0, function(p) local s = p:socket('internet', 'stream') p:connect(s, 1, 80) "         \
+    "p:write(s, ('x'):rep(" bytes ")) end) } }"
+
+Test (explanations, a_write_that_still_moves_bytes_is_not_stuck) {
+    expect_words(TRANSFER("buffer = '1MiB',", "window = 1, tries = 2",
+                          "links = { latency = '200ms' },", "900000"),
+                 "every_process_ends holds", true);
+    expect_words(TRANSFER("buffer = '1MiB',", "window = 1, tries = 2",
+                          "links = { latency = '200ms' }, duration = '2s',", "900000"),
+                 "every_process_ends violated", false);
+    expect_words(TRANSFER("", "", "", "900000"), "cannot continue", true);
+}
+
+Test (explanations, a_write_waits_for_all_tries_of_the_transport) {
+    expect_words(TRANSFER("", "tries = 50", "faults = { at('100ms', crash(1)) },", "20000"),
+                 "every_process_ends holds", true);
+}
+
+Test (explanations, an_accepted_socket_can_be_that_of_another_client) {
+    expect_words("local function client(p) p:sleep('1ms') local s = p:socket('unix', 'stream') "
+                 "p:connect(s, 'a') p:read(s) end "
+                 "return scenario { nodes = 1, run = channel.socket {}, processes = { process(0, "
+                 "client), process(0, client), "
+                 "process(0, function(p) p:serve() local l = p:socket('unix', 'stream') p:bind(l, "
+                 "'a') p:listen(l) p:read(p:accept(l)) end) } }",
+                 "(perhaps that of another client)", true);
+}
