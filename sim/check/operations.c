@@ -154,21 +154,28 @@ static const char *first_member(const dasim_field *fields, uint64_t parts)
     return gap ? gap + 1 : NULL;
 }
 
+/* Their order does not matter. */
 static bool have_same_members(const dasim_field *a, uint64_t of_a, const dasim_field *b,
                               uint64_t of_b)
 {
-    while (of_a != 0 && of_b != 0 && g_strcmp0(first_member(a, of_a), first_member(b, of_b)) == 0) {
-        of_a &= of_a - 1;
-        of_b &= of_b - 1;
+    for (; of_a != 0; of_a &= of_a - 1) {
+        uint64_t left = of_b;
+        while (left != 0 && g_strcmp0(first_member(a, of_a), first_member(b, left)) != 0) {
+            left &= left - 1;
+        }
+        if (left == 0) {
+            return false;
+        }
+        of_b &= ~(left & -left);
     }
-    return of_a == 0 && of_b == 0;
+    return of_b == 0;
 }
 
 bool operations_are_alike(const operation_reader *r, const dasim_message *a, const char *field_of_a,
                           const dasim_message *b, const char *field_of_b)
 {
     const value_fields of_a = fields_or_value(a, field_of_a), of_b = fields_or_value(b, field_of_b);
-    /* Members are compared in the order of their names, so other names could pair wrong ones. */
+    /* Members are compared by their names. */
     const bool are_records = (of_a.parts & (of_a.parts - 1)) && (of_b.parts & (of_b.parts - 1));
     if (((field_of_a && field_of_b) || are_records) &&
         !have_same_members(a->fields, of_a.parts, b->fields, of_b.parts)) {
@@ -617,16 +624,20 @@ static char *text_of(const operation_reader *reader, const dasim_field *fields, 
     return g_string_free(text, FALSE);
 }
 
+/* That of a record depends on the names of its members, but not on their order. */
 static int64_t hash_of_list(const operation_reader *reader, const dasim_field *fields,
                             uint64_t parts, const record *r)
 {
+    const bool is_record = (parts & (parts - 1)) != 0;
     uint64_t sum = 0;
     for (; parts != 0; parts &= parts - 1) {
         entries e = entries_of(reader, fields, (uint32_t)__builtin_ctzll(parts), r);
-        sum = mix(sum, e.count);
+        const char *member = is_record ? first_member(fields, parts) : NULL;
+        uint64_t own = mix(member ? digest_of(member, strlen(member)).low : 0, e.count);
         for (uint32_t i = 0; i < e.count; i++) {
-            sum = mix(sum, (uint64_t)entry_value(&e, i));
+            own = mix(own, (uint64_t)entry_value(&e, i));
         }
+        sum += mix(own, 0); /* mix() only adds its second argument, so members could swap values */
     }
     return (int64_t)sum;
 }

@@ -58,7 +58,7 @@ static const char *missing(const world_config *config)
         return NULL;
     }
     return "the property does not apply: the algorithm does not declare state fields with the "
-           "roles \"reader\" and \"writer\" (an algorithm in Lua never does)";
+           "roles \"reader\" and \"writer\" in .role (an algorithm in Lua never does)";
 }
 
 static void start(void *state, const world *w)

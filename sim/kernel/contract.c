@@ -296,6 +296,11 @@ COLD static bool has_set_fields(dasim_node *self, const dasim_message *m, const 
                 return refuse_unset(self, m, f, k,
                                     field_length(body, size, m->fields, i, nodes, resources));
             }
+            if (f->type == DASIM_BOOL && body[at] > 1) {
+                return misuse(
+                    self, "it sent %s with the byte %u in the field %s, but a DASIM_BOOL is 0 or 1",
+                    m->name, body[at], f->name);
+            }
         }
     }
     return true;

@@ -367,6 +367,21 @@ static bool vet_after(const report *r, const char *owner, const dasim_field *fie
     return true;
 }
 
+/* Properties read only one field for each of these roles. */
+static bool vet_role(const report *r, const char *owner, const dasim_field *fields,
+                     const dasim_field *f)
+{
+    static const char *const of_properties[] = {"reader", "writer", "token_holder", NULL};
+    for (; f->role && g_strv_contains(of_properties, f->role) && fields < f; fields++) {
+        if (g_strcmp0(fields->role, f->role) == 0) {
+            return refuse(
+                r, "the fields %s and %s of %s both have the role %s, but properties read only one",
+                fields->name, f->name, owner, f->role);
+        }
+    }
+    return true;
+}
+
 static bool vet_field(const report *r, const char *owner, const dasim_field *fields,
                       const dasim_field *f, uint32_t bytes)
 {
@@ -375,8 +390,8 @@ static bool vet_field(const report *r, const char *owner, const dasim_field *fie
                       (unsigned)f->type, f > fields ? VET_LIST_END : "");
     }
     return vet_extent(r, owner, f, bytes) && vet_after(r, owner, fields, f) &&
-           vet_values(r, owner, f) && vet_used(r, owner, fields, f) &&
-           vet_text(r, "help", f->name, f->help, false);
+           vet_role(r, owner, fields, f) && vet_values(r, owner, f) &&
+           vet_used(r, owner, fields, f) && vet_text(r, "help", f->name, f->help, false);
 }
 
 static bool vet_fields(const report *r, const char *owner, const dasim_field *fields,

@@ -42,6 +42,21 @@ static dasim_message *finish_messages(const builder *b, const dasim_message *dec
     return messages;
 }
 
+/* The words before and after "NAME =" in the advice how to declare such a field. */
+static const char *const *example_of(const shape *field)
+{
+    static const char *const number[] = {"a number is declared as", "0"};
+    static const char *const node[] = {"a node is declared as", "nobody"};
+    static const char *const flag[] = {"a boolean is declared as", "false"};
+    static const char *const time[] = {"a time is declared as", "0 * ms"};
+    static const char *const other[] = {"it needs no declaration here, so remove", "..."};
+    return field->kind == SHAPE_NODE                             ? node
+           : field->kind == SHAPE_SWITCH                         ? flag
+           : field->kind == SHAPE_TIME                           ? time
+           : shape_is_leaf(field) && field->kind != SHAPE_CHOICE ? number
+                                                                 : other;
+}
+
 /* Gives an operation the fields of a module in C. The algorithm may have declared only some. */
 static void take_fields(const builder *b, const char *key, const dasim_message *expected,
                         dasim_message *own, shape *of_own)
@@ -55,10 +70,12 @@ static void take_fields(const builder *b, const char *key, const dasim_message *
         }
         int line = algorithm_line(b->L, b->d, key, own->name);
         if (same) {
-            fail_at(b->L, line,
-                    "%s.%s: %s.%s has another type or default value in the module above; a number "
-                    "is declared as %s = 0",
-                    b->d->algorithm.name, key, own->name, field->name, field->name);
+            const char *const *example = example_of(same);
+            fail_at(
+                b->L, line,
+                "%s.%s: %s.%s has another type or default value in the module above; %s %s = %s",
+                b->d->algorithm.name, key, own->name, field->name, example[0], field->name,
+                example[1]);
         }
         name_set known = {0};
         char words[200];

@@ -10,7 +10,7 @@
 
 /* The size of the shortest message that contains the beginning of this field. A list with a length
  * needs room for this length and for its new entries in `value`, because a module can send only the
- * used part of it. `size`: of the longest message. */
+ * used part of it. Any other array needs room for its new values that are not 0. `size`: of the longest message. */
 static uint32_t size_with_field(const shape *field, const unsigned char *value, uint32_t size)
 {
     if (field->used && shape_is_leaf(field->parts)) {
@@ -24,6 +24,9 @@ static uint32_t size_with_field(const shape *field, const unsigned char *value, 
     uint32_t offset = 0;
     while (offset < size && marks[offset] == 0) {
         offset++;
+    }
+    for (uint32_t at = offset; at < size && !shape_is_leaf(field); at++) {
+        offset = marks[at] != 0 && value[at] != 0 ? at : offset;
     }
     g_free(marks);
     return MIN(offset + 1, size);

@@ -317,7 +317,16 @@ bool write_distribution(GString *out, dimension d, const distribution *value)
             return true;
         }
     }
-    return false;
+    if (value->table->count > WRITTEN_VALUES_MAX) {
+        return false;
+    }
+    for (uint32_t i = 0; i < value->table->count; i++) {
+        g_string_append(out, i == 0 ? "empirical({ " : ", ");
+        write_quantity(out, d, value->table->value[i]);
+    }
+    g_string_append(out, " }");
+    write_limits(out, d, value);
+    return true;
 }
 
 void distributions_open(lua_State *L)

@@ -205,8 +205,8 @@ static void store_row(lua_State *L, int index, const char *name, const shape *s,
         given++;
     }
     if (given > found) {
-        fail_at(L, line_of_caller(L), "%s has a key that is not a node from 0 to %u%s", name,
-                s->count - 1,
+        fail_at(L, line_of_caller(L), "%s has a key that is not %s from 0 to %u%s", name,
+                s->count == nodes ? "a node" : "an index", s->count - 1,
                 s->count < nodes ? "; its module declares no room for more values" : "");
     }
     if (found < s->count) {

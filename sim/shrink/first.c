@@ -480,8 +480,11 @@ static bool can_write(const shrink_options *o, const first_run *run, GError **er
     }
     if (wrong) {
         g_set_error(error, SHRINK_ERROR, SHRINK_ERROR_BAD,
-                    "%s:%d: dasim shrink cannot write this random %s() as one at a fixed time",
-                    o->file, wrong->line, action_name(wrong->action.kind));
+                    "%s:%d: dasim shrink cannot write this random %s() as one at a fixed time%s",
+                    o->file, wrong->line, action_name(wrong->action.kind),
+                    wrong->action.kind == ACTION_QUALITY
+                        ? "; has its empirical() more than 1,000 values?"
+                        : "");
     }
     g_string_free(text, TRUE);
     return wrong == NULL;

@@ -153,6 +153,13 @@ Test (vet, a_field_follows_an_array_of_structures_only_if_its_end_is_known) {
 #undef ARRAY
 }
 
+Test (vet, a_role_that_properties_read_has_one_field) {
+    ACCEPTED(p.state[1].role = "asker");
+    REFUSED("the fields asked and seen of state both have the role reader, but properties read "
+            "only one",
+            p.state[0].role = p.state[1].role = "reader");
+}
+
 Test (vet, a_name_in_braces_is_a_field) {
     ACCEPTED(p.messages[0].help = "let me in at {clock}, {} {A} {open");
     REFUSED("the text of REQUEST contains {cloc}, but REQUEST has no field cloc",

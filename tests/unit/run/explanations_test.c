@@ -2521,3 +2521,15 @@ Test (explanations, an_accepted_socket_can_be_that_of_another_client) {
                  "'a') p:listen(l) p:read(p:accept(l)) end) } }",
                  "(perhaps that of another client)", true);
 }
+
+Test (explanations, a_record_is_shown_with_its_own_members) {
+    expect_words("return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a', "
+                 "provides = 'consensus', promises = { 'agreement' }, "
+                 "requests = { PROPOSE = { value = { x = 0, y = 0 } } }, indications = { DECIDE = "
+                 "{ value = { p = 0, q = 0 } } }, "
+                 "on_request = { PROPOSE = function(me, m) me:indicate('DECIDE', { value = { p = "
+                 "m.value.y, q = m.value.x } }) end } } {}, "
+                 "faults = { at(0, request(0, 'PROPOSE', { value = { x = 1, y = 2 } }), request(1, "
+                 "'PROPOSE', { value = { x = 2, y = 1 } })) } }",
+                 "DECIDE {p=2 q=1}", true);
+}
