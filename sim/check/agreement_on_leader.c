@@ -399,11 +399,12 @@ static moment_of_run last_change(const leader_agreement *self, const world *w, u
 /* A message in flight can complete the election, if there was time for only a few like it. */
 static bool awaits_slow_message(const leader_agreement *self, const world *w)
 {
-    enum { MESSAGES_MIN = 12 }; /* in a row; an election on a ring of four nodes needs as many */
+    /* In a row. An election on a ring needs up to three tours, and can begin late. */
+    const int64_t messages = MAX(12, 4 * (int64_t)world_nodes(w));
     const int64_t calm = world_now(w) - calm_since(w);
     const message_delays delays = setbacks_delays(self->setbacks, w, calm_since(w));
     return delays.is_overdue ||
-           (delays.oldest.number > 0 && calm > 0 && delays.longest > calm / MESSAGES_MIN);
+           (delays.oldest.number > 0 && calm > 0 && delays.longest > calm / messages);
 }
 
 /* Has a further node found the right leader in the last quarter of the time without faults? A node

@@ -320,6 +320,7 @@ static void on_lost(lock_clients *self, world *w, uint32_t node, clients_state *
 {
     client *c = &s->clients[node];
     c->held &= ~(UINT64_C(1) << index);
+    s->counts.setback_at = world_now(w);
     if (c->phase == PHASE_HOLDING) {
         abandon_entry(self, w, node, s);
     } else {

@@ -351,6 +351,13 @@ uint64_t world_hash_of_node(const world *w, uint32_t node, uint32_t components)
     return end_digest(d);
 }
 
+static uint64_t hash_of_event(const world *w, uint32_t slot)
+{
+    digest *d = digest_new();
+    hash_event(w, d, 0, slot);
+    return end_digest(d);
+}
+
 uint64_t world_hash_of_events(const world *w, uint32_t components)
 {
     uint64_t sum = 0;
@@ -358,12 +365,19 @@ uint64_t world_hash_of_events(const world *w, uint32_t components)
     for (queue_entry next; queue_pop(copy, INT64_MAX, &next);) {
         const event *e = event_at(w, next.item);
         if (!event_is_stale(w, next.at, next.item) && belongs_to(e, components)) {
-            digest *d = digest_new();
-            hash_event(w, d, 0, next.item);
-            sum += end_digest(d);
+            sum += hash_of_event(w, next.item);
         }
     }
     queue_free(copy);
+    for (uint32_t node = 0; node < w->node_count; node++) {
+        for (uint32_t slot = first_waiting(w, core_of(w, node)); slot != SLAB_NONE;
+             slot = event_at(w, slot)->next) {
+            const bool counts = !(core_of(w, node)->flags & CORE_PAUSED) &&
+                                event_carries_message(event_at(w, slot)) &&
+                                belongs_to(event_at(w, slot), components);
+            sum += counts ? hash_of_event(w, slot) : 0;
+        }
+    }
     return sum;
 }
 

@@ -227,6 +227,8 @@ static void look_at(void *context, const queue_entry *entry)
     if (kind == EVENT_WAKE) {
         const core *c = core_of(l->w, e->node);
         result->has_busy_node |= c->wait_head != SLAB_NONE && c->wait_head != c->wait_tail;
+        result->has_message_at_node |=
+            c->wait_head != SLAB_NONE && event_carries_message(event_at(l->w, c->wait_head));
     }
     if (event_carries_message(e) && at > result->last_message) {
         result->last_message = at;

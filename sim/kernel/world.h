@@ -363,7 +363,8 @@ typedef struct world_outlook {
     bool has_timers;
     bool has_busy_node; /* several events wait at a node; the times cover only the first one */
     uint64_t oldest;
-    int64_t last_planned; /* the last timer or alarm; -1: there is none */
+    int64_t last_planned;     /* the last timer or alarm; -1: there is none */
+    bool has_message_at_node; /* it has arrived, and is the next event of a busy node */
 } world_outlook;
 world_outlook world_look_ahead(const world *w);
 /* The messages that were sent up to `last_record`, and are in flight or wait at a busy node. Only

@@ -65,10 +65,10 @@ bool has_active_majority(const world *w)
     return has_majority(w, is_active);
 }
 
-/* Has it happened in the last half of `settle`? `at`: the last time; 0: never. */
+/* Has it happened in the last half of `settle`, which is longer while clients wait? `at`: the last time; 0: never. */
 static bool still_happens(const execution *x, int64_t at)
 {
-    return at > 0 && world_now(x->session->world) - at <= x->scenario->settle / 2;
+    return at > 0 && world_now(x->session->world) - at <= settling_time(x->session) / 2;
 }
 
 /* Timers still expire and draw their next time, as those of candidates do after a split vote. */
@@ -116,9 +116,10 @@ static bool can_elect(const execution *x, int64_t patience)
 static bool can_catch_up(const execution *x)
 {
     const world *w = x->session->world;
+    const world_outlook next = world_look_ahead(w);
     return !x->scenario->has_settle && stack_providers(world_config_of(w), "log") != 0 &&
-           session_clients_wait(x->session) && world_look_ahead(w).last_message >= 0 &&
-           can_elect(x, 0);
+           session_clients_wait(x->session) &&
+           (next.last_message >= 0 || next.has_message_at_node) && can_elect(x, 0);
 }
 
 /* The first node with this role that reaches a majority; NOBODY: none. */
@@ -288,6 +289,18 @@ static bool write_goes_on(const execution *x)
     return writes && marks_show_arriving_bytes(&x->marks, s->world, x->scenario->settle);
 }
 
+/* After the stop, a client that loses its resource makes no new request. So fewer clients wait. */
+static bool still_have_victims(const execution *x)
+{
+    const session *s = x->session;
+    bool have = false;
+    for (uint32_t i = 0; i < s->load_count; i++) {
+        const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
+        have |= counts->setback_at > x->result->stopped_at && still_happens(x, counts->setback_at);
+    }
+    return have && session_clients_wait(s) && world_look_ahead(s->world).last_step >= 0;
+}
+
 static process_step step_of(const session *s, uint32_t process)
 {
     process_status status;
@@ -420,6 +433,10 @@ char *execution_why_still_at_work(const execution *x)
     }
     if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
         return progress_watch_words(&x->progress, s, x->result->metrics);
+    }
+    if (still_have_victims(x)) {
+        return g_strdup("clients wait, but others still lose their resources, which can end this "
+                        "wait: set `settle` to the time that this may take");
     }
     if (write_goes_on(x)) {
         return g_strdup("a process waits in p:write, but bytes still arrive in a socket: set "

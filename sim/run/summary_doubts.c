@@ -155,8 +155,8 @@ static void put_deadline(page *p, const scenario *s, const run_result *r)
         return;
     }
     const world_outlook next = world_look_ahead(r->world);
-    const bool has_messages =
-        r->settled && r->ended_at - r->stopped_at >= s->settle && next.last_message >= r->ended_at;
+    const bool has_messages = r->settled && r->ended_at - r->stopped_at >= s->settle &&
+                              (next.last_message >= r->ended_at || next.has_message_at_node);
     const bool draws = next.has_timers && world_timer_drew_at(r->world) >
                                               missed_since + (r->ended_at - missed_since) / 2;
     if (has_messages || draws) {

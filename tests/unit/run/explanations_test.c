@@ -2533,3 +2533,36 @@ Test (explanations, a_record_is_shown_with_its_own_members) {
                  "'PROPOSE', { value = { x = 2, y = 1 } })) } }",
                  "DECIDE {p=2 q=1}", true);
 }
+
+Test (explanations, a_message_at_a_busy_node_is_pending) {
+    expect_words("return scenario { nodes = 2, service_time = '300ms', duration = '1s', workload = "
+                 "lock_clients { clients = { 0 }, entries = 1 }, "
+                 "run = algorithm { name = 'hop', provides = 'mutex', promises = { "
+                 "'every_request_granted' }, messages = { M = { n = 0 } }, "
+                 "on_request = { ACQUIRE = function(me) me:send(1, 'M', { n = 251 }) end, RELEASE "
+                 "= function() end }, "
+                 "on_message = { M = function(me, m) if m.n == 0 then me:indicate('GRANTED') else "
+                 "me:send(m.from, 'M', { n = m.n - 1 }) end end } } {} }",
+                 "every_request_granted inconclusive", true);
+    expect_words("return scenario { nodes = 4, run = memory.replicated { log = log.raft { timeout "
+                 "= '8s', spread = '3s' } }, "
+                 "links = { latency = '2s' }, service_time = '40ms', workload = memory_clients { "
+                 "accesses = 1 }, duration = '1s' }",
+                 "every_access_completed inconclusive", true);
+}
+
+Test (explanations, clients_are_not_stuck_while_deadlocks_are_being_resolved) {
+    expect_words(
+        "return scenario { nodes = 24, resources = 2, links = { fifo = true }, duration = '1s', "
+        "run = mutex.chandy_misra_haas { delay = '10s', preempt = true, mutex = mutex.coordinator "
+        "{} }, "
+        "workload = lock_clients { hold = '5ms', entries = 1, together = 2, pick = 'random' } }",
+        "deadlock_detected inconclusive", true);
+}
+
+Test (explanations, an_election_on_a_ring_has_time_for_its_tours) {
+    expect_words("return scenario { nodes = 5, run = election.chang_roberts { patience = '50s' }, "
+                 "links = { latency = '7s' }, "
+                 "duration = '10s', faults = { at(0, elect(0)), drop('ELECTION', nth(1)) } }",
+                 "agreement_on_leader inconclusive", true);
+}
