@@ -162,7 +162,8 @@ typedef struct dasim_field {
     uint32_t count;   /* number of values, or DASIM_PER_...; 0 means 1 */
     uint32_t stride;  /* bytes from one value to the next; 0 means the size of the type */
     const char *role; /* the role of a node in which the value is not 0, for example "leader".
-                       * Scenarios can cause faults at the node that has a role; role("leader", i) looks at value i */
+                       * Scenarios can cause faults at the node that has a role: role("leader", i)
+                       * looks at value number i */
     const char *help;
 
     /* Names of the values 0, 1, ...; ends with NULL. They replace the numbers in traces and in

@@ -27,7 +27,8 @@ uint32_t role_next_change(const world *w, const role_field *f, uint32_t node, co
 
 #define NO_TOKEN UINT32_MAX
 
-/* The resource whose token a message carries; NO_TOKEN: it carries none. As for its receiver, a field that is not in the `size` bytes of the body is 0. */
+/* The resource whose token a message carries; NO_TOKEN: it carries none. As for its receiver, a
+ * field that is not in the `size` bytes of the body is 0. */
 uint32_t message_token(const world_config *config, uint32_t component, uint32_t type,
                        const void *body, size_t size);
 

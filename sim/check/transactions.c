@@ -50,7 +50,8 @@ static void destroy(void *state)
     g_free(self);
 }
 
-/* After transactions_check_reads(), which finds the transactions that only a read shows as committed. */
+/* After transactions_check_reads(), which finds the transactions that only a read shows as
+ * committed. */
 static bool has_committed_append(const transactions *self)
 {
     bool has = false;

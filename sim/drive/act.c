@@ -278,7 +278,7 @@ static void slow(faults *f, world *w, const action *a, uint32_t node)
     uint64_t before = world_records(w);
     world_slow(w, node, a->amount);
     bool moves_end =
-        a->lasts > 0 || (a->amount > 0 && fault_mark_of(f, w, node)->until[END_SLOW] > 0);
+        a->amount > 0 && (a->lasts > 0 || fault_mark_of(f, w, node)->until[END_SLOW] > 0);
     fault_state_of(f, w)->done += moves_end && world_records(w) == before;
     plan_end(f, w, END_SLOW, node, a->lasts);
 }

@@ -221,7 +221,8 @@ char *process_unknown_name(const char *name, const char *const *names, uint32_t 
                            near ? near : "", near ? "'?" : "");
 }
 
-/* The name can be misspelt, or that of a child that has ended or comes later, or of a process of another node. */
+/* The name can be misspelt, or that of a child that has ended or comes later, or of a process of
+ * another node. */
 static void note_unknown_name(const processes *self, world *w, uint32_t node, const char *name)
 {
     const char **names = g_new(const char *, self->count);

@@ -142,7 +142,8 @@ bool explore_less(const exploration *x, times_allowed allowed, exploration *less
 bool explore_lacks_ages(const exploration *x);
 
 /* Is the violated property about real time, and does a client make a request at a tick at which an
- * operation of another node can have ended? `at_fixed_time`: no random latency decides either time. */
+ * operation of another node can have ended? `at_fixed_time`: no random latency decides either
+ * time. */
 bool explore_has_request_at_answer(const exploration *x, bool at_fixed_time);
 /* Can the violation rest on the order of a request and an answer at another node, although the
  * scenario gives them the same time? In a run, such operations overlap. */

@@ -65,7 +65,8 @@ bool has_active_majority(const world *w)
     return has_majority(w, is_active);
 }
 
-/* Has it happened in the last half of `settle`, which is longer while clients wait? `at`: the last time; 0: never. */
+/* Has it happened in the last half of `settle`, which is longer while clients wait? `at`: the last
+ * time; 0: never. */
 static bool still_happens(const execution *x, int64_t at)
 {
     return at > 0 && world_now(x->session->world) - at <= settling_time(x->session) / 2;

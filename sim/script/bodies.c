@@ -10,7 +10,8 @@
 
 /* The size of the shortest message that contains the beginning of this field. A list with a length
  * needs room for this length and for its new entries in `value`, because a module can send only the
- * used part of it. Any other array needs room for its new values that are not 0. `size`: of the longest message. */
+ * used part of it. Any other array needs room for its new values that are not 0. `size`: of the
+ * longest message. */
 static uint32_t size_with_field(const shape *field, const unsigned char *value, uint32_t size)
 {
     if (field->used && shape_is_leaf(field->parts)) {

@@ -102,6 +102,19 @@ static void take_preempt(lua_State *L, const location *p, scenario *of)
         CHANGES, STEPS);
 }
 
+void preempt_check(const reader *r, scenario *out)
+{
+    const preempt_config before = out->preempt;
+    location p;
+    if (reader_get(r, "preempt", &p)) {
+        if (!lua_istable(r->L, -1)) { /* a list names processes */
+            take_preempt(r->L, &p, out);
+        }
+        lua_pop(r->L, 1);
+    }
+    out->preempt = before;
+}
+
 void preempt_read(const reader *r, scenario *out)
 {
     location p;

@@ -101,7 +101,10 @@ void processes_read(const reader *r, scenario *out)
     lua_State *L = r->L;
     script *s = script_of(L);
     location p, entry;
-    if (!reader_get(r, "processes", &p)) {
+    if (!reader_get(r, "processes", &p)) { /* another variant can have them */
+        int64_t unused;
+        read_integer(r, "children", 0, CHILDREN_MAX, &unused);
+        preempt_check(r, out);
         return;
     }
     reader list = reader_of_value(L, -1, &p, NULL, true);

@@ -447,6 +447,8 @@ void topology_read(const reader *r, scenario *out);
 void workload_read(const reader *r, scenario *out);
 void processes_read(const reader *r, scenario *out);
 void preempt_read(const reader *r, scenario *out);
+/* Without processes, the key has no effect, but a wrong value is still an error. */
+void preempt_check(const reader *r, scenario *out);
 void faults_read(const reader *r, scenario *out);
 void reach_read(const reader *r, scenario *out);
 

@@ -15,7 +15,8 @@
 void write_quantity(GString *out, dimension d, int64_t value);
 
 /* exponential("2ms"), and a fixed value as write_quantity() does. Durations are never negative, so
- * `min` is left out if it is 0 or 1 ns. Returns false if the distribution is empirical, and has more than WRITTEN_VALUES_MAX values. */
+ * `min` is left out if it is 0 or 1 ns. Returns false if the distribution is empirical, and has
+ * more than WRITTEN_VALUES_MAX values. */
 enum { WRITTEN_VALUES_MAX = 1000 };
 bool write_distribution(GString *out, dimension d, const distribution *value); /* distributions.c */
 

@@ -1,6 +1,6 @@
 -- A search cannot see what a handler in C does with times. Its requests have 136 bytes.
 -- explore | 0 | ^  assumed: the C code of modules_in_c does nothing else at times and ages
--- explore --set when=1 | 2 | start of the run: if its clock shows 377 ns, it does something else than long after the start
+-- explore --set when=1 | 2 | if its clock shows 377 ns, it does something else than long after
 -- explore --set when=2 | 2 | if a stored time of 0 means never, test that first
 -- explore --set when=3 | 2 | if its clock shows 40.0 ms, it does something else
 -- explore --set when=4 | 1 | node 0 receives PROPOSAL value=8

@@ -474,6 +474,8 @@ Test (summary, a_fault_that_finds_no_target_is_named) {
                 DID_NOT "it found no node with the role holding\n");
     summary_has(LOCK("resources = 2, faults = { at('50us', crash(role('holding'))) }"),
                 DID_NOT "it found no node with the role holding for resource 0\n");
+    summary_has(LOCK("faults = { at('50us', slow(0, 0, { lasts = '1ms' })) }"),
+                DID_NOT "the node was not slow\n");
     summary_has(LOCK("faults = { at('1ms', recover(random_node())) }"),
                 DID_NOT "it found no node for random_node()\n");
     summary_has(LOCK("faults = { at('50us', cut(0, role('holding'))) }"),
