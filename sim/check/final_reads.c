@@ -350,7 +350,7 @@ const char *final_reads_missing(const world_config *config, const property *p)
     operation_reader found;
     value_fields result;
     if (!operations_find(config, p, &found) || found.request_value.is_list) {
-        return "the request must add one value, not a list";
+        return "the request must add one value, not a list or a record";
     }
     const dasim_algorithm *a = config->stack[found.component].algorithm;
     bool is_set = p == &every_value_read, is_acknowledged = false;
@@ -383,6 +383,11 @@ const char *final_reads_missing(const world_config *config, const property *p)
     }
     if (is_set && (list == NULL || (list->type == DASIM_BOOL && added->type != DASIM_BOOL))) {
         return "READ_OK needs a list of the values themselves; of several lists, name it `values`";
+    }
+    if (is_set ? (list->values == NULL) != (added->values == NULL)
+               : !operations_are_numbers(a, p->operations)) {
+        return is_set ? "the request and READ_OK must both have numbers, or both have names"
+                      : "ADD and READ_OK must have numbers, not names";
     }
     return NULL;
 }

@@ -348,7 +348,8 @@ static uint64_t used_parts(const dasim_message *o, const operation_use *use)
         value.parts = UINT64_C(1) << list;
     }
     for (size_t i = 0; i < G_N_ELEMENTS(use->fields) && use->fields[i]; i++) {
-        value.parts |= fields_named(o, use->fields[i]).parts;
+        value.parts |=
+            fields_have(o->fields, use->fields[i]) ? fields_named(o, use->fields[i]).parts : 0;
     }
     return value.parts;
 }
@@ -376,6 +377,28 @@ static bool uses_time(const dasim_message *o, const operation_use *use)
         uses |= field_is_from_clock(&o->fields[__builtin_ctzll(left)]);
     }
     return uses;
+}
+
+static bool is_numbers(const dasim_message *o, const operation_use *use)
+{
+    bool is = true;
+    for (uint64_t left = used_parts(o, use); left != 0; left &= left - 1) {
+        is &= o->fields[__builtin_ctzll(left)].values == NULL;
+    }
+    for (size_t i = 0; i < G_N_ELEMENTS(use->fields) && use->fields[i]; i++) {
+        is &= !fields_named(o, use->fields[i]).is_list;
+    }
+    return is;
+}
+
+bool operations_are_numbers(const dasim_algorithm *a, const operation_names *names)
+{
+    bool are = true;
+    for (const operation_use *use = names->uses; use->name; use++) {
+        const dasim_message *o = find_with_fields(a, use->name);
+        are &= o == NULL || is_numbers(o, use);
+    }
+    return are;
 }
 
 /* The name of an operation with several fields, of which the property could read the wrong one. */

@@ -170,4 +170,8 @@ void operations_keep_unknown(const world *w, const record *request, unknown_requ
  * records than its own must not be needed to show the violation. */
 void operations_apply_unknown(const unknown_request *request, finding *result);
 
+/* For a property that calculates with values. False if one of `uses` has names instead of numbers,
+ * or if one of its further fields is a list or a record. */
+bool operations_are_numbers(const dasim_algorithm *a, const operation_names *names);
+
 #endif

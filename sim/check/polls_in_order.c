@@ -669,6 +669,9 @@ static const char *missing_of(const world_config *config, const property *p)
          !fields_have(found.request->fields, "stream"))) {
         return "SEND needs the numbers `stream` and `value`";
     }
+    if (!operations_are_numbers(config->stack[found.component].algorithm, p->operations)) {
+        return "streams, messages and offsets must be numbers, not names, lists or records";
+    }
     return offset_field(found.indication) ? NULL : "SEND_OK needs a field `value`, the offset";
 }
 

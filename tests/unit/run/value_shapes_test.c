@@ -13,7 +13,8 @@ static void expect_verdict(const char *name, const char *change, const char *fie
         "local ok = op .. '_OK'\n"
         "local a = algorithm { name = 'a', provides = 's', promises = { name },\n"
         "  requests = { [op] = fields, READ = {} }, answers = { [op] = ok, READ = 'READ_OK' },\n"
-        "  indications = { [ok] = op == 'TXN' and result or {}, READ_OK = result },\n"
+        "  indications = { [ok] = (op == 'TXN' or op == 'SEND') and result or {}, READ_OK = result "
+        "},\n"
         "  on_request = { [op] = function(me) me:indicate(ok) end,\n"
         "    READ = function(me) me:indicate('READ_OK', values) end } }\n"
         "return scenario { nodes = 2, run = a {}, processes = { process(0, function(p)\n"
@@ -201,4 +202,12 @@ Test (value_shapes, an_origin_alone_is_no_value) {
 Test (value_shapes, values_with_other_members_are_not_compared) {
     expect_broadcast("no_creation", LIST_OF_RECORDS("client"), "", VERDICT_HOLDS);
     expect_broadcast("no_creation", LIST_OF_RECORDS("source"), "", VERDICT_INCONCLUSIVE);
+}
+
+Test (value_shapes, names_are_no_numbers) {
+    expect_set("values = list(3, one_of('a', 'b'))", "values = { 'b' }", VERDICT_INCONCLUSIVE);
+    expect_verdict("exact_sum", "ADD", "value = one_of('up', 'down')", "value = 0", "value = 1",
+                   VERDICT_INCONCLUSIVE);
+    expect_verdict("polls_in_order", "SEND", "stream = one_of('a', 'b'), value = 0", "value = 0",
+                   "", VERDICT_INCONCLUSIVE);
 }
