@@ -14,7 +14,8 @@ static const char exit_status[] =
 
 /* Options that every command has. */
 const option common_options[] = {
-    {"plugin-path", "FOLDER", "search FOLDER and its folders first for modules; may be repeated"},
+    {"plugin-path", "FOLDER",
+     "search FOLDER, and folders such as FOLDER/mutex, first for modules; may be repeated"},
     {"help", NULL, "print this text"},
     {0},
 };

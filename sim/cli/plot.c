@@ -223,6 +223,17 @@ static void draw_all(plot_job *job, const analysis *a, const GArray *shares)
     g_ptr_array_free(where, TRUE);
 }
 
+/* The last sweep with exactly this name; NULL: there is none. */
+static const analysis_scenario *find_named(const GArray *scenarios, const char *name)
+{
+    for (guint i = scenarios->len; i-- > 0;) {
+        if (strcmp(g_array_index(scenarios, analysis_scenario, i).name, name) == 0) {
+            return &g_array_index(scenarios, analysis_scenario, i);
+        }
+    }
+    return NULL;
+}
+
 /* The last sweep of the scenario that --scenario names, or of the database. Other sweeps are
  * mentioned on standard error. Returns the number of sweeps if there is no such scenario. */
 static guint choose_sweep(const plot_job *job, const GArray *scenarios)
@@ -230,6 +241,7 @@ static guint choose_sweep(const plot_job *job, const GArray *scenarios)
     enum { DIGITS = 8 }; /* of a digest, to distinguish the versions of a scenario */
     const char *wanted = arguments_value(job->arguments, "scenario");
     guint chosen = scenarios->len;
+    const analysis_scenario *named = wanted ? find_named(scenarios, wanted) : NULL;
     GString *names = g_string_new(NULL);
     for (guint i = 0; i < scenarios->len; i++) {
         const analysis_scenario *s = &g_array_index(scenarios, analysis_scenario, i);
@@ -238,8 +250,10 @@ static guint choose_sweep(const plot_job *job, const GArray *scenarios)
         if (s->versions > 1) {
             g_string_append_printf(names, " (%.*s)", DIGITS, s->digest);
         }
-        bool fits = wanted == NULL || store_is_same_file(wanted, s->name) ||
-                    (strlen(wanted) >= DIGITS && g_str_has_prefix(s->digest, wanted));
+        bool fits =
+            wanted == NULL ||
+            (named && store_is_same_file(named->name, named->question, s->name, s->question)) ||
+            (strlen(wanted) >= DIGITS && g_str_has_prefix(s->digest, wanted));
         chosen = fits ? i : chosen;
     }
     if (chosen == scenarios->len && wanted) {

@@ -305,6 +305,7 @@ static void on_granted(lock_clients *self, world *w, uint32_t node, clients_stat
     if (c->has_lost) {
         abandon_entry(self, w, node, s);
     } else if (c->next < self->config.together) {
+        s->counts.step_at = world_now(w);
         acquire_next(self, w, node, s);
     } else {
         c->phase = PHASE_HOLDING;
@@ -320,7 +321,7 @@ static void on_lost(lock_clients *self, world *w, uint32_t node, clients_state *
 {
     client *c = &s->clients[node];
     c->held &= ~(UINT64_C(1) << index);
-    s->counts.setback_at = world_now(w);
+    s->counts.step_at = world_now(w);
     if (c->phase == PHASE_HOLDING) {
         abandon_entry(self, w, node, s);
     } else {

@@ -98,7 +98,8 @@ static char *find(catalogue *c, const char *name)
     const guint first = GPOINTER_TO_UINT(g_hash_table_lookup(c->listed, name));
     for (guint i = first; i < c->folders->len; i++) {
         char *file = g_strdup_printf("%s/%s.so", (const char *)c->folders->pdata[i], name);
-        if (access(file, F_OK) == 0) {
+        /* A broken link must not let another module of this name run. */
+        if (access(file, F_OK) == 0 || g_file_test(file, G_FILE_TEST_IS_SYMLINK)) {
             return file;
         }
         g_free(file);

@@ -327,10 +327,12 @@ static void make_metrics(analysis *a)
 #define OWN_BUILDS                                                                                 \
     "SELECT DISTINCT sweep, algorithm, digest FROM modules JOIN cells c ON c.id = cell WHERE "     \
     "instr(settings, ' --plugin-path ')"
-#define VERSIONS "(SELECT count(*) FROM sweeps WHERE is_same_file(scenario, s.scenario))"
+#define VERSIONS                                                                                   \
+    "(SELECT count(*) FROM sweeps WHERE is_same_file(scenario, question, s.scenario, s.question))"
 static const char select_sweep[] =
     "SELECT scenario, question, version, lower(hex(digest)), " VERSIONS
-    ", id = (SELECT max(id) FROM sweeps WHERE is_same_file(scenario, s.scenario))"
+    ", id = (SELECT max(id) FROM sweeps WHERE is_same_file(scenario, question, s.scenario, "
+    "s.question))"
     ", (SELECT min(m.algorithm) FROM (" OWN_BUILDS ") m JOIN (" OWN_BUILDS
     ") later USING (algorithm)"
     " WHERE m.sweep = s.id AND later.sweep > s.id AND later.digest <> m.digest)"
@@ -635,7 +637,8 @@ GArray *analysis_sweeps(store *s, GError **error)
 
 static void take_scenario(void *into, guint cell, sqlite3_stmt *row)
 {
-    analysis_scenario found = {text_of(row, 0), text_of(row, 1), (guint)sqlite3_column_int(row, 2)};
+    analysis_scenario found = {text_of(row, 0), text_of(row, 1), (guint)sqlite3_column_int(row, 2),
+                               text_of(row, 3)};
     (void)cell;
     g_array_append_val(into, found);
 }
@@ -645,6 +648,7 @@ static void scenario_clear(void *data)
     analysis_scenario *found = data;
     g_free(found->name);
     g_free(found->digest);
+    g_free(found->question);
 }
 
 GArray *analysis_scenarios(store *s, GError **error)
@@ -653,7 +657,7 @@ GArray *analysis_scenarios(store *s, GError **error)
     static const char sql[] =
         "SELECT scenario, lower(hex("
         "iif(id = max(id) OVER (PARTITION BY digest), digest, hash))), " VERSIONS
-        " FROM sweeps s ORDER BY id";
+        ", question FROM sweeps s ORDER BY id";
     GArray *all = g_array_new(FALSE, FALSE, sizeof(analysis_scenario));
     g_array_set_clear_func(all, scenario_clear);
     if (!each_row(s, all, 0, sql, 0, take_scenario, error)) {

@@ -106,6 +106,7 @@ GArray *analysis_sweeps(store *s, GError **error);
 typedef struct analysis_scenario {
     char *name, *digest;
     guint versions; /* number of sweeps with this name: it is more than 1 if the file has changed */
+    char *question;
 } analysis_scenario;
 /* The analysis_scenario of each sweep of the database, in the same order. */
 GArray *analysis_scenarios(store *s, GError **error);

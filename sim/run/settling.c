@@ -306,6 +306,19 @@ static bool misses_slow_message(const execution *x, bool was_quiet)
     return misses;
 }
 
+/* The first rounds are short if the first message is sent late. With an election, the default
+ * `settle` can then be over after a few messages. */
+static bool has_had_few_delays(const execution *x)
+{
+    enum { DELAYS_MIN = 12 };
+    const session *s = x->session;
+    const int64_t usual =
+        distribution_sample(&x->scenario->world.network.usual.delay, UINT64_MAX / 2);
+    return !x->scenario->has_settle && !session_is_idle(s) &&
+           world_look_ahead(s->world).last_message >= 0 &&
+           (world_now(s->world) - x->result->stopped_at) / DELAYS_MIN < usual;
+}
+
 /* What the second phase has seen. See settle() for the two counts. */
 typedef struct settling {
     uint32_t rounds, quiet;
@@ -359,7 +372,7 @@ static bool is_too_short(const execution *x, const settling *seen)
     /* A watch that has given up has not counted its rounds. */
     bool has_had_rounds = x->is_blocked && (!x->progress.budget.is_used_up || session_is_idle(s));
     bool lacks_rounds = (seen->quiet < quiet_rounds_needed(x) || settling_awaits_client(s) ||
-                         misses_slow_message(x, seen->was_quiet)) &&
+                         misses_slow_message(x, seen->was_quiet) || has_had_few_delays(x)) &&
                         !has_had_rounds && !is_idle(x, seen->rounds);
     /* While clients wait, the default `settle` covers all timeouts, but no steps of clocks. */
     bool needs_timeouts = session_is_idle(s)

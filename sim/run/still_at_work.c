@@ -290,14 +290,14 @@ static bool write_goes_on(const execution *x)
     return writes && marks_show_arriving_bytes(&x->marks, s->world, x->scenario->settle);
 }
 
-/* After the stop, a client that loses its resource makes no new request. So fewer clients wait. */
-static bool still_have_victims(const execution *x)
+/* After the stop, no client begins another entry, so each such step brings the end closer. */
+static bool still_exchange_resources(const execution *x)
 {
     const session *s = x->session;
     bool have = false;
     for (uint32_t i = 0; i < s->load_count; i++) {
         const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
-        have |= counts->setback_at > x->result->stopped_at && still_happens(x, counts->setback_at);
+        have |= counts->step_at > x->result->stopped_at && still_happens(x, counts->step_at);
     }
     return have && session_clients_wait(s) && world_look_ahead(s->world).last_step >= 0;
 }
@@ -435,8 +435,8 @@ char *execution_why_still_at_work(const execution *x)
     if (x->is_blocked && !session_is_idle(s) && settling_sees_overload(s)) {
         return progress_watch_words(&x->progress, s, x->result->metrics);
     }
-    if (still_have_victims(x)) {
-        return g_strdup("clients wait, but others still lose their resources, which can end this "
+    if (still_exchange_resources(x)) {
+        return g_strdup("clients wait, but some still get or lose resources, which can end this "
                         "wait: set `settle` to the time that this may take");
     }
     if (write_goes_on(x)) {

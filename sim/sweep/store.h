@@ -83,9 +83,10 @@ struct sqlite3_stmt *store_statement(store *s, const char *sql);
  * some of its rows; all further writing then fails with the same error. */
 void store_set_error(store *s, GError **error);
 
-/* True if two names of scenarios probably mean one file: they are equal apart from "./", or one is
- * absolute and ends with the other. A database does not know the folder in which a sweep ran. In
- * SQL, this is is_same_file(). */
-bool store_is_same_file(const char *name, const char *other);
+/* True if two sweeps are probably of one file: its names are equal apart from "./". A database does
+ * not know the folder in which a sweep ran. So an absolute name also fits a relative one with which
+ * it ends, if the questions are equal. In SQL, this is is_same_file(). */
+bool store_is_same_file(const char *name, const char *question, const char *other,
+                        const char *other_question);
 
 #endif

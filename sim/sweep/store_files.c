@@ -166,14 +166,17 @@ bool store_can_use_files(const char *file, bool writes, GError **error)
     return can;
 }
 
-bool store_is_same_file(const char *name, const char *other)
+bool store_is_same_file(const char *name, const char *question, const char *other,
+                        const char *other_question)
 {
+    if (strstr(name, "../") || strstr(other, "../")) {
+        return strcmp(name, other) == 0;
+    }
     char *a = g_canonicalize_filename(name, "/"), *b = g_canonicalize_filename(other, "/");
-    const bool leaves_folder = strstr(name, "../") || strstr(other, "../");
-    const bool is_same = leaves_folder                       ? strcmp(name, other) == 0
-                         : (*name == '/') == (*other == '/') ? strcmp(a, b) == 0
-                         : *name == '/'                      ? g_str_has_suffix(a, b)
-                                                             : g_str_has_suffix(b, a);
+    const bool is_same = (*name == '/') == (*other == '/')
+                             ? strcmp(a, b) == 0
+                             : strcmp(question, other_question) == 0 &&
+                                   (*name == '/' ? g_str_has_suffix(a, b) : g_str_has_suffix(b, a));
     g_free(a);
     g_free(b);
     return is_same;
@@ -181,15 +184,17 @@ bool store_is_same_file(const char *name, const char *other)
 
 static void compare_files(sqlite3_context *call, int count, sqlite3_value **values)
 {
-    (void)count;
-    const char *name = (const char *)sqlite3_value_text(values[0]);
-    const char *other = (const char *)sqlite3_value_text(values[1]);
-    sqlite3_result_int(call, name && other && store_is_same_file(name, other));
+    const char *texts[4] = {"", "", "", ""};
+    for (int i = 0; i < count; i++) {
+        texts[i] = (const char *)sqlite3_value_text(values[i]);
+        texts[i] = texts[i] ? texts[i] : "";
+    }
+    sqlite3_result_int(call, store_is_same_file(texts[0], texts[1], texts[2], texts[3]));
 }
 
 bool store_register_is_same_file(sqlite3 *db)
 {
     const int flags = SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_DIRECTONLY;
-    return sqlite3_create_function(db, "is_same_file", 2, flags, NULL, compare_files, NULL, NULL) ==
+    return sqlite3_create_function(db, "is_same_file", 4, flags, NULL, compare_files, NULL, NULL) ==
            SQLITE_OK;
 }

@@ -2566,3 +2566,21 @@ Test (explanations, an_election_on_a_ring_has_time_for_its_tours) {
                  "duration = '10s', faults = { at(0, elect(0)), drop('ELECTION', nth(1)) } }",
                  "agreement_on_leader inconclusive", true);
 }
+
+Test (explanations, a_client_that_gets_one_resource_after_another_is_not_stuck) {
+    expect_words(
+        "return scenario { nodes = 4, resources = 6, duration = '1s', links = { latency = '300ms' "
+        "}, "
+        "run = mutex.coordinator { request_timeout = '1s', epochs = true, election = "
+        "election.bully { timeout = '1s' } }, "
+        "workload = lock_clients { hold = '5ms', entries = 1, together = 6, ordered = true } }",
+        "every_request_granted inconclusive", true);
+}
+
+Test (explanations, a_late_first_message_has_time_to_arrive) {
+    expect_words("return scenario { nodes = 2, duration = '1s', links = { latency = '2s' }, "
+                 "run = mutex.coordinator { request_timeout = '1s', epochs = true, election = "
+                 "election.chang_roberts {} }, "
+                 "workload = lock_clients { hold = '5ms', think = '1ms', entries = 2 } }",
+                 "every_request_granted inconclusive", true);
+}
