@@ -1042,8 +1042,6 @@ static bool violates_final_read(const exploration *x)
     return p && p->has_stragglers;
 }
 
-/* The draws come first: a timer that expires and arms itself also postpones its expiry with other
- * random numbers, and times do not change that. */
 /* Does a node that has just resumed make a step before a timer that is due? */
 static bool passes_timer_after_pause(const exploration *x)
 {
@@ -1058,6 +1056,8 @@ static bool passes_timer_after_pause(const exploration *x)
     return passes;
 }
 
+/* The draws come first: a timer that expires and arms itself also postpones its expiry with other
+ * random numbers, and times do not change that. */
 static const char *why_not_repeated(const exploration *x)
 {
     return is_interrupted(x)         ? "dasim was interrupted while it tried to repeat this run"

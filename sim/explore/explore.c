@@ -426,8 +426,7 @@ static bool adapt_times(exploration *x, GError **error)
     case STEP_NEEDS_EARLY:
         g_snprintf(text, sizeof text,
                    "%s: if its clock shows %s, it does something else than long after the start; "
-                   "if a stored time of 0 means "
-                   "never, test that first",
+                   "if a stored time of 0 means never, test that first",
                    depends_on_start, duration_format(r->need).text);
         return refuse(x->scenario, error, "run", text);
     case STEP_FAILS_LATE:

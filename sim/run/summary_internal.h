@@ -55,8 +55,9 @@ bool elects_by_itself(const world *w, uint32_t component);
 uint32_t count_refusing_disks(const world *w, uint32_t *first);
 
 /* Remarks about parts of the scenario that are allowed, but probably not meant. */
-void put_replaced_properties(page *p, const GArray *verdicts);
 void put_doubts(page *p, const scenario *s, const run_result *r);
+/* One of these remarks: a property of the scenario has the name of one of dasim. */
+void put_replaced_properties(page *p, const GArray *verdicts);
 
 /* Remarks that the run has hardly tested a property that holds. */
 void put_weak_tests(page *p, const scenario *s, const run_result *r);

@@ -320,8 +320,7 @@ static const char *words_on(const script *s, const process_handle *h, char buffe
     }
     if (a->descriptor && error == -DASIM_EMSGSIZE) {
         return ": a datagram must fit into the `buffer` of a socket together with 12 further "
-               "bytes, and an \"internet\" datagram "
-               "into one packet";
+               "bytes, and an \"internet\" datagram into one packet";
     }
     if (a->descriptor && error == -DASIM_ENOSYS) {
         return ": the channel of this descriptor does not have this call";
