@@ -399,10 +399,10 @@ static moment_of_run last_change(const leader_agreement *self, const world *w, u
 /* A message in flight can complete the election, if there was time for only a few like it. */
 static bool awaits_slow_message(const leader_agreement *self, const world *w)
 {
-    /* In a row. An election on a ring needs up to three tours, and can begin late. */
-    const int64_t messages = MAX(12, 4 * (int64_t)world_nodes(w));
     const int64_t calm = world_now(w) - calm_since(w);
     const message_delays delays = setbacks_delays(self->setbacks, w, calm_since(w));
+    /* In a row. An election on a ring needs up to three tours, and can begin late. */
+    const int64_t messages = MAX(12, delays.has_tour ? 4 * (int64_t)world_nodes(w) : 0);
     return delays.is_overdue ||
            (delays.oldest.number > 0 && calm > 0 && delays.longest > calm / messages);
 }
@@ -466,7 +466,10 @@ static void judge(void *state, const world *w, run_end end, finding *result)
         g_string_append(reason, "; more and more nodes find the leader, so set a longer `settle`");
         end.is_short = true;
     }
-    end.is_short |= awaits_slow_message(self, w);
+    if (end.settled && !end.is_short && awaits_slow_message(self, w)) {
+        g_string_append(reason, "; a message is still in flight, so set a longer `settle`");
+        end.is_short = true;
+    }
     *result = finding_at_end(end, since.record, since.at, reason);
     result->lacks_request = note == 0 && lacks_call(self, wrong);
 }

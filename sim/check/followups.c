@@ -316,18 +316,28 @@ bool followups_has_forgotten(const followups *f)
     return f->backlog.added > BACKLOG_RECORDS;
 }
 
+static bool passes_on(const record *received, const record *sent)
+{
+    return received->kind == RECORD_RECEIVE && sent->node == received->node &&
+           sent->peer != received->peer &&
+           (sent->cause == received->number || sent->at == received->at);
+}
+
 message_delays followups_delays(const followups *f, int64_t now, int64_t since,
                                 const bool *is_paused)
 {
     const uint64_t added = f->backlog.added;
     map *ends = map_new(); /* record of a SEND -> time of its arrival; -1: it was lost */
-    record oldest = {0};
+    record oldest = {0}, next_sent = {0};
+    bool has_tour = false;
     int64_t longest = 0, longest_since = 0, end;
     for (uint64_t i = added; i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
         record r = backlog_at(f, i);
         if ((r.kind == RECORD_RECEIVE || r.kind == RECORD_LOST) && r.cause > 0) {
             map_put(ends, r.cause, r.kind == RECORD_LOST ? -1 : r.at);
+            has_tour |= next_sent.number > 0 && r.at >= since && passes_on(&r, &next_sent);
         } else if (r.kind == RECORD_SEND && f->components >> r.component & 1) {
+            next_sent = r;
             if (map_take(ends, r.number, &end)) {
                 longest = MAX(longest, end - r.at);
                 longest_since = MAX(longest_since, end - MAX(r.at, since));
@@ -338,5 +348,5 @@ message_delays followups_delays(const followups *f, int64_t now, int64_t since,
     }
     map_free(ends);
     return (message_delays){oldest, oldest.number > 0 && (now - oldest.at) / 2 > longest,
-                            longest_since};
+                            longest_since, has_tour};
 }

@@ -85,6 +85,7 @@ typedef struct message_delays {
     record oldest;   /* the oldest message in flight, without its body; number 0: none */
     bool is_overdue; /* it has taken more than twice as long as any other */
     int64_t longest; /* the longest time after `since` that a delivered message was in flight */
+    bool has_tour;   /* after `since`, a node has passed a message on to a third node */
 } message_delays;
 
 /* Messages in flight to paused nodes do not count. */

@@ -290,7 +290,17 @@ static bool write_goes_on(const execution *x)
     return writes && marks_show_arriving_bytes(&x->marks, s->world, x->scenario->settle);
 }
 
-/* After the stop, no client begins another entry, so each such step brings the end closer. */
+static bool has_paused_client(const session *s)
+{
+    bool has = false;
+    for (uint32_t node = 0; node < world_nodes(s->world) && !has; node++) {
+        has = world_is_paused(s->world, node) && settling_client_waits(s, node);
+    }
+    return has;
+}
+
+/* After the stop, no client begins another entry, so each such step brings the end closer. That
+ * does not help a client whose node is paused. */
 static bool still_exchange_resources(const execution *x)
 {
     const session *s = x->session;
@@ -299,7 +309,8 @@ static bool still_exchange_resources(const execution *x)
         const load_counts *counts = world_driver_state(s->world, s->loads[i]->driver);
         have |= counts->step_at > x->result->stopped_at && still_happens(x, counts->step_at);
     }
-    return have && session_clients_wait(s) && world_look_ahead(s->world).last_step >= 0;
+    return have && session_clients_wait(s) && world_look_ahead(s->world).last_step >= 0 &&
+           !has_paused_client(s);
 }
 
 static process_step step_of(const session *s, uint32_t process)

@@ -2584,3 +2584,19 @@ Test (explanations, a_late_first_message_has_time_to_arrive) {
                  "workload = lock_clients { hold = '5ms', think = '1ms', entries = 2 } }",
                  "every_request_granted inconclusive", true);
 }
+
+Test (explanations, announcements_do_not_hide_two_leaders_for_ever) {
+    expect_words("return scenario { nodes = 13, links = { latency = '200ms' }, duration = '10s', "
+                 "run = election.bully { timeout = '1s', announce_every = '100ms' }, "
+                 "faults = { at('1s', partition({ 0, 1 })), at('2s', elect(1)) } }",
+                 "agreement_on_leader violated", true);
+}
+
+Test (explanations, other_clients_do_not_hide_one_that_is_paused_for_ever) {
+    expect_words("return scenario { nodes = 12, resources = 3, links = { latency = '1ms' }, "
+                 "duration = '1s', settle = '2s', "
+                 "run = mutex.coordinator { request_timeout = '200ms', lease = '1s' }, "
+                 "workload = lock_clients { together = 2, think = '10ms', hold = '5ms', "
+                 "entries = 3 }, faults = { at('10500us', pause(2)) } }",
+                 "every_request_granted violated", true);
+}
