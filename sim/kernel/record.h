@@ -198,8 +198,8 @@ typedef struct record {
 /* The text of the RECORD_NOTE about a fault of a disk begins with this. Its `component` is 0. */
 #define DISK_NOTE "the disk "
 #define SYNC_FAILS "the disk has not stored the state: a sync fails" /* the text of a NOTE */
-#define NO_VICTIM_NOTE "kill(\""        /* begins the note that no process has the name of a kill */
 #define KILL_NOTE ": killed by SIGKILL" /* the same, after the name of the process */
+#define NO_VICTIM_NOTE "kill(\""        /* begins the note that no process has the name of a kill */
 
 /* How long the request after a note with REASON_WAITED has waited at its node. The digits of the
  * text are this time in ns. */
