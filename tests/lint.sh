@@ -38,7 +38,7 @@ sweep      | run statistics script check observe drive kernel plugin confine bas
 shrink     | run script observe drive kernel plugin base text | glib
 explore    | shrink run statistics script check observe drive kernel plugin base text | glib
 complexity | run statistics sandbox script check observe drive kernel plugin base text | glib
-report     | sweep run statistics sandbox script check observe drive kernel plugin base text | glib sqlite
+report     | sweep shrink run statistics sandbox script check observe drive kernel plugin base text | glib sqlite
 cli        | *                                                                | glib
 live       | *                                                                | glib xxhash
 mpi        | *                                                                | glib mpi

@@ -323,8 +323,8 @@ const property every_request_answered = {
     .subject = "request of a live client",
     .statement = "after faults stop, every request of a live client gets its answer",
     .detail = "It is about a service that declares `answers`: each request of request_clients,\n"
-              "request() and p:ask counts. With request_clients, it is always checked;\n"
-              "otherwise `promises` or `expect` must name it.\n"
+              "request() and p:ask counts, if `answers` names its kind. With request_clients,\n"
+              "it is always checked; otherwise `promises` or `expect` must name it.\n"
               "An answer NAME_UNCERTAIN, with which the service gives a request up, counts, too.\n"
               "So does a `timeout` of the client, except that of a final read, which it repeats.\n"
               "The line \"given up\" of `dasim run` shows that.",

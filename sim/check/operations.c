@@ -618,11 +618,12 @@ static size_t common_prefix(const dasim_field *fields, uint64_t parts)
     return length;
 }
 
-/* "[1 2]"; a record: "{a=[1 2] b=0}" */
+/* "[1 2]"; a record: "{a=[1 2] b=0}". A text that is cut ends with a part of `hash`, so that two
+ * values look different even if they begin alike. */
 static char *text_of(const operation_reader *reader, const dasim_field *fields, value_fields value,
-                     const record *r)
+                     const record *r, int64_t hash)
 {
-    enum { ROOM = sizeof(shown_value) - sizeof "..." };
+    enum { ROOM = sizeof(shown_value) - sizeof "... (checksum 12345678) of node 4294967295" };
     const size_t prefix = common_prefix(fields, value.parts);
     const bool is_record = (value.parts & (value.parts - 1)) != 0;
     GString *text = g_string_new(NULL);
@@ -642,7 +643,8 @@ static char *text_of(const operation_reader *reader, const dasim_field *fields, 
     }
     g_string_append(text, is_record ? "}" : "");
     if (text->len > ROOM) {
-        g_string_append(g_string_truncate(text, ROOM), "...");
+        g_string_append_printf(g_string_truncate(text, ROOM), "... (checksum %08" PRIx32 ")",
+                               (uint32_t)hash);
     }
     return g_string_free(text, FALSE);
 }
@@ -726,7 +728,7 @@ static int64_t read_value(const operation_reader *reader, const dasim_field *fie
     number = is_nobody ? -1 : number; /* "none", which a register can be at first */
     if (texts && (value.is_list || is_nobody || !is_plain_number(&first, number)) &&
         !has_text(texts, number)) {
-        add_text(texts, number, text_of(reader, fields, value, r));
+        add_text(texts, number, text_of(reader, fields, value, r, number));
     }
     return number;
 }

@@ -72,7 +72,7 @@ typedef struct value_texts {
 } value_texts;
 
 typedef struct shown_value {
-    char text[120]; /* "7", "commit", "nobody", "[1 2]" */
+    char text[160]; /* "7", "commit", "nobody", "[1 2]" */
 } shown_value;
 
 /* Returns false if it is not clear what the value of this operation is. */

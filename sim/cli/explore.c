@@ -160,6 +160,25 @@ static void show_progress(void *context, uint64_t states, uint64_t depth)
     }
 }
 
+/* A handler or a property() in Lua has an error. Returns the exit status. */
+static int report_function_error(const exploration *x, const arguments *a)
+{
+    const char *message = scenario_callback_error(x->scenario)->message;
+    if (x->error_steps && x->leaves_out_requests) {
+        complain("%s; but the search leaves out some requests or functions in `faults`, so it can "
+                 "be that no run has this error",
+                 message);
+        return EXIT_INCONCLUSIVE;
+    }
+    if (x->error_steps && !arguments_value(a, "quiet")) {
+        GString *text = g_string_new("A property() has an error after these steps:\n");
+        cli_print(g_string_append(text, x->error_steps->str));
+        g_string_free(text, TRUE);
+    }
+    complain("%s", message);
+    return EXIT_USAGE;
+}
+
 static int explore(exploration *x, const arguments *a, const scenario *s, catalogue *modules)
 {
     GError *error = NULL;
@@ -178,9 +197,8 @@ static int explore(exploration *x, const arguments *a, const scenario *s, catalo
         g_error_free(error);
         return EXIT_USAGE;
     }
-    if (scenario_callback_error(s)) { /* in a handler of an algorithm in Lua */
-        complain("%s", scenario_callback_error(s)->message);
-        return EXIT_USAGE;
+    if (scenario_callback_error(s)) {
+        return report_function_error(x, a);
     }
     begin = now();
     char *run = explore_confirm(x, modules);

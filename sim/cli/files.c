@@ -7,8 +7,8 @@
 #include "cli/cli.h"
 #include "cli/page.h"
 #include "cli/pipes.h"
-#include "cli/seal.h"
 
+#include "report/seal.h"
 #include "script/hints.h"
 
 #include <errno.h>

@@ -2,7 +2,8 @@
 #include "cli/late_output.h"
 
 #include "cli/helper.h"
-#include "cli/seal.h"
+
+#include "report/seal.h"
 
 #include <errno.h>
 #include <fcntl.h>

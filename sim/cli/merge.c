@@ -31,10 +31,11 @@ static int print_counts(const char *name, const merge_counts *c)
                                c->replaced, plural_s(c->replaced));
     }
     if (c->changed > 0) {
-        g_string_append_printf(text,
-                               "  %" G_GUINT64_FORMAT " %s several versions, whose runs are not "
-                               "combined: see dasim report\n",
-                               c->changed, plural_of(c->changed, "scenario has", "scenarios have"));
+        g_string_append_printf(
+            text,
+            "  %" G_GUINT64_FORMAT " %s several versions, whose runs are not "
+            "combined, and the last file decides which is the latest: see dasim report\n",
+            c->changed, plural_of(c->changed, "scenario has", "scenarios have"));
     }
     int status = cli_print(text) ? EXIT_AS_EXPECTED : EXIT_FILE;
     g_string_free(text, TRUE);

@@ -1,8 +1,8 @@
 /* dasim report: the results of a sweep as Markdown. */
 #include "cli/metric_option.h"
-#include "cli/seal.h"
 
 #include "report/report.h"
+#include "report/seal.h"
 
 static const option options[] = {
     {"compare", "NAME",

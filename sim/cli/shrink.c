@@ -2,10 +2,10 @@
 #include "cli/cli.h"
 #include "cli/late_output.h"
 #include "cli/launcher.h"
-#include "cli/seal.h"
 
 #include "base/plural.h"
 #include "report/report.h"
+#include "report/seal.h"
 #include "sandbox/self_test.h"
 #include "shrink/shrink.h"
 #include "text/escape.h"

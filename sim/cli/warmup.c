@@ -61,7 +61,7 @@ static void append_change(GString *text, const warm_up_result *r)
 {
     g_string_append(text, is_level_after_first_part(r)
                               ? "  the times change early, but these runs do not show where that "
-                                "ends; use more seeds\n"
+                                "ends; use more seeds, or longer runs\n"
                               : "  the times do not become stable in these runs\n");
     g_string_append_printf(text, "  means of requests %zu to %zu, in %d equal parts: ", r->cut + 1,
                            r->length, WARM_UP_PARTS);

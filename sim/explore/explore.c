@@ -644,6 +644,10 @@ static bool finish_search(exploration *x, GError **error)
         }
         search_again(x);
     }
+    if (x->result.end == SEARCH_JUDGED && scenario_callback_error(x->scenario) && !x->error_steps) {
+        x->error_steps = g_string_new(NULL);
+        explore_append_steps(x, "  ", true, x->error_steps);
+    }
     return true;
 }
 
@@ -945,6 +949,9 @@ void explore_clear(exploration *x)
     g_clear_pointer(&x->case_seeds, g_free);
     g_clear_pointer(&x->case_in_run, g_free);
     g_clear_pointer(&x->case_steps, g_free);
+    if (x->error_steps) {
+        g_string_free(x->error_steps, TRUE);
+    }
     g_clear_pointer(&x->tested, g_ptr_array_unref);
     sharing_clear(x);
     world_free(x->world);

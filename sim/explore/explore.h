@@ -58,6 +58,7 @@ typedef struct exploration {
     latency_range latency[SEARCH_NODES_MAX * SEARCH_NODES_MAX];
     bool leaves_out_faults;   /* of the scenario: they have a time */
     bool leaves_out_requests; /* among them */
+    GString *error_steps;     /* of the run in which a property() has an error; NULL: none */
     bool rests_on_ties;  /* nothing is violated at whole ticks, but that may differ between them */
     bool has_tied_case;  /* between ticks, a run can perhaps reach another case of `reach` */
     GPtrArray *expected; /* const property *: they should hold */

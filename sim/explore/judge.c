@@ -624,7 +624,7 @@ static bool take_error(property_judge *j)
 
 /* A property with the option `at` reads the nodes only at its records and at the end of a run. What
  * it says of the operations alone stays true, so the search need not wait for the end.
- * `fails` is NULL if an error counts. */
+ * `fails` is NULL if an error counts; then it ends the search like a violation. */
 static const property *first_false(property_judge *j, uint32_t number, bool is_end,
                                    const property *after, bool *fails)
 {
@@ -644,8 +644,10 @@ static const property *first_false(property_judge *j, uint32_t number, bool is_e
         if (scenario_is_invariant(each->property)) {
             continue;
         }
+        const bool had_error = scenario_callback_error(j->scenario) != NULL;
         bool is_false = each->reason == NULL && is_violated(j, each, is_end);
         bool reads_nodes = needs_of(j, each).nodes;
+        is_false |= !fails && !had_error && scenario_callback_error(j->scenario);
         if (fails && take_error(j)) {
             *fails = is_false = true;
         }
@@ -689,7 +691,8 @@ const property *judge_invariants(property_judge *j, uint32_t number)
             continue;
         }
         /* Its check sees no steps, so it takes this state for the end of a run. */
-        if (is_violated(j, each, true)) {
+        const bool had_error = scenario_callback_error(j->scenario) != NULL;
+        if (is_violated(j, each, true) || (!had_error && scenario_callback_error(j->scenario))) {
             hide(j); /* a check keeps its violation */
             return each->property;
         }

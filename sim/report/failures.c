@@ -1,9 +1,11 @@
 /* The verdicts that are not as expected and the runs that failed, similar ones together. */
 #include "report/report.h"
+#include "report/seal.h"
 #include "report/tables.h"
 #include "base/plural.h"
 #include "run/run.h"
 #include "script/source.h"
+#include "shrink/shrink.h"
 #include "text/escape.h"
 #include "text/digits.h"
 
@@ -157,17 +159,19 @@ static char *read_scenario(const char *file)
 }
 
 /* The text of the file if `dasim shrink` has written it for this failure, from the version of the
- * scenario that the sweep ran; else NULL. Its first comment begins with the failure. */
+ * scenario that the sweep ran, and nobody has edited it; else NULL. Its first comment begins with
+ * the failure. */
 static char *read_small_file(const char *file, const analysis *a, const analysis_cell *c,
                              const char *violated)
 {
     char *text = read_scenario(file);
-    char *begin = violated ? g_strdup_printf("-- %s is violated: ", violated)
-                           : g_strdup("-- The run ends early: ");
-    if (text && !(g_str_has_prefix(text, begin) && is_of_cell(text, a, c))) {
+    char *failure = shrink_failure_words(violated), *begin = g_strconcat("-- ", failure, NULL);
+    if (text && !(g_str_has_prefix(text, begin) && is_of_cell(text, a, c) &&
+                  seal_is_intact(file, SEAL_LUA))) {
         g_clear_pointer(&text, g_free);
     }
     g_free(begin);
+    g_free(failure);
     return text;
 }
 

@@ -74,10 +74,11 @@ static char *without_zeros(char *text)
 
 char *number_text(double value, double half_width, number_unit unit)
 {
-    char *text = fixed(value / unit.divisor, decimals_for(value, half_width, unit));
-    /* "1" would say that 1.00001 messages per entry are exactly one. */
-    bool seems_integer = unit.divisor == 1 && fabs(value - round(value)) > 1e-9 &&
-                         g_ascii_strtod(text, NULL) == round(value);
+    /* "1" would say that 1.00001 messages per entry are exactly one, and "1000" that of 1000.1. */
+    const bool has_fraction = unit.divisor == 1 && fabs(value - round(value)) > 1e-9;
+    const int decimals = decimals_for(value, half_width, unit);
+    char *text = fixed(value / unit.divisor, MAX(decimals, has_fraction && half_width == 0));
+    bool seems_integer = has_fraction && g_ascii_strtod(text, NULL) == round(value);
     return (half_width == 0 || isinf(half_width)) && !seems_integer ? without_zeros(text) : text;
 }
 

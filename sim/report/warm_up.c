@@ -266,6 +266,15 @@ static bool has_trend(const estimate *parts)
     return has;
 }
 
+/* A rise shortly before the end changes the mean of a half too little. A fall is usual there: some
+ * clients have finished. */
+static bool rises_at_end(const series *s, size_t first, estimate early)
+{
+    const size_t last_tenth[] = {s->length - (s->length - first) / 10, s->length};
+    const estimate end = mean_between(s, last_tenth);
+    return end.runs > 1 && end.value > 1.25 * early.value && end.low > early.high;
+}
+
 /* Compares the two halves of the groups after the cut. */
 static void find_change(const series *s, warm_up_result *result)
 {
@@ -280,7 +289,7 @@ static void find_change(const series *s, warm_up_result *result)
                                first + count * (i + 1) / WARM_UP_PARTS};
         result->parts[i] = mean_between(s, part);
     }
-    result->changes |= has_trend(result->parts);
+    result->changes |= has_trend(result->parts) || rises_at_end(s, first, early);
 }
 
 /* A time after the first `count` requests, even if later ones have the same time as these. */

@@ -77,7 +77,10 @@ static const char *flood_hint(const world *w)
     case ON_TIMER:
         return "the last handler was on_timer: is the time of a timer too short?";
     case ON_REQUEST:
-        return "the last handler was on_request: are there too many requests?";
+        return world_is_heard(w, last.component)
+                   ? "the last handler was on_request: are there too many requests?"
+                   : "the last handler was on_request: does the component above it make too many "
+                     "requests, for example one for each indication?";
     case ON_BOOT:
         return "the last handler was on_boot: does it send too many?";
     default:

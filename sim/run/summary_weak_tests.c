@@ -367,9 +367,36 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
     }
 }
 
+/* A request can be meant to get no answer. But if an indication answers nothing, the author has
+ * probably forgotten this pair in `answers`. */
+static void put_request_without_answer(page *p, const scenario *s, const run_result *r)
+{
+    if (!holds_for_user(s, r, &every_request_answered)) {
+        return;
+    }
+    const dasim_algorithm *a =
+        s->world.stack[property_component(&s->world, &every_request_answered)].algorithm;
+    const dasim_message *request = a->requests, *indication = a->indications;
+    while (request && request->name &&
+           operation_answers(a, DASIM_OWN + (uint32_t)(request - a->requests)) > 0) {
+        request++;
+    }
+    while (indication && indication->name &&
+           operation_is_answer(a, DASIM_OWN + (uint32_t)(indication - a->indications))) {
+        indication++;
+    }
+    if (request && request->name && indication && indication->name) {
+        put_remark(p, "unchecked_request", "weak test",
+                   g_strdup_printf("every_request_answered does not check %s, because `answers` of "
+                                   "%s names no answer for it; is %s one?",
+                                   request->name, a->name, indication->name));
+    }
+}
+
 void put_weak_tests(page *p, const scenario *s, const run_result *r)
 {
     put_missing_requests(p, s, r);
+    put_request_without_answer(p, s, r);
     put_weak_lock_test(p, s, r);
     put_no_reads(p, s, r);
     put_one_client(p, s, r);

@@ -102,8 +102,8 @@ typedef struct fact {
     const char *name, *text; /* valid during the call */
     compared with;           /* FACT_COMPARES; COMPARED_TEXT: with `text` */
     test_purpose purpose;
-    bool is_up;     /* the test matters only if `up` is true in the table that has the field */
-    bool is_unused; /* the value is an entry, and the code that depends on the test reads none */
+    bool is_up;         /* the test matters only if `up` is true in the table that has the field */
+    bool is_no_guard;   /* the value is an entry; see flow_ignores_entry() and flow_fills_entry() */
     length_limit limit; /* FACT_COMPARES_LENGTH, as are the next two */
     bool is_value;      /* the result is stored or is an argument */
     bool is_bound;      /* the other side can be an index: i < #x, i == #x - 1, i + 1 == #x */

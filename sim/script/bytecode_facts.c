@@ -157,7 +157,7 @@ static void report_comparison(const input *in, const body *b, size_t n, uint32_t
         f.purpose = flow_purpose(b, n);
         f.needs_nil = with == COMPARED_NIL && flow_needs_nil(b, n, from);
         f.is_up = f.needs_nil || flow_needs_up(b, n, from);
-        f.is_unused = flow_ignores_entry(b, n);
+        f.is_no_guard = flow_ignores_entry(b, n) || flow_fills_entry(b, n);
     }
     report_name(in, f, (text){name, strlen(name)}, other, (text){.size = 0});
 }

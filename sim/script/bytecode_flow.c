@@ -658,3 +658,29 @@ bool flow_ignores_entry(const body *b, size_t test)
     }
     return ignores;
 }
+
+bool flow_fills_entry(const body *b, size_t test)
+{
+    const decoded i = decode(b, test), read = decode(b, test - 1);
+    const size_t end = flow_jump_target(b, test + 1);
+    if (i.k != (i.operation == OP_TEST) || end <= test + 2 || read.a != i.a ||
+        read.operation != OP_GETTABLE || flow_local(b, i.a, test)) {
+        return false;
+    }
+    if (i.operation == OP_TEST && skips_operand(b, test)) {
+        return decode(b, end).operation == OP_SETTABLE && decode(b, end).c == i.a &&
+               decode(b, end - 1).operation == OP_GETFIELD;
+    }
+    bool stores_value = false;
+    uint32_t stores = 0;
+    for (size_t n = test + 2; n < end; n++) { /* flow_purpose() has charged for it */
+        const decoded each = decode(b, n);
+        if (flow_is_test(each) || each.operation == OP_NEWTABLE ||
+            (each.operation >= OP_GETUPVAL && each.operation <= OP_GETTABUP)) {
+            return false;
+        }
+        stores += each.operation == OP_SETTABLE || each.operation == OP_SETFIELD;
+        stores_value |= each.operation == OP_SETTABLE && !each.k; /* k: it stores a constant */
+    }
+    return (stores_value || stores > 1) && !jumps_into(b, test, test + 2, test + 2);
+}

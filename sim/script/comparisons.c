@@ -47,7 +47,7 @@ static bool can_test_presence(const judgement *j, shape_kind kind)
     if (f->purpose == PURPOSE_ASSERTION || (j->is_copy && f->purpose == PURPOSE_DECISION)) {
         return false;
     }
-    if (j->is_own && f->is_unused) {
+    if (j->is_own && f->is_no_guard) {
         return false;
     }
     if (j->is_own && (f->path->count == 1 || kind == SHAPE_SWITCH)) {

@@ -95,7 +95,7 @@ static int ask_function(lua_State *L)
         measured_take(L, -2, of->head.name, of->line, &a->value);
         return 0;
     }
-    if (lua_isnil(L, -2) && lua_type(L, -1) == LUA_TSTRING) {
+    if (lua_isnil(L, -2) && (lua_type(L, -1) == LUA_TSTRING || run_record(L, -1))) {
         fail_at(L, of->line,
                 "property '%s' returned nil before %s, but must return nothing if it holds, or "
                 "else the reason as its first value",

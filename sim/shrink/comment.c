@@ -84,13 +84,20 @@ char *comment_on_further(const trial *t)
                       : NULL;
 }
 
+/* Every summary of the file repeats these words, also after a repair. So they are about the past. */
+char *shrink_failure_words(const char *violated)
+{
+    return violated ? g_strdup_printf("Before any edit, %s was violated:", violated)
+                    : g_strdup("Before any edit, the run ended early:");
+}
+
 char *comment_on(const shrink_options *o, const trial *t, const shrink_result *result,
                  const char *text)
 {
     GString *comment = g_string_new(NULL);
     char *reason = reason_in_new_file(t);
-    char *happened = t->property ? g_strdup_printf("%s is violated: %s", t->property, reason)
-                                 : g_strdup_printf("The run ends early: %s", reason);
+    char *failure = shrink_failure_words(t->property);
+    char *happened = g_strconcat(failure, " ", reason, NULL);
     char *origin = origin_of(o, t), *further = comment_on_further(t);
     append_comment(comment, happened);
     g_string_append(comment, "--\n");
@@ -103,6 +110,7 @@ char *comment_on(const shrink_options *o, const trial *t, const shrink_result *r
     g_free(origin);
     g_free(further);
     g_free(happened);
+    g_free(failure);
     g_free(reason);
     return all;
 }

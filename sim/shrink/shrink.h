@@ -59,5 +59,8 @@ typedef struct shrink_result {
 
 /* Returns false and an error, of SHRINK_ERROR or SCENARIO_ERROR, if there is no result. */
 bool shrink_scenario(const shrink_options *options, shrink_result *result, GError **error);
+/* The first words of the comment of a result, for g_free(). `violated`: the name of the property;
+ * NULL: the run has ended early. */
+char *shrink_failure_words(const char *violated);
 
 #endif

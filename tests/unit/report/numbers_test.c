@@ -18,6 +18,8 @@ Test (numbers, the_interval_decides_the_number_of_decimals) {
     expect_text(number_text(3.14159, 0.12, plain), "3.14");
     expect_text(number_text(3.14159, 12, plain), "3");
     expect_text(number_text(0.99996, 0, plain), "0.99996");
+    expect_text(number_text(1000.1, 0, plain), "1000.1");
+    expect_text(number_text(1000.01, 0, plain), "1000.0");
     expect_text(number_text(12345.678, 1.5, plain), "12345.7");
     expect_text(number_text(3141590, 12000, ms), "3.142");
     expect_text(number_text(1.0, 1e-12, plain), "1.000000");

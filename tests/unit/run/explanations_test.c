@@ -2600,3 +2600,41 @@ Test (explanations, other_clients_do_not_hide_one_that_is_paused_for_ever) {
                  "entries = 3 }, faults = { at('10500us', pause(2)) } }",
                  "every_request_granted violated", true);
 }
+
+Test (explanations, long_values_that_begin_alike_look_different) {
+    static const char text[] =
+        "local a = algorithm { name = 'a', provides = 'consensus', promises = { 'agreement' }, "
+        "requests = { PROPOSE = { value = list(99, 0) } }, "
+        "indications = { DECIDE = { value = list(99, 0) } }, "
+        "on_request = { PROPOSE = function(me, m) me:indicate('DECIDE', m) end } } "
+        "local function propose(node) local t = { } for i = 1, 90 do t[i] = i end t[91] = node "
+        "return at(0, request(node, 'PROPOSE', { value = t })) end "
+        "return scenario { nodes = 2, run = a {}, duration = '1s', "
+        "faults = { propose(0), propose(1) } }";
+    outcome o = perform(text, 1, NULL);
+    const char *reason = g_array_index(o.result->verdicts, run_verdict, 0).finding.reason;
+    const char *first = strstr(reason, "(checksum "), *second = g_strrstr(reason, "(checksum ");
+    cr_expect(first && strncmp(first, second, strlen("(checksum 12345678)")) != 0, "%s", reason);
+    outcome_clear(&o);
+}
+
+#define FORGETFUL_STORE(answers)                                                                   \
+    "return scenario { nodes = 1, duration = '1s', run = algorithm { name = 'a', provides = 's', " \
+    "promises = { 'every_request_answered' }, requests = { GET = {}, PUT = {} }, "                 \
+    "indications = { GOT = {}, ACK = {} }, answers = { " answers " }, on_request = { "             \
+    "GET = function(me) me:indicate('GOT') end, PUT = function(me) me:indicate('ACK') end } } "    \
+    "{}, faults = { at(0, request(0, 'GET'), request(0, 'PUT')) } }"
+
+Test (explanations, a_request_that_answers_does_not_name_gets_a_remark) {
+    expect_words(FORGETFUL_STORE("GET = 'GOT'"), "names no answer for it; is ACK one?", true);
+    expect_words(FORGETFUL_STORE("GET = 'GOT', PUT = 'ACK'"), "unchecked_request", false);
+}
+
+Test (explanations, a_needless_default_for_an_entry_is_accepted) {
+    expect_words("local FIRST = 0 return scenario { nodes = 1, duration = '1s', run = algorithm { "
+                 "name = 'a', state = { n = per_node(0) }, on_boot = function(me) "
+                 "if not me.n[me.id] then me.n[me.id] = 0 end "
+                 "if me.n[me.id] == nil then me.n[me.id] = FIRST end "
+                 "me.n[me.id] = me.n[me.id] or 0 me.n[me.id] = (me.n[me.id] or 0) + 1 end } {} }",
+                 "digest", true);
+}

@@ -1,5 +1,5 @@
 /* A seal is intact if sealing the text again changes nothing. */
-#include "cli/seal.h"
+#include "report/seal.h"
 
 #include "base/digest.h"
 

@@ -1,8 +1,8 @@
 /* The last line of a scenario or a report that dasim writes is its seal: a comment with the digest
  * of the lines before it. A file whose seal is intact contains no work of a user, so dasim may
  * replace it. */
-#ifndef DASIM_CLI_SEAL_H
-#define DASIM_CLI_SEAL_H
+#ifndef DASIM_REPORT_SEAL_H
+#define DASIM_REPORT_SEAL_H
 
 #include <stdbool.h>
 #include <stddef.h>
