@@ -164,7 +164,7 @@ function renderHead() {
     byId('answer').hidden = answer.length === 0;
     byId('answer-text').replaceChildren(...answer.map((paragraph) => h('p', paragraph)));
     const isEdit = runs[0].side === 'before', all = (fact) => [...new Set(runs.map(fact))].filter(Boolean).join(' and ');
-    const settings = all((run) => run.about.settings);
+    const settings = all((run) => visibleText(run.about.settings));
     const byzantine = all(({ about: { byzantine: ids } }) => ids && `Byzantine node${ids.length > 1 ? 's' : ''} ${ids.join(', ')}`);
     document.title = `${all((run) => run.about.scenario)}, seed ${all((run) => run.about.seed)}`;
     byId('facts').replaceChildren(h('b', all(algorithmOf)), ` · seed ${all((run) => run.about.seed)}`, settings && ` · ${settings}`,
@@ -287,7 +287,7 @@ function showRuns(runs, { sides = ['A', 'B'], active = 0 } = {}) {
 
 /* "before", or "A · coordinator, seed 1": in what this run differs from the other one. */
 function nameOfSide(run) {
-    const facts = ({ about }) => [algorithmOf({ about }), about.scenario, about.settings, `seed ${about.seed}`];
+    const facts = ({ about }) => [algorithmOf({ about }), about.scenario, visibleText(about.settings), `seed ${about.seed}`];
     const others = app.runs.filter((other) => other !== run).map(facts);
     const own = facts(run).filter((fact, i) => fact && others.some((other) => other[i] !== fact));
     return run.side === 'before' || run.side === 'after' ? run.side : [run.side, own.join(', ')].filter(Boolean).join(' · ');

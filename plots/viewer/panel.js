@@ -241,7 +241,7 @@ function renderRun() {
         const about = run.about, whole = wholeRun(run);
         return h('div',
             app.runs.length > 1 && h('h2', run.side),
-            h('dl', [['scenario', about.scenario], ['question', about.question], ['settings', about.settings || 'none'],
+            h('dl', [['scenario', about.scenario], ['question', about.question], ['settings', visibleText(about.settings) || 'none'],
                 ['seed', about.seed], ['nodes', about.nodes],
                 ['ended at', whole.ended < about.ended ? '' : formatTime(whole.ended)], /* a damaged trace lacks its end */
                 ['records', groupThousands(whole.records)],

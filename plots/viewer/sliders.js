@@ -91,7 +91,7 @@ function renderRow(control) {
         }
     }
     const set = Object.entries(settingsOf(versions.now)).find(([name]) => id === `param ${name}`); /* it replaces the value in the text */
-    const words = set ? `${set[1]} (--set)` : options[chosen].words;
+    const words = visibleText(set ? `${set[1]} (--set)` : options[chosen].words);
     row.name.textContent = visibleText(label);
     row.element.title = visibleText(help || label);
     row.input.value = chosen;

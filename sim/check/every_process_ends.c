@@ -174,7 +174,8 @@ static bool has_stuck_worker(const process_graph *g)
         const char *dot = strrchr(p->name, '.');
         char *parent = g_strndup(p->name, dot ? (gsize)(dot - p->name) : 0);
         has = p->is_stuck && !p->body.serves && p->body.awaits == AWAITS_ANSWER &&
-              p->blocked.scope != BLOCKED_BY_OWNERS && g_hash_table_contains(servers, parent);
+              p->blocked.scope != BLOCKED_BY_OWNERS && !g_str_has_prefix(p->call, "p:try_lock(") &&
+              g_hash_table_contains(servers, parent);
         g_free(parent);
     }
     g_hash_table_destroy(servers);

@@ -248,11 +248,11 @@ static GString *sentence(const wait_graph *graph, const GArray *requests)
     for (guint i = 0; i < requests->len && i < REQUESTS_NAMED_MAX; i++) {
         const request *pending = &g_array_index(requests, request, i);
         bool waits = wait_graph_wants(graph, pending->node, pending->resource);
-        g_string_append_printf(text, "%snode %" PRIu32 " %s resource %" PRIu32 " %s %s%s",
-                               i > 0 ? ", " : "", pending->node,
-                               waits ? "has waited for" : "requested", pending->resource,
-                               waits ? "since" : "at", duration_format(pending->since).text,
-                               waits ? "" : " and never received it (its client has given up)");
+        g_string_append_printf(
+            text, "%snode %" PRIu32 " %s resource %" PRIu32 " %s %s%s", i > 0 ? ", " : "",
+            pending->node, waits ? "has waited for" : "requested", pending->resource,
+            waits ? "since" : "at", duration_format(pending->since).text,
+            waits ? "" : " and never received it (its client gave up the last attempt)");
     }
     if (requests->len > REQUESTS_NAMED_MAX) {
         g_string_append_printf(text, ", and %u more", requests->len - REQUESTS_NAMED_MAX);

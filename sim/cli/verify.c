@@ -60,6 +60,11 @@ static void append_ways(const verify_result *v, GString *text)
         append_visible(text, v->failure);
         g_string_append_c(text, '\n');
     }
+    if (v->limit) {
+        g_string_append(text, "the run ends early: ");
+        append_visible(text, v->limit);
+        g_string_append_c(text, '\n');
+    }
     if (v->failure && v->first == NULL) {
         append_after_failure(v, text);
         return;

@@ -588,7 +588,7 @@ static void note_unaccepted(exploration *x, const run_result *r)
     }
 }
 
-/* No property sees such an indication, so the search alone would not mention it. */
+/* No property sees such an indication or request, so the search alone would not mention it. */
 static void note_ignored(exploration *x, const scenario *s, const run_result *r)
 {
     if (r == NULL || r->remarks == NULL || !x->tested || x->ignored) {
@@ -597,7 +597,8 @@ static void note_ignored(exploration *x, const scenario *s, const run_result *r)
     size_t count;
     const export_remark *remarks = summary_remarks(s, r, &count);
     for (size_t i = 0; i < count && x->ignored == NULL; i++) {
-        if (g_str_equal(remarks[i].kind, IGNORED_REMARK)) {
+        if (g_str_equal(remarks[i].kind, IGNORED_REMARK) ||
+            g_str_equal(remarks[i].kind, UNCHECKED_REQUEST_REMARK)) {
             x->ignored =
                 g_strdup_printf("in the run with seed %" PRIu64 ": %s", r->seed, remarks[i].text);
         }

@@ -78,7 +78,7 @@ __attribute__((cold)) static bool misuse_number(dasim_node *self, const char *wh
         snprintf(hint, sizeof hint, "%s", pattern_reason(number));
     } else if (has_own_operation(handler_of(self)->info, number)) {
         snprintf(hint, sizeof hint, "; this is the number of one of its requests or indications");
-    } else if (exchanged && may_have_gap && number > count) {
+    } else if (exchanged && may_have_gap) {
         snprintf(hint, sizeof hint, "; are %s exchanged, or is entry %" PRIu32 " missing?",
                  exchanged, count);
     } else if (exchanged && number > count) {
@@ -392,6 +392,19 @@ COLD static bool has_no_address(dasim_node *self, const dasim_message *m, const 
     return true;
 }
 
+/* The bytes after the state are guards and data of the kernel. */
+static bool ends_within_state(dasim_node *self, const dasim_message *m, const void *body,
+                              size_t size)
+{
+    const uint32_t state_size = handler_of(self)->info->state_size;
+    const uintptr_t offset = (uintptr_t)body - (uintptr_t)self->state;
+    return offset >= state_size || size <= state_size - offset ||
+           misuse(
+               self,
+               "it sent %s with %zu bytes from byte %zu of its state, but state_size is %" PRIu32,
+               m->name, size, (size_t)offset, state_size);
+}
+
 /* `to` is DASIM_NO_NODE in a broadcast. */
 static bool can_send(dasim_node *self, uint32_t to, uint32_t type, const void *body, size_t size)
 {
@@ -408,6 +421,7 @@ static bool can_send(dasim_node *self, uint32_t to, uint32_t type, const void *b
                       form->declared->name, size, form->declared->size);
     }
     return has_whole_values(self, form, size) && is_readable(self, body, size) &&
+           ends_within_state(self, form->declared, body, size) &&
            has_defined_bytes(self, form, body, size) &&
            (LIKELY(!running->checks_all) || !l->algorithm->foreign || to == self->id ||
             has_no_address(self, form->declared, body, size));

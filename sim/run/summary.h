@@ -34,6 +34,8 @@ char *summary_assumption(const component_config *c, const assumption *kind, cons
 
 /* The kind of the remarks about an indication that no client or component has taken. */
 #define IGNORED_REMARK "ignored_answer"
+/* That of the remark about a request that has no entry in `answers`. */
+#define UNCHECKED_REQUEST_REMARK "unchecked_request"
 
 /* The remarks of the summary, for all other outputs. The result must have its metrics. */
 const export_remark *summary_remarks(const scenario *s, const run_result *r, size_t *count);

@@ -7,6 +7,7 @@
 
 #include "base/duration.h"
 #include "base/exit_status.h"
+#include "base/exit_status.h"
 #include "kernel/backlogs.h"
 #include "plugin/plugin.h"
 
@@ -126,6 +127,43 @@ static void put_timer_without_unit(page *p, const scenario *s, const run_result 
                                        "took %s" MISSING_UNIT,
                                        s->stack[i].algorithm->name, duration_format(time).text,
                                        duration_format(fastest).text));
+        }
+    }
+}
+
+/* Does a single value of the message lie after its first `size` bytes? Returns its field, or NULL. */
+static const dasim_field *field_after(const scenario *s, const dasim_message *m, uint32_t size)
+{
+    for (uint32_t i = 0; m->fields && m->fields[i].name; i++) {
+        if (!field_is_list(&m->fields[i]) &&
+            field_offset(m->fields, i, s->world.nodes, s->world.resources) >= size) {
+            return &m->fields[i];
+        }
+    }
+    return NULL;
+}
+
+/* A short body is allowed, so this is named only as the possible cause of a failure. */
+static void put_size_of_pointer(page *p, const scenario *s, const run_result *r)
+{
+    enum { POINTER_SIZE = 8 };
+    uint32_t types = 0;
+    const message_count *all = r->metrics && r->exit_status != EXIT_AS_EXPECTED
+                                   ? metrics_messages(r->metrics, &types)
+                                   : NULL;
+    for (uint32_t i = 0; i < types; i++) {
+        const uint32_t component = all[i].component;
+        const dasim_message *m = &s->world.stack[component].algorithm->messages[all[i].type];
+        const bool is_suspect = s->stack[component].is_of_user &&
+                                !(scenario_components_in_lua(s) >> component & 1) &&
+                                all[i].sent > 0 && all[i].bytes == all[i].sent * POINTER_SIZE;
+        const dasim_field *missing = is_suspect ? field_after(s, m, POINTER_SIZE) : NULL;
+        if (missing) {
+            put_remark(p, "short_body", "check the size",
+                       g_strdup_printf("%s was sent with only 8 of its %" PRIu32 " bytes, so its "
+                                       "field %s is 0; is this the sizeof of a pointer?",
+                                       m->name, m->size, missing->name));
+            return;
         }
     }
 }
@@ -307,6 +345,7 @@ void put_doubts(page *p, const scenario *s, const run_result *r)
     put_overlaps(p, s);
     put_no_bytes(p, r);
     put_timer_without_unit(p, s, r);
+    put_size_of_pointer(p, s, r);
     put_growing_queue(p, r);
     put_deadline(p, s, r);
     put_cut_safety(p, s, r);

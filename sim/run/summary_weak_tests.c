@@ -11,6 +11,7 @@
 #include "plugin/plugin.h"
 #include "run/execution.h"
 #include "run/session.h"
+#include "run/summary.h"
 
 #include <inttypes.h>
 
@@ -30,7 +31,8 @@ void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t
     const disturbances *d = r->breaches ? breaches_disturbances(r->breaches) : NULL;
     if (d && d->mistakes > 0 && d->first_mistake.component == component &&
         !is_used_by_another(&s->world, component)) {
-        const bool lacks_link = !s->world.network.forwards &&
+        const bool is_itself = d->first_mistaken == d->first_mistake.node;
+        const bool lacks_link = !is_itself && !s->world.network.forwards &&
                                 !world_has_link(r->world, d->first_mistaken, d->first_mistake.node);
         put_remark(p, "lone_detector", "wrong suspicions",
                    g_strdup_printf("%s has suspected a node that was up %" PRIu64
@@ -42,7 +44,8 @@ void put_lone_detector(page *p, const scenario *s, const run_result *r, uint32_t
                                    duration_format(d->first_mistake.at).text,
                                    lacks_link ? ", to which it has no link: set routing" GLUE
                                                 "=" GLUE "\"shortest\""
-                                              : ""));
+                                   : is_itself ? ", so it suspects its own node"
+                                               : ""));
     }
 }
 
@@ -268,8 +271,8 @@ static void put_missing_reads(page *p, const scenario *s, const run_result *r)
 /* Accesses that need no answer take no time, and `think` is 0 by default. */
 static void put_instant_accesses(page *p, const scenario *s, const run_result *r)
 {
-    if (s->workload.make == memory_clients_make && r->metrics && r->metrics->sent > 0 &&
-        r->metrics->received + r->metrics->lost == 0 && s->warm_up == 0) {
+    if (s->workload.make == memory_clients_make && r->status == RUN_DONE && r->metrics &&
+        r->metrics->sent > 0 && r->metrics->received + r->metrics->lost == 0 && s->warm_up == 0) {
         put_remark(p, "instant_accesses", "weak test",
                    g_strdup("the clients ended before any message arrived, so no read could see a "
                             "write of another node; set `think` of memory_clients"));
@@ -386,7 +389,7 @@ static void put_request_without_answer(page *p, const scenario *s, const run_res
         indication++;
     }
     if (request && request->name && indication && indication->name) {
-        put_remark(p, "unchecked_request", "weak test",
+        put_remark(p, UNCHECKED_REQUEST_REMARK, "weak test",
                    g_strdup_printf("every_request_answered does not check %s, because `answers` of "
                                    "%s names no answer for it; is %s one?",
                                    request->name, a->name, indication->name));

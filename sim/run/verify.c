@@ -138,6 +138,8 @@ static bool run_here(verification *v, int way, FILE *trace, GError **error)
         result->interrupted = true;
     } else if (r && has_failed(r)) {
         take_failure(v, way, r);
+    } else if (r && r->status == RUN_LIMIT && way == VERIFY_PLAIN && result->limit == NULL) {
+        result->limit = without_advice(r->explanation);
     }
     if (r && r->status != RUN_INTERRUPTED) {
         result->ways[way] = (verify_way){names[way], r->digest, r->events, r->records};
@@ -275,6 +277,7 @@ bool verify_scenario(scenario *(*load)(void *context), void *context, uint64_t s
 void verify_clear(verify_result *result)
 {
     g_free(result->failure);
+    g_free(result->limit);
     g_free(result->first);
     g_free(result->other);
     g_free(result->hidden);

@@ -22,6 +22,7 @@ typedef struct verify_result {
     /* Of a module or a function of the scenario, in the first way that has one; NULL: none. */
     char *failure;
     const char *failed_way;
+    char *limit; /* why a limit has ended the plain way; NULL: none has */
     bool same;
     int differing;       /* the first way that differs; -1: none */
     char *first, *other; /* the first record that differs, in JSON, from the first way and from the

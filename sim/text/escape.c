@@ -311,10 +311,12 @@ void append_tex(GString *out, const char *text)
 }
 
 /* gnuplot 5 does not read every string with two apostrophes for one, so an apostrophe is a string
- * of its own. */
+ * of its own. Before gnuplot parses a line, it replaces each macro @NAME that it takes for unquoted,
+ * and for this it counts apostrophes even between double quotes. So both characters are octal. */
 void append_gnuplot_string(GString *out, const char *text)
 {
-    static const char *const apart[128] = {['\''] = "' . \"'\" . '"};
+    static const char *const apart[128] =
+        {['\''] = "' . \"\\047\" . '", ['@'] = "' . \"\\100\" . '"};
     g_string_append_c(out, '\'');
     append_replaced(out, text, apart);
     g_string_append_c(out, '\'');
@@ -453,11 +455,12 @@ void append_markdown_code(GString *out, const char *text, gboolean in_table)
     g_free(plain);
 }
 
-/* "%%{init: ...}%%" would set options, '<' begins an HTML element, and "\\n" a new line. */
+/* "%%{init: ...}%%" would set options, '<' begins an HTML element, "\\n" a new line, and "$$" a
+ * formula. */
 static gboolean in_mermaid(const char *text, gsize i)
 {
     char c = text[i], next = text[i + 1];
-    return c == '#' || c == ';' || c == '<' || c == '\\' ||
+    return c == '#' || c == ';' || c == '<' || c == '\\' || c == '$' ||
            (c == '%' && (next == '%' || next == '{'));
 }
 

@@ -292,9 +292,10 @@ async function otherRunIsNoticed(browser, name) {
 async function refusalsAreVisible(browser, name) {
     const file = path.join(work, `refused-${browser.name}.lua`);
     fs.writeFileSync(file, `-- Is \u202e this safe?
-        local base = { nodes = 3, run = mutex.coordinator {}, workload = lock_clients { entries = 1 } } return scenario(base)`);
+        param("text", "a\u202eb") local base = { nodes = 3, run = mutex.coordinator {}, workload = lock_clients { entries = 1 } } return scenario(base)`);
     const page = await openLive(browser, writePage(file, `${file}.html`));
     equal(await page.text('#question'), 'Is \\u202e this safe?', `${name}: the question cannot change the writing direction`);
+    claim((await page.text('#facts')).includes('a\\u202eb'), `${name}: nor can the value of a parameter`, await page.text('#facts'));
     await page.mouse.click(...await pointWith(page, 'hit.node === 2'));
     await page.press('Enter');
     claim(await page.isVisible('#said') && (await page.text('#said')).endsWith('crash(2))'), `${name}: the page shows a fault that it cannot add`, await page.text('#said'));

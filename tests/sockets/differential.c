@@ -306,9 +306,6 @@ static void connect_to_name(int i)
 {
     struct sockaddr_un a = name_of(roll(NAMES + 1));
     handle *h = &handles[i];
-    if (h->type == DASIM_SOCKET_DATAGRAM && h->connected) {
-        return; /* README.md: a second peer */
-    }
     note("connect(%d, %s)", i, a.sun_path);
     int64_t kernel = real(connect(h->real, (struct sockaddr *)&a, name_size(&a)));
     same("connect", i, kernel, ask_text(DASIM_CONNECT, h->model, a.sun_path));

@@ -95,6 +95,17 @@ static bool accepts(const socket *s, const socket *from)
     return s->remote == 0 || s->remote == from->id;
 }
 
+/* As in Linux, the stored datagrams are removed, and a peer that is connected to `s` gets an error
+ * for them. */
+static void leave_peer(dasim_node *self, socket *s)
+{
+    socket *peer = socket_find(self, s->remote);
+    if (s->packets > 0 && peer && peer->remote == s->id) {
+        peer->error = DASIM_ECONNRESET;
+    }
+    s->first = s->used = s->packets = 0;
+}
+
 static bool is_full(const socket *s, const socket *from)
 {
     return s->remote != from->id && s->packets > QUEUE_MAX;
@@ -259,6 +270,9 @@ int64_t datagram_connect(dasim_node *self, const dasim_call *c, socket *s, const
         const socket *to = name_find(self, text, c->size, DASIM_SOCKET_DATAGRAM, &error);
         if (to == NULL || !accepts(to, s)) {
             return to ? -DASIM_EPERM : error;
+        }
+        if (s->remote != 0 && s->remote != to->id) {
+            leave_peer(self, s);
         }
         s->remote = to->id;
     } else {

@@ -119,7 +119,7 @@ Test (every_request_granted, is_violated_since_the_fault_that_left_no_hope) {
          3, "node 1 has held resource 0 since 1 ns, and its process ended at 3 ns; " WAITS},
         {"the same, if its client has given up", "1A1 1G1 2A0 3Q0 3Z1", VERDICT_VIOLATED, 5, 3,
          "node 1 has held resource 0 since 1 ns, and its process ended at 3 ns; node 0 requested "
-         "resource 0 at 2 ns and never received it (its client has given up)"},
+         "resource 0 at 2 ns and never received it (its client gave up the last attempt)"},
         {"a crash after which others are served", "1B3 2A0 3X3 4A1 5G1 6R1", VERDICT_VIOLATED, 2, 2,
          WAITS},
         {"a restart that loses the queue, although others are served",

@@ -2638,3 +2638,37 @@ Test (explanations, a_needless_default_for_an_entry_is_accepted) {
                  "me.n[me.id] = me.n[me.id] or 0 me.n[me.id] = (me.n[me.id] or 0) + 1 end } {} }",
                  "digest", true);
 }
+
+#define LOCKS_AND_RETRIES(first, second)                                                           \
+    "process(" first " + 1, function(p) p:lock(" first ") p:sleep('5ms') while not p:lock(" second \
+    ", { timeout = '10ms' }) do end end)"
+
+Test (explanations, clients_that_try_again_do_not_hide_a_deadlock_that_nobody_reports) {
+    expect_words("return scenario { nodes = 3, resources = 2, duration = '5s', run = "
+                 "mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, processes = "
+                 "{ " LOCKS_AND_RETRIES("0", "1") ", " LOCKS_AND_RETRIES("1", "0") " } }",
+                 "deadlock_detected inconclusive", true);
+}
+
+Test (explanations, a_worker_that_polls_the_lock_of_its_server_is_not_told_to_serve) {
+    expect_words("return scenario { nodes = 1, run = channel.shared_memory {}, processes = { "
+                 "process(0, function(p) p:serve() local m = p:mutex('m') p:lock(m) "
+                 "p:fork(function(c) while not c:try_lock(m) do c:sleep('1ms') end end) "
+                 "p:wait() end) } }",
+                 "a child does not inherit p:serve()", false);
+}
+
+Test (explanations, a_detector_that_suspects_its_own_node_lacks_no_link) {
+    expect_words("return scenario { nodes = 2, duration = '1s', run = algorithm { name = 'a', "
+                 "provides = 'failure_detector', on_boot = function(me) "
+                 "me:indicate('SUSPECT', { peer = me.id }) end } {} }",
+                 "so it suspects its own node", true);
+}
+
+Test (explanations, a_memory_that_fails_early_gets_no_advice_about_its_clients) {
+    expect_words("return scenario { nodes = 2, workload = memory_clients { accesses = 1 }, run = "
+                 "algorithm { name = 'a', provides = 'memory', messages = { M = 'm' }, on_message "
+                 "= { M = function() end }, on_request = { WRITE = function() end, READ = "
+                 "function(me) me:broadcast('M') me:check(false, 'never') end } } {} }",
+                 "instant_accesses", false);
+}

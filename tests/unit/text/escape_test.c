@@ -174,16 +174,18 @@ Test (escape, gnuplot_and_tex_read_text) {
          "5 \\% of \\$a\\_b\\textasciicircum{}2 \\textbackslash{}x \\{\\#\\&\\textasciitilde{}\\}"},
         {append_gnuplot_text, "5 %", "in_format('5 %', '5 \\%')"},
         {append_gnuplot_text, "it's\nsystem 'id'",
-         "in_format('it' . \"'\" . 's\\nsystem ' . \"'\" . 'id' . \"'\" . '', "
-         "'it' . \"'\" . 's\\textbackslash{}nsystem ' . \"'\" . 'id' . \"'\" . '')"},
-        {append_gnuplot_string, "a'b", "'a' . \"'\" . 'b'"});
+         "in_format('it' . \"\\047\" . 's\\nsystem ' . \"\\047\" . 'id' . \"\\047\" . '', "
+         "'it' . \"\\047\" . 's\\textbackslash{}nsystem ' . \"\\047\" . 'id' . \"\\047\" . '')"},
+        {append_gnuplot_string, "a@b", "'a' . \"\\100\" . 'b'"},
+        {append_gnuplot_string, "a'b", "'a' . \"\\047\" . 'b'"});
 }
 
 Test (escape, diagrams_show_text) {
     CHECK({append_mermaid, "a; b #c <d> %%{init}%%", "a#59; b #35;c #60;d> #37;#37;{init}#37;%"},
           {append_plantuml, "%getenv(\"A\") <img:x> /' \\n [[a]] 5 % b",
            "&#37;getenv(\"A\") &#60;img:x> /&#39; <U+005C>n [&#91;a]] 5 % b"},
-          {append_plantuml, "$a", "<U+0024>a"}, {append_mermaid, "a\nb", "a#92;nb"});
+          {append_plantuml, "$a", "<U+0024>a"}, {append_mermaid, "a\nb", "a#92;nb"},
+          {append_mermaid, "$$a$$", "#36;#36;a#36;#36;"});
 }
 
 static void marked(GString *out, const char *text)
