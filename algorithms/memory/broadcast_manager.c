@@ -64,8 +64,9 @@ static const dasim_message messages[] = {
     [ASK_WRITE] = {"ASK_WRITE", sizeof(page_fault), fault_fields,
                    "from the requester: requests the page to write it"},
     [COPY] = {"COPY", sizeof(page_message), page_fields, "to the requester: a copy of the page"},
-    [PAGE] = {"PAGE", sizeof(page_message), page_fields,
-              "to the requester: transfers the page and its ownership"},
+    [PAGE] =
+        {"PAGE", sizeof(page_message), page_fields,
+         "to the requester: transfers the page and its ownership; `value` is its first object"},
     [INVALIDATE] = {"INVALIDATE", sizeof(uint32_t), index_fields,
                     "from the requester: the copy is no longer valid"},
     [INVALIDATED] = {"INVALIDATED", sizeof(uint32_t), index_fields,

@@ -61,7 +61,8 @@ static const dasim_message messages[] = {
     [HAND_OVER] = {"HAND_OVER", sizeof(page_fault), fault_fields,
                    "forwards ASK_WRITE to the owner"},
     [COPY] = {"COPY", sizeof(page_message), page_fields, "a copy of the page"},
-    [PAGE] = {"PAGE", sizeof(page_message), page_fields, "transfers the page and its ownership"},
+    [PAGE] = {"PAGE", sizeof(page_message), page_fields,
+              "transfers the page and its ownership; `value` is its first object"},
     [INVALIDATE] = {"INVALIDATE", sizeof(page_fault), fault_fields, "the copy is no longer valid"},
     [INVALIDATED] = {"INVALIDATED", sizeof(page_fault), fault_fields, "acknowledges INVALIDATE"},
     {0},
@@ -263,8 +264,9 @@ static void on_boot(dasim_node *self, bool recovering)
     state *my = self->state;
     for (uint32_t index = 0; index < self->resources; index++) {
         page *p = page_at(self, index);
-        p->owner = p->hint = manager_of(self, index);
-        p->valid = p->writable = p->owned = p->owner == self->id;
+        p->hint = manager_of(self, index);
+        p->valid = p->writable = p->owned = p->hint == self->id;
+        p->owner = p->owned ? self->id : DASIM_NO_NODE;
         p->voided_by = DASIM_NO_NODE;
         my->manages |= p->owned;
     }

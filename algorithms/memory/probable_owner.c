@@ -54,7 +54,8 @@ static const dasim_field page_fields[] = {
 static const dasim_message messages[] = {
     [ASK_READ] = {"ASK_READ", sizeof(page_fault), fault_fields, "requests the page to read it"},
     [ASK_WRITE] = {"ASK_WRITE", sizeof(page_fault), fault_fields, "requests the page to write it"},
-    [PAGE] = {"PAGE", sizeof(page_message), page_fields, "transfers the page and its ownership"},
+    [PAGE] = {"PAGE", sizeof(page_message), page_fields,
+              "transfers the page and its ownership; `value` is its first object"},
     [INVALIDATE] = {"INVALIDATE", sizeof(page_fault), fault_fields, "the copy is no longer valid"},
     [INVALIDATED] = {"INVALIDATED", sizeof(page_fault), fault_fields, "acknowledges INVALIDATE"},
     {0},

@@ -73,7 +73,8 @@ static const dasim_message messages[] = {
                    "tells the owner to send a copy to the requester"},
     [HAND_OVER] = {"HAND_OVER", sizeof(page_fault), fields,
                    "tells the owner to transfer the page to the requester"},
-    [PAGE] = {"PAGE", sizeof(page_message), page_fields, "the page, or a copy"},
+    [PAGE] = {"PAGE", sizeof(page_message), page_fields,
+              "the page, or a copy; `value` is its first object"},
     [CONFIRM] = {"CONFIRM", sizeof(page_fault), fields,
                  "after the fault: confirms that the page has arrived"},
     [INVALIDATE] = {"INVALIDATE", sizeof(page_fault), fields, "the copy is no longer valid"},
@@ -626,7 +627,7 @@ static void on_boot(dasim_node *self, bool recovering)
     for (uint32_t index = 0; index < self->resources; index++) {
         page *p = page_at(self, index);
         p->valid = p->writable = p->owned = my->manages;
-        p->owner = self->id;
+        p->owner = my->manages ? self->id : DASIM_NO_NODE;
         p->requester = DASIM_NO_NODE;
     }
     if (recovering && self->params[DURABLE]) {

@@ -246,7 +246,8 @@ function renderRun() {
                 ['ended at', whole.ended < about.ended ? '' : formatTime(whole.ended)], /* a damaged trace lacks its end */
                 ['records', groupThousands(whole.records)],
                 ['messages', `${groupThousands(run.counts.sends)} sent, ${groupThousands(run.counts.received)} received, ` +
-                    `${groupThousands(run.counts.lost)} lost${lacksRecords(run) ? ' in this part' : ''}`],
+                    `${groupThousands(run.counts.lost)} lost${lacksRecords(run) ? ' in this part' : ''}` +
+                    (run.counts.toSelf > 0 ? `; this includes ${groupThousands(run.counts.toSelf)} within nodes, which the metrics leave out` : '')],
                 ['digest', about.digest]].filter(([, value]) => value !== '').map(([key, value]) =>
                 [h('dt', key), h('dd', key === 'digest' ? h('code', value) : value)])),
             h('h2', 'Algorithms, top of the stack first'),

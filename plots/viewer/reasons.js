@@ -11,6 +11,7 @@
  *   other, a delayed message that one of their nodes has missed counts like a lost one.
  * - If a node crashes several times between the grants to two holders, the first crash comes first: it has lost the earlier grant.
  * - Of the messages in flight, one that was overtaken by the message that caused the violation comes first.
+ * - An overtaking explains little if the arrival of the faster message is not in the causal past of the violation.
  * - A message that has only queued behind another reason on its link comes after that one.
  * - A slow message comes after a reason that has cost far more time, such as a long pause, unless that ended long ago.
  * - A property() that is false at the end and names no record is about the nodes that it names; if that gives no reason, about all.
@@ -373,7 +374,9 @@ function oddMessages(run, scene) {
         const isAbsent = isMissing(run, scene, m);
         const by = overtaking[m] >= 0 && run.messageEnd[overtaking[m]] <= index ? overtaking[m] : -1;
         if (by >= 0) {
-            found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : 0), at: run.at[end] });
+            const isUnseen = !scene.isLasting && run.messageEnd[by] > scene.reach[to];
+            const more = 3 * own + (isAbsent ? 3 : 0) + (end === named ? WEIGHTS.named : isUnseen ? FORGOTTEN : 0);
+            found.push({ kind: 'overtaken', m, by, index: end, weight: WEIGHTS.overtaken + more, at: run.at[end] });
         } else if (own === 0 && scene.reach[from] < 0 && !isDelayed(run, m, latency)) {
             continue;
         } else if (latency > late && !isPausedBetween(run, to, sent, end >= 0 ? end : index) && isInvolved(run, scene, m)) {

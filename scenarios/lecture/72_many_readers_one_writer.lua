@@ -1,6 +1,6 @@
 -- May several nodes read a page at the same time? And may another node write it meanwhile?
 --
--- Several may read. At 0 ms nodes 1, 2 and 3 each get a copy, and they read it again without any
+-- Several may read. Nodes 1, 2 and 3 get a copy, one after the other, and read it again without any
 -- message. But a writer must be alone. When node 0 writes at 30 ms, it first invalidates the three
 -- copies: 6 messages. From 52 ms on the readers have read faults again and read the new value.
 

@@ -1,7 +1,7 @@
 -- What happens if two nodes write the same variable in turn?
 --
--- The page moves from one node to the other each time ("ping-pong"). Each write is a write fault
--- and needs 4 messages and 3 ms.
+-- The page moves from one node to the other each time ("ping-pong"). Each write is a write fault.
+-- After the first one, which gets the page from the manager, each needs 4 messages and 3 ms.
 
 return scenario {
   nodes = 3,

@@ -2,7 +2,7 @@
 --
 -- Not always. Node 1 writes the data and then the flag. Node 2 reads the new flag but the old data,
 -- because the first UPDATE is still in flight. If links keep the order of messages (--set
--- fifo=true), the UPDATE of the flag arrives after that of the data.
+-- fifo=true), the UPDATE of the flag waits behind it, so node 2 does not see the flag yet.
 
 local fifo = param("fifo", false, "messages arrive in the order in which they were sent")
 

@@ -69,6 +69,7 @@ const CAUSES = {
     lost_decision: /^Node 3 has not decided since the first PROPOSE\. Before that, VALUE .* from node 0 to node 3 was lost at 10\.0 ms\. Another possible cause: node 1 crashed at 5\.00 ms\.$/,
     old_value: /^Node 1 read 0 from object 0, although node 0 had already written 1\. Before that, UPDATE .* from node 0 has not reached node 1\.$/,
     overtaken: /never get it\. Before that, VOTE from node 2 overtook its FAILED .* on the way to node 0\.$/,
+    overtaken_elsewhere: /Before that, (the )?UPDATE .* node 2\b/,
     paused_holder: /^Node 4 waited 34\.\d+ms\. Before that, node 1 was paused from 10\.0 ms to 40\.0 ms\.$/,
     paused_leader: /at the same time\. Before that, node 0 was paused from 30\.0 ms to 430 ms\./,
     killed_server: /Before that, b was killed at 3\.00 ms\.$/,
