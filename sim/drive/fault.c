@@ -689,6 +689,17 @@ bool faults_end_process(const faults *f, int64_t from, int64_t recently, uint32_
     return ends;
 }
 
+bool faults_begin_between(const faults *f, int64_t from, int64_t until)
+{
+    bool begins = false;
+    for (uint32_t i = 0; i < f->config.fault_count && !begins; i++) {
+        const fault *t = &f->config.faults[i];
+        begins = t->line > 0 && t->trigger != TRIGGER_WHEN && !action_only_repairs(&t->action) &&
+                 begins_after(f, i, from, INT64_MAX) && fault_first_time(f, i) <= until;
+    }
+    return begins;
+}
+
 bool faults_follow(const faults *f, int64_t from, int64_t recently)
 {
     /* The network has healed, so that these change nothing; faults_end_process() is about KILL. */

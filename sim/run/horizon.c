@@ -97,11 +97,13 @@ static bool clients_have_left_work(const execution *x)
 }
 
 /* Later events can still violate a safety property. But nothing is missing without them, so it
- * prolongs no run that dasim has cut, and does not postpone final reads. */
+ * prolongs no run that dasim has cut, and postpones final reads only for a planned fault. */
 static bool safety_uses_duration(const execution *x)
 {
-    return x->horizon == HORIZON_ROUNDS && x->scenario->duration >= 0 && !x->is_blocked &&
-           !x->leaves_servers && !has_final_reads(x->scenario);
+    const int64_t duration = x->scenario->duration;
+    return x->horizon == HORIZON_ROUNDS && duration >= 0 && !x->is_blocked && !x->leaves_servers &&
+           (!has_final_reads(x->scenario) ||
+            faults_begin_between(x->session->faults, world_now(x->session->world), duration));
 }
 
 horizon horizon_after_clients(const execution *x)

@@ -394,18 +394,36 @@ static char *why_process_can_matter(const execution *x)
     return NULL;
 }
 
+/* A fault that the stop has left out can end an outage. To be freed; NULL: there is none. */
+static char *why_repair_can_come(const execution *x)
+{
+    const session *s = x->session;
+    const int64_t stop = x->result->stopped_at, duration = x->scenario->duration;
+    /* Final reads are the last progress, but the wait for them is what a repair would shorten. */
+    const int64_t recently = has_final_reads(x->scenario) && stop >= 0
+                                 ? MIN(session_recently(s), stop + (world_now(s->world) - stop) / 2)
+                                 : session_recently(s);
+    const fault *repair = faults_next_repair(s->faults, recently);
+    if (repair == NULL) {
+        return NULL;
+    }
+    const bool is_when = repair->trigger == TRIGGER_WHEN;
+    const bool lacks_work = stop >= 0 && stop < duration && !x->is_blocked;
+    return g_strdup_printf("the %s() in line %d is still to come%s: %s that includes %s",
+                           is_when ? "when" : action_name(repair->action.kind), repair->line,
+                           is_when ? "" : " and can lead to a repair",
+                           lacks_work ? "let the clients work for a time" : "set a `duration`",
+                           repair->trigger != TRIGGER_EVERY ? "it"
+                           : repair->until < INT64_MAX      ? "its `until_`"
+                                                       : "its end, and give it one with `until_`");
+}
+
 char *execution_why_still_at_work(const execution *x)
 {
     const session *s = x->session;
-    const fault *repair = faults_next_repair(s->faults, session_recently(s));
+    char *repair = why_repair_can_come(x);
     if (repair) {
-        return g_strdup_printf(
-            "the %s() in line %d is still to come%s: set a `duration` that includes %s",
-            repair->trigger == TRIGGER_WHEN ? "when" : action_name(repair->action.kind),
-            repair->line, repair->trigger == TRIGGER_WHEN ? "" : " and can lead to a repair",
-            repair->trigger != TRIGGER_EVERY ? "it"
-            : repair->until < INT64_MAX      ? "its `until_`"
-                                             : "its end, and give it one with `until_`");
+        return repair;
     }
     late_action late = faults_late_repair(s->faults);
     if (late.line > 0 && late.is_shortened) {

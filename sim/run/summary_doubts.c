@@ -97,6 +97,7 @@ static void put_replaced_link(page *p, const scenario *s)
         g_string_append(words,
                         " applies to no link: only the last entry for a link applies, here ");
         append_link(words, found->later, found->later_line);
+        g_string_append(words, found->is_by_both ? ", with `both`" : "");
         g_string_append(words, "; write all keys of a link into its last entry");
         put_remark(p, "replaced_link", "link() without effect", g_string_free(words, FALSE));
     }

@@ -224,6 +224,24 @@ static void put_paused_client(page *p, const scenario *s, const run_result *r)
     }
 }
 
+/* A client that is paused between two requests never waits, so all its properties hold. */
+static void put_paused_workload(page *p, const scenario *s, const run_result *r)
+{
+    const bool has_work = s->workload.has_client && s->workload.make != request_clients_make &&
+                          !r->session->load->is_complete(r->session->load, r->world);
+    for (uint32_t node = 0; has_work && r->status == RUN_DONE && node < s->world.nodes; node++) {
+        if (world_is_up(r->world, node) && world_is_paused(r->world, node) &&
+            s->workload.has_client(s->workload.config, node) &&
+            !settling_client_waits(r->session, node)) {
+            put_remark(p, "paused_client", "weak test",
+                       g_strdup_printf("node %" PRIu32 " stays paused, so its client makes no "
+                                       "further request; give the pause an end with `lasts`",
+                                       node));
+            return;
+        }
+    }
+}
+
 /* For these properties, a read without a result is no mistake, but it shows nothing. */
 static void put_failed_reads(page *p, const scenario *s, const run_result *r)
 {
@@ -404,6 +422,7 @@ void put_weak_tests(page *p, const scenario *s, const run_result *r)
     put_no_reads(p, s, r);
     put_one_client(p, s, r);
     put_paused_client(p, s, r);
+    put_paused_workload(p, s, r);
     put_failed_reads(p, s, r);
     put_missing_reads(p, s, r);
     put_instant_accesses(p, s, r);

@@ -303,6 +303,11 @@ static int make_partition(lua_State *L)
     h->plan.chosen = script_share(L);
     h->plan.action.others = (uint16_t)groups;
     if (groups < given) {
+        if (lua_rawlen(L, given) > 0) {
+            fail_at(L, line_of_caller(L),
+                    "partition() needs lasts in a table of its own, for example %s",
+                    "partition({0, 1}, {2, 3}, { lasts = \"1s\" })");
+        }
         reader r = reader_of_argument(L, given, "partition", lasting, false);
         lasts_read(&r, &h->plan.action);
     }

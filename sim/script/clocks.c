@@ -50,9 +50,11 @@ static void sync_read(const reader *r, clock_config *clocks)
 static void check_drift(lua_State *L, const location *p, const distribution *drift)
 {
     const int64_t max = 500000000; /* ppb */
-    const int64_t last = drift->kind == DISTRIBUTION_UNIFORM ? drift->b : drift->a;
+    const int64_t first = CLAMP(drift->a, drift->min, drift->max);
+    const int64_t last =
+        drift->kind == DISTRIBUTION_UNIFORM ? CLAMP(drift->b, drift->min, drift->max) : first;
     if (drift->kind != DISTRIBUTION_EMPIRICAL &&
-        (drift->a < -max || drift->a > max || last < -max || last > max)) {
+        (first < -max || first > max || last < -max || last > max)) {
         fail_value(L, -1, p, "", "between \"-50%%\" and \"50%%\"");
     }
 }

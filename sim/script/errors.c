@@ -49,12 +49,13 @@ void fail_at(lua_State *L, int line, const char *format, ...)
 static const struct {
     const char *found, *name;
 } synonyms[] = {
-    {"time", "at"},         {"timestamp", "at"},         {"when", "at"},
-    {"node", "id"},         {"node_id", "id"},           {"rank", "id"},
-    {"restart", "recover"}, {"reboot", "recover"},       {"timers", "on_timer"},
-    {"rate", "bandwidth"},  {"speed", "bandwidth"},      {"acquire", "lock"},
-    {"release", "unlock"},  {"try_acquire", "try_lock"}, {"recover", "boot"},
-    {"restart", "boot"},    {"reboot", "boot"},          {"join", "boot"},
+    {"node", "to"},         {"time", "at"},         {"timestamp", "at"},
+    {"when", "at"},         {"node", "id"},         {"node_id", "id"},
+    {"rank", "id"},         {"restart", "recover"}, {"reboot", "recover"},
+    {"timers", "on_timer"}, {"rate", "bandwidth"},  {"speed", "bandwidth"},
+    {"acquire", "lock"},    {"release", "unlock"},  {"try_acquire", "try_lock"},
+    {"recover", "boot"},    {"restart", "boot"},    {"reboot", "boot"},
+    {"join", "boot"},
 };
 
 const char *did_you_mean(const char *found, const char *const *names, char buffer[96])

@@ -74,10 +74,10 @@ static int make_at(lua_State *L)
 static void period_take(lua_State *L, int index, const location *p, fault *f)
 {
     take_distribution(L, index, p, DIMENSION_DURATION, false, &f->every);
-    f->every.min = f->every.min > 0 ? f->every.min : 1;
-    if ((f->every.kind == DISTRIBUTION_FIXED && f->every.a == 0) || f->every.max == 0) {
+    if (distribution_sample(&f->every, 0) == 0 && distribution_sample(&f->every, UINT64_MAX) == 0) {
         fail_value(L, index, p, "", "a duration greater than 0");
     }
+    f->every.min = f->every.min > 0 ? f->every.min : 1;
     f->draw_first = true;
     f->times = UINT64_MAX;
 }

@@ -165,12 +165,21 @@ static void quality_read(const reader *r, link_quality *q, uint32_t *mask)
 }
 
 /* link(0, any(), { downlink = ... }) would limit all nodes but node 0. */
-static void check_side_of_rate(lua_State *L, const char *name, uint32_t mask,
+static void check_side_of_rate(lua_State *L, const char *name, uint32_t mask, bool both,
                                const target_plan *from, const target_plan *to)
 {
     const bool has_uplink = mask & LINK_BIT(LINK_UPLINK), is_to = from->target.kind == TARGET_ANY;
-    if (has_uplink != !!(mask & LINK_BIT(LINK_DOWNLINK)) && has_uplink == is_to &&
-        is_to != (to->target.kind == TARGET_ANY)) {
+    if (has_uplink == !!(mask & LINK_BIT(LINK_DOWNLINK)) ||
+        is_to == (to->target.kind == TARGET_ANY)) {
+        return;
+    }
+    if (both) {
+        fail_at(
+            L, line_of_caller(L),
+            "%s(): with `both`, %s also limits the other nodes; name only the links %s the node",
+            name, has_uplink ? "uplink" : "downlink", has_uplink ? "from" : "to");
+    }
+    if (has_uplink == is_to) {
         fail_at(L, line_of_caller(L),
                 "%s(): %s is the rate of the %s, so this limits the other nodes; for the %s of "
                 "the node, name the links %s it",
@@ -191,7 +200,7 @@ static int make_link(lua_State *L)
     reader r = reader_of_argument(L, 3, "link", keys.names, false);
     quality_read(&r, &h->quality, &h->mask);
     read_switch(&r, "both", &h->both);
-    check_side_of_rate(L, "link", h->both ? 0 : h->mask, &h->from, &h->to);
+    check_side_of_rate(L, "link", h->mask, h->both, &h->from, &h->to);
     return 1;
 }
 
@@ -269,8 +278,8 @@ static void rules_read(const reader *r, uint32_t usual, scenario *out)
         check_needs(r->L, h->head.line, "link", keys_in_effect(&h->quality, h->mask), usual);
         link_quality q = network->usual;
         link_quality_merge(&q, h->mask, &h->quality);
-        origins[network->rule_count] = origins[network->rule_count + 1] =
-            (rule_origin){h->head.line, h->mask};
+        origins[network->rule_count] = (rule_origin){h->head.line, h->mask, false};
+        origins[network->rule_count + 1] = (rule_origin){h->head.line, h->mask, true};
         rules[network->rule_count++] = (link_rule){from, to, q};
         if (h->both) {
             rules[network->rule_count++] = (link_rule){to, from, q};
@@ -353,8 +362,8 @@ static int make_quality(lua_State *L)
         }
         check_ends(L, plan->line, "set_links", &plan->who, &plan->whom);
         read_switch(&options, "both", &plan->action.both);
-        check_side_of_rate(L, "set_links", plan->action.both ? 0 : plan->action.quality_mask,
-                           &plan->who, &plan->whom);
+        check_side_of_rate(L, "set_links", plan->action.quality_mask, plan->action.both, &plan->who,
+                           &plan->whom);
     }
     return 1;
 }

@@ -110,9 +110,10 @@ void find_replaced_link(const rule_origin *origins, scenario *out)
     for (uint32_t i = 0; i < count && s.visits < VISITS_MAX; i++) {
         const rule_pattern *pattern = map_find(&s.patterns, ends_key(rules[i].from, rules[i].to));
         if (pattern->applied > 0 && !is_used(&s, i)) {
-            out->replaced_link =
-                (replaced_link){&rules[i], &rules[pattern->applied - 1], origins[i].line,
-                                origins[pattern->applied - 1].line};
+            const rule_origin *later = &origins[pattern->applied - 1];
+            out->replaced_link = (replaced_link){&rules[i - origins[i].is_reverse],
+                                                 &rules[pattern->applied - 1 - later->is_reverse],
+                                                 origins[i].line, later->line, later->is_reverse};
             break;
         }
     }

@@ -7,7 +7,8 @@
 /* The link() that has made a rule. */
 typedef struct rule_origin {
     int line;
-    uint32_t keys; /* LINK_BIT() */
+    uint32_t keys;   /* LINK_BIT() */
+    bool is_reverse; /* the second rule of a link() with `both` */
 } rule_origin;
 
 /* Sets `replaced_link` of the scenario. `origins`: one for each rule of its network. */

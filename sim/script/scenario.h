@@ -61,6 +61,7 @@ typedef struct scenario_case {
 typedef struct replaced_link {
     const link_rule *rule, *later; /* NULL: there is none */
     int line, later_line;
+    bool is_by_both; /* `later` replaces it only because of its `both` */
 } replaced_link;
 
 typedef struct scenario {

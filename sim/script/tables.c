@@ -99,11 +99,14 @@ static void fail_key(const reader *r, const wrong_key *wrong, const char *const 
         name = quote(wrong->name, strlen(wrong->name), found);
         found[0] = found[strlen(found) - 1] = '\'';
     }
-    if (keys == NULL || keys[0] == NULL) {
-        const bool follows_gap =
-            lists && is_number && strchr("123456789", name[1]) && strcmp(name, "[1]") != 0;
-        fail_at(r->L, line, "unknown %s %s %s, which %s%s", kind, name, table,
-                lists ? "is a list" : "has no keys",
+    const bool follows_gap =
+        lists && is_number && strchr("123456789", name[1]) && strcmp(name, "[1]") != 0;
+    const bool has_keys = keys && keys[0];
+    if (!has_keys || follows_gap) {
+        fail_at(r->L, line, "unknown %s %s %s%s%s", kind, name, table,
+                has_keys ? ""
+                : lists  ? ", which is a list"
+                         : ", which has no keys",
                 follows_gap ? "; an earlier entry is nil or missing, and that ends a list" : "");
     }
     if (strcmp(r->name, "scenario") == 0 && home_of(wrong->name)) {

@@ -207,7 +207,7 @@ static void refuse_negative(lua_State *L, const location *p, distribution *out)
     bool below = (out->kind == DISTRIBUTION_FIXED && out->a < 0) ||
                  (out->kind == DISTRIBUTION_UNIFORM && out->a < 0) ||
                  (out->kind == DISTRIBUTION_EMPIRICAL && out->table->value[0] < 0) || out->max < 0;
-    if (below) {
+    if (below && out->min < 0) {
         char words[160];
         fail_at(L, location_line(L, p), "%s has values below 0, but must not be negative",
                 location_words(p, words));

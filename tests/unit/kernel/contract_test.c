@@ -425,7 +425,8 @@ static const struct {
     const char *words;
 } misuses[] = {
     {failed_check, "self->id == 0 && \"first check\""},
-    {wrong_type, "it sent message type 1, but .messages has only 1" MAY_HAVE_GAP(1)},
+    {wrong_type, "it sent message type 1, but .messages has only 1; are `to` and `type` exchanged, "
+                 "or is entry 1 missing?"},
     {wrong_broadcast, "it sent message type 1, but .messages has only 1" MAY_HAVE_GAP(1)},
     {wrong_size, "it sent NUMBER with 9 bytes, but .messages declares .size = 8"},
     {no_body, "it passed NULL as the address of 8 bytes"},

@@ -2672,3 +2672,55 @@ Test (explanations, a_memory_that_fails_early_gets_no_advice_about_its_clients) 
                  "function(me) me:broadcast('M') me:check(false, 'never') end } } {} }",
                  "instant_accesses", false);
 }
+
+#define LOCK_WITH(keys)                                                                            \
+    "return scenario { nodes = 3, run = mutex.coordinator {}, workload = lock_clients { think = "  \
+    "'10ms', hold = '1ms', entries = 2 }, " keys " }"
+
+Test (explanations, the_limits_of_a_distribution_count_for_its_range) {
+    expect_words(LOCK_WITH("links = { latency = uniform('-1ms', '5ms', { min = '1ms' }) }, clocks "
+                           "= { drift = uniform('-80%', '80%', { min = '-40%', max = '40%' }) }"),
+                 "6 completed", true);
+}
+
+Test (explanations, a_link_that_both_replaces_is_named_as_it_is_written) {
+    expect_words(LOCK_WITH("links = { link(0, 1, { latency = '2ms' }), link(1, 0, { loss = 0, both "
+                           "= true }) }"),
+                 "here link(1, 0) in line 1, with `both`", true);
+}
+
+Test (explanations, a_client_that_stays_paused_between_its_entries_gets_a_remark) {
+    expect_words(LOCK_WITH("faults = { at('2ms', pause(1)) }"), "node 1 stays paused", true);
+    expect_words(LOCK_WITH("faults = { at('2ms', pause(1, { lasts = '1s' })) }"), "stays paused",
+                 false);
+}
+
+/* Every 500 ms, each node sends the value of its own client to all. */
+#define GOSSIP(promise, faults)                                                                    \
+    "return scenario { nodes = 2, duration = '60s', workload = request_clients { requests = 1 }, " \
+    "run = algorithm { name = 'a', provides = 'set', promises = { '" promise "' }, "               \
+    "requests = { BROADCAST = { value = 0 }, READ = {} }, indications = { BROADCAST_OK = {}, "     \
+    "DELIVER = { value = 0 }, READ_OK = { values = list(9, 0) } }, "                               \
+    "answers = { BROADCAST = 'BROADCAST_OK', READ = 'READ_OK' }, "                                 \
+    "messages = { M = { value = 0 } }, state = { own = 0, all = list(9, 0) }, "                    \
+    "on_boot = function(me) me:arm('t', '500ms') end, "                                            \
+    "on_timer = { t = function(me) me:arm('t', '500ms') "                                          \
+    "me:send(all(), 'M', { value = me.own }) end }, "                                              \
+    "on_message = { M = function(me, m) if not me.all:find(m.value) then me.all:add(m.value) "     \
+    "me:indicate('DELIVER', m) end end }, "                                                        \
+    "on_request = { READ = function(me) me:indicate('READ_OK', { values = me.all }) end, "         \
+    "BROADCAST = function(me, m) me.own = m.value me:indicate('BROADCAST_OK') end } } {}, "        \
+    "faults = { " faults " } }"
+
+Test (explanations, final_reads_cancel_no_fault_that_can_violate_safety) {
+    expect_words(GOSSIP("no_creation", "at('20s', crash(1, { lasts = '1s' }))"), "did not happen",
+                 false);
+}
+
+Test (explanations, a_repair_that_the_end_of_the_clients_has_cancelled_can_still_come) {
+    static const char text[] =
+        GOSSIP("every_value_read",
+               "at(0, partition({ 0 }, { 1 })), when({ sent = 'M' }, nth(3), heal())");
+    expect_words(text, "every_value_read inconclusive", true);
+    expect_words(text, "let the clients work for a time that includes it", true);
+}
