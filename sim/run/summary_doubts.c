@@ -132,7 +132,7 @@ static void put_timer_without_unit(page *p, const scenario *s, const run_result 
     }
 }
 
-/* Does a single value of the message lie after its first `size` bytes? Returns its field, or NULL. */
+/* A field with a single value that lies after the first `size` bytes; NULL: there is none. */
 static const dasim_field *field_after(const scenario *s, const dasim_message *m, uint32_t size)
 {
     for (uint32_t i = 0; m->fields && m->fields[i].name; i++) {

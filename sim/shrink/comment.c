@@ -84,7 +84,7 @@ char *comment_on_further(const trial *t)
                       : NULL;
 }
 
-/* Every summary of the file repeats these words, also after a repair. So they are about the past. */
+/* Every summary of the file repeats these words, also after a repair. So they name the past. */
 char *shrink_failure_words(const char *violated)
 {
     return violated ? g_strdup_printf("Before any edit, %s was violated:", violated)

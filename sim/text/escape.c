@@ -311,8 +311,8 @@ void append_tex(GString *out, const char *text)
 }
 
 /* gnuplot 5 does not read every string with two apostrophes for one, so an apostrophe is a string
- * of its own. Before gnuplot parses a line, it replaces each macro @NAME that it takes for unquoted,
- * and for this it counts apostrophes even between double quotes. So both characters are octal. */
+ * of its own. Before gnuplot parses a line, it replaces each macro @NAME that seems unquoted, and
+ * for this it counts apostrophes even between double quotes. So both characters are octal. */
 void append_gnuplot_string(GString *out, const char *text)
 {
     static const char *const apart[128] =

@@ -1,4 +1,4 @@
--- The error of a property comes with the run that leads to it, unless the search has left out requests.
+-- The error of a property comes with its run, unless the search has left out requests.
 -- explore | 0 | answers +holds in all runs
 -- explore --faults "crash 1" | 2 | A property\(\) has an error after these steps
 -- explore --set drawn=true | 3 | but the search leaves out some requests
@@ -8,7 +8,9 @@ local tell = algorithm {
   on_request = { GO = function(me) me:send(1, "ASK") end },
   on_message = { ASK = function(me) me:indicate("OK") end },
 }
-property("answers", "the answer is 0", function(run) if run.OK[1].value ~= 0 then return "no" end end)
+property("answers", "the answer is 0", function(run)
+  if run.OK[1].value ~= 0 then return "no" end
+end)
 return scenario {
   nodes = 2, run = tell {}, duration = "1s",
   faults = { at("1ms", request(param("drawn", false) and random_node() or 0, "GO")) },

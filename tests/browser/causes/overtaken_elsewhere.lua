@@ -6,5 +6,8 @@ return scenario {
     [2] = { wait("8ms"), read(0) },
     [3] = { wait("3ms"), write(0, 2), wait("5ms"), read(0) },
   },
-  faults = { delay("UPDATE", nth(2), "20ms", { to = 2 }), delay("UPDATE", nth(1), "20ms", { to = 1 }) },
+  faults = {
+    delay("UPDATE", nth(2), "20ms", { to = 2 }),
+    delay("UPDATE", nth(1), "20ms", { to = 1 }),
+  },
 }
