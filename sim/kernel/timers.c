@@ -202,6 +202,19 @@ static uint64_t cause_of(const world *w, const event *e)
                                   : e->cause;
 }
 
+/* The oldest cause of the events that wait at the node; 0 if there are too many to look at. */
+static uint64_t oldest_waiting(const world *w, uint32_t node)
+{
+    enum { EVENTS_MAX = 64 };
+    uint64_t oldest = UINT64_MAX;
+    uint32_t slot = core_of(w, node)->wait_head;
+    for (int i = 0; i < EVENTS_MAX && slot != SLAB_NONE; i++, slot = event_at(w, slot)->next) {
+        const uint64_t cause = cause_of(w, event_at(w, slot));
+        oldest = cause < oldest ? cause : oldest;
+    }
+    return slot == SLAB_NONE ? oldest : 0;
+}
+
 static void look_at(void *context, const queue_entry *entry)
 {
     looking *l = context;
@@ -217,7 +230,7 @@ static void look_at(void *context, const queue_entry *entry)
     if (kind != EVENT_ALARM) {
         result->next = entry->at < result->next ? entry->at : result->next;
         result->last_step = at > result->last_step ? at : result->last_step;
-        uint64_t cause = cause_of(l->w, e);
+        uint64_t cause = kind == EVENT_WAKE ? oldest_waiting(l->w, e->node) : cause_of(l->w, e);
         result->oldest = cause < result->oldest ? cause : result->oldest;
     }
     if ((kind == EVENT_TIMER || kind == EVENT_ALARM) && entry->at > result->last_planned) {

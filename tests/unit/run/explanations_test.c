@@ -2724,3 +2724,11 @@ Test (explanations, a_repair_that_the_end_of_the_clients_has_cancelled_can_still
     expect_words(text, "every_value_read inconclusive", true);
     expect_words(text, "let the clients work for a time that includes it", true);
 }
+
+Test (explanations, a_token_at_a_slow_node_does_not_hide_a_deadlock_of_processes) {
+    expect_words("return scenario { nodes = 3, resources = 3, run = mutex.token_ring {}, "
+                 "service_time = '5ms', processes = { "
+                 "process(1, function(p) p:lock(0) p:sleep('50ms') p:lock(1) end), "
+                 "process(2, function(p) p:lock(1) p:sleep('50ms') p:lock(0) end) } }",
+                 "every_process_ends violated", true);
+}
