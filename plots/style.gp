@@ -9,6 +9,8 @@ if (!exists('height')) height = 10.0
 if (!exists('points')) points = 8.0
 # Text that needs other characters in TeX, such as '5 %' and '5 \%'.
 in_format(plain, tex) = format eq 'tex' ? tex : plain
+# The & before #x, which gnuplot would write into SVG as it is.
+ampersand = format eq 'svg' ? '&#x26;' : '&'
 # A font whose size is this multiple of the usual one.
 face(size, bold) = format eq 'tex' ? sprintf('\fontsize{%.2f}{%.2f}\selectfont%s', points * size, \
     points * size * 1.2, bold ? '\bfseries' : '') : \

@@ -184,6 +184,8 @@ const asSentence = (run, clause) =>
 
 /* "node 2 has not", "only node 1 does": such a reason takes its verb from the statement of the property. */
 const ELLIPSIS = /(?:\b(?:not|cannot|never|do|does|did|has|have|had|is|are|was|were|can|will)|n't)(?: yet| either| too| so)?$/;
+/* A reason of a scenario can also begin with a variable, such as `n` or `last_term`. "a" can be an article. */
+const BEGINS_WITH_WORD = /^(?:an?|at|in|it|no|on|[a-z]{3,})[ ,:]/;
 
 /* The reason that the property gives, without the name of the property and the time that the story shows beside it.
  * A process can change a variable without a record: then the story shows an earlier time. */
@@ -203,7 +205,7 @@ function reasonWithoutTime(run, violation) {
     if (property && ELLIPSIS.test(reason)) {
         return `${capitalised(property[1])}, but ${reason}`;
     }
-    const isClause = reason.split(' ').length > 2, begins = property ? capitalised(reason) : asSentence(run, reason); /* "a" can be an article */
+    const isClause = reason.split(' ').length > 2, begins = !property ? asSentence(run, reason) : BEGINS_WITH_WORD.test(reason) ? capitalised(reason) : reason;
     const known = property ? null : oldValueInWords(run, violation, reason) ?? raceInWords(reason) ?? overtakingInWords(reason);
     return known ?? (isClause ? begins
         : `It is not true that ${property?.[1] ?? `the run keeps ${inWords(violation.property)}`}${reason ? `: ${reason}` : ''}`);

@@ -5,8 +5,8 @@
  *
  * A crash, a kill or a timeout can end a cycle before its report. Records cannot show whether one
  * would have come, so this is no violation. But the verdict is inconclusive if such a cycle has
- * lasted much longer than the timers and messages of a detector need. If a client tries again after
- * its timeout, and the resource has not been released, this is still the same cycle.
+ * lasted much longer than the timers and messages of a detector need. If a client soon tries again
+ * after its timeout, and the resource has not been released, this is still the same cycle.
  */
 #include "check/pace.h"
 #include "check/wait_case.h"
@@ -19,12 +19,12 @@ typedef struct detection {
     uint64_t reports;    /* of cycles that may have existed */
     uint32_t first_node; /* the first of these reports */
     int64_t first_at, last_at;
-    uint64_t other_reports;      /* of nodes that were in no cycle */
-    ended_cycle unreported;      /* the longest one */
-    moment_of_run *first_cycles; /* by node: see begin_of_retries(); record 0: none */
-    uint64_t *releases;          /* by resource: the record of the last one */
-    int64_t *requested_at;       /* by node: the time of its last request */
-    moment_of_run *last_waits;   /* by node: when one of its clients last began to wait */
+    uint64_t other_reports;    /* of nodes that were in no cycle */
+    ended_cycle unreported;    /* the longest one */
+    ended_cycle *given_up;     /* by node: the last one, see begin_of_retries() */
+    uint64_t *releases;        /* by resource: the record of the last one */
+    int64_t *requested_at;     /* by node: the time of its last request */
+    moment_of_run *last_waits; /* by node: when one of its clients last began to wait */
     /* The shortest wait for a grant that was not immediate; 0: there was none. It stands for the
      * delays of messages, because a trace does not contain the links. */
     int64_t round_trip;
@@ -40,7 +40,7 @@ static void *make(const property *p, const world *w)
     self->resources = world_config_of(w)->resources;
     self->reporters = g_array_new(FALSE, FALSE, sizeof(uint32_t));
     self->last_waits = g_new0(moment_of_run, world_nodes(w));
-    self->first_cycles = g_new0(moment_of_run, world_nodes(w));
+    self->given_up = g_new0(ended_cycle, world_nodes(w));
     self->releases = g_new0(uint64_t, self->resources);
     self->requested_at = g_new0(int64_t, world_nodes(w));
     return self;
@@ -90,16 +90,19 @@ static int64_t length_of(const ended_cycle *cycle)
     return cycle->end.at - cycle->since.at;
 }
 
-/* The record `r` ends a wait in a cycle. Returns the beginning of the first cycle in which its node
- * has given up since it last released anything, and since the resource was last released. */
+/* The record `r` ends a wait in a cycle. Returns the beginning of the first cycle that it
+ * continues: since then, neither the resource nor one of this node was released, and no pause
+ * between two attempts was longer than the later one. */
 static moment_of_run begin_of_retries(detection *self, const ended_cycle *cycle, const record *r)
 {
     const uint32_t resource = ((const client_body *)r->body)->resource;
-    moment_of_run *first = &self->first_cycles[r->node];
-    if (resource >= self->resources || first->record <= self->releases[resource]) {
-        *first = cycle->since;
-    }
-    return *first;
+    const int64_t began = self->last_waits[r->node].at;
+    ended_cycle *last = &self->given_up[r->node];
+    const bool continues = resource < self->resources &&
+                           last->since.record > self->releases[resource] &&
+                           began - last->end.at <= r->at - began;
+    *last = (ended_cycle){.since = continues ? last->since : cycle->since, .end = cycle->end};
+    return last->since;
 }
 
 /* Any report since the beginning of the cycle can have been about it. */
@@ -129,7 +132,7 @@ static void on_record(void *state, const world *w, const record *r)
 {
     (void)w;
     detection *self = state;
-    uint32_t resource;
+    uint32_t resource = 0;
     lock_step step = lock_step_of(self->component, self->resources, r, &resource);
     if (r->kind == RECORD_CRASH || r->kind == RECORD_CLIENT) {
         keep_unreported(self, r);
@@ -141,7 +144,7 @@ static void on_record(void *state, const world *w, const record *r)
         self->releases[resource] = r->number;
     }
     if (step == LOCK_RELEASE || step == LOCK_CRASH) {
-        self->first_cycles[r->node] = (moment_of_run){0};
+        self->given_up[r->node] = (ended_cycle){0};
     }
     measure_round_trip(self, step, r);
     recent_cycles_record(&self->recent, self->graph, step, r);
@@ -305,7 +308,7 @@ static void destroy(void *state)
     wait_graph_free(self->graph);
     g_array_free(self->reporters, TRUE);
     g_free(self->last_waits);
-    g_free(self->first_cycles);
+    g_free(self->given_up);
     g_free(self->releases);
     g_free(self->requested_at);
     g_free(self);

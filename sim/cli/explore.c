@@ -164,7 +164,7 @@ static void show_progress(void *context, uint64_t states, uint64_t depth)
 static int report_function_error(const exploration *x, const arguments *a)
 {
     const char *message = scenario_callback_error(x->scenario)->message;
-    if (x->error_steps && x->leaves_out_requests) {
+    if (x->error_steps && x->leaves_out_requests && strstr(message, " a nil value")) {
         complain("%s; but the search leaves out some requests or functions in `faults`, so it can "
                  "be that no run has this error",
                  message);

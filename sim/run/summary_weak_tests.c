@@ -107,16 +107,20 @@ static void put_no_requests(page *p, const scenario *s, const run_result *r, uin
                                advice));
 }
 
-/* Does the property hold for an algorithm of the user? */
-static bool holds_for_user(const scenario *s, const run_result *r, const property *wanted)
+static bool holds_in(const run_result *r, const property *wanted)
 {
     bool found = false;
     for (guint i = 0; i < r->verdicts->len; i++) {
         const run_verdict *v = &g_array_index(r->verdicts, run_verdict, i);
-        found |= v->property == wanted && v->finding.verdict == VERDICT_HOLDS &&
-                 s->stack[property_component(&s->world, wanted)].is_of_user;
+        found |= v->property == wanted && v->finding.verdict == VERDICT_HOLDS;
     }
     return found;
+}
+
+/* Does the property hold for an algorithm of the user? */
+static bool holds_for_user(const scenario *s, const run_result *r, const property *wanted)
+{
+    return holds_in(r, wanted) && s->stack[property_component(&s->world, wanted)].is_of_user;
 }
 
 /* A user's lock could grant every request. That shows only if clients hold a resource for some
@@ -227,7 +231,9 @@ static void put_paused_client(page *p, const scenario *s, const run_result *r)
 /* A client that is paused between two requests never waits, so all its properties hold. */
 static void put_paused_workload(page *p, const scenario *s, const run_result *r)
 {
-    const bool has_work = s->workload.has_client && s->workload.make != request_clients_make &&
+    const bool holds = holds_in(r, &every_request_granted) || holds_in(r, &every_access_completed);
+    const bool has_work = holds && s->workload.has_client &&
+                          s->workload.make != request_clients_make &&
                           !r->session->load->is_complete(r->session->load, r->world);
     for (uint32_t node = 0; has_work && r->status == RUN_DONE && node < s->world.nodes; node++) {
         if (world_is_up(r->world, node) && world_is_paused(r->world, node) &&
@@ -388,8 +394,14 @@ static void put_missing_requests(page *p, const scenario *s, const run_result *r
     }
 }
 
-/* A request can be meant to get no answer. But if an indication answers nothing, the author has
- * probably forgotten this pair in `answers`. */
+static bool sounds_like_answer(const char *name)
+{
+    return g_str_has_suffix(name, "OK") || g_str_has_suffix(name, "ACK") ||
+           g_str_has_suffix(name, "DONE") || g_str_has_suffix(name, "REPLY");
+}
+
+/* A request can be meant to get no answer. But if an indication such as WRITE_OK answers nothing,
+ * the author has probably forgotten this pair in `answers`. */
 static void put_request_without_answer(page *p, const scenario *s, const run_result *r)
 {
     if (!holds_for_user(s, r, &every_request_answered)) {
@@ -403,7 +415,8 @@ static void put_request_without_answer(page *p, const scenario *s, const run_res
         request++;
     }
     while (indication && indication->name &&
-           operation_is_answer(a, DASIM_OWN + (uint32_t)(indication - a->indications))) {
+           (!sounds_like_answer(indication->name) ||
+            operation_is_answer(a, DASIM_OWN + (uint32_t)(indication - a->indications)))) {
         indication++;
     }
     if (request && request->name && indication && indication->name) {

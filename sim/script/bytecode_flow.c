@@ -667,13 +667,19 @@ bool flow_fills_entry(const body *b, size_t test)
         read.operation != OP_GETTABLE || flow_local(b, i.a, test)) {
         return false;
     }
-    if (i.operation == OP_TEST && skips_operand(b, test)) {
+    const bool is_operand = i.operation == OP_TEST && skips_operand(b, test);
+    for (size_t n = end + is_operand; n < b->count; n++) { /* flow_purpose() has charged for it */
+        if (decode(b, n).operation == OP_SETTABLE) {
+            return false; /* other code can store the value */
+        }
+    }
+    if (is_operand) {
         return decode(b, end).operation == OP_SETTABLE && decode(b, end).c == i.a &&
                decode(b, end - 1).operation == OP_GETFIELD;
     }
     bool stores_value = false;
     uint32_t stores = 0;
-    for (size_t n = test + 2; n < end; n++) { /* flow_purpose() has charged for it */
+    for (size_t n = test + 2; n < end; n++) {
         const decoded each = decode(b, n);
         if (flow_is_test(each) || each.operation == OP_NEWTABLE ||
             (each.operation >= OP_GETUPVAL && each.operation <= OP_GETTABUP)) {

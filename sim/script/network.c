@@ -200,7 +200,8 @@ static int make_link(lua_State *L)
     reader r = reader_of_argument(L, 3, "link", keys.names, false);
     quality_read(&r, &h->quality, &h->mask);
     read_switch(&r, "both", &h->both);
-    check_side_of_rate(L, "link", h->mask, h->both, &h->from, &h->to);
+    check_side_of_rate(L, "link", h->both ? keys_in_effect(&h->quality, h->mask) : h->mask, h->both,
+                       &h->from, &h->to);
     return 1;
 }
 
@@ -362,8 +363,10 @@ static int make_quality(lua_State *L)
         }
         check_ends(L, plan->line, "set_links", &plan->who, &plan->whom);
         read_switch(&options, "both", &plan->action.both);
-        check_side_of_rate(L, "set_links", plan->action.quality_mask, plan->action.both, &plan->who,
-                           &plan->whom);
+        const action *a = &plan->action;
+        check_side_of_rate(L, "set_links",
+                           a->both ? keys_in_effect(&a->quality, a->quality_mask) : a->quality_mask,
+                           a->both, &plan->who, &plan->whom);
     }
     return 1;
 }

@@ -291,7 +291,11 @@ char *source_question(const source *s)
         }
         const bool closes = *end != '\0';
         *end = '\0';
-        line = g_strstrip(line + strspn(line, "- \t"));
+        size_t marks = strspn(line, "- \t");
+        if (marks >= 2 && line[marks - 1] == '-' && line[marks - 2] != '-' && line[marks] != '\0') {
+            marks--; /* the sign in "-- -5 ms" */
+        }
+        line = g_strstrip(line + marks);
         has_ended = words->len > 0 && (*line == '\0' || opening > 0);
         if (!has_ended && *line) {
             g_string_append_printf(words, "%s%s", words->len ? " " : "", line);

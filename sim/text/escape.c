@@ -322,6 +322,18 @@ void append_gnuplot_string(GString *out, const char *text)
     g_string_append_c(out, '\'');
 }
 
+/* gnuplot takes "&#x" for a character reference, and leaves it unescaped in SVG. */
+static void append_without_references(GString *out, const char *text)
+{
+    for (const char *found; (found = strstr(text, "&#x")); text = found + 1) {
+        char *part = g_strndup(text, (gsize)(found - text));
+        append_gnuplot_string(out, part);
+        g_string_append(out, " . ampersand . ");
+        g_free(part);
+    }
+    append_gnuplot_string(out, text);
+}
+
 void append_gnuplot_text(GString *out, const char *text)
 {
     GString *tex = g_string_new(NULL);
@@ -330,7 +342,7 @@ void append_gnuplot_text(GString *out, const char *text)
         append_gnuplot_string(out, text);
     } else {
         g_string_append(out, "in_format(");
-        append_gnuplot_string(out, text);
+        append_without_references(out, text);
         g_string_append(out, ", ");
         append_gnuplot_string(out, tex->str);
         g_string_append_c(out, ')');
@@ -456,12 +468,13 @@ void append_markdown_code(GString *out, const char *text, gboolean in_table)
 }
 
 /* "%%{init: ...}%%" would set options, '<' begins an HTML element, "\\n" a new line, and "$$" a
- * formula. */
+ * formula. In a line with "style" or "classDef", Mermaid can remove the last ';'. */
 static gboolean in_mermaid(const char *text, gsize i)
 {
     char c = text[i], next = text[i + 1];
     return c == '#' || c == ';' || c == '<' || c == '\\' || c == '$' ||
-           (c == '%' && (next == '%' || next == '{'));
+           (c == '%' && (next == '%' || next == '{')) || g_str_has_prefix(text + i, "style") ||
+           g_str_has_prefix(text + i, "classDef");
 }
 
 void append_mermaid(GString *out, const char *text)
@@ -479,14 +492,16 @@ static gboolean in_plantuml(const char *text, gsize i)
            (c == last && strchr("*/_-\"[", c));
 }
 
-/* The PlantUML of Debian 12 ends with an exception at "&#92;" and "&#36;". */
+/* The PlantUML of Debian 12 ends with an exception at "&#92;" and "&#36;", and it reads
+ * "&#60;U+0041>" as "<U+0041>", which is an A. */
 void append_plantuml(GString *out, const char *text)
 {
     char *plain = visible_text(text);
     for (gsize i = 0; plain[i]; i++) {
         if (in_plantuml(plain, i)) {
-            g_string_append_printf(out, strchr("\\$", plain[i]) ? "<U+%04X>" : "&#%u;",
-                                   (unsigned)plain[i]);
+            const gboolean needs_code =
+                strchr("\\$", plain[i]) || g_str_has_prefix(plain + i, "<U+");
+            g_string_append_printf(out, needs_code ? "<U+%04X>" : "&#%u;", (unsigned)plain[i]);
         } else {
             g_string_append_c(out, plain[i]);
         }

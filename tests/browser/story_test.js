@@ -88,6 +88,7 @@ const CAUSES = {
     old_crash_and_cut: /the link from node 1 to node 0 was cut at 1\.0/,
     old_copy_and_pause: /node 1 was paused from 1\.0/,
     own_reason: /^Node 2 is granted resource 0 first, but node 1 still waits/,
+    variable_first: /^n is 3 but N is 4\./,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     cut_and_pauses: /At the end of the run, node 1 is still paused, node 2 is still paused\.$/,
     two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,

@@ -2,6 +2,8 @@
 -- explore | 0 | answers +holds in all runs
 -- explore --faults "crash 1" | 2 | A property\(\) has an error after these steps
 -- explore --set drawn=true | 3 | but the search leaves out some requests
+-- explore --set drawn=true --set list=KO | 2 | KO
+local list = param("list", "OK")
 local tell = algorithm {
   name = "tell", provides = "tell", requests = { GO = {} }, indications = { OK = { value = 0 } },
   messages = { ASK = "are you there?" },
@@ -9,7 +11,7 @@ local tell = algorithm {
   on_message = { ASK = function(me) me:indicate("OK") end },
 }
 property("answers", "the answer is 0", function(run)
-  if run.OK[1].value ~= 0 then return "no" end
+  if run[list][1].value ~= 0 then return "no" end
 end)
 return scenario {
   nodes = 2, run = tell {}, duration = "1s",

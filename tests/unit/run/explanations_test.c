@@ -2631,12 +2631,14 @@ Test (explanations, a_request_that_answers_does_not_name_gets_a_remark) {
 }
 
 Test (explanations, a_needless_default_for_an_entry_is_accepted) {
-    expect_words("local FIRST = 0 return scenario { nodes = 1, duration = '1s', run = algorithm { "
-                 "name = 'a', state = { n = per_node(0) }, on_boot = function(me) "
-                 "if not me.n[me.id] then me.n[me.id] = 0 end "
-                 "if me.n[me.id] == nil then me.n[me.id] = FIRST end "
-                 "me.n[me.id] = me.n[me.id] or 0 me.n[me.id] = (me.n[me.id] or 0) + 1 end } {} }",
-                 "digest", true);
+    expect_words(
+        "local FIRST = 0 return scenario { nodes = 1, duration = '1s', run = algorithm { "
+        "name = 'a', state = { n = per_node(0) }, on_boot = function(me) "
+        "if not me.n[me.id] then me.n[me.id] = 0 end "
+        "if me.n[me.id] == nil then me.n[me.id] = FIRST end "
+        "if not me.n[me.id] then me.n[me.id] = me.id else me.n[me.id] = me.n[me.id] + me.id end "
+        "me.n[me.id] = me.n[me.id] or 0 me.n[me.id] = (me.n[me.id] or 0) + 1 end } {} }",
+        "digest", true);
 }
 
 #define LOCKS_AND_RETRIES(first, second)                                                           \
@@ -2731,4 +2733,13 @@ Test (explanations, a_token_at_a_slow_node_does_not_hide_a_deadlock_of_processes
                  "process(1, function(p) p:lock(0) p:sleep('50ms') p:lock(1) end), "
                  "process(2, function(p) p:lock(1) p:sleep('50ms') p:lock(0) end) } }",
                  "every_process_ends violated", true);
+}
+
+Test (explanations, two_short_attempts_far_apart_are_no_lasting_deadlock) {
+    expect_words("local function tries(a, b) return process(a + 1, function(p) p:lock(a) "
+                 "p:sleep('5ms') for _ = 1, 2 do p:lock(b, { timeout = '5ms' }) p:sleep('2s') end "
+                 "p:unlock(a) end) end return scenario { nodes = 3, resources = 2, run = "
+                 "mutex.chandy_misra_haas { mutex = mutex.coordinator {} }, processes = { "
+                 "tries(0, 1), tries(1, 0) } }",
+                 "deadlock_detected holds", true);
 }

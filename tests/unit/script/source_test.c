@@ -112,6 +112,7 @@ Test (source, only_table_constructors_have_an_inside) {
 static const struct {
     const char *text, *question;
 } questions[] = {
+    {"-- -5 ms: is it safe?\nreturn 1", "-5 ms: is it safe?"},
     {"-- Why?\nreturn 1", "Why?"},
     {"-- Why,\n-- and how?\nreturn 1", "Why, and how?"},
     {"-- Why?\n--\n-- Because.", "Why?"},

@@ -185,6 +185,8 @@ Test (escape, diagrams_show_text) {
           {append_plantuml, "%getenv(\"A\") <img:x> /' \\n [[a]] 5 % b",
            "&#37;getenv(\"A\") &#60;img:x> /&#39; <U+005C>n [&#91;a]] 5 % b"},
           {append_plantuml, "$a", "<U+0024>a"}, {append_mermaid, "a\nb", "a#92;nb"},
+          {append_mermaid, "style:a;", "#115;tyle:a#59;"},
+          {append_plantuml, "<U+0041>", "<U+003C>U+0041>"},
           {append_mermaid, "$$a$$", "#36;#36;a#36;#36;"});
 }
 
