@@ -83,6 +83,15 @@ function deadlockAt(run, index) {
     return edges.filter(({ from, to }) => leads(to, from, new Set([to])));
 }
 
+/* Can each client of these cycles be reached from the first one? */
+function areConnected(edges) {
+    const reached = new Set([edges[0].from]);
+    for (const client of reached) { /* also visits those that it adds */
+        edges.filter(({ from }) => from === client).forEach(({ to }) => reached.add(to));
+    }
+    return edges.every(({ from }) => reached.has(from));
+}
+
 /* The nodes that a text names: "node 3", "nodes 1, 2 and 4". */
 function nodesNamed(run, text) {
     const found = [];
@@ -199,11 +208,12 @@ function reasonWithoutTime(run, violation) {
     const whole = ownReason(violation).replace(/^".*?" is false (?:at the end of the run|at [^:]*)(?:: |$)/, '');
     /* In the words of a scenario, the time can be a part of the statement. */
     const withoutOwnTime = (words, time) => (!property && time.replace('us', 'µs') === formatDuration(run.at[violation.index]) ? '' : words);
+    const starts = whole.match(/; from \d[\d.]*(?: [nµum]?s)? on, (?:none of them|it) can(?:not)? continue(?=;|$)/g) ?? [];
     const reason = whole
         .replace(/^at (\d[\d.]* [nµum]?s) /, withoutOwnTime).replace(/(?<! last) at (\d[\d.]* [nµum]?s)$/, withoutOwnTime)
-        .replace(/; from \d[\d.]*(?: [nµum]?s)? on, (?:none of them|it) can(?:not)? continue(?=;|$)/g, '');
+        .replace(starts.length === 1 ? starts[0] : '', ''); /* several groups of processes are stuck from different times on */
     if (property && ELLIPSIS.test(reason)) {
-        return `${capitalised(property[1])}, but ${reason}`;
+        return `The property says that ${property[1]}, but ${reason}`;
     }
     const isClause = reason.split(' ').length > 2, begins = !property ? asSentence(run, reason) : BEGINS_WITH_WORD.test(reason) ? capitalised(reason) : reason;
     const known = property ? null : oldValueInWords(run, violation, reason) ?? raceInWords(reason) ?? overtakingInWords(reason);
@@ -324,7 +334,7 @@ function whatHappened(run, violation) {
         if (spans.length > 1) {
             const stuck = endlessWaits(run).filter((span) => span.since <= index);
             const isForever = spans.every(({ node, client }) => stuck.some((span) => span.node === node && span.client === client)); /* no timeout and no victim has ended it */
-            return { ...of(`${clientsInWords(run, spans)} wait for each other${isForever ? ' forever' : ''}`, spans), because: deadlockInWords(run, edges) };
+            return { ...of(`${clientsInWords(run, spans)} wait ${areConnected(edges) ? 'for each other' : 'in separate cycles'}${isForever ? ' forever' : ''}`, spans), because: deadlockInWords(run, edges) };
         }
     } else if (property === 'every_request_granted') {
         const spans = endlessWaits(run).filter((span) => span.since <= index || (span.at <= run.about.until && !isServedAfter(run, span, index)));

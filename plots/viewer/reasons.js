@@ -819,7 +819,7 @@ function reasonText(run, reason, violation) {
         return `node ${fault.node}${roleInWords(run, fault.node, fault.from - 1)} crashed ${at}${isBack ? ` and recovered ${timeInWords(fault.toAt)}${lostStateInWords(run, fault)}` : ''}`;
     }
     case 'pause': return `node ${fault.node} was paused ${fault.lasts ? `from ${formatDuration(fault.fromAt)} on` : `from ${formatDuration(fault.fromAt)} to ${formatDuration(fault.toAt)}`}`;
-    case 'partition': return `the network was split ${at} into ${listWords(groupsInWords(run, fault.groups))}`;
+    case 'partition': return `the network was split ${at} into ${groupsInWords(run, fault.groups)}`;
     case 'cut': return `${cutLinksInWords(run, fault)} ${at}`;
     case 'suspicion': return `node ${run.node[reason.index]} began to suspect node ${reason.peer} ${at}, although node ${reason.peer} had not crashed`;
     case 'clock': return clockReason(run, reason, violation);
@@ -830,7 +830,9 @@ function reasonText(run, reason, violation) {
 
 /* "nodes 0 and 1", "nodes 2 and 3" */
 function groupsInWords(run, groups) {
-    return [...new Set(groups)].map((group) => nodesInWords(run, groups.flatMap((g, node) => (g === group ? [node] : []))));
+    const all = [...new Set(groups)].map((group) => nodesInWords(run, groups.flatMap((g, node) => (g === group ? [node] : []))));
+    const first = all.slice(0, -1);
+    return first.some((words) => words.includes(' and ')) ? `${first.join('; ')}${first.length > 1 ? ';' : ','} and ${all.at(-1)}` : listWords(all);
 }
 
 /* The record of the fault that the property names first; or else the earlier one that another

@@ -157,7 +157,10 @@ function writeSetting({ text, tokens }, value) {
     if (!set || set.dimension !== own?.dimension) {
         return null;
     }
-    const amount = Math.round(set.amount);
+    const amount = Math.round(set.amount), EXACT_MAX = 1e15; /* the digits of a larger quotient are rounded */
+    if (Math.abs(amount) > EXACT_MAX) {
+        return null;
+    }
     return amount === Math.round(own.amount) ? text : `${amount / DIMENSIONS[own.dimension].units[own.unit]} * ${own.unit}`;
 }
 

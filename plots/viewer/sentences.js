@@ -83,7 +83,7 @@ const stopsFaults = (run, index) => run.number[index] >= run.about.faultsStop?.[
 function linksInWords(run, index) {
     const reason = run.what[run.whatOf[index]].reason, from = run.node[index], to = run.peer[index];
     if (reason === 'partition' && isSplit(run, index)) {
-        return { who: 'The network', text: `is split into ${listWords(groupsInWords(run, JSON.parse(bodyOf(run, index)).group))}`, tone: 'lost' };
+        return { who: 'The network', text: `is split into ${groupsInWords(run, JSON.parse(bodyOf(run, index)).group)}`, tone: 'lost' };
     }
     if (reason === 'partition' || reason === 'partition_ends') {
         const wasSplit = run.faults.some((fault) => fault.what === 'partition' && fault.to === index);
@@ -254,7 +254,7 @@ function processInWords(run, index) {
     const call = readable(fieldOf(run, index, 'call')?.slice(1, -1) ?? '');
     const condition = systemAt(run, index).processes.get(`${node},${process}`)?.condition;
     const isAtEnd = index > run.kind.findLastIndex((kind) => kind !== KIND.PROCESS) && run.at[index] >= run.about.ended && !isDown(run, node, index);
-    const when = isAtEnd ? 'at the end of the run' : 'just before a crash or a kill';
+    const when = isAtEnd ? 'at the end of the run' : 'just before a crash or a kill on its node';
     if (condition) {
         return { who: name, text: `still waits for ${nameOfObject(condition)} ${when}`, tone: 'lost' };
     }
@@ -267,7 +267,7 @@ function processInWords(run, index) {
     const text = fieldOf(run, index, 'line') === '0' ? `has not started ${when}` : !call ? `has not ended ${when}`
         : label === 'BEFORE_CALL' ? `has not ended ${when}; its next call would be ${last}`
         : label === 'REPEATS' ? `is still in a loop with ${last} ${when}`
-        : label === 'CONTINUES' ? `has not ended ${when}; its last call is ${last}` /* that call can be over */
+        : label === 'CONTINUES' ? `${isAtEnd ? 'has not ended' : 'is running'} ${when}; its last call is ${last}` /* that call can be over */
         : `${resource ? `still requests resource ${resource}` : `still waits in ${call}`} ${when}`;
-    return { who: name, text, tone: 'lost' };
+    return { who: name, text, tone: isAtEnd || ['WAITS', 'REPEATS'].includes(label) ? 'lost' : 'quiet' };
 }

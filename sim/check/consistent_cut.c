@@ -552,8 +552,9 @@ const property consistent_cut = {
         "If SNAPSHOT, MARKER and RECORDED all have a field `index`, it names the snapshot, and\n"
         "snapshots may overlap. Otherwise only the first one is judged, and a further one makes\n"
         "the verdict inconclusive. So it is if the order does not decide: a node delays its\n"
-        "MARKER and has other messages meanwhile, or repeats it after messages that follow the\n"
-        "cut; RECORDED comes before a message in flight, or before the MARKER that ends such\n"
+        "MARKER and has other messages meanwhile, or messages that follow its cut arrive before\n"
+        "the first of its MARKERs does, which it has repeated (the cut stays at the first one);\n"
+        "RECORDED comes before a message in flight, or before the MARKER that ends such\n"
         "messages; a duplicate of such a message follows the MARKER; a message from after its\n"
         "sender's cut arrives before RECORDED, on a channel without a MARKER; or a node can\n"
         "have taken a MARKER of another snapshot for the right one.",

@@ -294,8 +294,13 @@ static void name_unasked(const granting *self, const world *w, const request *ol
 {
     const request *unasked = &self->unasked;
     const lock_end end = wait_graph_last_end(self->graph, oldest->resource);
-    const endless_wait wait = {oldest->node, oldest->resource, {oldest->record, oldest->since},
-                               end.served,   end.crash,        .unreleased = end.unreleased};
+    const endless_wait wait = {oldest->node,
+                               oldest->resource,
+                               {oldest->record, oldest->since},
+                               end.served,
+                               end.crash,
+                               .unreleased = end.unreleased,
+                               .release = end.at.record};
     closeness closest;
     setbacks_date(self->setbacks, w, &wait, &closest);
     if (closest < FAULT_NEAR) {
@@ -357,8 +362,13 @@ static void find_beginning(const granting *self, const world *w, request *oldest
         last = last ? last : oldest;
         lock_end end = wait_graph_last_end(self->graph, reason.resource);
         moment_of_run since = {last->record, last->since};
-        endless_wait wait = {last->node, reason.resource, since,
-                             end.served, end.crash,       .unreleased = end.unreleased};
+        endless_wait wait = {last->node,
+                             reason.resource,
+                             since,
+                             end.served,
+                             end.crash,
+                             .unreleased = end.unreleased,
+                             .release = end.at.record};
         since = setbacks_find(self->setbacks, w, &wait, why);
         if (reason.text) {
             g_string_append_printf(why, "%s, but the lock has granted it to others since then; ",

@@ -291,6 +291,20 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request)
     return if_dead_end(f, s.found);
 }
 
+record followups_dead_end_at(followups *f, uint32_t node, uint64_t request)
+{
+    followups_evaluate(f);
+    const uint64_t added = f->backlog.added;
+    for (uint64_t i = added; i-- > added - MIN(added, (uint64_t)BACKLOG_RECORDS);) {
+        const record r = backlog_at(f, i);
+        if (r.number > request && (r.kind == RECORD_SEND || r.kind == RECORD_RECEIVE) &&
+            request_before(f, r.number).record == request) {
+            return r.kind == RECORD_RECEIVE && r.node == node ? if_dead_end(f, r) : (record){0};
+        }
+    }
+    return (record){0};
+}
+
 record followups_deferred(const followups *f, uint32_t node, uint64_t arrival)
 {
     const silence *of = &f->latest[node];

@@ -12,7 +12,7 @@ struct leadership {
     uint32_t naming;   /* live nodes that name a leader */
     uint32_t campaign; /* the request CAMPAIGN; OPERATIONS_MAX: there is none */
     bool is_called;    /* an election, since the nodes last agreed; or a node has lost its leader */
-    bool is_idle;
+    bool is_idle, has_had_leader;
     bool has_only_calls; /* ELECT is its only request */
     uint8_t component;
     bool *lives;      /* by node */
@@ -69,6 +69,7 @@ static void name(leadership *l, uint32_t node, uint32_t leader)
         l->names[leader]++;
         l->naming++;
         l->is_idle = false;
+        l->has_had_leader = true;
     }
     l->leader[node] = leader;
 }
@@ -131,7 +132,7 @@ bool leadership_begins(leadership *l, const record *r)
     if (l->naming > 0 || l->is_called || r->component != l->component) {
         return false;
     }
-    l->is_called = is_start;
+    l->is_called = is_start || r->kind == RECORD_SEND;
     l->is_idle &= !is_start && r->kind != RECORD_TIMER;
     return is_start;
 }
@@ -139,6 +140,16 @@ bool leadership_begins(leadership *l, const record *r)
 bool leadership_is_idle(const leadership *l)
 {
     return l->is_idle;
+}
+
+bool leadership_needs_all(const leadership *l)
+{
+    return l->is_idle || (l->naming == 0 && !l->is_called);
+}
+
+bool leadership_has_had_leader(const leadership *l)
+{
+    return l->has_had_leader;
 }
 
 uint32_t leadership_of(const leadership *l, uint32_t node)

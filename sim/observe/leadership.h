@@ -37,13 +37,15 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
 bool leadership_is_call(const leadership *l, const record *r);
 /* Is the record the first request for an election while no live node names a leader, or the first
  * message of an idle election? Then nobody has waited for a leader before. A node that has given up
- * its leader, and names nobody, already waits. A request that waits at its node begins with a
- * note. */
+ * its leader, and names nobody, already waits, and so does an election that has sent messages by
+ * itself. A request that waits at its node begins with a note. */
 bool leadership_begins(leadership *l, const record *r);
 /* The election has had no request, message, timeout or leader yet. A log is never idle: it needs a
  * leader from its start. */
 bool leadership_is_idle(const leadership *l);
-/* The kinds that leadership_record() and leadership_begins() need; all kinds while it is idle. */
+bool leadership_has_had_leader(const leadership *l); /* that any node has named */
+/* The kinds that leadership_record() and leadership_begins() need, unless leadership_needs_all(). */
+bool leadership_needs_all(const leadership *l);
 #define ELECTION_RECORDS (LEADER_RECORDS | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE))
 
 uint32_t leadership_of(const leadership *l, uint32_t node); /* its leader; NOBODY: none */

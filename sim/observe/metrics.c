@@ -405,8 +405,8 @@ static void on_response(metrics *m, const record *r)
 
 static uint32_t service_records(const metrics *m)
 {
-    bool needs_all =
-        m->follows_early || m->follows_recovery || m->accesses || m->responses || m->follows_idle;
+    bool needs_all = m->follows_early || m->follows_recovery || m->accesses || m->responses ||
+                     m->election_needs_all;
     return needs_all ? EVERY_RECORD : m->recovery_records | (m->election ? ELECTION_RECORDS : 0);
 }
 
@@ -433,8 +433,8 @@ static void on_service(metrics *m, const record *r)
     }
     if (m->election) {
         on_election(m, r);
-        if (m->follows_idle && !leadership_is_idle(m->election)) {
-            m->follows_idle = false;
+        if (m->election_needs_all != leadership_needs_all(m->election)) {
+            m->election_needs_all = !m->election_needs_all;
             m->service_records = service_records(m);
         }
     }
@@ -609,7 +609,7 @@ metrics *metrics_new(const world *w, int64_t warm_up, int64_t duration)
     m->accesses = accesses_new(w, m->warm_up, m->early);
     m->election = leadership_new(w);
     m->recovery_records = recovery_records(m->recovery);
-    m->has_election = m->follows_idle = m->election != NULL;
+    m->has_election = m->election_needs_all = m->election != NULL;
     m->disagreed_at = -1;
     m->agreed_at = INT64_MAX;
     list_messages(m, config);

@@ -119,16 +119,16 @@ typedef struct metrics {
     recent_entry *lost_first; /* the same for the last lost messages, which can have a copy */
     uint64_t following;       /* of them, those that follow from what clients did */
     int64_t disturbed_at;     /* the last fault while they were in flight; or 0 */
-    int64_t cut_short_at;   /* the last such fault, or chance, that a loss of them followed; or 0 */
-    bool is_of_timer;       /* the messages that are sent now follow from a timer or a recovery */
-    uint64_t completions;   /* of entries and accesses */
-    int64_t duration;       /* of the scenario */
-    leadership *election;   /* NULL: none */
-    bool follows_idle;      /* the election is idle, and needs every record */
-    GArray *slow_messages;  /* each long delay, and each that is longer than all before it */
-    int64_t slowest;        /* the longest of these delays */
-    uint32_t long_delays;   /* their count; see metrics_long_delays() */
-    int64_t long_delay_min; /* INT64_MAX: none is kept */
+    int64_t cut_short_at; /* the last such fault, or chance, that a loss of them followed; or 0 */
+    bool is_of_timer;     /* the messages that are sent now follow from a timer or a recovery */
+    uint64_t completions; /* of entries and accesses */
+    int64_t duration;     /* of the scenario */
+    leadership *election; /* NULL: none */
+    bool election_needs_all;    /* records; see leadership_needs_all() */
+    GArray *slow_messages;      /* each long delay, and each that is longer than all before it */
+    int64_t slowest;            /* the longest of these delays */
+    uint32_t long_delays;       /* their count; see metrics_long_delays() */
+    int64_t long_delay_min;     /* INT64_MAX: none is kept */
     delay_range warm_up_delays; /* min > max: no message of the warm-up has arrived */
     int64_t disagreed_at;       /* -1: all live nodes name the same live node, or none is up */
     int64_t early_agreement_at; /* it has ended the last disagreement from the warm-up */

@@ -555,7 +555,8 @@ static void on_election(recovery *y, const world *w, const record *r, int64_t wo
     if (begins && was_idle) {
         forget_idle_faults(y, w, r);
     }
-    for (guint i = 0; begins && i < y->whole.open->len; i++) {
+    const bool is_first = begins && !leadership_has_had_leader(y->election);
+    for (guint i = 0; is_first && i < y->whole.open->len; i++) {
         g_array_index(y->whole.open, fault, i).since = r->at;
     }
     if (leadership_record(y->election, r, &named) == LEADER_OTHER) {
@@ -747,7 +748,7 @@ bool recovery_on_record(recovery *y, const world *w, const record *r, uint64_t w
         follow_trials(y, w, r);
     }
     return has_watch(y) || waiting_requests_count(&y->deferred) > 0 ||
-           (y->service == SERVICE_ELECTION && leadership_is_idle(y->election));
+           (y->service == SERVICE_ELECTION && leadership_needs_all(y->election));
 }
 
 /* --------------------------------------------------------------------------------- new, free */

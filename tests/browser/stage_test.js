@@ -109,7 +109,7 @@ function shortReasonsHaveTheirStatement() {
     for (const reason of ['node 0 has not', "node 0 didn't", 'only node 1 is']) {
         const run = runOfKeys(`nodes = 2, run = election.bully {}, duration = (function()
             property("ready", "all nodes are ready", function() return "${reason}" end) return "1ms" end)()`);
-        equal(explanationOf(run, 'ready'), `All nodes are ready, but ${reason}.`, `'${reason}' does not stand alone`);
+        equal(explanationOf(run, 'ready'), `The property says that all nodes are ready, but ${reason}.`, `'${reason}' does not stand alone`);
     }
 }
 
@@ -255,7 +255,7 @@ function endedProcessesStayEnded() {
 
 function killersDoNotWait() {
     const run = runOfProcesses('pipe', 'local r = p:pipe() local kid = p:fork(function(c) c:read(r) end) p:sleep("1ms") p:kill(kid)');
-    equal(sentencesOf(run, /or a kill/), ['a has not ended just before a crash or a kill; its last call is p:kill(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill'],
+    equal(sentencesOf(run, /or a kill/), ['a is running just before a crash or a kill on its node; its last call is p:kill(...)', 'a.1 still waits in p:read(pipe 3) just before a crash or a kill on its node'],
         'a process that continues is not said to wait');
 }
 

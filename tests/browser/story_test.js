@@ -26,7 +26,7 @@ const EXPLANATIONS = {
     'lecture/31_the_coordinator_crashes': /^Nodes 1 and 2 wait for the resource and never get it\. Before that, node 3, the coordinator, crashed at 12\.0 ms\.$/,
     'lecture/45_it_needs_fifo': /at the same time\. Before that, ACK from node 0 overtook its REQUEST .* on the way to node 1\.$/,
     'lecture/54_a_lost_token': /^All nodes wait for the resource and never get it\. Before that, TOKEN .* from node 0 to node 1 was lost at 12\.0 ms\.$/,
-    'lecture/65_split_brain': /^Nodes 1 and 4 are both leaders at the same time\. Before that, the network was split at 12\.0 ms into nodes 0 and 1 and nodes 2, 3 and 4\.$/,
+    'lecture/65_split_brain': /^Nodes 1 and 4 are both leaders at the same time\. Before that, the network was split at 12\.0 ms into nodes 0 and 1, and nodes 2, 3 and 4\.$/,
     'lecture/77_can_both_print_yes': /^No single order explains these accesses: node 1 wrote \[0\] = 1, read \[1\] = 0; node 2 wrote \[1\] = 1, read \[0\] = 0\./,
     'lecture/84_two_views_of_one_object': /^No single order explains these accesses: node 1 wrote 1; node 2 wrote 2; node 3 read 1, read 2; node 4 read 2, read 1\./,
     'lecture/85_consistent_but_out_of_date': /^Node 2 read 0 from object 0, although node 1 had already written 1\. Before that, UPDATE/,
@@ -45,7 +45,7 @@ const EXPLANATIONS = {
     'textbook/read_without_write_back': /^Node 2 reads 0 after 7\. Before that, UPDATE .* from node 0 needed 20\.0 s to reach node 2, so it was still pending\.$/,
     'textbook/redlock': /^Clients 5 and 6 both hold the lock .* Before that, the clock of node 2 jumped forward by 90\.0 s at 5\.00 s\.$/,
     'textbook/repeat_after_a_timeout': /^The total is 2 instead of 1\. Before that, TOTAL .* from node 0 to node 1 was lost at 1\.00 s\.$/,
-    'textbook/three_generals': /^Every loyal general does what the loyal commander orders, but general 1 does not\. Before that, TOLD .* from node 2 to node 1 was changed on its way\.$/,
+    'textbook/three_generals': /^The property says that every loyal general does what the loyal commander orders, but general 1 does not\. Before that, TOLD .* from node 2 to node 1 was changed on its way\.$/,
 };
 
 /* Runs with a fault that matters, and others that do not: the page names only the first one. */
@@ -89,6 +89,8 @@ const CAUSES = {
     old_copy_and_pause: /node 1 was paused from 1\.0/,
     own_reason: /^Node 2 is granted resource 0 first, but node 1 still waits/,
     variable_first: /^n is 3 but N is 4\./,
+    two_cycles: /^Nodes 1, 2, 3 and 4 wait in separate cycles forever/,
+    two_stuck_processes: /from 50\.0 ms on, it cannot continue/,
     two_times: /^Node 0 hears at 1\.00 ms, node 1 at 2\.00 ms\./,
     cut_and_pauses: /At the end of the run, node 1 is still paused, node 2 is still paused\.$/,
     two_copies: /Another possible cause: REQUEST .* twice, the second time at 31\.0 ms\.$/,

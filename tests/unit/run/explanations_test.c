@@ -2743,3 +2743,27 @@ Test (explanations, two_short_attempts_far_apart_are_no_lasting_deadlock) {
                  "tries(0, 1), tries(1, 0) } }",
                  "deadlock_detected holds", true);
 }
+
+#define RAFT_WITH(faults)                                                                          \
+    "return scenario { nodes = 3, run = log.raft {}, duration = '5s', faults = { " faults " } }"
+
+Test (explanations, a_call_for_an_election_hides_no_time_without_a_leader) {
+    expect_words(RAFT_WITH("at('1s', crash(all(), { lasts = '2s' })), at('3050ms', elect(0))"),
+                 "time to recover 2.19 s", true);
+    expect_words(RAFT_WITH(
+                     "at(0, partition({ 0 }, { 1 }, { 2 }, { lasts = '3s' })), at('3s', elect(0))"),
+                 "time to agree 3.", true);
+}
+
+Test (explanations, a_server_that_forgets_a_release_is_named_for_it) {
+    expect_words(
+        "return scenario { nodes = 3, workload = lock_clients { think = '5ms', hold = '2ms', "
+        "entries = 2, clients = { 1, 2 } }, run = algorithm { name = 'a', provides = 'mutex', "
+        "messages = { ASK = 'a', GRANT = 'g', LEAVE = 'l' }, state = { busy = false }, "
+        "on_request = { ACQUIRE = function(me) me:send(0, 'ASK') end, "
+        "RELEASE = function(me) me:send(0, 'LEAVE') end }, on_message = { "
+        "ASK = function(me, m) if not me.busy then me.busy = true me:send(m.from, 'GRANT') end "
+        "end, "
+        "LEAVE = function() end, GRANT = function(me) me:indicate('GRANTED') end } } {} }",
+        "node 0 sent nothing when it received the LEAVE from node 1 at 10.0 ms", true);
+}
