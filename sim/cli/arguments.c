@@ -18,6 +18,17 @@ static const option *find_in(const option *list, const char *name, size_t length
     return NULL;
 }
 
+static bool is_option_of_any_command(const char *name)
+{
+    bool is = false;
+    for (const command_group *group = command_groups; group->title; group++) {
+        for (const command *const *c = group->commands; *c; c++) {
+            is |= find_in((*c)->options, name, strlen(name)) != NULL;
+        }
+    }
+    return is;
+}
+
 /* False, for the caller to return. */
 static bool complain_unknown(const command *c, const char *word)
 {
@@ -31,6 +42,10 @@ static bool complain_unknown(const command *c, const char *word)
         }
     }
     const char *near = nearest_name(found, (const char *const *)names->pdata, names->len);
+    if (near && is_option_of_any_command(found) &&
+        strncmp(found, near, MIN(strlen(found), strlen(near))) != 0) {
+        near = NULL; /* it is no typing error; only a longer or shorter form can be meant */
+    }
     /* --node, which is so near, only selects the records of a trace. */
     if (strcmp(found, "nodes") == 0 && find_in(c->options, "set", strlen("set"))) {
         complain("dasim %s has no option '%s'; if the scenario has nodes = param(\"nodes\", "

@@ -394,9 +394,10 @@ static void append_names(GString *text, const char *const *names)
 
 static void append_property(GString *text, const property *p)
 {
-    const char *of = p->service      ? p->service
-                     : p->operations ? "every algorithm with its operations"
-                                     : "processes";
+    const char *of = p->service                 ? p->service
+                     : p->operations            ? "every algorithm with its operations"
+                     : p == &every_process_ends ? "processes"
+                                                : "algorithms of any service";
     g_string_append_printf(text, "%s: a %s property of %s\n\n", p->name,
                            p->liveness ? "liveness" : "safety", of);
     g_string_append_printf(text, "  %s\n\n", p->statement);

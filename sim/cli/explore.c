@@ -108,6 +108,10 @@ static int write_counterexample(const arguments *a, const exploration *x, const 
             g_string_append(text,
                             "The scenario has the same violation, but it draws its own random "
                             "numbers, so its steps can differ.\n");
+        } else if (x->steps_differ) {
+            g_string_append(text,
+                            "The scenario has the same violation, but not all of these messages, "
+                            "because it moves\nevents a little to fix their order.\n");
         } else if (x->order_can_differ) {
             g_string_append(text, "The scenario has the same violation, but the steps of one "
                                   "instant can have another order in it.\n");

@@ -278,10 +278,10 @@ static void print_border(border_run *r, const border *found, bool is_found, bord
     g_string_append_printf(text, "%s%s", r->assumption->str,
                            r->assumption->len > 0 ? "\n\n" : "\n");
     if (r->reorders) {
-        g_string_append(text,
-                        "(*) In the run that was found, an event overtakes one that has "
-                        "waited longer during a pause.\nA real process can do that, but "
-                        "`dasim run` keeps their order, so these values can be safe there.\n");
+        g_string_append(text, "(*) In the run that was found, an event overtakes one that has "
+                              "waited longer during a pause.\nA real process can do that, but "
+                              "`dasim run` keeps their order, so it cannot repeat this run.\nOther "
+                              "runs can still fail with these values.\n");
     }
     g_string_append(text, r->has_fractions ? "Only whole numbers were tried.\n" : "");
     if (is_found) {

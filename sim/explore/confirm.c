@@ -206,12 +206,25 @@ static void keep_cases(exploration *x, const run_result *r, uint32_t attempt)
     g_free(t.at);
 }
 
+/* Has a rule of the scenario waited in vain for a message of the steps? */
+static bool misses_message(const run_result *r)
+{
+    missed_fault missed;
+    bool misses = false;
+    for (uint32_t next = 0;
+         !misses && faults_missed(r->session->faults, r->world, &next, &missed);) {
+        misses = missed.rule != NULL;
+    }
+    return misses;
+}
+
 /* Keeps what a run shows, but the steps of a search do not: that a full mailbox discards a text,
  * and the cases within a step. */
 static void keep_details(exploration *x, trial *t, const char *text, uint32_t attempt)
 {
     const run_options options = {.events = REPEATED_EVENTS, .interrupted = x->options.interrupted};
-    const bool can_have = x->scenario->process_count > 0 || x->scenario->cases->len > 0;
+    const bool can_have =
+        x->scenario->process_count > 0 || x->scenario->cases->len > 0 || x->options.times.tick > 0;
     scenario *s = can_have ? trial_load(t, text, NULL) : NULL;
     run_result *r = s ? run_scenario(s, t->seed, &options, NULL) : NULL;
     const channel_warning *first =
@@ -219,6 +232,7 @@ static void keep_details(exploration *x, trial *t, const char *text, uint32_t at
     char *words = first ? warning_words(first) : g_strdup("");
     g_strlcpy(x->warning, words, sizeof x->warning);
     keep_cases(x, r, attempt);
+    x->steps_differ = r && misses_message(r);
     g_free(words);
     run_result_free(r);
     scenario_free(s);

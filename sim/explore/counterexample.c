@@ -51,6 +51,20 @@ static bool must_await_failure(const exploration *x, uint32_t node)
            step_at(x, last - 1)->node == node;
 }
 
+/* When a client that still holds a resource at the end wants to release it. If its node stays
+ * paused, that is early in the pause: the pause must be what prolongs the hold. */
+static int64_t last_release_at(const exploration *x, const schedule *t, uint32_t node, int64_t now)
+{
+    const guint count = x->result.steps->len;
+    guint last = count;
+    while (last > 0 && step_at(x, last - 1)->node != node) {
+        last--;
+    }
+    const search_step *s = last > 0 ? step_at(x, last - 1) : NULL;
+    const bool stays_paused = s && !s->is_message && s->input == INPUT_PAUSE;
+    return stays_paused ? MAX(t->at[last - 1], now) + MAX(t->gap, 1) : t->at[count];
+}
+
 /* What the client of the node does from step `from` to step `to`. Returns false if it does nothing.
  */
 static bool append_life(const exploration *x, const schedule *t, uint32_t node, guint from,
@@ -95,8 +109,9 @@ static bool append_life(const exploration *x, const schedule *t, uint32_t node, 
         g_string_append_c(out, ')');
     }
     /* Also a resource for which it still waits: a repaired algorithm grants it. */
+    const int64_t release_at = last_release_at(x, t, node, now);
     for (; unreleased != 0; unreleased &= unreleased - 1) {
-        append_call(out, &now, t->at[to], "unlock", (uint32_t)__builtin_ctz(unreleased), false);
+        append_call(out, &now, release_at, "unlock", (uint32_t)__builtin_ctz(unreleased), false);
     }
     return acts;
 }
@@ -440,6 +455,12 @@ static char *comment_of(const exploration *x, const scenario *s, uint32_t attemp
                     "-- %s:\n",
                     question, name, heading_of(x, attempt));
     explore_append_steps(x, "-- ", false, out);
+    if (counterexample_is_tie(x)) {
+        g_string_append(
+            out, "--\n-- The order of two events at the last instant decides. To show the overlap, "
+                 "a client\n"
+                 "-- holds the resource longer here, so test a repair with `dasim explore`.\n");
+    }
     g_free(question);
     g_free(name);
     g_free(base);

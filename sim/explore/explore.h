@@ -77,6 +77,7 @@ typedef struct exploration {
                         * repeated; "": none */
     bool lacks_time; /* --time or an interrupt has ended the attempts to repeat the shortest run */
     bool order_can_differ; /* in the repeated run, among the steps of one instant */
+    bool steps_differ;     /* that run lacks a message of the steps */
     bool moves_request;    /* that run can owe its violation to a request that is a little late */
     char warning[400];     /* the first of a channel in the repeated run (notes.h); "": none */
     char property_error[400]; /* with which a function fails at the end of a random run; "": none */

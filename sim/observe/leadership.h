@@ -44,8 +44,9 @@ bool leadership_begins(leadership *l, const record *r);
  * leader from its start. */
 bool leadership_is_idle(const leadership *l);
 bool leadership_has_had_leader(const leadership *l); /* that any node has named */
-/* The kinds that leadership_record() and leadership_begins() need, unless leadership_needs_all(). */
+/* Does leadership_begins() need all kinds of records now? */
 bool leadership_needs_all(const leadership *l);
+/* The kinds that it and leadership_record() need otherwise. */
 #define ELECTION_RECORDS (LEADER_RECORDS | RECORDS(RECORD_REQUEST) | RECORDS(RECORD_NOTE))
 
 uint32_t leadership_of(const leadership *l, uint32_t node); /* its leader; NOBODY: none */

@@ -125,13 +125,17 @@ void measured_work_completed(metrics *m, int64_t since, int64_t now)
     }
 }
 
-/* Messages that follow from the last entry or access are costs of it, so they were sent for it. */
+/* Messages that follow from the last entry or access are costs of it, so they were sent for it. If
+ * only some later messages of a type are such costs, they count with the mean size of all. */
 static void restore_message(const metrics *m, message_count *count, const message_count *kept)
 {
+    const uint64_t later = count->sent - kept->sent;
+    const unsigned __int128 later_bytes = count->bytes - kept->bytes;
     count->sent = m->completions > 0 ? MAX(kept->sent, count->measured + kept->early) : kept->sent;
     count->received = kept->received;
     count->lost = kept->lost;
-    count->bytes = kept->bytes;
+    count->bytes =
+        kept->bytes + (uint64_t)(later_bytes * (count->sent - kept->sent) / MAX(later, 1));
 }
 
 static void restore_counts(metrics *m, const struct work_counts *kept)

@@ -222,8 +222,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "waits of processes for a resource that ended without it, after a timeout or a kill", COUNT,
      LESS, .line = LINE_WITH_OTHERS, .read = waits_given_up},
     {"messages_per_entry", "messages per entry",
-     "messages of the lock per completed entry; without a `duration`, messages for clients that "
-     "still wait after the last entry do not count",
+     "messages of the lock per completed entry; without a `duration`, messages that are sent "
+     "after the last entry for clients that still wait do not count",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_entry},
     {"entries_per_second", "entries per second",
      "completed entries per second of simulated time" RATE_TIME, PER_SECOND,
@@ -283,8 +283,8 @@ static metric_kind usual_kinds[BUILT_IN_MAX + OWN_METRICS_MAX] = {
      "completed accesses per second of simulated time" RATE_TIME, PER_SECOND,
      .line = LINE_WITH_OTHERS, .read = accesses_per_second},
     {"messages_per_access", "messages per access",
-     "messages of the memory per completed access; without a `duration`, messages for clients that "
-     "still wait after the last access do not count",
+     "messages of the memory per completed access; without a `duration`, messages that are sent "
+     "after the last access for clients that still wait do not count",
      RATIO, LESS, .line = LINE_WITH_OTHERS, .read = messages_per_access},
     {"messages_per_read", "messages per read",
      "messages sent for completed reads, per read; no value if dasim cannot assign each message "

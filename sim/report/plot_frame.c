@@ -356,6 +356,14 @@ static void free_series(void *data)
     g_free(series);
 }
 
+static bool has_range(const char *const *where)
+{
+    while (where && *where && strstr(*where, "..") == NULL) {
+        where++;
+    }
+    return where && *where;
+}
+
 bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice, GError **error)
 {
     *f = (plot_frame){.analysis = a,
@@ -377,8 +385,11 @@ bool plot_frame_init(plot_frame *f, const analysis *a, const plot_choice *choice
         return false;
     }
     if (f->cells->len == 0) {
-        g_set_error_literal(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
-                            "no run of the sweep has the parameter values of --where");
+        g_set_error(error, PLOT_ERROR, PLOT_ERROR_CHOICE,
+                    "no run of the sweep has the parameter values of --where%s",
+                    has_range(choice->where)
+                        ? "; it takes no range, so write the values with commas"
+                        : "");
         return false;
     }
     unknown = unknown_value(a, choice->where);

@@ -228,12 +228,14 @@ static void put_paused_client(page *p, const scenario *s, const run_result *r)
     }
 }
 
-/* A client that is paused between two requests never waits, so all its properties hold. */
+/* A client that is paused between two requests never waits, so all its properties hold. For final
+ * reads, put_paused_client() says more. */
 static void put_paused_workload(page *p, const scenario *s, const run_result *r)
 {
-    const bool holds = holds_in(r, &every_request_granted) || holds_in(r, &every_access_completed);
+    const bool holds = holds_in(r, &every_request_granted) ||
+                       holds_in(r, &every_access_completed) || holds_in(r, &every_request_answered);
     const bool has_work = holds && s->workload.has_client &&
-                          s->workload.make != request_clients_make &&
+                          !(has_final_reads(s) && holds_by_final_reads(s, r)) &&
                           !r->session->load->is_complete(r->session->load, r->world);
     for (uint32_t node = 0; has_work && r->status == RUN_DONE && node < s->world.nodes; node++) {
         if (world_is_up(r->world, node) && world_is_paused(r->world, node) &&

@@ -254,8 +254,9 @@ static bool parse_range(const char *text, const char *dots, const char *sign, de
 static bool add_range(grid_axis *axis, const char *text, const char *dots, GError **error)
 {
     static const char expected[] =
-        "a range such as 1..9, 1..9+2, 2..64*2, 0..1%+0.25% or 1ms..1s*10 (two different units "
-        "need a factor, or a step with a unit)";
+        "a range such as 1..9, 1..9+2, 2..64*2, 0..1%+0.25% or 1ms..1s*10 (a factor is an integer; "
+        "fractions need a factor or a step, and two different units a factor or a step with a "
+        "unit)";
     const char *sign = dots + 2 + strcspn(dots + 2, "+*");
     decimal range[3];
     if (!parse_range(text, dots, sign, range)) {

@@ -2767,3 +2767,11 @@ Test (explanations, a_server_that_forgets_a_release_is_named_for_it) {
         "LEAVE = function() end, GRANT = function(me) me:indicate('GRANTED') end } } {} }",
         "node 0 sent nothing when it received the LEAVE from node 1 at 10.0 ms", true);
 }
+
+Test (explanations, late_messages_that_count_have_bytes) {
+    expect_words("return scenario { nodes = 3, run = mutex.coordinator { request_timeout = '50ms', "
+                 "epochs = true }, workload = lock_clients { clients = { 1 }, think = '1ms', hold "
+                 "= '1ms', entries = 2 }, faults = { duplicate('REQUEST', nth(1), '20ms'), "
+                 "at('1ms', crash(2, { lasts = '100ms' })) } }",
+                 "\"bytes_sent\":192", true);
+}
