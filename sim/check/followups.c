@@ -291,6 +291,18 @@ record followups_last_arrival(followups *f, uint32_t node, uint64_t request)
     return if_dead_end(f, s.found);
 }
 
+uint32_t followups_count_messages(followups *f, uint64_t request)
+{
+    followups_evaluate(f);
+    const uint64_t added = f->backlog.added;
+    uint32_t count = 0;
+    for (uint64_t i = added - MIN(added, (uint64_t)BACKLOG_RECORDS); i < added; i++) {
+        const record r = backlog_at(f, i);
+        count += r.kind == RECORD_SEND && request_before(f, r.number).record == request;
+    }
+    return count;
+}
+
 record followups_dead_end_at(followups *f, uint32_t node, uint64_t request)
 {
     followups_evaluate(f);

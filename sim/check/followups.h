@@ -67,6 +67,8 @@ bool followups_has_message_for(const followups *f, uint32_t node);
 /* The last message or timer because of the request, if its node then sent nothing, and armed no
  * timer that has sent something. It has no body. Number 0: none. */
 record followups_last_arrival(followups *f, uint32_t node, uint64_t request);
+/* The number of messages that the request has led to. */
+uint32_t followups_count_messages(followups *f, uint64_t request);
 /* The last RECEIVE that the request has led to, if that was at this node and led to no message.
  * Unlike followups_last_arrival(), it also knows earlier requests. Number 0: none. */
 record followups_dead_end_at(followups *f, uint32_t node, uint64_t request);

@@ -359,10 +359,10 @@ moment_of_run setbacks_find(const setbacks *s, const world *w, const endless_wai
     if (found.silence.number > 0) {
         record deferred = followups_deferred(s->followups, wait->node, found.silence.number);
         /* A server that queues the request must answer it when the holder releases. */
-        if (deferred.number == 0 && wait->release > 0 && found.count == 0) {
+        if (deferred.number == 0 && wait->release > 0 && found.count == 0 &&
+            followups_count_messages(s->followups, wait->since.record) == 1) {
             record end = followups_dead_end_at(s->followups, found.silence.node, wait->release);
             deferred = end.number > found.silence.number ? end : deferred;
-            take_later(&found.since, (moment_of_run){deferred.number, deferred.at});
         }
         if (deferred.number > 0) {
             prepend(s, w, &deferred, text);

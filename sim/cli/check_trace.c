@@ -251,11 +251,14 @@ static int report(const checking *c, bool quiet)
         return EXIT_FILE;
     }
     const GError *error = c->scenario ? scenario_callback_error(c->scenario) : NULL;
+    if (error && run_status_outcome(end->status) == OUTCOME_AS_EXPECTED) { /* else it is cut */
+        complain("%s; the live run had no such error: does the function read a variable that "
+                 "another function changes? A trace does not contain it",
+                 error->message);
+        return EXIT_INCONCLUSIVE;
+    }
     if (error) {
         complain("%s", error->message);
-    }
-    if (error && run_status_outcome(end->status) == OUTCOME_AS_EXPECTED) { /* else it is cut */
-        return EXIT_USAGE;
     }
     int status = verdicts_exit_status(end->status, c->verdicts);
     return status == EXIT_AS_EXPECTED && c->missing ? EXIT_INCONCLUSIVE : status;

@@ -536,6 +536,8 @@ static int64_t last_time(const faults *f, uint32_t i, int64_t limit)
     return t->times > 0 && last <= until ? last : -1;
 }
 
+enum { ONLY_ACTING = 1 << 30 /* beside the bits of kinds: see action_can_act() */ };
+
 /* Time of the last planned fault whose action is one of `kinds` (bits), or of its end. The faults
  * that have begun are over at the time `over`, perhaps earlier than planned. */
 static int64_t last_of(const faults *f, uint32_t kinds, int64_t over)
@@ -543,7 +545,8 @@ static int64_t last_of(const faults *f, uint32_t kinds, int64_t over)
     int64_t last = -1;
     for (uint32_t i = 0; i < f->config.fault_count; i++) {
         const fault *t = &f->config.faults[i];
-        if (!(kinds >> t->action.kind & 1)) {
+        if (!(kinds >> t->action.kind & 1) ||
+            ((kinds & ONLY_ACTING) && !action_can_act(f, &t->action))) {
             continue;
         }
         int64_t at = last_time(f, i, INT64_MAX), stop = f->config.stop_before;
@@ -596,17 +599,32 @@ static int64_t last_change_of_rules(const faults *f)
     return last > 0 && !fault_state_of(f, f->world)->stopped ? last : -1;
 }
 
-int64_t faults_last_planned(const faults *f)
+static int64_t last_planned(const faults *f, uint32_t kinds)
 {
-    const int64_t of_faults = last_of(f, UINT32_MAX, last_end(f));
+    const int64_t of_faults = last_of(f, kinds, last_end(f));
     const int64_t of_rules = last_change_of_rules(f);
     return MAX(of_faults, of_rules);
 }
 
+int64_t faults_last_planned(const faults *f)
+{
+    return last_planned(f, ONLY_ACTING - 1);
+}
+
+static int64_t last_with_ends(const faults *f, uint32_t kinds)
+{
+    const int64_t over = last_end(f), planned = last_planned(f, kinds);
+    return fault_state_of(f, f->world)->stopped ? -1 : MAX(planned, over);
+}
+
 int64_t faults_last(const faults *f)
 {
-    const int64_t over = last_end(f), planned = faults_last_planned(f);
-    return fault_state_of(f, f->world)->stopped ? -1 : MAX(planned, over);
+    return last_with_ends(f, ONLY_ACTING - 1);
+}
+
+int64_t faults_last_change(const faults *f)
+{
+    return last_with_ends(f, UINT32_MAX);
 }
 
 int64_t faults_last_request(const faults *f)

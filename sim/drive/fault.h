@@ -233,6 +233,8 @@ int64_t faults_stop(faults *f, world *w);
  * The time can be in the past. From `stop_before` on, an action counts only if it can end a present
  * outage. */
 int64_t faults_last(const faults *f);
+/* The same without each call() that only watches. */
+int64_t faults_last_change(const faults *f);
 
 /* The same for faults that can give new work to clients that have all finished: an election and, if
  * a node is down, its recovery or a function of the scenario, which can start it. */

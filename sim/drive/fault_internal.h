@@ -208,6 +208,8 @@ void fault_note_late_action(faults *f, const action *a);
 /* Can a further record trigger an action that ends one of `outages` or repairs the timing, or
  * with NULL any action? */
 bool fault_can_react(const faults *f, const GArray *outages);
+/* False only for a call() whose function cannot reach act(). */
+bool action_can_act(const faults *f, const action *a);
 
 /* ------------------------------------------------------------------------------------ act.c */
 

@@ -25,7 +25,7 @@ static GArray *outages_now(const faults *f)
     return outages;
 }
 
-static bool can_act(const faults *f, const action *a)
+bool action_can_act(const faults *f, const action *a)
 {
     return a->kind != ACTION_CALL ||
            (f->config.can_act && f->config.can_act(f->config.context, a->function));
@@ -55,7 +55,7 @@ static bool can_end(const faults *f, const action *a, const outage *o)
     case ACTION_QUALITY:
         return is_link && (o->keys & a->quality_mask & ~link_certain_faults(&a->quality)) != 0;
     case ACTION_CALL:
-        return can_act(f, a);
+        return action_can_act(f, a);
     default:
         return false;
     }
@@ -117,7 +117,7 @@ static bool changes_timing(const faults *f, const action *a, bool repeats)
     case ACTION_DISK:
         return action_sets_timing(a) && can_speed_up(f, a);
     case ACTION_CALL:
-        return f->config.calls_can_set_timing && can_act(f, a);
+        return f->config.calls_can_set_timing && action_can_act(f, a);
     default:
         return action_sets_timing(a) && (a->kind == ACTION_QUALITY || !repeats);
     }
@@ -173,7 +173,7 @@ bool fault_can_react(const faults *f, const GArray *outages)
     for (uint32_t i = 0; i < f->config.fault_count && !can; i++) {
         const fault *t = &f->config.faults[i];
         can = t->line > 0 && awaits_record(t, &fault_state_of(f, f->world)->progress[i]) &&
-              (outages ? can_repair(f, i, outages) : can_act(f, &t->action));
+              (outages ? can_repair(f, i, outages) : action_can_act(f, &t->action));
     }
     return can;
 }
@@ -187,7 +187,7 @@ const fault *faults_next_repair(const faults *f, int64_t recently)
         const fault *t = &f->config.faults[i];
         bool comes = s->progress[i].is_left_out || fault_comes_nearer(f, i, recently);
         bool is_drawn = t->line == 0; /* by --chaos, for the first phase only */
-        if (comes && !is_drawn && can_act(f, &t->action)) {
+        if (comes && !is_drawn && action_can_act(f, &t->action)) {
             trigger = t;
             next = can_repair(f, i, outages) ? t : NULL;
         }

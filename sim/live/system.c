@@ -16,10 +16,11 @@ void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms
     (void)handler_ms;
 }
 
-void crashes_suspect(const scenario *s, uint64_t seed)
+void crashes_suspect(const scenario *s, uint64_t seed, bool checks_all)
 {
     (void)s;
     (void)seed;
+    (void)checks_all;
 }
 
 void module_watch_begin(const scenario *s, uint32_t handler_ms)

@@ -12,6 +12,7 @@ struct leadership {
     uint32_t naming;   /* live nodes that name a leader */
     uint32_t campaign; /* the request CAMPAIGN; OPERATIONS_MAX: there is none */
     bool is_called;    /* an election, since the nodes last agreed; or a node has lost its leader */
+    bool is_log;       /* or another service that also elects */
     bool is_idle, has_had_leader;
     bool has_only_calls; /* ELECT is its only request */
     uint8_t component;
@@ -36,6 +37,7 @@ leadership *leadership_new_for(const world *w, uint32_t component)
     l->component = (uint8_t)component;
     l->agreed = NOBODY;
     l->is_idle = service_is(config->stack[component].algorithm->provides, DASIM_ELECTION);
+    l->is_log = !l->is_idle;
     l->has_only_calls =
         l->is_idle && !operation_of(config->stack[component].algorithm, true, DASIM_OWN);
     l->campaign = operation_find(config->stack[component].algorithm, true, "CAMPAIGN");
@@ -132,7 +134,7 @@ bool leadership_begins(leadership *l, const record *r)
     if (l->naming > 0 || l->is_called || r->component != l->component) {
         return false;
     }
-    l->is_called = is_start || r->kind == RECORD_SEND;
+    l->is_called = is_start || (l->is_log && r->kind == RECORD_SEND);
     l->is_idle &= !is_start && r->kind != RECORD_TIMER;
     return is_start;
 }
@@ -144,7 +146,7 @@ bool leadership_is_idle(const leadership *l)
 
 bool leadership_needs_all(const leadership *l)
 {
-    return l->is_idle || (l->naming == 0 && !l->is_called);
+    return l->is_idle || (l->is_log && l->naming == 0 && !l->is_called);
 }
 
 bool leadership_has_had_leader(const leadership *l)

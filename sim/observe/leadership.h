@@ -37,7 +37,7 @@ leader_step leadership_record(leadership *l, const record *r, dasim_leader *name
 bool leadership_is_call(const leadership *l, const record *r);
 /* Is the record the first request for an election while no live node names a leader, or the first
  * message of an idle election? Then nobody has waited for a leader before. A node that has given up
- * its leader, and names nobody, already waits, and so does an election that has sent messages by
+ * its leader, and names nobody, already waits, and so does a log that has sent messages by
  * itself. A request that waits at its node begins with a note. */
 bool leadership_begins(leadership *l, const record *r);
 /* The election has had no request, message, timeout or leader yet. A log is never idle: it needs a

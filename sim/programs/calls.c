@@ -101,6 +101,18 @@ static void answer(thread *t, int64_t result)
     thread_continue(t, false);
 }
 
+/* Answers the call as Linux does if its struct timespec is invalid, and then returns true. */
+static bool refuses_time(thread *t, uint64_t address)
+{
+    struct timespec time;
+    const bool is_read = memory_read(t->id, address, &time, sizeof time);
+    const bool is_valid = is_read && time.tv_sec >= 0 && time.tv_nsec >= 0 && time.tv_nsec < second;
+    if (!is_valid) {
+        answer(t, is_read ? -EINVAL : -EFAULT);
+    }
+    return !is_valid;
+}
+
 /* A call that writes a structure and returns a number. Nothing is written to the address 0. */
 static void answer_with(thread *t, int64_t result, uint64_t address, const void *bytes, size_t size)
 {
@@ -223,6 +235,9 @@ static void watch(thread *t)
 static void sleep_for(thread *t, const system_call *c)
 {
     bool is_plain = c->number == SYS_nanosleep;
+    if (refuses_time(t, c->arguments[is_plain ? 0 : 2])) {
+        return;
+    }
     int64_t duration = duration_at(t, c->arguments[is_plain ? 0 : 2]);
     t->watches |= is_plain && !t->slept && duration == first_sleep_of_watch;
     t->slept = true;
@@ -237,6 +252,9 @@ static void sleep_for(thread *t, const system_call *c)
 
 static void wait_for_word(thread *t, const system_call *c)
 {
+    if (c->arguments[3] != 0 && refuses_time(t, c->arguments[3])) {
+        return;
+    }
     uint64_t operation = c->arguments[1];
     int64_t time = duration_at(t, c->arguments[3]);
     bool is_relative = (operation & FUTEX_CMD_MASK) == FUTEX_WAIT;
@@ -352,6 +370,10 @@ static void try_call(thread *t, const struct repeated_call *r)
 static void begin_repeated(thread *t, const system_call *c, const struct repeated_call *r)
 {
     if (!t->repeats) {
+        const uint64_t address = r->form == AS_TIMESPEC ? c->arguments[r->argument] : 0;
+        if (address != 0 && refuses_time(t, address)) {
+            return;
+        }
         int64_t timeout = timeout_of(t, r);
         if (timeout == 0) {
             poll_once(t);

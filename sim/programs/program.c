@@ -385,8 +385,7 @@ static const char *find_failure(program *p, threads_end end, const int64_t *wake
     }
     if (end == THREADS_BLOCK) {
         return "its program has waited for 10 s in a call that dasim does not simulate, such as "
-               "reading a socket or writing to a full pipe (call poll() first), or locking a mutex "
-               "with PTHREAD_PRIO_INHERIT";
+               "reading a socket or writing to a full pipe (call poll() first)";
     }
     if (end == THREADS_RUN_ON) {
         return "its program did not wait for the next line within 10 s";

@@ -182,7 +182,7 @@ int64_t settling_round_end(const session *s)
 int64_t settling_last_change(const session *s)
 {
     int64_t now = world_now(s->world);
-    int64_t last = MAX(session_last_progress(s), MIN(faults_last(s->faults), now));
+    int64_t last = MAX(session_last_progress(s), MIN(faults_last_change(s->faults), now));
     return world_luck(s->world).lost > 0 || faults_series_hits(s->faults) > 0 ? now : last;
 }
 
@@ -216,7 +216,7 @@ bool settling_sees_overload(const session *s)
 bool settling_has_been_quiet(const session *s)
 {
     int64_t now = world_now(s->world), round = settling_round_end(s) - now;
-    int64_t since = MAX(session_last_progress(s), faults_last(s->faults));
+    int64_t since = MAX(session_last_progress(s), faults_last_change(s->faults));
     return (now - since) / ROUNDS_MAX >= round && !world_look_ahead(s->world).has_busy_node;
 }
 

@@ -72,16 +72,31 @@ static bool is_foreign_running(void)
            world_config_of(w)->stack[last.component].algorithm->foreign;
 }
 
+enum { RED_ZONE = 128 /* bytes that a function may use below the stack pointer */ };
+
+static uintptr_t stack_pointer(const ucontext_t *c)
+{
+#if defined __x86_64__
+    return (uintptr_t)c->uc_mcontext.gregs[REG_RSP];
+#elif defined __aarch64__
+    return c->uc_mcontext.sp;
+#else
+    (void)c;
+    return UINTPTR_MAX;
+#endif
+}
+
 /* The stack is full if the address is far below its beginning. A large local array can begin far
- * below its limit, too. */
-static bool is_stack_full(const char *address)
+ * below its limit, too: then the stack pointer is even lower. */
+static bool is_stack_full(const char *address, const void *context)
 {
     struct rlimit limit = {0};
     getrlimit(RLIMIT_STACK, &limit);
     const char *top = module_stack();
     size_t size = limit.rlim_cur < STACK_UNLIMITED ? (size_t)limit.rlim_cur : STACK_UNLIMITED;
     size_t depth = address < top ? (size_t)(top - address) : 0;
-    return depth > size / 2 && (depth < size + STACK_NEAR || depth < STACK_GAP);
+    return depth > size / 2 && (depth < size + STACK_NEAR || depth < STACK_GAP ||
+                                stack_pointer(context) <= (uintptr_t)address + RED_ZONE);
 }
 
 /* Did the processor find no code at this address? Then the context becomes that of the caller, so
@@ -134,7 +149,7 @@ static void describe_access(const siginfo_t *info, void *context, char *text, si
                  module_null_reason());
     } else if (reason) {
         snprintf(text, size, "%s", reason);
-    } else if (is_stack_full(info->si_addr)) {
+    } else if (is_stack_full(info->si_addr, context)) {
         module_describe_full_stack(text, size);
     } else if (info->si_code == SEGV_ACCERR) {
         snprintf(text, size,
@@ -362,8 +377,10 @@ static void install(void)
     module_writes_are_caught = !crashes_in_debugger;
 }
 
-void crashes_suspect(const scenario *s, uint64_t seed)
+void crashes_suspect(const scenario *s, uint64_t seed, bool checks_all)
 {
+    static bool is_verifying; /* its first run checks all writes */
+    is_verifying |= checks_all;
     char names[512] = "";
     for (uint32_t i = 0; i < s->world.stack_size; i++) {
         if (s->stack[i].is_of_user && *s->stack[i].file != '\0') {
@@ -373,10 +390,16 @@ void crashes_suspect(const scenario *s, uint64_t seed)
     }
     *suspicion = '\0';
     stack_barrier_want(*names != '\0');
-    if (*names) {
+    if (*names && is_verifying) {
+        snprintf(suspicion, sizeof suspicion,
+                 "dasim: the module %s may have written to memory of dasim that no check covers; "
+                 "is the length of a local array negative?\n",
+                 names);
+    } else if (*names) {
         snprintf(suspicion, sizeof suspicion,
                  "dasim: the module %s may have written outside of its state; `dasim verify` with "
-                 "the same scenario, the same options and --seed %" PRIu64 " names such a write\n",
+                 "the same scenario, the same options and --seed %" PRIu64
+                 " names most such writes\n",
                  names, seed);
     }
 }

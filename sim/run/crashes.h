@@ -29,8 +29,9 @@ void crashes_catch(const volatile sig_atomic_t *interrupted, uint32_t handler_ms
 
 /* Before a run. If dasim itself crashes or fails an assertion from now on, it names the modules of
  * the user in this scenario: one of them can have damaged its data. With such a module, the run
- * also gets a barrier (kernel/stack_barrier.h), which its caller must remove. */
-void crashes_suspect(const scenario *s, uint64_t seed);
+ * also gets a barrier (kernel/stack_barrier.h), which its caller must remove. `checks_all`: this is
+ * the first run of `dasim verify`, which must not recommend itself. */
+void crashes_suspect(const scenario *s, uint64_t seed, bool checks_all);
 
 /* An output has stated this exit status. If dasim crashes from now on, for example in exit(), it
  * still reports the crash, but ends with this status. */

@@ -661,7 +661,7 @@ run_result *run_scenario(scenario *s, uint64_t seed, const run_options *options,
     x.restore_after = x.options->restore_after;
     external_begin_run(x.options->interrupted);
     crashes_catch(x.options->interrupted, x.options->handler_ms);
-    crashes_suspect(s, seed);
+    crashes_suspect(s, seed, x.options->check_all_writes);
     module_watch_begin(s, x.options->handler_ms);
     x.session = session_new(s, seed, x.options->chaos, &message);
     if (x.session == NULL) {

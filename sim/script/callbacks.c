@@ -44,7 +44,7 @@ static int make_on(lua_State *L)
     return 0;
 }
 
-/* Callbacks for other records, and later ones for the same records, do not change the stream. */
+/* Only earlier callbacks for the same records change the stream, and only those that can draw. */
 static uint64_t stream_of(const script *s, guint index)
 {
     const record_callback *all = (const void *)s->record_callbacks->data;
@@ -53,7 +53,8 @@ static uint64_t stream_of(const script *s, guint index)
              kind = plan->any_kind ? (uint64_t)RECORD_KINDS : (uint64_t)plan->event.kind;
     for (guint i = 0; i < index; i++) {
         const pattern_plan *other = &all[i].plan;
-        before += other->any_kind == plan->any_kind && other->event.kind == plan->event.kind &&
+        before += all[i].can_draw && other->any_kind == plan->any_kind &&
+                  other->event.kind == plan->event.kind &&
                   g_strcmp0(other->event.type, plan->event.type) == 0 &&
                   g_strcmp0(other->event.line_type, plan->event.line_type) == 0 &&
                   g_strcmp0(other->event.body_text, plan->event.body_text) == 0;
@@ -70,7 +71,6 @@ void callbacks_resolve(lua_State *L)
     for (guint i = 0; i < s->record_callbacks->len; i++) {
         record_callback *callback = &g_array_index(s->record_callbacks, record_callback, i);
         pattern_resolve_without_roles(L, &callback->plan);
-        callback->random.id = stream_of(s, i);
         s->kinds |= callback->plan.any_kind ? UINT64_MAX : UINT64_C(1) << callback->plan.event.kind;
     }
 }
@@ -120,7 +120,28 @@ static bool is_timing(lua_State *L, int index)
     return h ? action_sets_timing(&h->plan.action) : is_one_of(L, index, timing_names);
 }
 
-static bool reaches_act(data_search *search, int function)
+static void look_for_random(data_search *search, const fact *f)
+{
+    static const char *const math[] = {"math", NULL};
+    search->has_reached_goal |=
+        can_read_one_of(f, math) && (f->text == NULL || g_str_has_prefix(f->text, "random"));
+}
+
+static bool is_random(lua_State *L, int index)
+{
+    if (!lua_iscfunction(L, index)) {
+        return false;
+    }
+    index = lua_absindex(L, index);
+    global_push(L, "math");
+    lua_pushliteral(L, "random");
+    const bool is =
+        lua_istable(L, -2) && lua_rawget(L, -2) != LUA_TNIL && lua_rawequal(L, index, -1);
+    lua_pop(L, 2);
+    return is;
+}
+
+static bool reaches_goal(data_search *search, int function)
 {
     data_search_visit(search, function);
     bool reaches = search->has_reached_goal;
@@ -170,8 +191,22 @@ static bool reaches_timing(lua_State *L)
     return search.has_reached_goal;
 }
 
+static void choose_streams(lua_State *L)
+{
+    GArray *all = script_of(L)->record_callbacks;
+    data_search search = {L, look_for_random, .follows_fields = true, .is_goal = is_random};
+    data_search_begin(&search);
+    for (guint i = 0; i < all->len; i++) {
+        record_callback *callback = &g_array_index(all, record_callback, i);
+        callback->can_draw = i + 1 < all->len && reaches_goal(&search, callback->function);
+        callback->random.id = stream_of(script_of(L), i);
+    }
+    lua_pop(L, 1);
+}
+
 int callbacks_find_acting(lua_State *L)
 {
+    choose_streams(L);
     GArray *all = script_of(L)->record_callbacks;
     script_of(L)->on_steers_processes = shares_with_processes(L);
     data_search search = {L, look_for_act, .follows_fields = true, .is_goal = is_act};
@@ -180,13 +215,13 @@ int callbacks_find_acting(lua_State *L)
         record_callback *callback = &g_array_index(all, record_callback, i);
         sandbox_works_for(L, callback->plan.line);
         record_check_comparisons(L, callback->function);
-        callback->can_act = reaches_act(&search, callback->function);
+        callback->can_act = reaches_goal(&search, callback->function);
         script_of(L)->on_steers_processes |= callback->can_act;
     }
     GArray *calls = script_of(L)->functions;
     for (guint i = 0; i < calls->len; i++) {
         planned_call *call = &g_array_index(calls, planned_call, i);
-        call->can_act = reaches_act(&search, call->function);
+        call->can_act = reaches_goal(&search, call->function);
     }
     script_of(L)->out->calls_can_set_timing = calls->len > 0 && reaches_timing(L);
     return 0;

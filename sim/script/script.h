@@ -221,6 +221,7 @@ typedef struct record_callback {
     sandbox_stream random;
     bool can_act;    /* the function can reach act() */
     bool is_watched; /* it can change data that a property() or measure() reads */
+    bool can_draw;   /* it can reach math.random, and is not the last one */
 } record_callback;
 
 enum { CHILD_NAMES_MAX = 1000 };

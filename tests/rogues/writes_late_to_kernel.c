@@ -2,7 +2,7 @@
  * kernel could follow this list for ever.
  *
  * suspected: the module writes_late_to_kernel may have written outside of its state; `dasim verify`
- *   with the same scenario, the same options and --seed 1 names such a write
+ *   with the same scenario, the same options and --seed 1 names most such writes
  * verify: it wrote before the start of its state, at byte -72; state_size is 10 bytes
  * status: 70
  */

@@ -2775,3 +2775,48 @@ Test (explanations, late_messages_that_count_have_bytes) {
                  "at('1ms', crash(2, { lasts = '100ms' })) } }",
                  "\"bytes_sent\":192", true);
 }
+
+static digest_value digest_of_scenario(const char *text)
+{
+    outcome o = perform(text, 4, NULL);
+    const digest_value found = o.result->digest;
+    outcome_clear(&o);
+    return found;
+}
+
+#define PAUSES_AT_RANDOM                                                                           \
+    "on('GRANT', function(e) act(pause(e.node, { lasts = math.random(1000) * us })) "              \
+    "end) " LOCK_WITH("")
+
+Test (explanations, a_function_that_draws_nothing_changes_no_draw_of_a_later_one) {
+    const digest_value alone = digest_of_scenario(PAUSES_AT_RANDOM);
+    cr_expect_eq(
+        digest_of_scenario("on('GRANT', function() return math.abs(1) end) " PAUSES_AT_RANDOM).low,
+        alone.low);
+    cr_expect_neq(
+        digest_of_scenario(
+            "local draw = math.random on('GRANT', function() draw() end) " PAUSES_AT_RANDOM)
+            .low,
+        alone.low);
+}
+
+Test (explanations, a_call_that_only_watches_makes_no_settle_too_short) {
+    expect_words(
+        "property('ends', 'it ends', function() return 'it does not' end) "
+        "return scenario { nodes = 2, duration = '1s', settle = '1ms', links = { latency = "
+        "'3ms' }, run = algorithm { name = 'a', messages = { P = 'p' }, on_boot = "
+        "function(me) me:send(1 - me.id, 'P') end, on_message = { P = function(me, m) "
+        "me:send(m.from, 'P') end } } {}, faults = { at('1s', call(function() end)) } }",
+        "ends violated", true);
+}
+
+Test (explanations, heartbeats_before_the_first_call_are_no_election) {
+    expect_words(
+        "return scenario { nodes = 2, duration = '1s', faults = { at('900ms', elect(0)) }, run = "
+        "algorithm { name = 'a', provides = 'election', messages = { HELLO = 'h', WON = 'w' }, "
+        "on_boot = function(me) me:arm('t', '20ms') end, "
+        "on_timer = { t = function(me) me:broadcast('HELLO') end }, "
+        "on_request = { ELECT = function(me) me:send(all(), 'WON') end }, on_message = { HELLO = "
+        "function() end, WON = function(me) me:indicate('LEADER', { leader = 1 }) end } } {} }",
+        "time to agree 1.00 ms", true);
+}
